@@ -12,8 +12,8 @@ import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
-import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, Option, Stream } from "effect"
 import { AdminError } from "./AdminError.ts"
@@ -151,17 +151,16 @@ export const resetSecondFactors = Effect.fnUntraced(function*(username: string, 
     : { account, changed: result === "Done" }
 })
 
-/** Changes a role. The result also has the role before, and whether this datacenter still has an owner. */
+/** Changes a role. The result also has the role before, and whether the server still has an owner. */
 export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {
   const account = yield* find(username)
-  if (account.remote) {
-    return yield* new AdminError({
-      message: `the account ${username} belongs to another datacenter: set the role there`
-    })
-  }
-  const instance = yield* InstanceStore
-  yield* instance.setRole(account.id, role)
-  return { account, before: Roles.of(account), hasOwner: yield* instance.hasOwner }
+  const staff = yield* StaffStore
+  yield* staff.setRole(account.id, role)
+  const owners = yield* staff.find(
+    { statuses: [], roles: ["owner"] },
+    { before: undefined, after: undefined, limit: 1 }
+  )
+  return { account, before: Roles.of(account), hasOwner: owners.length > 0 }
 })
 
 const PAGE = 1000
@@ -185,8 +184,15 @@ export const list: Stream.Stream<AccountRow, StoreError, AccountStore> = Stream.
 /** Suspends or reinstates an account. The result also says whether that changed anything. */
 export const setSuspended = Effect.fnUntraced(function*(username: string, suspended: boolean, reason: string) {
   const account = yield* find(username)
-  const result = yield* (yield* ModerationStore).setSuspended(account.id, suspended, { by: null, reason })
-  return { account, changed: result === "Changed" }
+  const changed = yield* (yield* ModerationStore).setSuspension(account.id, suspended, { by: null, reason })
+  return { account, changed }
+})
+
+/** Hides an account of this datacenter before its deletion, without telling the person. */
+export const lockOut = Effect.fnUntraced(function*(username: string) {
+  const account = yield* find(username)
+  yield* (yield* ModerationStore).setSuspended(account.id, true, { by: null, reason: "deleted by an operator" })
+  return account
 })
 
 /** Frees the name of a deleted account, so that somebody else can choose it. */

@@ -168,8 +168,7 @@ const setSuspended = ({ name, reason }: { readonly name: string; readonly reason
   )
 
 /** Deleting a large account takes long. Suspending it first hides it meanwhile. */
-const lockOut = (name: string) =>
-  Effect.flatMap(Accounts.setSuspended(name, true, "deleted by an operator"), ({ account }) => notifyServers(account))
+const lockOut = (name: string) => Effect.flatMap(Accounts.lockOut(name), notifyServers)
 
 /** Ends the account's tokens and streams on running servers at once. */
 const notifyServers = Effect.fnUntraced(function*(account: AccountRow) {

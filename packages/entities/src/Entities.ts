@@ -17,6 +17,7 @@ import * as ScheduledPosts from "./posts/ScheduledPosts.ts"
 import { UserTimelineLive } from "./relations/UserTimelineLive.ts"
 import type { Replication } from "./Replication.ts"
 import * as Runner from "./Runner.ts"
+import * as SanctionWork from "./sanctions/SanctionWork.ts"
 import { defaults, type Settings } from "./Settings.ts"
 import { SessionLive } from "./streaming/SessionLive.ts"
 import * as Residency from "./timelines/memory/Residency.ts"
@@ -48,6 +49,7 @@ export const layer = <R = never>(
       yield* ScheduledPosts.start(runner)
       yield* PollEndings.start(runner)
       yield* AccountRemovals.start
+      yield* SanctionWork.start(runner)
       yield* SnapshotSaver.start(runner)
       yield* Residency.keepCurrent(runner)
       yield* Residency.dropAwayPeople(runner, mustSave)

@@ -26,7 +26,7 @@ import { ApiContext, makeApi, useApi } from "./api/ApiContext.ts"
 import { shareFreshCopies } from "./api/Freshness.ts"
 import { isSignedIn, remove, type SignedIn, useMe } from "./auth/Accounts.ts"
 import { useFreshProfiles } from "./auth/useFreshProfiles.ts"
-import { useEntry } from "./navigation/History.ts"
+import { navigate, useEntry } from "./navigation/History.ts"
 import { handleKeys } from "./navigation/Keys.ts"
 import { handleLinks } from "./navigation/Links.ts"
 import { Missing } from "./navigation/MissingPage.tsx"
@@ -48,11 +48,19 @@ const unusedMillis = 3_600_000
 const isFinal = (error: Error): boolean =>
   !navigator.onLine || (error instanceof MastoHttpError && error.statusCode === 404)
 
+/** The server's error for a suspended or frozen person, and the only page that works for them. */
+const lockedOut = "Your login is currently disabled"
+const sanctionsPath = "/settings/sanctions"
+
 /** `onLoggedOut` runs when the server refuses the token, for example after a new password. */
 const makeQueries = (onLoggedOut: () => void): QueryClient =>
   new QueryClient({
     queryCache: new QueryCache({
-      onError: (error) => error instanceof MastoHttpError && error.statusCode === 401 ? onLoggedOut() : undefined
+      onError: (error) => {
+        if (!(error instanceof MastoHttpError)) return
+        if (error.statusCode === 401) onLoggedOut()
+        else if (error.message === lockedOut && location.pathname !== sanctionsPath) navigate(sanctionsPath)
+      }
     }),
     defaultOptions: {
       queries: {

@@ -3,6 +3,7 @@
  * (SecretOwner.ts). For a log-in, it is the one that owns the account.
  */
 import * as Media from "@rookery/domain/media/Media"
+import { statusPath } from "@rookery/domain/sanctions/Sanctions"
 import { logInPath } from "@rookery/front/features/auth/AccountPages"
 import * as AuthorizePages from "@rookery/front/features/auth/AuthorizePages"
 import * as BrowserSession from "@rookery/front/features/auth/BrowserSession"
@@ -71,7 +72,7 @@ export const ofRoute = (
   if (route.pattern === LogInPaths.ssoCallback) return ofSecret(topology, Fields.ofQuery(rawQuery)["state"])
   if (route.pattern === downloadPath) return ofSecret(topology, (url ?? "").split(/[/?]/)[2])
   const isForBrowserLogin = (route.pattern === AuthorizePages.path && route.method === "GET") ||
-    route.pattern === tokenPath
+    route.pattern === tokenPath || route.pattern === statusPath
   return isForBrowserLogin ? ofSecret(topology, BrowserSession.secretIn(headers)) : undefined
 }
 

@@ -90,8 +90,9 @@ export const open = Step.make(
 )
 
 /**
- * Makes the former profile point to the successor, and stops new followers. Passkeys and single sign-on then find only
- * the successor. The former account keeps its password, and so its second factors.
+ * Makes the former profile point to the successor, and stops new followers. Active sanctions go with the person.
+ * Passkeys and single sign-on then find only the successor. The former account keeps its password, and so its second
+ * factors.
  */
 export const closeFormer = (context: Step.MoveContext, move: Step.Move, username: string) =>
   Step.here(
@@ -99,6 +100,11 @@ export const closeFormer = (context: Step.MoveContext, move: Step.Move, username
     Effect.fnUntraced(function*({ invalidations, sql }) {
       yield* sql`UPDATE login_methods SET handle = NULL WHERE account = ${move.former}`
       yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false WHERE id = ${move.former}`
+      yield* sql`
+        INSERT INTO sanctions (account, kind, actor, text, report, posts, rules, created_at, ends_at)
+        SELECT ${move.successor}, kind, actor, text, report, posts, rules, created_at, ends_at FROM sanctions s
+        WHERE account = ${move.former} AND lifted_at IS NULL AND coalesce(ends_at > now(), true) AND NOT EXISTS (
+          SELECT FROM sanctions c WHERE (c.account, c.kind, c.created_at) = (${move.successor}::bigint, s.kind, s.created_at))`
       invalidations.push(Step.accountsChanged(move))
     })
   )

@@ -18,14 +18,17 @@ export const of = ({ admin, role }: Stored): Role => role ?? (admin ? "admin" : 
 
 export const isAtLeast = (role: Role, needed: Role): boolean => all.indexOf(role) >= all.indexOf(needed)
 
-export const toStored = (role: Role): Required<Stored> => ({
-  admin: isAtLeast(role, "admin"),
-  role: role === "moderator" || role === "owner" ? role : null
-})
+/** Whether a member of the staff may act on the posts of an account, or on reports about it. */
+export const mayActOn = (actor: Role, target: Role): boolean => isAtLeast(actor, target)
 
-/**
- * Whether a member of the staff may suspend an account, or end its suspension. Only operators suspend admins and
- * owners: a thief with an admin's token must not be able to lock out the others.
- */
-export const maySetSuspended = (actor: Role, target: Role, suspended: boolean): boolean =>
-  target === "none" || (isAtLeast(actor, "admin") && (target === "moderator" || !suspended))
+/** Only lower roles can be sanctioned: a thief with an admin's token must not be able to lock out the other admins. */
+export const maySanction = (actor: Role, target: Role): boolean => !isAtLeast(target, actor)
+
+/** Admins and owners may also lift the sanctions of their equals. Nobody may lift their own. */
+export const mayLift = (actor: Role, target: Role): boolean =>
+  maySanction(actor, target) || (actor === target && isAtLeast(actor, "admin"))
+
+/** Admins appoint and dismiss moderators. Owners give any role to those below them. Both may step down. */
+export const mayAppoint = (actor: Role, target: Role | "self", wanted: Role): boolean =>
+  isAtLeast(actor, "admin") && (target === "self" || maySanction(actor, target)) &&
+  (actor === "owner" || maySanction(actor, wanted))

@@ -48,6 +48,8 @@ export interface ViewedPost {
   /** The language without its region, such as `en`. Null or missing if the post names none. */
   readonly language?: string | null
   readonly disabled: boolean
+  /** The staff has limited its author. */
+  readonly limited?: boolean
   readonly mentioned: boolean
   readonly relationship: Relationship
   /**
@@ -71,6 +73,7 @@ export type HidingRule =
   /** The post is only for followers or for the people whom it mentions. */
   | "visibility"
   | "muted"
+  | "author_limited"
   | "exclusive_list"
   /** It mentions somebody whom the viewer blocks or mutes. */
   | "mentions_hidden_person"
@@ -113,6 +116,10 @@ const unwantedInOwnBy = (
   return reposted !== undefined && relationship.withoutReposts ? "reposts_off" : undefined
 }
 
+/** The server offers posts of a limited account only to its followers. Direct posts still reach their recipients. */
+const isWithheld = ({ limited, relationship, visibility }: ViewedPost): boolean =>
+  limited === true && !relationship.self && !relationship.follows && visibility !== "direct"
+
 /** Returns the rule by which the viewer does not want the post in this context, although they may see it. */
 const unwantedBy = (
   context: DisplayContext,
@@ -123,6 +130,7 @@ const unwantedBy = (
   if (reposted !== undefined && reposted.relationship.mutes) return "muted"
   if (context === "profile") return undefined
   if (post.relationship.mutes) return "muted"
+  if (context === "offered" && isWithheld(post)) return "author_limited"
   return isOwnTimeline(context) ? unwantedInOwnBy(context, post, reposted) : undefined
 }
 

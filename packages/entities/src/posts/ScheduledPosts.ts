@@ -7,7 +7,7 @@
  * clock decides when a post is due.
  */
 import { scheduledPosts } from "@rookery/observe/Metrics"
-import type { NotFound, Refused } from "@rookery/protocol/Errors"
+import { type NotFound, Refused } from "@rookery/protocol/Errors"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
@@ -37,8 +37,11 @@ const isFinal = (error: unknown): error is NotFound | Refused =>
   typeof error === "object" && error !== null && "_tag" in error &&
   (error._tag === "NotFound" || error._tag === "Refused")
 
-const publish = (runner: Needs, store: ScheduledPostStore["Service"], { account, draft, id }: DuePost) =>
-  runner.actors.author(String(account)).Publish({ requestKey: `s:${id}`, draft }).pipe(
+const publish = (runner: Needs, store: ScheduledPostStore["Service"], { account, draft, id, isFrozen }: DuePost) =>
+  Effect.gen(function*() {
+    if (isFrozen === true) return yield* new Refused({ reason: "The account is frozen" })
+    return yield* runner.actors.author(String(account)).Publish({ requestKey: `s:${id}`, draft })
+  }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
       onSuccess: () => Effect.as(store.complete(id), "published"),

@@ -17,7 +17,8 @@ export interface AcceptAllDeps {
 
 /**
  * Accepts requests, newest first, until none is left or the account is locked again. It skips requests that were
- * answered meanwhile, and people who follow too many accounts. Any other error stops it, and the outbox retries later.
+ * answered meanwhile, limited accounts, and people who follow too many accounts. Any other error stops it, and the
+ * outbox retries later.
  */
 export const acceptAll = (
   account: AccountId,
@@ -28,7 +29,11 @@ export const acceptAll = (
     const [row] = yield* accounts.byIds([account])
     if (row === undefined || row.locked) return
     const page = yield* relations.list("follow_requests", account, { before, after: undefined, limit: pageMax })
-    for (const { id } of page.accounts) yield* Effect.catchTag(accept(id), ["NotFound", "Refused"], () => Effect.void)
+    const asking = yield* accounts.byIds(page.accounts.map(({ id }) => id))
+    const limited = new Set(asking.flatMap(({ id, limited }) => limited === true ? [id] : []))
+    for (const { id } of page.accounts) {
+      if (!limited.has(id)) yield* Effect.catchTag(accept(id), ["NotFound", "Refused"], () => Effect.void)
+    }
     const last = page.accounts[pageMax - 1]
     if (last !== undefined) yield* acceptAll(account, { accept, accounts, relations }, last.cursor)
   })

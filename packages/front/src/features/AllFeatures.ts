@@ -32,6 +32,7 @@ import * as PostFeature from "./posts/PostFeature.ts"
 import * as QuoteFeature from "./quotes/QuoteFeature.ts"
 import * as RelationFeature from "./relations/RelationFeature.ts"
 import * as ReportFeature from "./reports/ReportFeature.ts"
+import * as SanctionFeature from "./sanctions/SanctionFeature.ts"
 import * as SearchFeature from "./search/SearchFeature.ts"
 import * as SignUpFeature from "./signUp/SignUpFeature.ts"
 import * as StreamingFeature from "./streaming/StreamingFeature.ts"
@@ -100,6 +101,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       yield* PostFeature.make({ ...deps, ...lists.shared, ...timelines.shared }),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
+      yield* SanctionFeature.make(deps, hasWebApp),
       yield* ReportFeature.make(deps),
       yield* TransferFeature.make(deps),
       yield* TrendFeature.make({ ...deps, ...search.shared })

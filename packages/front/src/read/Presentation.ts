@@ -62,6 +62,14 @@ const insertQuote = (out: Buffer, end: number, state: ViewerState | undefined, i
   return replace(out, at, at + StatusJson.nullBytes.length, end, state.quote.json)
 }
 
+const sensitiveKey = '"sensitive":'
+
+/** Overwrites the value in the head at `start`. The key stands before any text that people type. */
+const markSensitive = (out: Buffer, start: number, head: string): void => {
+  const at = head.indexOf(sensitiveKey) + sensitiveKey.length
+  if (head.startsWith("false", at)) out.set(StatusJson.trueBytes, start + at)
+}
+
 /** Writes one status to `out` at `start` and returns where it ends. */
 const copy = (
   out: Buffer,
@@ -72,7 +80,9 @@ const copy = (
 ): number => {
   const { tail } = item.rendered
   let at = start
-  at += out.write(quoteOf(item, state)?.head ?? item.rendered.head, at, "latin1")
+  const head = quoteOf(item, state)?.head ?? item.rendered.head
+  at += out.write(head, at, "latin1")
+  if (item.author.row.sensitized === true) markSensitive(out, start, head)
   at += out.write(item.author.json, at, "latin1")
   out.set(tail, at)
   if (state?.liked === true) out.set(StatusJson.trueBytes, at + StatusJson.favouritedAt)

@@ -74,10 +74,13 @@ const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsR
     readsRepliesTo
   )
 
+/** Whether the post may be in public timelines, hashtags, trends and recommendations. Not if its author is limited. */
+export const isPromoted = ({ author }: Hydrated): boolean => author.row.limited !== true
+
 /** Returns the hashtag that brings the post into the viewer's home timeline. Undefined if none does. */
-export const followedTagOf = ({ tags }: ViewerContext.Bits, { inner, rendered }: Hydrated): string | undefined =>
-  tags !== undefined && inner === undefined && rendered.visibility === "public"
-    ? rendered.tags.find((tag) => tags.has(tag))
+export const followedTagOf = ({ tags }: ViewerContext.Bits, item: Hydrated): string | undefined =>
+  tags !== undefined && item.inner === undefined && item.rendered.visibility === "public" && isPromoted(item)
+    ? item.rendered.tags.find((tag) => tags.has(tag))
     : undefined
 
 const isInFollowedTag = (bits: ViewerContext.Bits, item: Hydrated): boolean => followedTagOf(bits, item) !== undefined
@@ -97,6 +100,7 @@ const viewedPostOf = (viewpoint: Viewpoint, item: Hydrated): VisibilityRules.Vie
   return {
     visibility: rendered.visibility,
     disabled: row.disabledAt !== null,
+    limited: row.limited === true,
     // Few decisions need the language, and a cached post must be unpacked for it.
     get language() {
       return rendered.post.language
@@ -118,7 +122,7 @@ const viewedPostOf = (viewpoint: Viewpoint, item: Hydrated): VisibilityRules.Vie
 const isForAll = (blocksAndMutes: ViewerContext.Bits, item: Hydrated): boolean => {
   const { author: { row }, rendered } = item
   return !blocksAndMutes.has(row.no) && VisibilityRules.isForAll(rendered.visibility, row.disabledAt !== null) &&
-    !mentionsHidden(blocksAndMutes, item)
+    row.limited !== true && !mentionsHidden(blocksAndMutes, item)
 }
 
 /** Returns the rule that hides the post from the viewer in this context. Undefined if they see it there. */
@@ -154,16 +158,20 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
 }
 
 /**
- * Loads which authors the viewer follows, only for authors of private posts. While Postgres is away, cached followees
- * must do.
+ * Loads which authors the viewer follows, only for authors of private posts, and for limited ones where that matters.
+ * While Postgres is away, cached followees must do.
  */
 const followsAmong = (
   { blocksAndMutes, follows }: Relations,
   viewer: Account,
-  items: ReadonlyArray<Hydrated | undefined>
+  items: ReadonlyArray<Hydrated | undefined>,
+  context: VisibilityRules.DisplayContext
 ): Effect.Effect<Follows, StoreError> => {
   const authors: Array<AccountId> = []
   for (const item of items) if (item !== undefined) addPrivate(viewer, item, authors)
+  if (context === "offered") {
+    for (const item of items) if (item !== undefined && !isPromoted(item)) authors.push(item.author.row.id)
+  }
   if (authors.length === 0) return followsNobody
   if (WithoutDatabase.graceMillis() > 0) {
     return Effect.map(blocksAndMutes.followees(viewer.id), (isFollowed) => new Set(authors.filter(isFollowed)))
@@ -218,7 +226,7 @@ const viewpointOn = (
           ? repliesReadBy(relations, viewer, blocksAndMutes, items, context)
           : Effect.succeed(ownReplies),
         (readsRepliesTo) =>
-          Effect.map(followsAmong(relations, viewer, items), (follows): Viewpoint => ({
+          Effect.map(followsAmong(relations, viewer, items, context), (follows): Viewpoint => ({
             viewer,
             follows,
             blocksAndMutes,
@@ -291,6 +299,8 @@ export const mayReceive = (
     (bits) =>
       Effect.map(repliesReadBy({ blocksAndMutes }, viewer, bits, [item], "home"), (reads) => {
         const author = item.author.row.id
+        // The event may have come through a hashtag.
+        if (!isPromoted(item) && bits.tags !== undefined && author !== viewer.id && !reads(author)) return false
         const readsRepliesTo = (account: AccountId): boolean => account === author || reads(account)
         return isWanted("home", isEdit ? null : "home", {
           viewer,

@@ -3,6 +3,7 @@ import type * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { Visibility } from "@rookery/domain/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
+import type { Restricted } from "@rookery/domain/sanctions/Sanctions"
 import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
 import type { SecondFactorState } from "../logIn/SecondFactorState.ts"
@@ -41,7 +42,7 @@ export const usualSettings: ProfileSettings = {
 }
 
 /** An account with its public counters. All times are milliseconds since 1970. */
-export interface AccountRow extends ProfileSettings, Roles.Stored {
+export interface AccountRow extends ProfileSettings, Restricted, Roles.Stored {
   readonly id: AccountId
   readonly no: LocalNo
   readonly shard: number
@@ -72,6 +73,8 @@ export interface AccountRow extends ProfileSettings, Roles.Stored {
   readonly remote: boolean
   /** When the account was suspended (ModerationStore.ts); null if it is not. Also set while it is pending. */
   readonly disabledAt: number | null
+  /** Whether its sign-up waits for approval or confirmation. */
+  readonly pending?: boolean
   readonly followers: number
   readonly following: number
   readonly statuses: number

@@ -28,17 +28,22 @@ const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]'
   ) END`
 
 const columns = `
-  a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.admin, a.role, a.remote,
+  a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.remote,
+  coalesce(o.role IN ('admin', 'owner'), false) AS admin, CASE WHEN o.role IN ('moderator', 'owner') THEN o.role END AS role,
+  x.sensitized IS TRUE AS sensitized, x.limited IS TRUE AS limited, x.frozen IS TRUE AS frozen,
+  a.disabled_at IS NOT NULL AND (SELECT u.pending FROM sign_ups u WHERE u.account = a.id) IS TRUE AS pending,
   a.discoverable, a.fields, a.default_privacy AS "defaultPrivacy", a.default_sensitive AS "defaultSensitive",
   coalesce(a.default_quote_policy, 'public') AS "defaultQuotePolicy",
-  a.default_language AS "defaultLanguage", a.avatar, a.header, a.disabled_at AS "disabledAt",
+  a.default_language AS "defaultLanguage", a.avatar, a.header, coalesce(a.disabled_at, x.suspended_at) AS "disabledAt",
   a.indexable, a.hide_collections AS "hideCollections", a.show_media AS "showMedia", a.show_media_replies AS "showMediaReplies",
   a.show_featured AS "showFeatured", a.avatar_description AS "avatarDescription", a.header_description AS "headerDescription",
   a.attribution_domains AS "attributionDomains", ${named} AS named,
   CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere AS followers,
   coalesce(r.following, w.following_elsewhere) AS following, w.statuses, w.last_status_at AS "lastStatusAt"`
 
-const tables = "accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id"
+/** Roles and sanctions have tables of their own, which also hold those of other datacenters' accounts. */
+const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id
+  LEFT JOIN account_roles o ON o.account = a.id LEFT JOIN restrictions x ON x.account = a.id`
 
 const accountOf = (row: Row): AccountRow => ({
   ...row,

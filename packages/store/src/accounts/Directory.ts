@@ -6,19 +6,22 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { isLimited } from "../sanctions/Restrictions.ts"
 import type { DirectoryOrder } from "./AccountStore.ts"
 
 /** Maximum number of posts to search for active accounts. */
 const postsMax = 20_000
 
-/** Returns the accounts in order, without suspended ones and those that do not want to be found. */
+/** Returns the accounts in order, without suspended and limited ones, and those that do not want to be found. */
 export const directory = (
   sql: SqlClient.SqlClient,
   order: DirectoryOrder,
   isLocal: boolean,
   limit: number
 ): Effect.Effect<ReadonlyArray<AccountId>, SqlError.SqlError> => {
-  const isShown = sql.literal(`a.discoverable AND a.disabled_at IS NULL${isLocal ? " AND NOT a.remote" : ""}`)
+  const isShown = sql.literal(
+    `a.discoverable AND a.disabled_at IS NULL AND NOT ${isLimited("a.id")}${isLocal ? " AND NOT a.remote" : ""}`
+  )
   const newest = sql`SELECT a.id FROM accounts a WHERE ${isShown} ORDER BY a.id DESC LIMIT ${limit}`
   const rows = order === "new" ? sql<{ id: AccountId }>`${newest}` : sql<{ id: AccountId }>`
     WITH recent AS MATERIALIZED (

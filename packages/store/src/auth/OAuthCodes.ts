@@ -3,6 +3,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { operation, storable } from "../db/Statement.ts"
+import { isFrozen } from "../sanctions/Restrictions.ts"
 import type { OAuthCode, OAuthStore, Redeemed, Redemption } from "./OAuthStore.ts"
 
 type Part = Pick<OAuthStore["Service"], "createCode" | "redeem" | "createLogin" | "login" | "endLogin">
@@ -60,7 +61,8 @@ const login = (sql: SqlClient.SqlClient, loginHash: string) =>
   Effect.map(
     sql<{ account: AccountId }>`
       SELECT l.account FROM oauth_logins l JOIN accounts a ON a.id = l.account
-      WHERE l.login_hash = ${loginHash} AND l.expires_at > now() AND a.disabled_at IS NULL`,
+      WHERE l.login_hash = ${loginHash} AND l.expires_at > now() AND a.disabled_at IS NULL
+        AND NOT ${sql.literal(isFrozen("a.id"))}`,
     ([row]) => row?.account
   )
 

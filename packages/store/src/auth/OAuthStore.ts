@@ -148,7 +148,11 @@ interface Service extends LoginMethods, PendingLogins, SsoProvider {
   readonly redeem: (redemption: Redemption) => Effect.Effect<Redeemed, StoreError>
   /** Remembers that a browser is logged in, until `expiresAt` (milliseconds since 1970). */
   readonly createLogin: (loginHash: string, account: AccountId, expiresAt: number) => Effect.Effect<void, StoreError>
-  /** Returns the logged-in account. Undefined if the login expired or the account is suspended. */
+  /** Whether a sanction keeps the person from using their account: a suspension or a freeze. */
+  readonly isLockedOut: (account: AccountId) => Effect.Effect<boolean, StoreError>
+  /** Returns the account of a login that `login` refuses because of a sanction. */
+  readonly lockedOutLogin: (loginHash: string) => Effect.Effect<AccountId | undefined, StoreError>
+  /** Returns the logged-in account. Undefined if the login expired or the account is suspended or frozen. */
   readonly login: (loginHash: string) => Effect.Effect<AccountId | undefined, StoreError>
   readonly endLogin: (loginHash: string) => Effect.Effect<void, StoreError>
   /**

@@ -1,10 +1,12 @@
 /** Client apps and tokens in Postgres. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, storable, texts } from "../db/Statement.ts"
 import * as LoginMethodsPostgres from "../logIn/LoginMethodsPostgres.ts"
 import * as PendingLogins from "../logIn/PendingLogins.ts"
 import * as SsoProvider from "../logIn/SsoProvider.ts"
+import { isFrozen, isLockedOut } from "../sanctions/Restrictions.ts"
 import { waitsForSql } from "../signUp/Applications.ts"
 import * as KnownPlaces from "./KnownPlaces.ts"
 import * as Logins from "./Logins.ts"
@@ -35,7 +37,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
         SELECT t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
           (SELECT json_build_object('no', no, 'shard', shard, 'username', username,
             'waitsFor', CASE WHEN disabled_at IS NOT NULL THEN ${sql.literal(waitsForSql("accounts.id"))} END,
-            'isSuspended', disabled_at IS NOT NULL) FROM accounts WHERE id = t.account) AS owner
+            'isSuspended', disabled_at IS NOT NULL OR ${
+              sql.literal(isFrozen("t.account"))
+            }) FROM accounts WHERE id = t.account) AS owner
         FROM oauth_tokens t WHERE t.token_hash = ANY(${texts(tokenHashes)}) AND t.revoked_at IS NULL`,
       (rows) =>
         rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
@@ -43,6 +47,24 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
 
   return {
     createApp: (app) => operation("OAuthStore.createApp", Effect.map(insertApp(app), ([row]) => row!)),
+    isLockedOut: (account) =>
+      operation(
+        "OAuthStore.isLockedOut",
+        Effect.map(
+          sql`SELECT 1 FROM accounts a WHERE a.id = ${account} AND ${sql.literal(isLockedOut("a.id"))}`,
+          (rows) => rows.length > 0
+        )
+      ),
+    lockedOutLogin: (loginHash) =>
+      operation(
+        "OAuthStore.lockedOutLogin",
+        Effect.map(
+          sql<{ account: AccountId }>`
+            SELECT l.account FROM oauth_logins l
+            WHERE l.login_hash = ${loginHash} AND l.expires_at > now() AND ${sql.literal(isLockedOut("l.account"))}`,
+          ([row]) => row?.account
+        )
+      ),
     saveRemoteApp: (app) => operation("OAuthStore.saveRemoteApp", Effect.asVoid(insertApp(app))),
     appByClientId: (clientId) =>
       operation(

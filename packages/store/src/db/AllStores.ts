@@ -60,6 +60,10 @@ import { RelationStore } from "../relations/RelationStore.ts"
 import * as RelationStorePostgres from "../relations/RelationStorePostgres.ts"
 import { KeywordStore } from "../reports/KeywordStore.ts"
 import * as KeywordStorePostgres from "../reports/KeywordStorePostgres.ts"
+import { SanctionStore } from "../sanctions/SanctionStore.ts"
+import * as SanctionStorePostgres from "../sanctions/SanctionStorePostgres.ts"
+import { StaffStore } from "../sanctions/StaffStore.ts"
+import * as StaffStorePostgres from "../sanctions/StaffStorePostgres.ts"
 import { SearchStore } from "../search/SearchStore.ts"
 import * as SearchStorePostgres from "../search/SearchStorePostgres.ts"
 import { SignUpStore } from "../signUp/SignUpStore.ts"
@@ -105,6 +109,8 @@ export const layer = Layer.mergeAll(
   Layer.effect(RelationStore, RelationStorePostgres.make),
   Layer.effect(TimelineStore, TimelineStorePostgres.make),
   Layer.effect(ConversationStore, ConversationStorePostgres.make),
+  Layer.effect(SanctionStore, SanctionStorePostgres.make),
+  Layer.effect(StaffStore, StaffStorePostgres.make),
   Layer.effect(SavedPostStore, SavedPostStorePostgres.make),
   Layer.effect(ScheduledPostStore, ScheduledPostStorePostgres.make),
   Layer.effect(SignUpStore, SignUpStorePostgres.make),

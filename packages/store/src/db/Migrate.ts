@@ -46,6 +46,7 @@ import community from "./migrations/0058_community.ts"
 import signUp from "./migrations/0059_sign_up.ts"
 import loginMethods from "./migrations/0060_login_methods.ts"
 import reports from "./migrations/0061_reports.ts"
+import sanctions from "./migrations/0062_sanctions.ts"
 import quotes from "./migrations/0066_quotes.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
@@ -95,6 +96,7 @@ const migrations = {
   "0059_sign_up": signUp,
   "0060_login_methods": loginMethods,
   "0061_reports": reports,
+  "0062_sanctions": sanctions,
   "0066_quotes": quotes
 }
 

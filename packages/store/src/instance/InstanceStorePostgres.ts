@@ -1,5 +1,5 @@
 /** Roles, the owner's settings and set-up links in Postgres. */
-import * as Roles from "@rookery/domain/accounts/Roles"
+import type * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings } from "@rookery/domain/instance/InstanceSettings"
 import type { Options } from "@rookery/domain/instance/Options"
@@ -8,6 +8,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { operation } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import * as RoleWrites from "../sanctions/RoleWrites.ts"
 import * as DoctorKey from "./DoctorKey.ts"
 import type { InstanceStore, Reservation, SavedSettings } from "./InstanceStore.ts"
 
@@ -20,7 +21,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
    * committed.
    */
   const inTurn = <A>(name: string, step: Effect.Effect<A, SqlError.SqlError>) =>
-    operation(name, sql.withTransaction(Effect.andThen(sql`LOCK TABLE setup_links IN EXCLUSIVE MODE`, step)))
+    operation(name, sql.withTransaction(Effect.andThen(RoleWrites.lock(sql), step)))
 
   const settings = Effect.map(
     sql<Omit<SavedSettings, "changedAt"> & { changedAt: Date }>`
@@ -92,11 +93,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
   const hasOwner = Effect.map(sql`SELECT 1 FROM accounts WHERE role = 'owner' LIMIT 1`, isFound)
 
   const setRole = Effect.fnUntraced(function*(account: AccountId, wanted: Roles.Role) {
-    const { admin, role } = Roles.toStored(wanted)
-    const changed = yield* sql`
-      UPDATE accounts SET admin = ${admin}, role = ${role} WHERE id = ${account} AND NOT remote RETURNING 1`
-    if (isFound(changed) && wanted === "owner") yield* sql`DELETE FROM setup_links`
-    return isFound(changed)
+    const isOwn = isFound(yield* sql`SELECT 1 FROM accounts WHERE id = ${account} AND NOT remote`)
+    if (isOwn) yield* RoleWrites.setRole(sql, account, wanted, { by: null, reason: "" })
+    return isOwn
   })
 
   const addSetupLink = Effect.fnUntraced(function*(keyHash: string, validMillis: number) {

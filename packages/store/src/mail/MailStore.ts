@@ -19,6 +19,8 @@ export interface NewMail {
 export interface DueMail extends NewMail {
   /** Only in mails about sign-ups, which have kinds of their own (signUp/Addresses.ts). */
   readonly recipient?: string | null
+  /** The id of a sanction, only in mails about one. */
+  readonly about?: bigint | null
   readonly id: bigint
   /** Milliseconds since 1970. */
   readonly createdAt: number

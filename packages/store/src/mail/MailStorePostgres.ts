@@ -24,7 +24,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): MailStore["Service"] 
             SELECT id FROM mails WHERE attempt_at <= clock_timestamp() ORDER BY attempt_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
           )
           UPDATE mails m SET attempt_at = clock_timestamp() + ${claimMillis}::int * interval '1 millisecond' FROM due WHERE m.id = due.id
-          RETURNING m.id, m.kind, m.login, m.recipient, m.language, m.created_at AS "createdAt"`,
+          RETURNING m.id, m.kind, m.login, m.recipient, m.about, m.language, m.created_at AS "createdAt"`,
         (rows) => rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime() }))
       )
     ),

@@ -41,14 +41,25 @@ export class ModerationStore extends Context.Service<
   ModerationStore,
   ReportStore & {
     /**
-     * Suspends the account or ends its suspension. Leaves an outbox row that informs every front soon. The caller
-     * should also inform them at once.
+     * Suspends an account of any datacenter for good, as a sanction, or lifts its suspensions. Returns whether that
+     * changed anything.
+     */
+    readonly setSuspension: (
+      account: AccountId,
+      suspended: boolean,
+      audit: AuditInfo
+    ) => Effect.Effect<boolean, StoreError>
+    /**
+     * Hides an account of this datacenter without a sanction, as before its deletion, or ends its suspension. Leaves an
+     * outbox row that informs every front soon. The caller should also inform them at once.
      */
     readonly setSuspended: (
       account: AccountId,
       suspended: boolean,
       audit: AuditInfo
     ) => Effect.Effect<SuspensionResult, StoreError>
+    /** Asks the datacenter that owns a post to delete it. That one writes the log. */
+    readonly requestPostRemoval: (post: PostId, audit: AuditInfo) => Effect.Effect<void, StoreError>
     /** Returns the newest account first. `suspended` selects suspended accounts, the others, or (undefined) all. */
     readonly accounts: (suspended: boolean | undefined, query: CursorQuery) => Effect.Effect<
       ReadonlyArray<ModeratedAccount>,

@@ -7,6 +7,7 @@ import { operation, storable } from "../db/Statement.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as ReportStorePostgres from "../reports/ReportStorePostgres.ts"
+import * as SanctionWrites from "../sanctions/SanctionWrites.ts"
 import type { LogEntry, ModeratedAccount, ModerationStore, SuspensionResult } from "./ModerationStore.ts"
 
 type Store = ModerationStore["Service"]
@@ -67,6 +68,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
 
   return {
     ...ReportStorePostgres.make(sql),
+    setSuspension: (account, suspended, audit) =>
+      operation(
+        "ModerationStore.setSuspension",
+        sql.withTransaction(
+          suspended ? SanctionWrites.suspend(sql, account, audit) : SanctionWrites.lift(sql, account, "suspend", audit)
+        )
+      ),
+    requestPostRemoval: (post, { by, reason }) =>
+      operation(
+        "ModerationStore.requestPostRemoval",
+        Effect.asVoid(
+          sql`INSERT INTO post_removals VALUES (${post}, ${by}, ${storable(reason)}) ON CONFLICT DO NOTHING`
+        )
+      ),
     setSuspended: makeSuspension(sql),
     accounts: (suspended, query) =>
       operation(

@@ -29,6 +29,9 @@ interface RequestRow extends Omit<NotificationRequest, "notifications" | "create
   readonly updatedAt: Date
 }
 
+/** The SQL function `limited_verdict` has the same default. */
+const limitedByDefault = policyActions.indexOf("filter")
+
 const verdictOf = (number: number | null) => policyActions[number ?? 0]!
 
 const numberOf = (verdict: (typeof policyActions)[number] | undefined): number | null =>
@@ -74,7 +77,7 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
         notFollowers: verdictOf(row!.notFollowers),
         newAccounts: verdictOf(row!.newAccounts),
         privateMentions: verdictOf(row!.privateMentions),
-        limitedAccounts: verdictOf(row!.limitedAccounts),
+        limitedAccounts: verdictOf(row!.limitedAccounts ?? limitedByDefault),
         pendingRequests: Number(row!.pendingRequests),
         pendingNotifications: Number(row!.pendingNotifications)
       })
@@ -99,7 +102,7 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
       INSERT INTO notification_policies AS p
         (account, not_following, not_followers, new_accounts, private_mentions, limited_accounts)
       SELECT id, coalesce(${a}::int, 0), coalesce(${b}::int, 0), coalesce(${c}::int, 0), coalesce(${d}::int, 0),
-        coalesce(${e}::int, 0) FROM accounts WHERE id = ${account}
+        coalesce(${e}::int, ${limitedByDefault}::int) FROM accounts WHERE id = ${account}
       ON CONFLICT (account) DO UPDATE SET not_following = coalesce(${a}::int, p.not_following),
         not_followers = coalesce(${b}::int, p.not_followers), new_accounts = coalesce(${c}::int, p.new_accounts),
         private_mentions = coalesce(${d}::int, p.private_mentions),

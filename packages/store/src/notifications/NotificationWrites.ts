@@ -5,6 +5,7 @@
 import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { taskKinds } from "../outbox/OutboxTask.ts"
+import { isLimited } from "../sanctions/Restrictions.ts"
 
 /** Kind numbers for the column `kind` of the candidates. */
 export const notificationKind = {
@@ -25,6 +26,11 @@ const groupKey = `CASE c.kind
   WHEN ${notificationKind.reblog} THEN 'reblog-' || c.object || '-' || floor(extract(epoch FROM now()) / ${groupSeconds})
   WHEN ${notificationKind.follow} THEN 'follow-' || floor(extract(epoch FROM now()) / ${groupSeconds}) END`
 
+/** The policy for limited accounts. Like the other policies, it leaves alone what people have asked to hear of. */
+const limitedVerdict = `CASE
+  WHEN c.kind NOT IN (${notificationKind.update}, ${notificationKind.status}, ${notificationKind.poll})
+    AND ${isLimited("c.from_account")} THEN limited_verdict(c.account, c.from_account) END`
+
 /**
  * CTEs that create notifications. Put them after a comma into the `WITH` of the causing statement. `candidates` selects
  * rows `(account bigint, kind smallint, from_account bigint, object bigint, private boolean)`: the person to notify,
@@ -40,7 +46,8 @@ export const insertNotifications = (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
       FROM (SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private)) c
-      CROSS JOIN LATERAL notice_verdict(c.account, c.from_account, c.kind::smallint, c.private) AS v (verdict)
+      CROSS JOIN LATERAL notice_verdict(c.account, c.from_account, c.kind::smallint, c.private) AS usual (verdict)
+      CROSS JOIN LATERAL (SELECT greatest(usual.verdict, ${sql.literal(limitedVerdict)})) AS v (verdict)
       WHERE (c.account <> c.from_account OR c.kind = ${sql.literal(String(notificationKind.poll))}) AND v.verdict < 2
       ORDER BY c.account, c.kind, c.object, c.from_account
       ON CONFLICT (account, kind, object, from_account) DO UPDATE

@@ -37,6 +37,8 @@ export interface DuePost {
   readonly id: bigint
   readonly account: AccountId
   readonly draft: PostDraft
+  /** The staff has frozen the account, so the post must be refused. */
+  readonly isFrozen?: boolean
 }
 
 /** Days that a refused post is kept, so that its author can schedule it again. */

@@ -10,6 +10,7 @@ import { unusedHours } from "../media/AttachmentStore.ts"
 import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import { isFrozen } from "../sanctions/Restrictions.ts"
 import {
   type DuePost,
   type NewScheduledPost,
@@ -181,7 +182,7 @@ const forRunners = (sql: SqlClient.SqlClient) => {
         ), freed AS (
           UPDATE media m SET state = ${states.stored} FROM claimed c WHERE m.id = ANY(c.media) AND m.state = ${states.scheduled}
         )
-        SELECT id, account, draft FROM claimed`,
+        SELECT id, account, draft, ${sql.literal(isFrozen("claimed.account"))} AS "isFrozen" FROM claimed`,
       // During an upgrade, an older process may not understand a draft. Others then publish it.
       (rows) =>
         rows.filter(({ draft }) => isDraft(draft)).map((row): DuePost => ({ ...row, draft: draftOf(row.draft) }))

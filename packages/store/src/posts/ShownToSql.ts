@@ -7,6 +7,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
 import type { SqlClient, Statement } from "effect/sql"
 import { isMuteActive } from "../relations/RelationRules.ts"
+import { isLimited } from "../sanctions/Restrictions.ts"
 import type { ShownTo } from "./ShownTo.ts"
 
 /** Selects the local numbers of authors who are hidden from the viewer: a small set, which a statement reads once. */
@@ -82,6 +83,13 @@ const belongsInOwn = (sql: SqlClient.SqlClient, viewer: AccountId, place: Displa
     (${isWantedReply(sql, viewer)} AND ${matchesFollowOptions(sql, viewer)}) OR ${isInFollowedTag(sql, viewer)})`
   }))`
 
+/** Returns `AND …`: the author is not limited, or the post is for this viewer all the same. */
+const notWithheld = (sql: SqlClient.SqlClient, viewer: AccountId | undefined): Statement.Fragment =>
+  sql`AND (NOT ${sql.literal(isLimited("shown.author"))} ${
+    viewer === undefined ? sql`` : sql`OR shown.author = ${viewer} OR shown.visibility = 3 OR EXISTS (
+      SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.author AND f.active)`
+  })`
+
 /**
  * Returns `AND …`: the viewer may see the post whose id is in the column `id`. Empty without `to`. It uses scalar
  * subqueries, since with a join the planner may read all posts. Write `id` with its table, which must not be called
@@ -95,6 +103,7 @@ export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, i
     SELECT ${readable(sql, viewer, "shown", isOwn || place === "offered")} ${
       isOwn && viewer !== undefined ? belongsInOwn(sql, viewer, place) : sql``
     }
+      ${place === "offered" ? notWithheld(sql, viewer) : sql``}
       AND (shown.repost_of IS NULL OR (SELECT ${
         readable(sql, viewer, "original", place !== "named")
       } FROM posts original WHERE original.id = shown.repost_of))

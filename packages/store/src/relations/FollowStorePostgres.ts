@@ -6,6 +6,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation } from "../db/Statement.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
+import { isLimited } from "../sanctions/Restrictions.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
 import type { CursorQuery, FollowFlags, FollowResult, FollowStore, RelationRow } from "./FollowStore.ts"
 import { blockedBetween } from "./RelationRules.ts"
@@ -35,6 +36,9 @@ const refusalOf = (change: Change, state: StateRow | undefined): FollowResult =>
   return change.following && state.following >= Limits.followeesMax ? { _tag: "Full" } : { _tag: "Stale" }
 }
 
+/** Condition: the account `a` needs the approval of `b` to follow it. */
+const mustAsk = `(b.locked OR ${isLimited("a.id")})`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"] => {
   /**
    * Locks the reader row, then the edge, then the author row. The reader row has the expected version once it is
@@ -49,7 +53,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
           ${flagColumns(sql, input.flags ?? {})}
         FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
         WHERE a.id <> b.id AND a.disabled_at IS NULL
-          AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT b.locked AND NOT ${
+          AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT ${sql.literal(mustAsk)} AND NOT ${
             blockedBetween(sql, "a.id", "b.id")
           }
             AND fence.following < ${Limits.followeesMax}))
@@ -57,7 +61,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
       ), ${edgeChange(sql, input.following, input.claimMillis)}`
 
   /**
-   * Creates a follow request for a locked account. Checks the reader's version too, since a block raises the versions
+   * Creates a follow request, if one is needed. Checks the reader's version too, since a block raises the versions
    * of both sides.
    */
   const request = (input: Change) => sql`
@@ -68,7 +72,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): FollowStore["Service"
         INSERT INTO follow_requests AS q (account, target, account_no, target_no, reblogs, notify, languages)
         SELECT a.id, b.id, a.no, b.no, ${flagColumns(sql, input.flags ?? {})}
         FROM fence JOIN accounts a ON a.id = fence.account JOIN accounts b ON b.id = ${input.followee}
-        WHERE a.id <> b.id AND a.disabled_at IS NULL AND b.disabled_at IS NULL AND b.locked
+        WHERE a.id <> b.id AND a.disabled_at IS NULL AND b.disabled_at IS NULL AND ${sql.literal(mustAsk)}
           AND NOT ${blockedBetween(sql, "a.id", "b.id")}
           AND NOT EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active)
         ON CONFLICT DO NOTHING RETURNING account, target

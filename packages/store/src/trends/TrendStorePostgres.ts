@@ -7,6 +7,7 @@ import { SqlClient } from "effect/sql"
 import { float8s, int4s, int8s, operation, texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
 import { hasReplicas, preferReplica } from "../replicas/Routing.ts"
+import { isKeptOutOfTrends, isLimited } from "../sanctions/Restrictions.ts"
 import type { TrendingPost, TrendingTag, TrendRules, TrendStore } from "./TrendStore.ts"
 
 /** Maximum number of stored trends of each kind. */
@@ -67,7 +68,9 @@ const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLife
     ), used AS MATERIALIZED (
       SELECT r.tag, r.author, ((max(r.post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
       FROM recent r JOIN posts p ON p.id = r.post_id JOIN authors w ON w.account = r.author
-      WHERE p.deleted_at IS NULL AND NOT p.sensitive AND NOT w.disabled
+      WHERE p.deleted_at IS NULL AND NOT p.sensitive AND NOT w.disabled AND NOT ${
+        sql.literal(isKeptOutOfTrends("r.author"))
+      }
       GROUP BY r.tag, r.author
     )
     SELECT tag, count(*) AS accounts, sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
@@ -117,6 +120,7 @@ const postsWithInteractions = (
       WHERE r.likes + r.reposts >= ${accountsMin}
         AND p.deleted_at IS NULL AND p.visibility = 0 AND NOT p.sensitive AND p.spoiler = '' AND p.repost_of IS NULL
         AND (p.reply_to IS NULL OR p.reply_to_author = p.author) AND a.disabled_at IS NULL AND a.discoverable
+        AND NOT ${sql.literal(isKeptOutOfTrends("a.id"))}
     ), candidate AS MATERIALIZED (
       SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY community ORDER BY rank) AS rank_in_community FROM eligible) e
       WHERE rank <= ${
@@ -127,6 +131,7 @@ const postsWithInteractions = (
       SELECT count(DISTINCT m.account) FROM (
         SELECT account FROM likes WHERE post_id = c.id UNION ALL SELECT account FROM reposts WHERE post_id = c.id
       ) m JOIN authors w ON w.account = m.account WHERE m.account <> c.author AND NOT w.disabled
+        AND NOT ${sql.literal(isLimited("m.account"))}
     ) END AS accounts
     FROM candidate c`
 

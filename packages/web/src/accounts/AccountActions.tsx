@@ -13,6 +13,7 @@ import type { MenuItem } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { type ChangeRelation, useChangeRelation } from "../relations/useRelation.ts"
+import { useStaffItems } from "../sanctions/StaffItems.tsx"
 import { useWords, type Words } from "../words/Words.ts"
 
 const BlockDialog = lazy(() => import("../relations/BlockDialog.tsx"))
@@ -142,11 +143,15 @@ const useContextOf = (account: Account): Context | undefined => {
 /** Returns everything that one can do about a person. */
 export const useAccountItems = (account: Account): ReadonlyArray<MenuItem> => {
   const context = useContextOf(account)
-  return context === undefined ? [] : [...followItems(context), ...noteItems(context), ...distanceItems(context)]
+  const forStaff = useStaffItems(account)
+  return context === undefined
+    ? []
+    : [...followItems(context), ...noteItems(context), ...distanceItems(context), ...forStaff]
 }
 
 /** Returns the items for the menu of a post: to mute, block and report its author. A report names the post. */
 export const useAuthorItems = (post: Post): ReadonlyArray<MenuItem> => {
   const context = useContextOf(post.account)
-  return context === undefined ? [] : distanceItems({ ...context, post })
+  const forStaff = useStaffItems(post.account, post)
+  return context === undefined ? [] : [...distanceItems({ ...context, post }), ...forStaff]
 }

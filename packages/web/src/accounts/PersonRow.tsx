@@ -5,6 +5,7 @@ import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { pathOfAccount } from "../posts/Addresses.ts"
 import { FollowButton } from "../relations/FollowButton.tsx"
+import { StaffBadge } from "../sanctions/StaffBadge.tsx"
 
 interface PersonRowProps {
   readonly account: Account
@@ -21,7 +22,10 @@ export const PersonRow = ({ account, children, reason }: PersonRowProps): ReactN
       <bdi className="name">
         <Name account={account} />
       </bdi>
-      <span className="handle">@{account.acct}</span>
+      <span className="person-handle">
+        <span className="handle">@{account.acct}</span>
+        <StaffBadge account={account} />
+      </span>
     </a>
     {children ?? <FollowButton account={account} />}
     {reason !== undefined && <p className="person-reason quiet">{reason}</p>}

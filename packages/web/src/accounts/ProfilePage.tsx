@@ -19,6 +19,7 @@ import { directionOfHtml } from "../posts/Direction.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { FollowButton } from "../relations/FollowButton.tsx"
 import type { PageProps } from "../Routes.ts"
+import { StaffBadge } from "../sanctions/StaffBadge.tsx"
 import { Timeline } from "../timelines/Timeline.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -126,6 +127,8 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
             <Icon name="lock" />
           </span>
         )}
+        <StaffBadge account={account} />
+        {account.limited === true && <span className="tag">{words.moderation.limited}</span>}
         <Relation account={account} />
       </p>
       {account.note !== "" && (
@@ -168,6 +171,14 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
   const { data: account, error, refetch } = useQuery(accountQuery(useApi(), params["name"]!))
   if (isMissing(error)) return <Missing />
   if (account === undefined) return error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />
+  if (account.suspended === true) {
+    return (
+      <>
+        <PageHeader title={`@${account.acct}`} hasBack />
+        <Empty title={words.moderation.isSuspended} />
+      </>
+    )
+  }
   const asked = query.get("show")
   const show = isShow(asked) ? asked : "posts"
   const path = pathOfAccount(account)

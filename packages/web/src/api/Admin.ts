@@ -74,7 +74,7 @@ export interface ReportFilter {
 }
 
 /** Makes a list that loads page by page. Everything under `admin` loads again after an action. */
-const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
+export const listQuery = <T>(call: CallAdmin, path: string, filter: object) =>
   infiniteQueryOptions({
     queryKey: ["admin", path, filter],
     queryFn: ({ pageParam }): Promise<Page<T>> =>

@@ -1,4 +1,5 @@
 /** What the role of an account allows. */
+import type { Role } from "@rookery/domain/accounts/Roles"
 import type { mastodon } from "masto"
 
 type Own = mastodon.v1.CredentialAccount | undefined
@@ -15,3 +16,8 @@ export const isAdmin = (own: Own): boolean => hasAny(own, administrator)
 
 /** No permission tells owners from admins. */
 export const isOwner = (own: Own): boolean => own?.role.name === "Owner"
+
+const byName: Readonly<Record<string, Role>> = { Moderator: "moderator", Admin: "admin", Owner: "owner" }
+
+/** Returns the role of a `Role` entity. */
+export const roleOf = (role: { readonly name: string } | undefined): Role => byName[role?.name ?? ""] ?? "none"

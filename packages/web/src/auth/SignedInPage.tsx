@@ -1,4 +1,5 @@
 /** The page after the log-in: gets a token for the person, and opens the page that they wanted. */
+import { statusPath } from "@rookery/domain/sanctions/Sanctions"
 import { type ReactNode, useEffect, useState } from "react"
 import { makeApi } from "../api/ApiContext.ts"
 import { navigate } from "../navigation/History.ts"
@@ -8,9 +9,13 @@ import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
 import { add } from "./Accounts.ts"
 
+/** The status for a suspended or frozen person. */
+const locked = 423
+
 /** Exchanges the cookie of the log-in page for a token, and then opens the page that the person wanted. */
 const finish = async (next: string): Promise<void> => {
   const answer = await fetch("/log-in/token", { method: "POST" })
+  if (answer.status === locked) return location.replace(statusPath)
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
   const { access_token: token } = await answer.json() as { readonly access_token: string }
   const account = await makeApi(token).v1.accounts.verifyCredentials()

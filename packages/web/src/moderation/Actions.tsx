@@ -7,19 +7,25 @@ import { limitedTo } from "../LimitedTo.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { sanctions } from "../words/en/sanctions.ts"
 import { useWords } from "../words/Words.ts"
 
-interface Action {
+/** The request: a route below `/api/x/admin`, or a function that sends another one. */
+type Target =
+  | { readonly method?: "DELETE" | "POST"; readonly path: string }
+  | { readonly send: (reason: string) => Promise<unknown> }
+
+type Action = Target & {
   readonly title: string
   readonly hint?: string
-  readonly method?: "DELETE" | "POST"
-  /** Path of the route below `/api/x/admin`. */
-  readonly path: string
   readonly isDangerous?: boolean
   readonly onDone?: () => void
 }
 
-const ActionForm = ({ action, onClose }: { readonly action: Action; readonly onClose: () => void }): ReactNode => {
+export const ActionForm = (
+  { action, onClose }: { readonly action: Action; readonly onClose: () => void }
+): ReactNode => {
   const words = useWords()
   const call = useAdmin()
   const queries = useQueryClient()
@@ -27,7 +33,8 @@ const ActionForm = ({ action, onClose }: { readonly action: Action; readonly onC
     event.preventDefault()
     const reason = String(new FormData(event.currentTarget).get("reason")).trim()
     onClose()
-    call(action.method ?? "POST", action.path, { reason }).then(() => {
+    const sent = "send" in action ? action.send(reason) : call(action.method ?? "POST", action.path, { reason })
+    sent.then(() => {
       action.onDone?.()
       return queries.invalidateQueries({ queryKey: ["admin"] })
     }, () => say(words.notDone))
@@ -64,9 +71,7 @@ export const ActionButton = ({ action }: { readonly action: Action }): ReactNode
 export const SuspendButton = (
   { id, isSuspended }: { readonly id: string; readonly isSuspended: boolean }
 ): ReactNode => {
-  const { moderation: texts } = useWords()
-  const action = isSuspended
-    ? { title: texts.unsuspend, hint: texts.unsuspendHint, path: `accounts/${id}/unsuspend` }
-    : { title: texts.suspend, hint: texts.suspendHint, path: `accounts/${id}/suspend`, isDangerous: true }
-  return <ActionButton action={action} />
+  const texts = useTexts("sanctions", sanctions)
+  const title = isSuspended ? texts.lift.unsuspend : texts.impose.suspend
+  return <ActionButton action={{ title, path: `accounts/${id}/${isSuspended ? "unsuspend" : "suspend"}` }} />
 }

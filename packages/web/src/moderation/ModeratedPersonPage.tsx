@@ -10,13 +10,13 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import type { PageProps } from "../Routes.ts"
+import { AccountSanctions } from "../sanctions/AccountSanctions.tsx"
+import { SanctionButton } from "../sanctions/SanctionButton.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { SuspendButton } from "./Actions.tsx"
 import { ForModerators } from "./ForModerators.tsx"
 import { LogRow } from "./LogRow.tsx"
 import { ReportRow } from "./ReportRow.tsx"
-import { roleLabel, useMaySuspend } from "./Staff.ts"
 
 const History = ({ id }: { readonly id: string }): ReactNode => {
   const { moderation: texts } = useWords()
@@ -49,8 +49,6 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
   const { code, words } = useLocale()
   const texts = words.moderation
   const { account, createdAt, email, id, suspendedAt } = found
-  const role = roleLabel(found, words)
-  const maySuspend = useMaySuspend(found)
   const facts = [
     [texts.email, email],
     [texts.joined, Times.full(Date.parse(createdAt), code)],
@@ -58,8 +56,8 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
   ] as const
   return (
     <>
-      <PersonRow account={account} {...(role === undefined ? {} : { reason: role })}>
-        {maySuspend ? <SuspendButton id={id} isSuspended={suspendedAt !== null} /> : <span />}
+      <PersonRow account={account}>
+        <SanctionButton account={account} />
       </PersonRow>
       <section className="setting">
         <dl className="profile-fields facts">
@@ -74,6 +72,7 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
         </dl>
         <ResetFactors id={id} />
       </section>
+      <AccountSanctions id={id} />
       <History id={id} />
     </>
   )

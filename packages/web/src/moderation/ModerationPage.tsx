@@ -1,5 +1,6 @@
 /** Reports, people, and the log of what moderators did. */
 import { Name } from "../community/CustomEmoji.tsx"
+import { Appeals, AppealsLabel } from "../sanctions/Appeals.tsx"
 import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useInfiniteQuery } from "@tanstack/react-query"
@@ -16,7 +17,7 @@ import { LogRow } from "./LogRow.tsx"
 import { ReportRow } from "./ReportRow.tsx"
 import { roleLabel } from "./Staff.ts"
 
-const shows = ["open", "resolved", "people", "log"] as const
+const shows = ["open", "resolved", "appeals", "people", "log"] as const
 type Show = (typeof shows)[number]
 
 const Reports = ({ resolved }: { readonly resolved: boolean }): ReactNode => {
@@ -95,6 +96,7 @@ const Log = (): ReactNode => {
 const contents: Readonly<Record<Show, () => ReactNode>> = {
   open: () => <Reports resolved={false} />,
   resolved: () => <Reports resolved />,
+  appeals: () => <Appeals />,
   people: () => <People />,
   log: () => <Log />
 }
@@ -114,7 +116,7 @@ export default function ModerationPage({ query }: PageProps): ReactNode {
               href={one === "open" ? "/moderation" : `/moderation?show=${one}`}
               aria-current={one === show ? "page" : undefined}
             >
-              {texts.show[one]}
+              {one === "appeals" ? <AppealsLabel /> : texts.show[one]}
             </a>
           ))}
         </nav>

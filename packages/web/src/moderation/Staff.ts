@@ -1,21 +1,16 @@
-/** What the moderation pages show and offer for members of the staff. */
+/** What the moderation pages show for members of the staff. */
 import * as Roles from "@rookery/domain/accounts/Roles"
 import type { ModeratedAccount } from "../api/Admin.ts"
-import { isAdmin } from "../auth/Roles.ts"
-import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import { roleOf } from "../auth/Roles.ts"
+import { useOwnRole } from "../sanctions/useOwnRole.ts"
 import type { Words } from "../words/Words.ts"
-
-const roleOf = ({ role }: ModeratedAccount): Roles.Role =>
-  Roles.all.find((one) => one === role.name.toLowerCase()) ?? "none"
 
 /** Undefined for ordinary members. */
 export const roleLabel = (account: ModeratedAccount, words: Words): string | undefined => {
-  const role = roleOf(account)
+  const role = roleOf(account.role)
   return role === "none" ? undefined : words.setup.roles[role]
 }
 
 /** Whether the viewer may suspend the account, or end its suspension. */
-export const useMaySuspend = (account: ModeratedAccount | undefined): boolean => {
-  const viewer = isAdmin(useOwnAccount().data) ? "admin" : "moderator"
-  return account !== undefined && Roles.maySetSuspended(viewer, roleOf(account), account.suspendedAt === null)
-}
+export const useMaySuspend = (account: ModeratedAccount | undefined): boolean =>
+  Roles.maySanction(useOwnRole(), roleOf(account?.role))

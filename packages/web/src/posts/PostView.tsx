@@ -8,6 +8,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { Time } from "../parts/Time.tsx"
 import { PollView } from "../polls/PollView.tsx"
 import { QuoteView } from "../quotes/QuoteView.tsx"
+import { StaffBadge } from "../sanctions/StaffBadge.tsx"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./Addresses.ts"
 import { directionOf } from "./Direction.ts"
@@ -88,6 +89,7 @@ const Byline = ({ post }: { readonly post: Post }): ReactNode => {
         <Time at={post.createdAt} />
       </a>
       {editedAt && <a className="post-time" href={`${pathOfPost(post)}/edits`}>{words.edited}</a>}
+      <StaffBadge account={account} />
     </header>
   )
 }

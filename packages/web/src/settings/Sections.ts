@@ -1,7 +1,8 @@
 /** The sections of the settings. To add one, write its component and add it to `sections`. */
 import { type ComponentType, lazy } from "react"
-import { isOwner } from "../auth/Roles.ts"
+import { isAdmin, isOwner } from "../auth/Roles.ts"
 import { textsOf } from "../words/Areas.ts"
+import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
 import type { OwnAccount } from "./useOwnAccount.ts"
@@ -72,6 +73,19 @@ export const sections: ReadonlyArray<Section> = [
     title: (words) => textsOf(words, "secondFactor", secondFactor).title,
     hint: (words) => textsOf(words, "secondFactor", secondFactor).hint,
     Content: lazy(() => import("../logIn/SecuritySection.tsx"))
+  },
+  {
+    name: "sanctions",
+    title: (words) => textsOf(words, "sanctions", sanctions).title,
+    hint: (words) => textsOf(words, "sanctions", sanctions).hint,
+    Content: lazy(() => import("../sanctions/OwnSanctions.tsx"))
+  },
+  {
+    name: "roles",
+    title: (words) => textsOf(words, "sanctions", sanctions).staff,
+    hint: (words) => textsOf(words, "sanctions", sanctions).staffHint,
+    Content: lazy(() => import("../sanctions/StaffSection.tsx")),
+    may: isAdmin
   },
   {
     name: "server",

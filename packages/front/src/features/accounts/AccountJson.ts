@@ -75,6 +75,8 @@ const roles: Readonly<
   owner: { id: "4", name: "Owner", permissions: may.administrator }
 }
 
+export const roleIdOf = (role: Roles.Role): string => roles[role].id
+
 /** The `Role` entity. */
 export const roleOf = (row: AccountRow) => {
   const role = Roles.of(row)
@@ -138,6 +140,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     statuses_count: row.statuses,
     last_status_at: row.lastStatusAt === null ? null : dayOf(row.lastStatusAt),
     moved: null,
+    ...(row.limited === true ? { limited: true } : {}),
     roles: badgesOf(row),
     emojis: Emoji.of(addresses, row, textsOf),
     fields: row.fields.map(({ name, value }) => ({ name, value: TextHtml.linkify(value, names), verified_at: null }))

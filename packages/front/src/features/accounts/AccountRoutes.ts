@@ -35,7 +35,7 @@ const lookup = (deps: Needs) => {
       const { acct = "" } = yield* decodeLookup(request.fields)
       const name = localName(acct, host)
       const row = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
-      if (row === undefined) return yield* Effect.fail(notFound())
+      if (row === undefined || row.pending === true) return yield* Effect.fail(notFound())
       return Answer.json(AccountJson.entity(row, deps.settings))
     }))
 }
@@ -56,7 +56,9 @@ const one = (deps: Needs) =>
   route("GET", "/api/v1/accounts/:id", optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const id = yield* Input.accountId(request.params[0]!)
-      const answer = Answer.json(AccountJson.entity(yield* anyAccount(deps, id), deps.settings))
+      const row = yield* anyAccount(deps, id)
+      if (row.pending === true) return yield* Effect.fail(notFound())
+      const answer = Answer.json(AccountJson.entity(row, deps.settings))
       return EdgeCaching.cacheable(request, deps.settings.limits, answer)
     }))
 

@@ -1,5 +1,6 @@
 /** The OAuth page where a person logs in and then allows or denies an app. It works without scripts. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import { statusPath } from "@rookery/domain/sanctions/Sanctions"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
@@ -66,7 +67,13 @@ const show = (
   const words = wordsFor(request)
   const ways = OtherWays.links(deps, request, AuthorizePages.addressOf(authRequest))
   return browser.account === undefined || authRequest.forceLogin
-    ? Effect.succeed(AuthorizePages.login(deps.settings, authRequest, browser, { ways }, words))
+    ? Effect.map(
+      BrowserSession.lockedOut(deps, browser),
+      (lockedOut) =>
+        lockedOut === undefined || authRequest.forceLogin
+          ? AuthorizePages.login(deps.settings, authRequest, browser, { ways }, words)
+          : goTo(statusPath)
+    )
     : Effect.map(
       activeAccount(deps, browser.account),
       (row) => AuthorizePages.consent(deps.settings, authRequest, browser, row.username, words)

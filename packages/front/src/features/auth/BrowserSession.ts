@@ -76,6 +76,12 @@ export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSessio
     return Effect.map(deps.oauth.login(Secrets.digest(secret)), (account) => ({ secret, device, account, headers: [] }))
   })
 
+/** Returns who has logged in with this browser, but is suspended or frozen. They may only see why, and appeal. */
+export const lockedOut = (deps: Needs, browser: BrowserSession): Effect.Effect<AccountId | undefined, StoreError> =>
+  browser.account === undefined && browser.headers.length === 0
+    ? deps.oauth.lockedOutLogin(Secrets.digest(browser.secret))
+    : Effect.succeed(undefined)
+
 export const csrfToken = (browser: BrowserSession): string => Secrets.digest(`form of ${browser.secret}`)
 
 /**

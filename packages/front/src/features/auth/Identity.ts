@@ -15,7 +15,7 @@ export interface Identity {
   readonly scopes: ReadonlySet<string>
   /** Undefined if the token belongs to a program. */
   readonly account: Account | undefined
-  /** Whether the person is suspended. The token then allows nothing. */
+  /** Whether the person is suspended or frozen. The token then allows only appeals. */
   readonly suspended: boolean
   /** Set for a pending account. `suspended` is then true, too. */
   readonly waitsFor?: WaitsFor | undefined

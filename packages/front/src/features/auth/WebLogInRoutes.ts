@@ -9,6 +9,7 @@ import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
+import { evenLockedOut } from "../../http/Authorize.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as OtherWays from "../logIn/OtherWays.ts"
@@ -21,7 +22,7 @@ import * as AuthChanges from "./AuthChanges.ts"
 import { goTo, headersOf, problemOf, textOf } from "./AuthorizeRoutes.ts"
 import * as BrowserSession from "./BrowserSession.ts"
 import { deviceName } from "./DeviceName.ts"
-import { logIn } from "./passwords/LogIn.ts"
+import { lockedOut, logIn } from "./passwords/LogIn.ts"
 import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
 import { giveToken } from "./TokenRoutes.ts"
 import { wordsFor } from "./words/Words.ts"
@@ -142,7 +143,9 @@ const exchange = (deps: Needs) =>
         if (!isFromOwnPage(deps, request)) {
           return yield* Effect.fail(forbidden("Only this server's own pages can get a token here"))
         }
-        const { account } = yield* BrowserSession.read(deps, request)
+        const browser = yield* BrowserSession.read(deps, request)
+        if ((yield* BrowserSession.lockedOut(deps, browser)) !== undefined) return yield* Effect.fail(lockedOut(423))
+        const { account } = browser
         const app = yield* deps.oauth.appByClientId(webAppClientId)
         if (account === undefined || app === undefined) return yield* Effect.fail(unauthorized("Log in first"))
         return Answer.json(
@@ -165,5 +168,5 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   ...logInPages(deps).map(core),
   ...SignUpPageRoutes.routes(deps, { nextOf, welcome: (next, headers) => enter(firstSteps(next), headers) }),
   core(withRateClass("log-in", exchange(deps))),
-  logOut(deps)
+  evenLockedOut(logOut(deps))
 ]

@@ -83,7 +83,7 @@ const find = (deps: Needs, me: Account, limit: number) =>
     const open = new Map([...rows].filter(([, row]) => !row.hideCollections))
     return suggested.flatMap(({ followedBy, no, reason }): ReadonlyArray<Found> => {
       const row = rows.get(no)
-      return row === undefined || !row.discoverable || !strangers.has(row.id)
+      return row === undefined || !row.discoverable || row.limited === true || !strangers.has(row.id)
         ? []
         : [{ row, reason, followedBy: FollowGraph.withAccounts(followedBy, open) }]
     }).slice(0, limit)

@@ -73,7 +73,9 @@ const findOwner = (deps: Needs, request: Request, words: Words, name: string, de
     const password = textOf(request.fields["password"])
     const attempt = { way: "page", address: request.address(), name, password, device, isGone: request.isGone } as const
     const otp = textOf(request.fields["otp"])
-    return (yield* logIn(deps, { ...attempt, otp })) ?? (yield* Effect.fail(invalid(words.wrongPassword)))
+    const owner = yield* logIn(deps, { ...attempt, otp })
+    if (owner !== undefined && !(yield* deps.oauth.isLockedOut(owner))) return owner
+    return yield* Effect.fail(invalid(words.wrongPassword))
   })
 
 /** Says what is wrong with the account: beside its fields, or above the form. */

@@ -1,6 +1,7 @@
 /** Mails that the server sends. Other features queue them. */
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { MailStore } from "@rookery/store/mail/MailStore"
+import { SanctionStore } from "@rookery/store/sanctions/SanctionStore"
 import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -15,11 +16,19 @@ export interface Shared {
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature & { readonly shared: Shared }, never, MailStore | OAuthStore | Scope.Scope | SignUpStore> =>
+): Effect.Effect<
+  Feature & { readonly shared: Shared },
+  never,
+  MailStore | OAuthStore | SanctionStore | Scope.Scope | SignUpStore
+> =>
   Effect.gen(function*() {
     const { mail } = deps.settings
     const mails = yield* MailStore
     const signUps = yield* SignUpStore
-    const mailSender = mail && (yield* MailSender.start({ ...deps, mails, signUps, oauth: yield* OAuthStore }, mail))
+    const mailSender = mail &&
+      (yield* MailSender.start(
+        { ...deps, mails, signUps, sanctions: yield* SanctionStore, oauth: yield* OAuthStore },
+        mail
+      ))
     return { shared: { mails, mailSender } }
   })

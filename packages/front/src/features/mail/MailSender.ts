@@ -6,6 +6,7 @@ import * as Logs from "@rookery/observe/Logs"
 import type { Credentials } from "@rookery/store/accounts/AccountStore"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { DueMail, MailStore } from "@rookery/store/mail/MailStore"
+import type { SanctionStore } from "@rookery/store/sanctions/SanctionStore"
 import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Latch, type Scope } from "effect"
@@ -13,6 +14,7 @@ import type { Deps } from "../../Deps.ts"
 import { forgotPath } from "../auth/AuthorizePages.ts"
 import * as ResetLink from "../auth/passwords/ResetLink.ts"
 import type { DatacenterUnreachable } from "../auth/Registry.ts"
+import * as SanctionTexts from "../sanctions/SanctionTexts.ts"
 import * as SignUpMails from "../signUp/SignUpMails.ts"
 import { textOf } from "./MailTexts.ts"
 import type * as Smtp from "./Smtp.ts"
@@ -20,6 +22,7 @@ import type * as Smtp from "./Smtp.ts"
 interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
   readonly oauth: OAuthStore["Service"]
   readonly mails: MailStore["Service"]
+  readonly sanctions?: SanctionStore["Service"]
   readonly signUps?: SignUpStore["Service"]
 }
 
@@ -66,9 +69,21 @@ const deliver = (
     return found.disabledAt === null ? write(deps, send, mail, found) : Effect.void
   })
 
+/** Suspended people get this mail too. */
+const tellOfSanction = ({ accounts, sanctions, settings }: Needs, send: Send, mail: DueMail, id: bigint) =>
+  Effect.gen(function*() {
+    const [sanction] = sanctions === undefined ? [] : yield* sanctions.byIds([id])
+    const found = yield* accounts.credentials(mail.login)
+    if (sanction === undefined || found?.id !== sanction.account || found.email === null) return
+    const { body, subject } = SanctionTexts.mailOf(sanction, mail.language, found.username, settings)
+    yield* send({ to: found.email, subject, text: `${body}\n`, server: settings.title })
+  })
+
 const deliverAnyKind = (deps: Needs, send: Send, mail: DueMail): ReturnType<typeof deliver> =>
   deps.signUps !== undefined && SignUpMails.isAboutSignUp(mail.kind)
     ? Effect.flatMap(SignUpMails.write(deps.signUps, deps.settings, mail), (made) => made ? send(made) : Effect.void)
+    : typeof mail.about === "bigint"
+    ? tellOfSanction(deps, send, mail, mail.about)
     : deliver(deps, send, mail)
 
 const process = (deps: Needs, send: Send, mail: DueMail): Effect.Effect<void> =>

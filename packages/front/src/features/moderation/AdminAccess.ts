@@ -1,11 +1,13 @@
 /** Helpers for admin routes: access checks, and the reason that an admin gives for an action. */
 import * as Roles from "@rookery/domain/accounts/Roles"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Moderation from "@rookery/domain/moderation/Moderation"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { forbidden, invalid } from "../../http/Errors.ts"
+import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, documented, type Handler, personal, type Request, type Route, type RouteDoc } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -41,6 +43,17 @@ export const staffRoute = (
     }))),
   role: needed
 })
+
+/** Fails with 403 if the account has a higher role than the one who acts. */
+export const requireRank = (
+  deps: Pick<Deps, "accounts">,
+  role: Roles.Role,
+  account: AccountId
+): Effect.Effect<void, ApiError | StoreError> =>
+  Effect.flatMap(
+    deps.accounts.byIds([account]),
+    ([row]) => row === undefined || Roles.mayActOn(role, Roles.of(row)) ? Effect.void : Effect.fail(notAllowed)
+  )
 
 /** Makes Rookery's own routes for the staff, below `/api/x/admin/`. */
 export const forRole =

@@ -1,5 +1,6 @@
 /** Admin routes for accounts and posts. They are Rookery's own addition to the API. */
 import * as Roles from "@rookery/domain/accounts/Roles"
+import type { Post } from "@rookery/domain/posts/Post"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { ModeratedAccount, ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -12,8 +13,8 @@ import type { Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
-import { anyAccount } from "../RouteSteps.ts"
-import { actOf, moderating, notAllowed, reasonField } from "./AdminAccess.ts"
+import { anyAccount, found } from "../RouteSteps.ts"
+import { actOf, moderating, notAllowed, reasonField, requireRank } from "./AdminAccess.ts"
 import { linkOf } from "./AdminReportRoutes.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "reader" | "settings" | "tokens"> {
@@ -35,7 +36,7 @@ const entity = (deps: Needs, { email, openReports }: ModeratedAccount, row: Acco
     created_at: account.created_at,
     admin: row.admin,
     role: AccountJson.roleOf(row),
-    suspended_at: row.disabledAt === null ? null : new Date(row.disabledAt).toISOString(),
+    suspended_at: row.disabledAt === null || row.pending === true ? null : new Date(row.disabledAt).toISOString(),
     open_reports: openReports,
     account
   }
@@ -104,31 +105,45 @@ const read = (deps: Needs) =>
 const setSuspended = (deps: Needs, suspended: boolean) =>
   moderating(deps, "POST", `accounts/:id/${suspended ? "suspend" : "unsuspend"}`, "admin:write:accounts", {
     summary: suspended
-      ? "Suspend an account. It cannot log in, and its profile, its posts and their reposts are hidden. Only admins suspend moderators, and only the terminal suspends admins and owners"
+      ? "Suspend an account of a lower role for good. It cannot be used, and its profile, its posts and their reposts are hidden"
       : "End a suspension. Everything is visible again",
     fields: reasonField,
     answer
   }, (request, me, role) =>
     Effect.gen(function*() {
       const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
-      if (!Roles.maySetSuspended(role, Roles.of(row), suspended)) return yield* Effect.fail(notAllowed)
-      yield* deps.moderation.setSuspended(row.id, suspended, yield* actOf(request, me))
+      const may = suspended ? Roles.maySanction : Roles.mayLift
+      if (row.id === me.id || row.pending === true || !may(role, Roles.of(row))) return yield* Effect.fail(notAllowed)
+      yield* deps.moderation.setSuspension(row.id, suspended, yield* actOf(request, me))
       yield* AccountChanges.access(deps, row)
       return yield* shown(deps, row.id)
     }))
 
+const withText = (deps: Needs, post: Post) =>
+  Effect.gen(function*() {
+    const bytes = yield* deps.reader.presentOne(undefined, yield* deps.hydration.fromPost(post))
+    return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
+  })
+
 const removePost = (deps: Needs) =>
   moderating(deps, "DELETE", "posts/:id", "admin:write", {
-    summary: "Delete anybody's post, with its reposts",
+    summary: "Delete a post, with its reposts, unless its author has a higher role",
     fields: reasonField,
     answer: "The deleted `Status`, with its `text`"
-  }, (request, me) =>
+  }, (request, me, role) =>
     Effect.gen(function*() {
       const { by, reason } = yield* actOf(request, me)
-      const post = yield* deps.calls.moderate(yield* Input.postId(request.params[0]!), by!, reason)
+      const id = yield* Input.postId(request.params[0]!)
+      const [item] = yield* deps.hydration.posts([id])
+      const { author, rendered } = yield* found(item)
+      yield* requireRank(deps, role, author.row.id)
+      if (author.row.remote) {
+        yield* deps.moderation.requestPostRemoval(id, { by, reason })
+        return yield* withText(deps, rendered.post)
+      }
+      const post = yield* deps.calls.moderate(id, by!, reason)
       PostChanges.removed(deps, post)
-      const bytes = yield* deps.reader.presentOne(undefined, yield* deps.hydration.fromPost(post))
-      return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
+      return yield* withText(deps, post)
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

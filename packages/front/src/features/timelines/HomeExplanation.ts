@@ -98,6 +98,7 @@ export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, rea
     deleted: "the post does not exist, or it reposts one that does not",
     not_followed: `${reader} follows neither ${by} nor a hashtag of the post`,
     author_suspended: "its author is suspended",
+    author_limited: "its author is limited",
     blocked: `${reader} and its author have a block between them`,
     visibility: `${by} wrote it for followers, or for the people whom it mentions`,
     muted: `${reader} mutes its author`,

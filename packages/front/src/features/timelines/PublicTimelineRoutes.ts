@@ -13,6 +13,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { optional, type Request, type Route, route } from "../../http/Route.ts"
 import type { Page, SkeletonRead } from "../../read/Reader.ts"
+import { isPromoted } from "../../read/Rules.ts"
 import { addressOf, tagList, tagNamed, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import type { PublicTimelineReads } from "./PublicTimelineReads.ts"
@@ -94,7 +95,8 @@ const publicTimeline = (deps: Needs) =>
       const page = yield* deps.reader.readPage({
         viewer: viewerOf(request),
         context: "offered",
-        skeleton: idsOf(deps, PublicTimelines.publicTimeline, input)
+        skeleton: idsOf(deps, PublicTimelines.publicTimeline, input),
+        belongs: isPromoted
       }, Input.pageBounds(input))
       return yield* answer(deps, request, page)
     }))
@@ -118,11 +120,13 @@ const hashtagTimeline = (deps: Needs) =>
           viewer,
           context: "offered",
           skeleton: idsOf(deps, PublicTimelines.ofTag(tag), input),
-          belongs: (item) => item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
+          belongs: (item) =>
+            isPromoted(item) && item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
         }, bounds)
         : yield* deps.reader.readPage({
           viewer,
           context: "offered",
+          belongs: isPromoted,
           skeleton: filtered(
             deps,
             input,

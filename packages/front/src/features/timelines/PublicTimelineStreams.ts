@@ -161,7 +161,10 @@ const apply = (deps: PublicTimelineDeps, event: PublicTimelineEvent): Effect.Eff
   if (kind === "delete") return Effect.sync(() => send(deps, [...found], Frames.deleted(id)))
   return Effect.flatMap(
     deps.hydration.posts([id]),
-    ([item]) => item === undefined ? Effect.void : sendStatus(deps, wanting(item, found), kind, item)
+    ([item]) =>
+      item === undefined || (event.people.length === 0 && !Rules.isPromoted(item))
+        ? Effect.void
+        : sendStatus(deps, wanting(item, found), kind, item)
   )
 }
 

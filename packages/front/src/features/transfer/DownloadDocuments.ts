@@ -85,6 +85,10 @@ export const followedHashtags = listing(async function*({ read }: Sources) {
   }
 })
 
+export const sanctions = listing(async function*({ read }: Sources) {
+  for await (const page of pagesOf<object>(read, "/api/x/sanctions?limit=40")) yield itemsOf(page)
+})
+
 export const featuredAccounts = listing(async function*(sources: Sources) {
   for await (const page of pagesOf<Person>(sources.read, "/api/v1/endorsements?limit=80")) {
     yield itemsOf(page.map(({ acct }) => ({ account: addressOf(sources, acct) })))

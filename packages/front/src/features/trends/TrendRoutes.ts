@@ -34,8 +34,10 @@ const pageOf = <E>(deps: Needs, request: Request, ids: Effect.Effect<ReadonlyArr
     const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 20, 40)
     const viewer = viewerOf(request)
     const shown = yield* deps.reader.visible(viewer, yield* ids, "offered")
-    // Posts may have been edited after the trends were computed.
-    const page = shown.filter(({ rendered: { post } }) => !post.sensitive && post.spoiler === "").slice(
+    // Posts may have been edited, and authors sanctioned, after the trends were computed.
+    const page = shown.filter(({ author: { row }, rendered: { post } }) =>
+      !post.sensitive && post.spoiler === "" && row.limited !== true && row.sensitized !== true
+    ).slice(
       offset,
       offset + limit
     )

@@ -1,2 +1,65 @@
 /** Texts about roles, sanctions and appeals. */
-export const sanctions = {}
+export const sanctions = {
+  kinds: {
+    none: { title: "تحذير", effect: "يعمل الحساب كالمعتاد." },
+    sensitive: { title: "وُسمت الوسائط بأنها حساسة", effect: "تُخفى صور الحساب ومقاطعه خلف تحذير." },
+    silence: {
+      title: "الحساب مقيَّد",
+      effect: "لا يرى منشورات الحساب في الخطوط الزمنية والمحادثات والبحث إلا متابعوه. وتحتاج متابعاته الجديدة إلى موافقة."
+    },
+    disable: { title: "الحساب مجمَّد", effect: "لا يمكن استخدام الحساب. ويبقى ملفه ومنشوراته ظاهرة." },
+    suspend: { title: "الحساب معلَّق", effect: "لا يمكن استخدام الحساب، وملفه ومنشوراته مخفية." }
+  },
+  appeals: { pending: "الطعن في انتظار القرار", approved: "قُبل الطعن", rejected: "رُفض الطعن" },
+  title: "حالة الحساب",
+  none: "لا توجد تحذيرات أو عقوبات",
+  until: (time: string) => `حتى ${time}`,
+  forGood: "بلا تاريخ انتهاء",
+  ended: "انتهت",
+  lifted: "رُفعت",
+  rules: "القواعد المعنية:",
+  appealLabel: "لماذا ينبغي رفع هذا الإجراء؟ يمكنك الطعن مرة واحدة.",
+  appeal: "إرسال الطعن",
+  hint: "التحذيرات والعقوبات والطعون",
+  post: (number: string) => `المنشور ${number}`,
+  report: "البلاغ",
+  sanctions: "العقوبات",
+  sanction: "تحذير أو تقييد",
+  sanctionOf: (name: string) => `تحذير أو تقييد ⁨${name}⁩`,
+  open: "فتح في الإشراف",
+  action: "الإجراء",
+  duration: "المدة",
+  message: "رسالة إلى الشخص",
+  imposed: (name: string) => `تم. سيصل إشعار إلى ⁨${name}⁩.`,
+  impose: {
+    none: "تحذير",
+    sensitive: "وسم الوسائط بأنها حساسة",
+    silence: "تقييد",
+    disable: "تجميد",
+    suspend: "تعليق"
+  },
+  lift: {
+    unsensitive: "إلغاء وسم الوسائط",
+    unsilence: "رفع التقييد",
+    enable: "إنهاء التجميد",
+    unsuspend: "إنهاء التعليق"
+  },
+  deleteAccount: "حذف الحساب",
+  deleteAccountHint: "سيُحذف الحساب وكل منشوراته. لا يمكن التراجع عن ذلك.",
+  appealsTab: "الطعون",
+  noAppeals: "لا توجد طعون مفتوحة",
+  approve: "قبول الطعن",
+  approveHint: "ستُرفع العقوبة.",
+  reject: "رفض الطعن",
+  staff: "الأدوار",
+  staffHint: "المشرفون والمديرون والمالكون",
+  username: "اسم المستخدم",
+  role: "الدور",
+  member: "عضو",
+  setRole: "تعيين الدور",
+  rights: {
+    moderator: "يعالج البلاغات والطعون، ويحذف المنشورات، ويعاقب الأعضاء.",
+    admin: "ويعيّن أيضًا المشرفين ويعاقبهم، ويكتب القواعد، ويحذف الحسابات المعلّقة.",
+    owner: "ويغيّر أيضًا إعدادات الخادم ويمنح أي دور. ولا يمكن لمالك أن يعزل مالكًا آخر."
+  }
+}

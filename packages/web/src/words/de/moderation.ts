@@ -19,10 +19,8 @@ export const moderation = {
   resolved: "Erledigt",
   resolve: "Erledigen",
   reopen: "Wieder öffnen",
-  suspend: "Sperren",
-  suspendHint: "Das Konto kann sich nicht anmelden, und alles davon ist verborgen. Du kannst das jederzeit aufheben.",
-  unsuspend: "Sperre aufheben",
-  unsuspendHint: "Alles von diesem Konto ist wieder sichtbar.",
+  isSuspended: "Dieses Konto ist gesperrt",
+  limited: "Von der Moderation eingeschränkt",
   suspended: "Gesperrt",
   deletePost: "Beitrag löschen",
   deletePostHint:

@@ -1,2 +1,80 @@
 /** Texts about roles, sanctions and appeals. */
-export const sanctions = {}
+export const sanctions = {
+  kinds: {
+    none: { title: "Verwarnung", effect: "Das Konto funktioniert wie bisher." },
+    sensitive: {
+      title: "Medien als heikel markiert",
+      effect: "Bilder und Videos des Kontos stehen hinter einer Warnung."
+    },
+    silence: {
+      title: "Konto eingeschränkt",
+      effect:
+        "Nur Follower sehen die Beiträge des Kontos in Timelines, Threads und der Suche. Neues Folgen muss bestätigt werden."
+    },
+    disable: {
+      title: "Konto eingefroren",
+      effect: "Das Konto kann nicht benutzt werden. Profil und Beiträge bleiben sichtbar."
+    },
+    suspend: {
+      title: "Konto gesperrt",
+      effect: "Das Konto kann nicht benutzt werden, Profil und Beiträge sind verborgen."
+    }
+  },
+  appeals: {
+    pending: "Der Einspruch wartet auf eine Entscheidung",
+    approved: "Dem Einspruch wurde stattgegeben",
+    rejected: "Der Einspruch wurde abgelehnt"
+  },
+  title: "Kontostatus",
+  none: "Keine Verwarnungen oder Sanktionen",
+  until: (time: string) => `Bis ${time}`,
+  forGood: "Unbefristet",
+  ended: "Beendet",
+  lifted: "Aufgehoben",
+  rules: "Betroffene Regeln:",
+  appealLabel: "Warum sollte das aufgehoben werden? Du kannst einmal Einspruch einlegen.",
+  appeal: "Einspruch senden",
+  hint: "Verwarnungen, Sanktionen und Einsprüche",
+  post: (number: string) => `Beitrag ${number}`,
+  report: "Meldung",
+  sanctions: "Sanktionen",
+  sanction: "Verwarnen oder einschränken",
+  sanctionOf: (name: string) => `${name} verwarnen oder einschränken`,
+  open: "In der Moderation öffnen",
+  action: "Maßnahme",
+  duration: "Dauer",
+  message: "Nachricht an die Person",
+  imposed: (name: string) => `Erledigt. ${name} wird benachrichtigt.`,
+  impose: {
+    none: "Verwarnen",
+    sensitive: "Medien als heikel markieren",
+    silence: "Einschränken",
+    disable: "Einfrieren",
+    suspend: "Sperren"
+  },
+  lift: {
+    unsensitive: "Markierung der Medien beenden",
+    unsilence: "Einschränkung aufheben",
+    enable: "Einfrieren beenden",
+    unsuspend: "Entsperren"
+  },
+  deleteAccount: "Konto löschen",
+  deleteAccountHint: "Das Konto und alle seine Beiträge werden gelöscht. Das lässt sich nicht rückgängig machen.",
+  appealsTab: "Einsprüche",
+  noAppeals: "Keine offenen Einsprüche",
+  approve: "Einspruch annehmen",
+  approveHint: "Die Sanktion wird aufgehoben.",
+  reject: "Einspruch ablehnen",
+  staff: "Rollen",
+  staffHint: "Wer moderiert und verwaltet",
+  username: "Benutzername",
+  role: "Rolle",
+  member: "Mitglied",
+  setRole: "Rolle festlegen",
+  rights: {
+    moderator: "Bearbeitet Meldungen und Einsprüche, löscht Beiträge und sanktioniert Mitglieder.",
+    admin: "Ernennt und sanktioniert außerdem die Moderation, schreibt Regeln und löscht gesperrte Konten.",
+    owner:
+      "Ändert außerdem die Einstellungen des Servers und vergibt jede Rolle. Diese Rolle lässt sich anderen nicht wieder entziehen."
+  }
+}

@@ -19,11 +19,8 @@ export const moderation = {
   resolved: "Resolved",
   resolve: "Resolve",
   reopen: "Reopen",
-  suspend: "Suspend",
-  suspendHint:
-    "This person won’t be able to log in, and their profile and posts will be hidden. You can undo this at any time.",
-  unsuspend: "Unsuspend",
-  unsuspendHint: "Their profile and posts will be visible again.",
+  isSuspended: "This account is suspended",
+  limited: "Limited by the moderators",
   suspended: "Suspended",
   deletePost: "Delete post",
   deletePostHint: "The post and its reposts will be deleted. This can’t be undone.",

@@ -1,2 +1,69 @@
 /** Texts about roles, sanctions and appeals. */
-export const sanctions = {}
+export const sanctions = {
+  kinds: {
+    none: { title: "警告", effect: "アカウントはこれまでどおり使えます。" },
+    sensitive: { title: "メディアを閲覧注意に設定", effect: "このアカウントの画像と動画は警告の後ろに隠されます。" },
+    silence: {
+      title: "アカウントの制限",
+      effect: "タイムライン、スレッド、検索では、フォロワーにだけ投稿が表示されます。新しいフォローには承認が必要です。"
+    },
+    disable: { title: "ログインの停止", effect: "アカウントは使えません。プロフィールと投稿は表示されたままです。" },
+    suspend: { title: "アカウントの凍結", effect: "アカウントは使えず、プロフィールと投稿は非表示になります。" }
+  },
+  appeals: {
+    pending: "異議申し立ては審査中です",
+    approved: "異議申し立てが認められました",
+    rejected: "異議申し立ては却下されました"
+  },
+  title: "アカウントの状態",
+  none: "警告や処分はありません",
+  until: (time: string) => `${time} まで`,
+  forGood: "無期限",
+  ended: "終了",
+  lifted: "解除済み",
+  rules: "該当するルール:",
+  appealLabel: "解除すべき理由を書いてください。申し立ては1回だけできます。",
+  appeal: "異議を申し立てる",
+  hint: "警告、処分、異議申し立て",
+  post: (number: string) => `投稿 ${number}`,
+  report: "通報",
+  sanctions: "処分",
+  sanction: "警告・処分",
+  sanctionOf: (name: string) => `${name} を警告・処分`,
+  open: "モデレーションで開く",
+  action: "処分の種類",
+  duration: "期間",
+  message: "本人へのメッセージ",
+  imposed: (name: string) => `完了しました。${name} に通知されます。`,
+  impose: {
+    none: "警告する",
+    sensitive: "メディアを閲覧注意にする",
+    silence: "制限する",
+    disable: "ログインを停止する",
+    suspend: "凍結する"
+  },
+  lift: {
+    unsensitive: "閲覧注意を解除",
+    unsilence: "制限を解除",
+    enable: "ログインの停止を解除",
+    unsuspend: "凍結を解除"
+  },
+  deleteAccount: "アカウントを削除",
+  deleteAccountHint: "アカウントとすべての投稿が削除されます。元に戻せません。",
+  appealsTab: "異議申し立て",
+  noAppeals: "未処理の異議申し立てはありません",
+  approve: "申し立てを認める",
+  approveHint: "処分は解除されます。",
+  reject: "申し立てを却下する",
+  staff: "ロール",
+  staffHint: "モデレーター、管理者、オーナー",
+  username: "ユーザー名",
+  role: "ロール",
+  member: "メンバー",
+  setRole: "ロールを設定",
+  rights: {
+    moderator: "通報と異議申し立てに対応し、投稿の削除とメンバーの処分を行います。",
+    admin: "さらに、モデレーターの任命と処分、ルールの作成、凍結済みアカウントの削除ができます。",
+    owner: "さらに、サーバーの設定変更とすべてのロールの付与ができます。ほかのオーナーは解任できません。"
+  }
+}

@@ -1,2 +1,65 @@
 /** Texts about roles, sanctions and appeals. */
-export const sanctions = {}
+export const sanctions = {
+  kinds: {
+    none: { title: "警告", effect: "账号可以照常使用。" },
+    sensitive: { title: "媒体被标记为敏感内容", effect: "该账号的图片和视频会隐藏在警告之后。" },
+    silence: {
+      title: "账号受限",
+      effect: "只有关注者能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。"
+    },
+    disable: { title: "账号被冻结", effect: "账号无法使用，个人资料和帖子仍然可见。" },
+    suspend: { title: "账号被封禁", effect: "账号无法使用，个人资料和帖子已隐藏。" }
+  },
+  appeals: { pending: "申诉正在等待处理", approved: "申诉已通过", rejected: "申诉已被驳回" },
+  title: "账号状态",
+  none: "没有警告或处罚",
+  until: (time: string) => `至 ${time}`,
+  forGood: "无期限",
+  ended: "已结束",
+  lifted: "已解除",
+  rules: "相关规则：",
+  appealLabel: "为什么应当解除？你只能申诉一次。",
+  appeal: "提交申诉",
+  hint: "警告、处罚和申诉",
+  post: (number: string) => `帖子 ${number}`,
+  report: "举报",
+  sanctions: "处罚",
+  sanction: "警告或处罚",
+  sanctionOf: (name: string) => `警告或处罚 ${name}`,
+  open: "在管理页面中打开",
+  action: "措施",
+  duration: "期限",
+  message: "给当事人的说明",
+  imposed: (name: string) => `已完成，将通知 ${name}。`,
+  impose: {
+    none: "警告",
+    sensitive: "将媒体标记为敏感内容",
+    silence: "限制",
+    disable: "冻结",
+    suspend: "封禁"
+  },
+  lift: {
+    unsensitive: "取消敏感内容标记",
+    unsilence: "解除限制",
+    enable: "解冻",
+    unsuspend: "解封"
+  },
+  deleteAccount: "删除账号",
+  deleteAccountHint: "该账号及其所有帖子将被删除，且无法撤销。",
+  appealsTab: "申诉",
+  noAppeals: "没有待处理的申诉",
+  approve: "通过申诉",
+  approveHint: "该处罚将被解除。",
+  reject: "驳回申诉",
+  staff: "角色",
+  staffHint: "审核员、管理员和所有者",
+  username: "用户名",
+  role: "角色",
+  member: "成员",
+  setRole: "设置角色",
+  rights: {
+    moderator: "处理举报和申诉，删除帖子，处罚成员。",
+    admin: "还可以任命和处罚审核员、编写规则、删除已封禁的账号。",
+    owner: "还可以更改服务器设置并授予任何角色，但不能撤销其他所有者。"
+  }
+}

@@ -1,5 +1,6 @@
 /** Checks a name and a password. Names that do not exist get the same answer after the same time. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import { statusPath } from "@rookery/domain/sanctions/Sanctions"
 import * as Logs from "@rookery/observe/Logs"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -7,7 +8,7 @@ import { Effect } from "effect"
 import type { FairQueue } from "../../../admission/FairQueue.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
-import type { ApiError } from "../../../http/Errors.ts"
+import { type ApiError, oauthError } from "../../../http/Errors.ts"
 import * as SecondFactor from "../../logIn/SecondFactor.ts"
 import * as StatusLink from "../../signUp/StatusLink.ts"
 import * as Secrets from "../Secrets.ts"
@@ -72,9 +73,17 @@ const record = ({ address, way }: Login, account: AccountId | undefined, reason?
     ...(reason === undefined ? {} : { reason })
   })
 
+export const lockedOut = (status: number): ApiError =>
+  oauthError(
+    status,
+    "invalid_grant",
+    `Your account is suspended or frozen. To see why and to appeal, open ${statusPath} on this server.`
+  )
+
 /**
- * Returns the account. Undefined if the name or password is wrong, or the account is suspended. Logs attempts with a
- * name and a password. Fails with `SecondFactor.Missing` if the password is not enough.
+ * Returns the account. Undefined if the name or password is wrong, or the account is being deleted. A suspended or
+ * frozen person passes only on a page, since their log-in leads to their sanctions. Logs attempts with a name and a
+ * password. Fails with `SecondFactor.Missing` if the password is not enough.
  */
 export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | undefined, ApiError | StoreError> =>
   Effect.gen(function*() {
@@ -105,8 +114,12 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
       yield* Effect.andThen(counted.giveBack, refuse(`waits for ${found.waitsFor}`))
       return yield* StatusLink.refuseLogIn(deps, found.id, found.waitsFor, login.way === "page")
     }
-    if (found.disabledAt !== null) return yield* refuse("suspended")
+    const isLockedOut = yield* oauth.isLockedOut(found.id)
+    if (found.disabledAt !== null && !isLockedOut) return yield* refuse("suspended")
     yield* counted.succeed
+    if (isLockedOut && login.way !== "page") {
+      return yield* Effect.andThen(refuse("suspended"), Effect.fail(lockedOut(400)))
+    }
     // Whoever confirms a change has a token, and gets no other.
     if (login.way !== "confirmation") {
       yield* Effect.tapError(

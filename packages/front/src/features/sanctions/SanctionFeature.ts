@@ -1,0 +1,41 @@
+/** Roles, sanctions and appeals. */
+import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { SanctionStore } from "@rookery/store/sanctions/SanctionStore"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import * as AccountActionRoutes from "./AccountActionRoutes.ts"
+import * as AccountListRoutes from "./AccountListRoutes.ts"
+import * as AppealRoutes from "./AppealRoutes.ts"
+import * as SanctionJson from "./SanctionJson.ts"
+import * as StatusPageRoutes from "./StatusPageRoutes.ts"
+
+export const make = (
+  deps: Deps,
+  hasWebApp: boolean
+): Effect.Effect<Feature, never, ModerationStore | OAuthStore | SanctionStore | StaffStore> =>
+  Effect.gen(function*() {
+    const sanctions = yield* SanctionStore
+    const needs = {
+      ...deps,
+      sanctions,
+      moderation: yield* ModerationStore,
+      oauth: yield* OAuthStore,
+      staff: yield* StaffStore
+    }
+    deps.notificationSubjects.provide("moderation_warning", (ids) =>
+      sanctions.byIds(ids).pipe(
+        Effect.flatMap((found) => SanctionJson.list(deps, found, SanctionJson.warning)),
+        Effect.map((warnings) => new Map(warnings.map((warning) => [BigInt(warning.id), warning])))
+      ))
+    return {
+      routes: [
+        ...AccountListRoutes.routes(needs),
+        ...AccountActionRoutes.routes(needs),
+        ...AppealRoutes.routes(needs),
+        ...StatusPageRoutes.routes(needs, hasWebApp)
+      ]
+    }
+  })

@@ -1,0 +1,130 @@
+/**
+ * The page on which people read their sanctions and appeal. It needs only the browser's log-in, which a suspended or
+ * frozen person can use for nothing else, and works without scripts and without the web app.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { statusPath, textMax } from "@rookery/domain/sanctions/Sanctions"
+import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import type { Sanction } from "@rookery/store/sanctions/SanctionStore"
+import { Effect } from "effect"
+import { core, open, type Request, type Route, route } from "../../http/Route.ts"
+import { logInPath } from "../auth/AccountPages.ts"
+import { hidden, problemLine } from "../auth/AuthorizePages.ts"
+import { goTo, textOf } from "../auth/AuthorizeRoutes.ts"
+import * as BrowserSession from "../auth/BrowserSession.ts"
+import * as Secrets from "../auth/Secrets.ts"
+import { wordsFor } from "../auth/words/Words.ts"
+import { html, type Markup, page } from "../pages/Html.ts"
+import { anyAccount } from "../RouteSteps.ts"
+import * as AppealRoutes from "./AppealRoutes.ts"
+import * as SanctionTexts from "./SanctionTexts.ts"
+
+interface Needs extends AppealRoutes.Needs {
+  readonly oauth: OAuthStore["Service"]
+}
+
+type Browser = BrowserSession.BrowserSession
+type Texts = SanctionTexts.Texts
+
+const newest = { before: undefined, after: undefined, limit: 100 }
+
+const paragraphs = (text: string): ReadonlyArray<Markup> =>
+  text.split("\n").filter((line) => line.trim() !== "").map((line) => html`<p dir="auto">${line}</p>`)
+
+const form = (browser: Browser, fields: Markup): Markup =>
+  html`<form method="post" action="${statusPath}">${
+    hidden(BrowserSession.csrfField, BrowserSession.csrfToken(browser))
+  }${fields}</form>`
+
+const appealPart = (texts: Texts, browser: Browser, { appeal, id, isActive }: Sanction, typed: string): Markup => {
+  if (appeal !== null) return html`<p><strong>${texts.appeals[appeal.state]}</strong></p>${paragraphs(appeal.text)}`
+  if (!isActive) return html``
+  const name = String(id)
+  return form(
+    browser,
+    html`${hidden("sanction", name)}<label for="text-${name}">${texts.appealLabel}</label>
+<textarea id="text-${name}" name="text" dir="auto" maxlength="${textMax}" required>${typed}</textarea>
+<button class="first">${texts.appeal}</button>`
+  )
+}
+
+const section = (texts: Texts, code: string, sanction: Sanction, appeal: Markup): Markup => {
+  const { effect, title } = texts.kinds[sanction.kind]
+  const { createdAt, isActive, rules, text } = sanction
+  return html`<section><h2>${title}</h2>
+<p class="hint">${SanctionTexts.timeOf(createdAt, code)} · ${SanctionTexts.termOf(sanction, code)}</p>
+${isActive ? html`<p>${effect}</p>` : html``}${text === "" ? html`` : html`<div class="note">${paragraphs(text)}</div>`}
+${
+  rules.length === 0
+    ? html``
+    : html`<p>${texts.rules}</p><ul>${rules.map((rule) => html`<li dir="auto">${rule}</li>`)}</ul>`
+}
+${appeal}</section>`
+}
+
+const frame = (deps: Needs, request: Request, status: number, body: (texts: Texts, code: string) => Markup) => {
+  const { backTo, language } = wordsFor(request)
+  const texts = SanctionTexts.of(language.code)
+  const server = deps.settings.title
+  return page({
+    server,
+    language,
+    status,
+    title: `${texts.title} · ${server}`,
+    formAction: "'self'",
+    body: html`<h1>${texts.title}</h1>${body(texts, language.code)}<p><a href="/">${backTo(server)}</a></p>`
+  })
+}
+
+interface Problem {
+  readonly status: number
+  readonly text: string
+}
+
+/** After a problem, the form keeps what the person has typed. */
+const show = (deps: Needs, request: Request, browser: Browser, account: AccountId, problem?: Problem) =>
+  Effect.gen(function*() {
+    const { username } = yield* anyAccount(deps, account)
+    const sanctions = yield* deps.sanctions.ofAccount(account, newest)
+    const typed = ({ id }: Sanction) =>
+      problem !== undefined && request.fields["sanction"] === String(id) ? textOf(request.fields["text"]) : ""
+    return frame(
+      deps,
+      request,
+      problem?.status ?? 200,
+      (texts, code) => html`<p><bdi class="name">@${username}</bdi></p>${problemLine(problem?.text)}
+${
+  sanctions.length === 0
+    ? html`<p>${texts.none}</p>`
+    : sanctions.map((one) => section(texts, code, one, appealPart(texts, browser, one, typed(one))))
+}
+${form(browser, html`<button name="step" value="log_out">${texts.logOut}</button>`)}`
+    )
+  })
+
+const act = (deps: Needs, request: Request, browser: Browser, account: AccountId) => {
+  const words = wordsFor(request)
+  const again = (status: number, text: string) => show(deps, request, browser, account, { status, text })
+  if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
+  if (request.fields["step"] === "log_out") {
+    return Effect.as(deps.oauth.endLogin(Secrets.digest(browser.secret)), goTo("/"))
+  }
+  const text = textOf(request.fields["text"]).replaceAll("\r\n", "\n")
+  return AppealRoutes.appeal(deps, account, textOf(request.fields["sanction"]), text).pipe(
+    Effect.as(goTo(statusPath)),
+    Effect.catchTag("ApiError", ({ error, status }) => again(status, words.failed(error)))
+  )
+}
+
+export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> =>
+  ([["GET", show], ["POST", act]] as const).map(([method, answer]) =>
+    core(route(method, statusPath, open, (request) =>
+      Effect.gen(function*() {
+        const browser = yield* BrowserSession.read(deps, request)
+        const account = browser.account ?? (yield* BrowserSession.lockedOut(deps, browser))
+        if (account !== undefined) return yield* answer(deps, request, browser, account)
+        return hasWebApp
+          ? goTo(`${logInPath}?${new URLSearchParams({ next: statusPath }).toString()}`)
+          : frame(deps, request, 200, (texts) => html`<p>${texts.logInFirst}</p>`)
+      })))
+  )

@@ -1,0 +1,55 @@
+/** The appeals that wait for the staff's decision. */
+import * as Roles from "@rookery/domain/accounts/Roles"
+import { useInfiniteQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useAdmin } from "../api/Admin.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { roleOf } from "../auth/Roles.ts"
+import { ActionButton } from "../moderation/Actions.tsx"
+import { PagedList } from "../parts/LongList.tsx"
+import { Empty } from "../parts/States.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { sanctions } from "../words/en/sanctions.ts"
+import { appealsQuery, type Sanction } from "./Queries.ts"
+import { SanctionCard } from "./SanctionCard.tsx"
+import { useOwnRole } from "./useOwnRole.ts"
+
+/** The buttons for a pending appeal. */
+export const Decision = ({ sanction: { appeal, id, targetAccount } }: { readonly sanction: Sanction }): ReactNode => {
+  const texts = useTexts("sanctions", sanctions)
+  const isOwn = useMe()?.id === targetAccount.id
+  return Roles.mayLift(useOwnRole(), roleOf(targetAccount.roles[0])) && !isOwn && appeal?.state === "pending" && (
+    <p className="form-actions">
+      <ActionButton action={{ title: texts.approve, hint: texts.approveHint, path: `appeals/${id}/approve` }} />
+      <ActionButton action={{ title: texts.reject, path: `appeals/${id}/reject`, isDangerous: true }} />
+    </p>
+  )
+}
+
+export const Appeals = (): ReactNode => {
+  const texts = useTexts("sanctions", sanctions)
+  const query = useInfiniteQuery({ ...appealsQuery(useAdmin()), staleTime: 0 })
+  return (
+    <PagedList query={query} empty={<Empty title={texts.noAppeals} />}>
+      {(sanction) => (
+        <SanctionCard
+          key={sanction.id}
+          sanction={sanction}
+          header={
+            <a href={`/moderation/people/${sanction.targetAccount.id}`} dir="ltr">@{sanction.targetAccount.acct}</a>
+          }
+        >
+          <Decision sanction={sanction} />
+        </SanctionCard>
+      )}
+    </PagedList>
+  )
+}
+
+/** The label of the tab, with the number of appeals on its first page. */
+export const AppealsLabel = (): ReactNode => {
+  const texts = useTexts("sanctions", sanctions)
+  const first = useInfiniteQuery(appealsQuery(useAdmin())).data?.pages[0]
+  const count = first?.items.length ?? 0
+  return count === 0 ? texts.appealsTab : `${texts.appealsTab} (${count}${count < 20 ? "" : "+"})`
+}
