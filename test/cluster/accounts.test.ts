@@ -1,6 +1,7 @@
 /** Tests `rookery accounts …` while a server is running. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
+import { codeOf } from "../../packages/front/test/fixtures/Totp.ts"
 import { soon } from "./Actors.ts"
 import { ask, makeToken, startOne } from "./One.ts"
 import * as Program from "./Program.ts"
@@ -86,6 +87,13 @@ describe("accounts", () => {
         const printed = yield* accounts("password", "bob")
         const page = yield* Effect.promise(() => fetch(/^http:\S+/.exec(printed.stdout)![0]))
         assert.deepStrictEqual([page.status, printed.stdout.startsWith(`${url}/reset-password?key=`)], [200, true])
+
+        const token = yield* signUp("cleo")
+        const totp = `${url}/api/x/account/log-in/totp`
+        const { secret } = (yield* ask(`${totp}/new`, token, { password: "correct-horse" })).body
+        assert.strictEqual((yield* ask(totp, token, { otp: codeOf(secret) })).status, 200)
+        assert.include((yield* accounts("reset-second-factors", "cleo")).stdout, "cleo needs no second factor now")
+        yield* soon(check(token), (status) => status === 401)
       })),
     120_000
   )

@@ -132,6 +132,11 @@ const beforeMove = Effect.gen(function*() {
   for (const [table, values] of Object.entries(rows)) {
     yield* query(east, `INSERT INTO ${table} SELECT ${former.id} ${values}`)
   }
+  yield* query(
+    east,
+    `INSERT INTO login_methods (account, kind, secret, handle, counter)
+     VALUES (${former.id}, 'totp', 'app', NULL, 7), (${former.id}, 'passkey', 'key', 'of ann', 3)`
+  )
   for (const circle of circles) {
     yield* until("the home timeline is in memory", circle.friend.home, (home) => home.includes(String(oldPost)))
   }
@@ -155,6 +160,18 @@ const story = Effect.gen(function*() {
 class Story extends Context.Service<Story, Effect.Success<typeof story>>()("test/MoveStory") {}
 
 layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 })("an account that moves", (it) => {
+  it.effect(
+    "needs its second factors in both places, and its passkey finds only the new account",
+    Effect.fnUntraced(function*() {
+      const { ann, former } = yield* Story
+      const methods = ({ at, id }: Person) =>
+        query(at, `SELECT secret, counter::int, handle FROM login_methods WHERE account = ${id} ORDER BY secret`)
+      const app = { secret: "app", counter: 7, handle: null }
+      assert.deepEqual(yield* methods(ann), [app, { secret: "key", counter: 3, handle: "of ann" }])
+      assert.deepEqual(yield* methods(former), [app, { secret: "key", counter: 3, handle: null }])
+    })
+  )
+
   it.effect(
     "keeps its name through every interruption, and arrives once",
     Effect.fnUntraced(function*() {
