@@ -2,6 +2,9 @@
  * Two new people use the web app in two browsers, from the sign-up to the log-out. Each step continues where the one
  * before ended.
  */
+import { codeOf } from "../../packages/front/test/fixtures/Totp.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { addPasskey, byName } from "./Passkeys.ts"
 import { afterEach, assert, describe, it } from "@effect/vitest"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
@@ -194,6 +197,38 @@ describe("two people, one at a desk and one with a phone", () => {
 })
 
 describe("one's account", () => {
+  it("gets a passkey and an authenticator app, and then needs one of them to log in", async () => {
+    const { close, page } = await visitAs(byName(site()), "marta", "/about", { serviceWorkers: "block" })
+    assert.lengthOf(await addPasskey(page), 10)
+    await button(page, "Add an app").click()
+    await page.getByLabel("Your password").fill(password)
+    await button(page, "Continue").click()
+    const secret = (await page.locator("p.secret").textContent())!.replaceAll(" ", "")
+    await page.getByLabel("Code from the app").fill(codeOf(secret))
+    await button(page, "Turn on").click()
+    await button(page, "Use another app").waitFor()
+
+    const logInAgain = async (byPassword: boolean, finish: () => Promise<void>): Promise<void> => {
+      await page.context().clearCookies()
+      await page.goto("/log-in?next=/settings")
+      if (byPassword) {
+        await logIn(page, "marta")
+        const headers = { origin: byName(site()).url }
+        assert.strictEqual((await page.request.post("/log-in/token", { headers })).status(), 401)
+      }
+      await finish()
+      await page.waitForURL(({ pathname }) => pathname === "/settings")
+    }
+    await logInAgain(true, () => button(page, "Use a passkey").click())
+    await logInAgain(true, async () => {
+      assert.deepStrictEqual(await seriousProblems(page), [])
+      await page.getByLabel("Code").fill(codeOf(secret, 30_000))
+      await button(page, "Log in").click()
+    })
+    await logInAgain(false, () => page.getByRole("link", { name: "Log in with a passkey" }).click())
+    await close()
+  })
+
   it("shares a browser with another, gets a new password that ends other log-ins, is downloaded and deleted", async () => {
     const other = await visitAs(site(), "sam", "/about")
     const { close, page } = await visitAs(site(), "sam", "/about")
