@@ -187,5 +187,5 @@ it.live("a frozen or suspended person is told why, can only appeal, and is free 
               .toReversed(),
             ["warn", "resolve", "freeze", "reject_appeal", "suspend", "unfreeze", "approve_appeal"]
           )
-        })), { settings: { mail: { smtpUrl: url, from: "rookery@rookery.example", host: "rookery.example" } } }))
+        })), { settings: { mail: { smtpUrl: url, from: "rookery@rookery.example" } } }))
   ))
