@@ -135,7 +135,10 @@ const product = {
   }),
   instanceContactEmail,
   postTextMax: integer("POST_TEXT_MAX", 1, 10_000, { fallback: 500, doc: "Maximum length of a post, in characters" }),
-  registrationsOpen: boolean("REGISTRATIONS_OPEN", { fallback: true, doc: "Whether anyone may sign up" }),
+  registrationsOpen: boolean("REGISTRATIONS_OPEN", {
+    fallback: true,
+    doc: "Whether strangers may sign up. If false, the owner can only invite people"
+  }),
   webApp: boolean("WEB_APP", {
     fallback: true,
     doc: "Whether browsers get the web app. Otherwise they see a page that recommends a client"

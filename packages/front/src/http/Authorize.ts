@@ -37,7 +37,7 @@ const judge = (access: Access, identity: Identity | undefined): ApiError | undef
   if (access.kind === "open") return undefined
   if (identity === undefined) return unauthorized()
   if (identity.waitsFor !== undefined) {
-    if (!("admitsPending" in access)) return StatusLink.refusals[identity.waitsFor]
+    if (access.admitsPending !== true) return StatusLink.refusals[identity.waitsFor]
   } else if (identity.suspended && !("evenLockedOut" in access)) return forbidden("Your login is currently disabled")
   if (access.kind === "person" && identity.account === undefined) {
     return invalid("This method requires an authenticated user")

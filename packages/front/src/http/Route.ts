@@ -47,7 +47,12 @@ export type Handler = (request: Request) => Effect.Effect<Answer, ApiError | Sto
  */
 export type Access =
   | { readonly kind: "open" }
-  | { readonly kind: "optional" | "token" | "person"; readonly scope: string | undefined }
+  | {
+    readonly kind: "optional" | "token" | "person"
+    readonly scope: string | undefined
+    /** Whether an account may call that still waits for approval or confirmation. */
+    readonly admitsPending?: true
+  }
 
 export interface Route {
   /** The class that decides which rate limits apply. */

@@ -90,14 +90,15 @@ const admitConnections = (server: Server, connectionsMax: number, { connect, ref
 
 /**
  * Makes a server that does not listen yet. `takes` gets each request first. It returns true for those that it answers
- * itself: event streams.
+ * itself: event streams. Requests that `isDenied` get status 403, also those for a WebSocket.
  */
 export const make = (
   handle: Pick<RequestHandler, "onRequest">,
   limits: FrontLimits,
   peers: Peers,
   takes: (request: IncomingMessage, response: ServerResponse) => boolean,
-  record: RequestLog.Begin = (request) => RequestId.assign(request, false)
+  record: RequestLog.Begin = (request) => RequestId.assign(request, false),
+  isDenied: (request: IncomingMessage) => boolean = () => false
 ): Server => {
   const server = createServer(
     {
@@ -110,7 +111,7 @@ export const make = (
       requestTimeout: Math.max(limits.requestMillisMax, limits.uploadMillisMax),
       connectionsCheckingInterval: 5_000,
       // Some clients offer HTTP/2 with every request (`Upgrade: h2c`) but accept an ordinary answer.
-      shouldUpgradeCallback: (request) => request.headers.upgrade?.toLowerCase() === "websocket",
+      shouldUpgradeCallback: (request) => request.headers.upgrade?.toLowerCase() === "websocket" && !isDenied(request),
       // We refuse requests without `Host` ourselves, since Node's answer has no body.
       requireHostHeader: false
     },
@@ -118,7 +119,8 @@ export const make = (
       record(request, response)
       if (request.headers.host === undefined && request.httpVersion === "1.1") {
         refuse(response, 400, "The request has no Host")
-      } else if (!takes(request, response)) handle.onRequest(request, response)
+      } else if (isDenied(request)) refuse(response, 403, "Your network has no access to this server")
+      else if (!takes(request, response)) handle.onRequest(request, response)
     })
   )
   admitConnections(server, limits.connectionsMax, peers)

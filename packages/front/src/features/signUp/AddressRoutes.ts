@@ -19,7 +19,7 @@ const decode = Input.decoder(Schema.Struct({
 const stateOf = ({ joining }: Needs, me: Account) => Effect.flatMap(joining.store.addresses.state(me.id), found)
 
 const alsoWhilePending = (route: Route): Route =>
-  route.access.kind === "open" ? route : { ...route, access: { ...route.access, ...{ admitsPending: true } } }
+  route.access.kind === "open" ? route : { ...route, access: { ...route.access, admitsPending: true } }
 
 const resend = (deps: Needs, change: AddressChanges.ChangeAddress) =>
   personal("POST", "/api/v1/emails/confirmations", "write:accounts", (request, me) =>

@@ -1,7 +1,7 @@
 /** How to call the operations for programs, tokens, streams and the server's own information. */
 import { Effect } from "effect"
 import { open, personal, type Rows } from "./Row.ts"
-import { type Person, type WalkFixture } from "./WalkFixture.ts"
+import { type Person, unconfirmed, type WalkFixture } from "./WalkFixture.ts"
 
 const outOfBand = "urn:ietf:wg:oauth:2.0:oob"
 
@@ -43,6 +43,7 @@ const tagged = { query: "tag=walk" }
 
 export const rows: Rows = {
   "POST /api/v1/accounts": personal(signUp),
+  "POST /api/v1/emails/confirmations": personal(unconfirmed),
   "POST /api/v1/apps": open(() => ({
     json: { client_name: "a walk", redirect_uris: [outOfBand], scopes: "read write" }
   })),

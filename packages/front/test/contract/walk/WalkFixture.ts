@@ -1,5 +1,6 @@
 /** The people of the contract test, and functions that create records for the answers. */
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import * as Scopes from "../../../src/features/auth/Scopes.ts"
 import { type Call, type Client, eventually, type Someone } from "../../fixtures/FrontFixture.ts"
 
@@ -17,6 +18,7 @@ export interface Person extends Caller, Someone {
 
 export interface WalkFixture {
   readonly client: Client
+  readonly sql: SqlClient.SqlClient
   readonly author: Person
   /** A program's own registration and token. */
   readonly program: { readonly clientId: string; readonly secret: string; readonly token: string }
@@ -37,6 +39,14 @@ export const newcomer = (client: Client, name = "newcomer") =>
     const username = `${name}_${made++}`
     return Effect.map(client.signUpWith(username, scopes), (someone): Person => ({ name, username, ...someone }))
   })
+
+/** Returns the token of a new person whose address is not confirmed. */
+export const unconfirmed = ({ client, sql }: WalkFixture) =>
+  Effect.flatMap(
+    newcomer(client),
+    ({ id, token }) =>
+      Effect.as(Effect.orDie(sql`UPDATE sign_ups SET confirmed = false WHERE account = ${BigInt(id)}`), { token })
+  )
 
 export const act = (fixture: WalkFixture, by: Person, path: string, call: Call = {}) =>
   fixture.client.ok("POST", path, { token: by.token, ...call })
@@ -64,6 +74,7 @@ export const make = (client: Client) =>
     }
     const fixture: WalkFixture = {
       client,
+      sql: yield* SqlClient.SqlClient,
       author,
       program: { clientId, secret, token: yield* client.appToken(scopes) },
       fan,
