@@ -1,5 +1,6 @@
 /** Approval, invitations, e-mail addresses and blocks. The sign-up itself is in auth/SignUpRoutes.ts. */
 import { RateLimits } from "@rookery/store/admission/RateLimits"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
 import { Effect } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Deps } from "../../Deps.ts"
@@ -8,6 +9,7 @@ import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
 import * as AddressChanges from "./AddressChanges.ts"
 import * as AddressRoutes from "./AddressRoutes.ts"
+import * as ApprovalRoutes from "./ApprovalRoutes.ts"
 import * as BlockRoutes from "./BlockRoutes.ts"
 import * as InvitationRoutes from "./InvitationRoutes.ts"
 import * as StatusRoutes from "./StatusRoutes.ts"
@@ -33,15 +35,16 @@ const makeIsDenied = ({ joining: { networks }, settings }: Deps & AuthFeature.Sh
 export const make = (
   deps: Deps & AuthFeature.Shared,
   hasWebApp: boolean
-): Effect.Effect<Feature & { readonly isDenied: IsDenied }, never, RateLimits> =>
+): Effect.Effect<Feature & { readonly isDenied: IsDenied }, never, RateLimits | StaffStore> =>
   Effect.gen(function*() {
-    const needs = { ...deps, rateLimits: yield* RateLimits }
+    const needs = { ...deps, rateLimits: yield* RateLimits, staff: yield* StaffStore }
     const change = AddressChanges.make(needs)
     return {
       routes: [
         ...AddressRoutes.routes(needs, change),
         ...StatusRoutes.routes(needs, change, hasWebApp),
         ...InvitationRoutes.routes(needs, hasWebApp),
+        ...ApprovalRoutes.routes(needs),
         ...BlockRoutes.routes(needs)
       ],
       isDenied: makeIsDenied(deps)

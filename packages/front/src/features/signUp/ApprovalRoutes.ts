@@ -1,0 +1,53 @@
+/** The queue of applications, and the moderators' decisions about them. */
+import type { Application } from "@rookery/store/signUp/Applications"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { forbidden } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Route } from "../../http/Route.ts"
+import * as AccountChanges from "../accounts/AccountChanges.ts"
+import { actOf, moderating, staffRoute } from "../moderation/AdminAccess.ts"
+import { anyAccount } from "../RouteSteps.ts"
+import * as AdminAccountJson from "../sanctions/AdminAccountJson.ts"
+import type { Joining } from "./Joining.ts"
+import * as Lists from "./Lists.ts"
+
+type Needs = Parameters<typeof AdminAccountJson.one>[0] & Pick<Deps, "accounts" | "bus" | "hydration" | "tokens"> & {
+  readonly joining: Joining
+}
+
+const entityOf = ({ confirmed, createdAt, email, id, ip, reason, username }: Application) => ({
+  id: String(id),
+  username,
+  email,
+  confirmed,
+  reason,
+  ip,
+  created_at: createdAt.toISOString()
+})
+
+const decide = (deps: Needs, isApproved: boolean) => {
+  const path = `/api/v1/admin/accounts/:id/${isApproved ? "approve" : "reject"}`
+  return staffRoute(deps, "moderator", "POST", path, "admin:write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
+      // Afterwards a rejected account may be gone, and an approval may still be on its way to another datacenter.
+      const before = yield* AdminAccountJson.one(deps, row.id)
+      if (!(yield* deps.joining.store.applications.decide(row.id, isApproved, yield* actOf(request, me)))) {
+        return yield* Effect.fail(forbidden("This account does not wait for approval"))
+      }
+      yield* AccountChanges.access(deps, row)
+      deps.joining.sendMails()
+      return Answer.json({ ...before, approved: isApproved })
+    }))
+}
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  moderating(deps, "GET", "applications", "admin:read:accounts", {
+    summary: "Accounts that wait for approval, newest first. Mastodon's routes approve and reject them",
+    answer: "A list of `{id, username, email, confirmed, reason, ip, created_at}`"
+  }, (request) => Lists.pageAnswer(deps, request, deps.joining.store.applications.undecided, entityOf)),
+  decide(deps, true),
+  decide(deps, false)
+]
