@@ -98,7 +98,6 @@ describe("a quote", () => {
     await kenji.page.getByLabel("Text of the post").fill("So do I")
     await kenji.page.getByRole("combobox", { name: "Who can quote" }).selectOption("followers")
     assert.deepStrictEqual(await seriousProblems(kenji.page), [])
-    /*SHOT1*/
     const quote = await sentBy(kenji.page, () => button(kenji.page, "Post").click())
     assert.deepStrictEqual([quote.quote.quoted_status.id, quote.quote_approval.automatic], [original, ["followers"]])
     await kenji.page.getByRole("link", { name: "1 quote" }).waitFor()
@@ -113,7 +112,6 @@ describe("a quote", () => {
     await shown.locator("blockquote").getByText("Rooks remember faces").waitFor()
     assert.notInclude(await shown.innerText(), "RE:")
     assert.deepStrictEqual(await seriousProblems(page), [])
-    /*SHOT2*/
     await shown.getByRole("button", { name: "More" }).click()
     await page.getByRole("menuitem", { name: "Remove my post from this quote" }).click()
     await button(page, "Remove my post from this quote").click()

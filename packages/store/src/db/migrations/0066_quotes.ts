@@ -27,6 +27,8 @@ const tables = [
 const [mention, update, quote, quotedUpdate] = [4, 5, 11, 12]
 const [editedTask, notifyTask, accountTask] = [2, 5, 7]
 const editChange = 3
+/** `posts.content` of a post of another datacenter. */
+const remoteText = 1
 
 /** Whether `viewer` may see the row `post`, apart from blocks. */
 const sees = (viewer: string, post: string): string => `(${post}.visibility <= 1
@@ -103,6 +105,7 @@ BEGIN
   RETURN NULL;
 END $$`
 
+/** Every datacenter deletes the row, since an owner that was restored from a backup may not have it yet. */
 const deleted = `
 CREATE FUNCTION quote_deleted() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
@@ -124,7 +127,7 @@ END $$`
 const triggers = [
   "CREATE TRIGGER quote_changed AFTER INSERT OR UPDATE OR DELETE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed()",
   `CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW
-   WHEN (OLD.parts -> 'quote' IS NOT NULL AND OLD.deleted_at IS NULL AND NEW.deleted_at IS NOT NULL)
+   WHEN ((OLD.parts -> 'quote' IS NOT NULL OR OLD.content = ${remoteText}) AND OLD.deleted_at IS NULL AND NEW.deleted_at IS NOT NULL)
    EXECUTE FUNCTION quote_deleted()`,
   `CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW
    WHEN (NEW.edited_at > OLD.edited_at OR (OLD.edited_at IS NULL AND NEW.edited_at IS NOT NULL)) EXECUTE FUNCTION quoted_edited()`
