@@ -63,6 +63,7 @@ describe("a restored database", () => {
       const [ada, bob] = [yield* account(), yield* account()]
       yield* follow(bob, ada)
       const old = yield* post(ada, { parts: PartsBlob.ofJson({ later: '\\N "🐦"' })! })
+      yield* post(bob, { parts: PartsBlob.ofJson({ quote: String(old.id) })! })
       yield* archiveAll
       for (const text of ['tab\t line\n \\N "quote" 🐦 \u2028', "", "NULL"]) {
         yield* postAt(ada, Date.now(), text, { visibility: "private" })

@@ -41,6 +41,18 @@ const repliesTo = (deps: Needs, viewer: Account | undefined, id: PostId) =>
       ? Effect.succeed(ids)
       : deps.posts.descendants(id, descendantsMax, { viewer: viewer?.id, context: "offered" }))
 
+/** Returns the posts that fit into the limit, together with those that they quote. */
+const firstOf = (deps: Needs, viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => {
+  const ids = items.flatMap(({ rendered }) => rendered.quoteOf ?? [])
+  if (ids.length === 0) return Effect.succeed(Presentation.within(items, threadBytesMax))
+  return Effect.map(deps.reader.visible(viewer, ids, "named"), (found) => {
+    const quoted = new Map<bigint | null, Hydrated>(found.map((one) => [one.rendered.id, one]))
+    const all = items.flatMap((item) => [quoted.get(item.rendered.quoteOf) ?? [], item].flat())
+    const fitting = new Set(Presentation.within(all, threadBytesMax))
+    return items.filter((item) => fitting.has(item))
+  })
+}
+
 const context = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
@@ -55,8 +67,8 @@ const context = (deps: Needs) =>
         { concurrency: 2 }
       )
       const nearest = [
-        Presentation.within(older!.toReversed(), threadBytesMax).toReversed(),
-        Presentation.within(newer!, threadBytesMax)
+        (yield* firstOf(deps, viewer, older!.toReversed())).toReversed(),
+        yield* firstOf(deps, viewer, newer!)
       ]
       const [ancestors, descendants] = yield* Effect.all(nearest.map((items) => deps.reader.present(viewer, items)), {
         concurrency: 2
