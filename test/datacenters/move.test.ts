@@ -126,6 +126,7 @@ const beforeMove = Effect.gen(function*() {
     featured_tags: ", 'birds'",
     filters: ", 1, '[]'",
     conversation_mutes: ", 1",
+    announcement_dismissals: ", 1",
     notification_policies: "",
     presence_hidden: ""
   }
