@@ -22,11 +22,25 @@ export interface ModeratedAccount {
   readonly account: Account
 }
 
+/** A post as it was reported. Without kept content, it is the current post and has neither field. */
+export interface ReportedPost extends Post {
+  readonly sinceReport?: "deleted" | "edited" | null
+  readonly earlierVersions?: ReadonlyArray<
+    Pick<Post, "content" | "createdAt" | "mediaAttachments" | "poll" | "spoilerText">
+  >
+}
+
 export interface ModeratedReport extends Omit<mastodon.v1.Report, "targetAccount"> {
   /** Who reported. Null if the account was deleted. */
   readonly account: Account | null
   readonly targetAccount: Account | null
-  readonly statuses: ReadonlyArray<Post>
+  readonly assignedAccount: Account | null
+  /** Whether a keyword rule made it. */
+  readonly automatic: boolean
+  readonly mayAct: boolean
+  readonly rules: ReadonlyArray<mastodon.v1.Rule>
+  readonly statuses: ReadonlyArray<ReportedPost>
+  readonly evidence: { readonly account: Account; readonly days: number; readonly erasedAt: string | null } | null
 }
 
 export interface LogEntry {
@@ -71,6 +85,7 @@ export const useAdmin = (): CallAdmin => makeCall(useMe()?.token ?? "")
 export interface ReportFilter {
   readonly resolved: boolean
   readonly targetAccountId?: string
+  readonly assignedAccountId?: string
 }
 
 /** Makes a list that loads page by page. Everything under `admin` loads again after an action. */

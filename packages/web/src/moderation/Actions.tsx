@@ -19,6 +19,8 @@ type Target =
 type Action = Target & {
   readonly title: string
   readonly hint?: string
+  /** Sent with the reason. */
+  readonly fields?: object
   readonly isDangerous?: boolean
   readonly onDone?: () => void
 }
@@ -33,7 +35,9 @@ export const ActionForm = (
     event.preventDefault()
     const reason = String(new FormData(event.currentTarget).get("reason")).trim()
     onClose()
-    const sent = "send" in action ? action.send(reason) : call(action.method ?? "POST", action.path, { reason })
+    const sent = "send" in action
+      ? action.send(reason)
+      : call(action.method ?? "POST", action.path, { ...action.fields, reason })
     sent.then(() => {
       action.onDone?.()
       return queries.invalidateQueries({ queryKey: ["admin"] })
@@ -66,12 +70,3 @@ export const ActionButton = ({ action }: { readonly action: Action }): ReactNode
     {action.title}
   </button>
 )
-
-/** Suspends an account, or ends that. */
-export const SuspendButton = (
-  { id, isSuspended }: { readonly id: string; readonly isSuspended: boolean }
-): ReactNode => {
-  const texts = useTexts("sanctions", sanctions)
-  const title = isSuspended ? texts.lift.unsuspend : texts.impose.suspend
-  return <ActionButton action={{ title, path: `accounts/${id}/${isSuspended ? "unsuspend" : "suspend"}` }} />
-}

@@ -5,31 +5,20 @@ import "../styles/forms.css"
 import "../styles/moderation.css"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import { type ReactNode, useDeferredValue, useState } from "react"
-import { logQuery, type ModeratedAccount, moderatedAccountsQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
+import { logQuery, type ModeratedAccount, moderatedAccountsQuery, useAdmin } from "../api/Admin.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
+import { ReportQueue } from "../reports/ReportQueue.tsx"
 import type { PageProps } from "../Routes.ts"
 import { useWords } from "../words/Words.ts"
 import { ForModerators } from "./ForModerators.tsx"
 import { LogRow } from "./LogRow.tsx"
-import { ReportRow } from "./ReportRow.tsx"
 import { roleLabel } from "./Staff.ts"
 
 const shows = ["open", "resolved", "appeals", "people", "log"] as const
 type Show = (typeof shows)[number]
-
-const Reports = ({ resolved }: { readonly resolved: boolean }): ReactNode => {
-  const { moderation: texts } = useWords()
-  const query = useInfiniteQuery(reportsQuery(useAdmin(), { resolved }))
-  const empty = resolved ? <Empty title={texts.noResolved} /> : (
-    <Empty title={texts.noOpen}>
-      <p>{texts.noOpenHint}</p>
-    </Empty>
-  )
-  return <PagedList query={query} empty={empty}>{(report) => <ReportRow key={report.id} report={report} />}</PagedList>
-}
 
 const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
   const words = useWords()
@@ -94,8 +83,8 @@ const Log = (): ReactNode => {
 }
 
 const contents: Readonly<Record<Show, () => ReactNode>> = {
-  open: () => <Reports resolved={false} />,
-  resolved: () => <Reports resolved />,
+  open: () => <ReportQueue resolved={false} />,
+  resolved: () => <ReportQueue resolved />,
   appeals: () => <Appeals />,
   people: () => <People />,
   log: () => <Log />

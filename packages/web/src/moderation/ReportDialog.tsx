@@ -5,6 +5,7 @@ import { type ReactNode, type SubmitEvent, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { recentPostsQuery } from "../api/PeopleQueries.ts"
+import { instanceQuery } from "../api/Queries.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
@@ -14,9 +15,12 @@ import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import type { PersonDialogProps } from "../relations/BlockDialog.tsx"
 import { useChangeRelation } from "../relations/useRelation.ts"
+import { RuleChoices } from "../reports/RuleChoices.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { reports } from "../words/en/reports.ts"
 import { useWords } from "../words/Words.ts"
 
-const reasons = ["spam", "legal", "other"] as const
+const reasons = ["spam", "legal", "violation", "other"] as const
 type Reason = (typeof reasons)[number]
 
 const excerptMax = 120
@@ -82,6 +86,9 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const api = useApi()
   const [step, setStep] = useState<"why" | "posts" | "comment" | "sent">("why")
   const [category, setCategory] = useState<Reason>()
+  const more = useTexts("reports", reports)
+  const rules = useQuery(instanceQuery(api)).data?.rules ?? []
+  const [ruleIds, setRuleIds] = useState<ReadonlyArray<string>>([])
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(first === undefined ? [] : [first.id]))
   const [isSending, setSending] = useState(false)
   const { data: recent = [] } = useQuery(recentPostsQuery(api, account.id))
@@ -95,6 +102,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
       accountId: account.id,
       statusIds: [...chosen],
       comment,
+      ruleIds: category === "violation" ? [...ruleIds] : [],
       ...(category === undefined ? {} : { category })
     })
       .then(() => setStep("sent"), () => say(words.notDone))
@@ -111,7 +119,7 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
       {step === "why" && (
         <fieldset className="field">
           <legend>{texts.reportWhy}</legend>
-          {reasons.map((reason) => (
+          {reasons.filter((reason) => reason !== "violation" || rules.length > 0).map((reason) => (
             <label key={reason} className="choice">
               <input
                 type="radio"
@@ -120,13 +128,18 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
                 checked={category === reason}
                 onChange={() => setCategory(reason)}
               />
-              <span>
-                {texts.reportReasons[reason]}
-                <span className="field-hint">{texts.reportReasonHints[reason]}</span>
-              </span>
+              {reason === "violation" ? <span>{more.breaksRules}</span> : (
+                <span>
+                  {texts.reportReasons[reason]}
+                  <span className="field-hint">{texts.reportReasonHints[reason]}</span>
+                </span>
+              )}
             </label>
           ))}
         </fieldset>
+      )}
+      {step === "why" && category === "violation" && (
+        <RuleChoices rules={rules} chosen={ruleIds} onChange={setRuleIds} />
       )}
       {step === "posts" && (
         <fieldset className="field">

@@ -6,45 +6,25 @@ import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { moderatedAccountQuery, type ModeratedReport, reportQuery, useAdmin } from "../api/Admin.ts"
 import type { Account } from "../api/Api.ts"
+import { useMe } from "../auth/Accounts.ts"
+import { openDialog } from "../parts/Dialogs.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Time } from "../parts/Time.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { directionOf } from "../posts/Direction.ts"
-import { PostView } from "../posts/PostView.tsx"
+import { CategoryForm } from "../reports/CategoryForm.tsx"
+import { KeptContent } from "../reports/KeptContent.tsx"
+import { Notes } from "../reports/Notes.tsx"
+import { useChange } from "../reports/Queries.ts"
 import type { PageProps } from "../Routes.ts"
+import { SanctionButton } from "../sanctions/SanctionButton.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { reports } from "../words/en/reports.ts"
 import { useWords } from "../words/Words.ts"
-import { ActionButton, SuspendButton } from "./Actions.tsx"
-import { Ancestors } from "./Ancestors.tsx"
+import { ActionButton } from "./Actions.tsx"
 import { ForModerators } from "./ForModerators.tsx"
-import { useMaySuspend } from "./Staff.ts"
-
-const Posts = ({ report: { statuses } }: { readonly report: ModeratedReport }): ReactNode => {
-  const { moderation: texts } = useWords()
-  return (
-    <section>
-      <h2 className="section-title">{texts.reportedPosts}</h2>
-      {statuses.length === 0 && <p className="list-end">{texts.noPosts}</p>}
-      {statuses.map((post) => (
-        <div key={post.id} className="reported-post">
-          <div className="ancestors">
-            <Ancestors post={post} />
-          </div>
-          <PostView post={post} />
-          <ActionButton
-            action={{
-              title: texts.deletePost,
-              hint: texts.deletePostHint,
-              method: "DELETE",
-              path: `posts/${post.id}`,
-              isDangerous: true
-            }}
-          />
-        </div>
-      ))}
-    </section>
-  )
-}
+import { targetOf } from "./ReportRow.tsx"
 
 const Target = ({ account }: { readonly account: Account }): ReactNode => {
   const { moderation: texts } = useWords()
@@ -57,37 +37,58 @@ const Target = ({ account }: { readonly account: Account }): ReactNode => {
   )
 }
 
+const Buttons = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
+  const { moderation: texts } = useWords()
+  const more = useTexts("reports", reports)
+  const change = useChange()
+  const { actionTaken, assignedAccount, id, ruleIds, statusIds, targetAccount } = report
+  const isMine = assignedAccount?.id === useMe()?.id
+  const classify = (): void => openDialog(more.change, (close) => <CategoryForm report={report} onClose={close} />)
+  const button = (title: string, onClick: () => void) => (
+    <button type="button" className="button" onClick={onClick}>{title}</button>
+  )
+  return (
+    <div className="form-actions">
+      <ActionButton
+        action={actionTaken
+          ? { title: texts.reopen, path: `reports/${id}/reopen` }
+          : { title: texts.resolve, path: `reports/${id}/resolve` }}
+      />
+      {targetAccount && <SanctionButton account={targetAccount} report={{ id, ruleIds, statusIds }} />}
+      {!isMine && button(more.assign, () => void change("POST", `reports/${id}/assign_to_self`))}
+      {assignedAccount && button(more.unassign, () => void change("POST", `reports/${id}/unassign`))}
+      {button(more.change, classify)}
+    </div>
+  )
+}
+
 const Details = ({ report }: { readonly report: ModeratedReport }): ReactNode => {
   const { moderation: texts } = useWords()
-  const { account, actionTaken, category, comment, createdAt, id, targetAccount } = report
+  const more = useTexts("reports", reports)
+  const { account, assignedAccount, automatic, category, comment, createdAt, mayAct, rules, targetAccount } = report
+  const nobody = automatic ? more.flagged : texts.reportedBy(texts.deletedAccount)
   return (
     <>
       <section className="setting">
         <p className="quiet">
           {texts.categories[category]} · <Time at={createdAt} /> · {account
             ? <a href={pathOfAccount(account)}>{texts.reportedBy(nameOf(account))}</a>
-            : texts.reportedBy(texts.deletedAccount)}
+            : nobody}
+          {assignedAccount && ` · ${more.assignedTo(nameOf(assignedAccount))}`}
         </p>
+        {rules.length > 0 && (
+          <ul className="report-rules" aria-label={more.rules}>
+            {rules.map(({ id, text }) => <li key={id} dir="auto">{text}</li>)}
+          </ul>
+        )}
         {comment !== "" && <blockquote dir={directionOf(comment)}>{comment}</blockquote>}
-        <div className="form-actions">
-          <ActionButton
-            action={actionTaken
-              ? { title: texts.reopen, path: `reports/${id}/reopen` }
-              : { title: texts.resolve, path: `reports/${id}/resolve` }}
-          />
-          {targetAccount && <Suspend id={targetAccount.id} />}
-        </div>
+        {mayAct ? <Buttons report={report} /> : <p>{more.higherRole}</p>}
       </section>
       {targetAccount && <Target account={targetAccount} />}
-      <Posts report={report} />
+      <KeptContent report={report} />
+      <Notes report={report} />
     </>
   )
-}
-
-const Suspend = ({ id }: { readonly id: string }): ReactNode => {
-  const { data } = useQuery(moderatedAccountQuery(useAdmin(), id))
-  const maySuspend = useMaySuspend(data)
-  return data !== undefined && maySuspend && <SuspendButton id={id} isSuspended={data.suspendedAt !== null} />
 }
 
 const Report = ({ id }: { readonly id: string }): ReactNode => (
@@ -98,7 +99,8 @@ export default function ReportPage({ params }: PageProps): ReactNode {
   const { moderation: texts } = useWords()
   const id = params["id"]!
   const { data } = useQuery({ ...reportQuery(useAdmin(), id), enabled: false })
-  const name = data?.targetAccount ? nameOf(data.targetAccount) : undefined
+  const target = data && targetOf(data)
+  const name = target && nameOf(target)
   return (
     <>
       <PageHeader title={name === undefined ? texts.title : texts.reportAbout(name)} hasBack />

@@ -1,6 +1,6 @@
 /** The sections of the settings. To add one, write its component and add it to `sections`. */
 import { type ComponentType, lazy } from "react"
-import { isAdmin, isOwner } from "../auth/Roles.ts"
+import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
 import { textsOf } from "../words/Areas.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
@@ -100,5 +100,12 @@ export const sections: ReadonlyArray<Section> = [
     hint: (words) => textsOf(words, "secondFactor", secondFactor).logInHint,
     Content: lazy(() => import("../logIn/LogInSection.tsx")),
     may: isOwner
+  },
+  {
+    name: "keywords",
+    title: (words) => words.moderation.keywords,
+    hint: (words) => words.moderation.keywordsHint,
+    Content: lazy(() => import("../reports/KeywordSection.tsx")),
+    may: isModerator
   }
 ]

@@ -1,11 +1,13 @@
 /** The frame around every page: the menu, the main column, and on wide screens a column with search and trends. */
 import { useQuery } from "@tanstack/react-query"
-import type { MouseEvent, ReactNode, SubmitEvent } from "react"
+import { lazy, type MouseEvent, type ReactNode, type SubmitEvent, Suspense } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { AccountButton } from "../auth/AccountButton.tsx"
 import { useMe } from "../auth/Accounts.ts"
 import { useIsShutOut } from "../auth/MembersOnly.ts"
+import { isModerator } from "../auth/Roles.ts"
 import { useChats } from "../conversations/Queries.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { navigate } from "../navigation/History.ts"
@@ -61,6 +63,16 @@ const UnreadChats = (): ReactNode => <Badge count={useChats().filter(({ isUnread
 const currentOf = (path: string, target: string): "page" | "true" | undefined =>
   path === target ? "page" : path.startsWith(`${target}/`) ? "true" : undefined
 
+const ModerationItem = lazy(() => import("../reports/ModerationItem.tsx"))
+
+/** `useFreshProfiles` keeps the own account current. */
+const StaffItem = ({ path }: { readonly path: string }): ReactNode =>
+  isModerator(useQuery({ ...ownAccountQuery(useApi()), enabled: false }).data) && (
+    <Suspense>
+      <ModerationItem current={currentOf(path, "/moderation")} />
+    </Suspense>
+  )
+
 const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const words = useWords()
   const me = useMe()
@@ -86,6 +98,7 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
           {target === messagesPath && <UnreadChats />}
         </a>
       ))}
+      {me !== undefined && <StaffItem path={path} />}
       {me !== undefined && (
         <a className="menu-write" href="/write">
           <Icon name="feather" />

@@ -42,22 +42,27 @@ const entity = (deps: Needs, { email, openReports }: ModeratedAccount, row: Acco
   }
 }
 
-const entities = (deps: Needs, found: ReadonlyArray<ModeratedAccount>) =>
+/** The reader does not learn of reports about themselves. */
+const entities = (deps: Needs, reader: ModeratedAccount["id"], found: ReadonlyArray<ModeratedAccount>) =>
   found.length === 0 ? Effect.succeed([]) : Effect.map(deps.accounts.byIds(found.map(({ id }) => id)), (rows) => {
     const byId = new Map(rows.map((row) => [row.id, row]))
     return found.flatMap((one) => {
       const row = byId.get(one.id)
-      return row === undefined ? [] : [entity(deps, one, row)]
+      return row === undefined ? [] : [entity(deps, one.id === reader ? { ...one, openReports: 0 } : one, row)]
     })
   })
 
 /** Answers with the current state of the account. */
-const shown = (deps: Needs, id: ModeratedAccount["id"]): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
+const shown = (
+  deps: Needs,
+  reader: ModeratedAccount["id"],
+  id: ModeratedAccount["id"]
+): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
   Effect.flatMap(
     deps.moderation.account(id),
     (found) =>
       Effect.flatMap(
-        entities(deps, found === undefined ? [] : [found]),
+        entities(deps, reader, found === undefined ? [] : [found]),
         ([one]) => one === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(one))
       )
   )
@@ -83,13 +88,13 @@ const list = (deps: Needs) =>
       max_id: "Only accounts below this id; `since_id`, `min_id` and `limit` work as everywhere"
     },
     answer: `A list. Each: ${answer}`
-  }, (request) =>
+  }, (request, me) =>
     Effect.gen(function*() {
       const { suspended, username, ...paging } = yield* decodeFilter(request.fields)
       const found = username === undefined
         ? yield* deps.moderation.accounts(suspended, Input.cursorQuery(paging))
         : yield* named(deps, username)
-      return { ...Answer.json(yield* entities(deps, found)), link: linkOf(deps, request, found) }
+      return { ...Answer.json(yield* entities(deps, me.id, found)), link: linkOf(deps, request, found) }
     }))
 
 const read = (deps: Needs) =>
@@ -99,7 +104,7 @@ const read = (deps: Needs) =>
     "accounts/:id",
     "admin:read:accounts",
     { summary: "One account", answer },
-    (request) => Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, id))
+    (request, me) => Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, me.id, id))
   )
 
 const setSuspended = (deps: Needs, suspended: boolean) =>
@@ -116,7 +121,7 @@ const setSuspended = (deps: Needs, suspended: boolean) =>
       if (row.id === me.id || row.pending === true || !may(role, Roles.of(row))) return yield* Effect.fail(notAllowed)
       yield* deps.moderation.setSuspension(row.id, suspended, yield* actOf(request, me))
       yield* AccountChanges.access(deps, row)
-      return yield* shown(deps, row.id)
+      return yield* shown(deps, me.id, row.id)
     }))
 
 const withText = (deps: Needs, post: Post) =>

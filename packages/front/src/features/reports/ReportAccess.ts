@@ -36,7 +36,7 @@ export const allChangeable = (
   Effect.gen(function*() {
     const reports = yield* allReadable(deps, me, ids)
     const targets = yield* deps.accounts.byIds(reports.map(({ target }) => target))
-    return targets.every((row) => Roles.isAtLeast(role, Roles.of(row))) ? reports : yield* Effect.fail(notAllowed)
+    return targets.every((row) => Roles.mayActOn(role, Roles.of(row))) ? reports : yield* Effect.fail(notAllowed)
   })
 
 /** Returns the report that the path names. */

@@ -3,6 +3,7 @@ import { MediaStore } from "@rookery/store/media/MediaStore"
 import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { KeywordStore } from "@rookery/store/reports/KeywordStore"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -10,11 +11,12 @@ import * as AdminReportRoutes from "../moderation/AdminReportRoutes.ts"
 import * as ReportRoutes from "../moderation/ReportRoutes.ts"
 import * as EvidenceFileRoutes from "./EvidenceFileRoutes.ts"
 import * as KeywordRoutes from "./KeywordRoutes.ts"
+import * as MastodonReportRoutes from "./MastodonReportRoutes.ts"
 import * as ReportJobs from "./ReportJobs.ts"
 import * as ReportJson from "./ReportJson.ts"
 import * as ReportQueueRoutes from "./ReportQueueRoutes.ts"
 
-type Stores = KeywordStore | MediaStore | ModerationStore | PostStore
+type Stores = KeywordStore | MediaStore | ModerationStore | PostStore | StaffStore
 
 export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
@@ -25,7 +27,8 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | St
       matcher: yield* deps.tables.watch(["keyword_rules"], Effect.map(keywords.all, ReportJobs.matcherOf)),
       moderation: yield* ModerationStore,
       objects: yield* MediaStore,
-      posts: yield* PostStore
+      posts: yield* PostStore,
+      staff: yield* StaffStore
     }
     deps.notificationSubjects.provide("admin.report", (ids) => ReportJson.byIds(needs, ids))
     yield* ReportJobs.start(needs)
@@ -33,6 +36,7 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | St
       ReportRoutes,
       AdminReportRoutes,
       ReportQueueRoutes,
+      MastodonReportRoutes,
       EvidenceFileRoutes,
       KeywordRoutes
     ]

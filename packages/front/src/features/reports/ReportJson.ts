@@ -123,7 +123,7 @@ export const forModerators = (
         target_account: account(target),
         assigned_account: account(assignedTo),
         resolved_by: resolvedBy === null ? null : String(resolvedBy),
-        may_act: Roles.isAtLeast(role, Roles.of(rows.get(target) ?? { admin: false }))
+        may_act: Roles.mayActOn(role, Roles.of(rows.get(target) ?? { admin: false }))
       }
     })
   })

@@ -21,6 +21,8 @@ export const moderation: Words["moderation"] = {
     many: "# منشورًا",
     other: "# منشور"
   }),
+  keywords: "قواعد الكلمات المفتاحية",
+  keywordsHint: "رصد المنشورات للمشرفين",
   reportedPosts: "المنشورات المبلَّغ عنها",
   noPosts: "لا يذكر البلاغ أي منشورات، أو أنها حُذفت.",
   open: "مفتوح",

@@ -28,7 +28,6 @@ export const reports = {
   edited: "عُدّل لاحقًا",
   earlier: "النسخ السابقة",
   openPost: "فتح المنشور",
-  attachment: "مرفق",
   keptFor: (days: number) => `لا يرى هذه النسخة إلا المشرفون. عدد الأيام حتى محوها بعد حل البلاغ: ${days}.`,
   keptUntil: (day: string) => `لا يرى هذه النسخة إلا المشرفون. ستُمحى في ${day}.`,
   notKept: "لا توجد نسخة محفوظة. ترى ما هو موجود اليوم.",

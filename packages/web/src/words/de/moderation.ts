@@ -13,6 +13,8 @@ export const moderation = {
   reportedBy: (name: string) => `Gemeldet von ${name}`,
   categories: { spam: "Spam", legal: "Rechtliches", other: "Anderes", violation: "Gegen die Regeln" },
   posts: counted("de", { one: "# Beitrag", other: "# Beiträge" }),
+  keywords: "Stichwortregeln",
+  keywordsHint: "Beiträge automatisch melden",
   reportedPosts: "Gemeldete Beiträge",
   noPosts: "Die Meldung nennt keine Beiträge, oder sie sind gelöscht.",
   open: "Offen",

@@ -26,7 +26,6 @@ export const reports = {
   edited: "Inzwischen bearbeitet",
   earlier: "Frühere Fassungen",
   openPost: "Beitrag öffnen",
-  attachment: "Anhang",
   keptFor: (days: number) =>
     `Nur die Moderation sieht diese Kopie. Tage bis zur Löschung, sobald die Meldung erledigt ist: ${days}.`,
   keptUntil: (day: string) => `Nur die Moderation sieht diese Kopie. Sie wird am ${day} gelöscht.`,

@@ -13,6 +13,8 @@ export const moderation = {
   reportedBy: (name: string) => `Reported by ${name}`,
   categories: { spam: "Spam", legal: "Legal", other: "Other", violation: "Against the rules" },
   posts: counted("en", { one: "# post", other: "# posts" }),
+  keywords: "Keyword rules",
+  keywordsHint: "Flag posts for moderators",
   reportedPosts: "Reported posts",
   noPosts: "This report includes no posts, or they have been deleted.",
   open: "Open",

@@ -26,7 +26,6 @@ export const reports = {
   edited: "Edited since",
   earlier: "Earlier versions",
   openPost: "Open the post",
-  attachment: "Attachment",
   keptFor: (days: number) =>
     `Only moderators see this copy. Days until it is erased, once the report is resolved: ${days}.`,
   keptUntil: (day: string) => `Only moderators see this copy. It will be erased on ${day}.`,

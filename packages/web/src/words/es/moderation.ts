@@ -13,6 +13,8 @@ export const moderation = {
   reportedBy: (name: string) => `Denuncia de ${name}`,
   categories: { spam: "Spam", legal: "Legal", other: "Otro motivo", violation: "Contra las normas" },
   posts: counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" }),
+  keywords: "Palabras clave",
+  keywordsHint: "Marca publicaciones para moderación",
   reportedPosts: "Publicaciones denunciadas",
   noPosts: "La denuncia no incluye publicaciones, o ya se eliminaron.",
   open: "Abierta",

@@ -26,7 +26,6 @@ export const reports = {
   edited: "Editada después",
   earlier: "Versiones anteriores",
   openPost: "Abrir la publicación",
-  attachment: "Adjunto",
   keptFor: (days: number) =>
     `Solo el equipo de moderación ve esta copia. Días hasta que se borre, una vez resuelta la denuncia: ${days}.`,
   keptUntil: (day: string) => `Solo el equipo de moderación ve esta copia. Se borrará el ${day}.`,

@@ -26,7 +26,6 @@ export const reports = {
   edited: "その後編集されました",
   earlier: "以前のバージョン",
   openPost: "投稿を開く",
-  attachment: "添付ファイル",
   keptFor: (days: number) => `このコピーはモデレーターだけが閲覧できます。通報の解決から${days}日後に消去されます。`,
   keptUntil: (day: string) => `このコピーはモデレーターだけが閲覧できます。${day}に消去されます。`,
   notKept: "コピーは保存されていません。現在の内容を表示しています。",

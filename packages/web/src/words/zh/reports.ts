@@ -26,7 +26,6 @@ export const reports = {
   edited: "此后已编辑",
   earlier: "较早的版本",
   openPost: "打开帖子",
-  attachment: "附件",
   keptFor: (days: number) => `只有管理员能看到此副本。举报处理完毕 ${days} 天后将被清除。`,
   keptUntil: (day: string) => `只有管理员能看到此副本，将于 ${day} 清除。`,
   notKept: "未保留副本，显示的是当前内容。",
