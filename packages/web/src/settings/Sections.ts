@@ -2,6 +2,7 @@
 import { type ComponentType, lazy } from "react"
 import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
 import { textsOf } from "../words/Areas.ts"
+import { community } from "../words/en/community.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
@@ -93,6 +94,41 @@ export const sections: ReadonlyArray<Section> = [
     hint: (words) => words.setup.server.hint,
     Content: lazy(() => import("./sections/Server.tsx")),
     may: isOwner
+  },
+  {
+    name: "look",
+    title: (words) => textsOf(words, "community", community).look.title,
+    hint: (words) => textsOf(words, "community", community).look.hint,
+    Content: lazy(() => import("../community/admin/LookSection.tsx")),
+    may: isOwner
+  },
+  {
+    name: "rules",
+    title: (words) => textsOf(words, "community", community).rules.title,
+    hint: (words) => textsOf(words, "community", community).rules.hint,
+    Content: lazy(() => import("../community/admin/RulesSection.tsx")),
+    may: isAdmin
+  },
+  {
+    name: "documents",
+    title: (words) => textsOf(words, "community", community).documents.title,
+    hint: (words) => textsOf(words, "community", community).documents.hint,
+    Content: lazy(() => import("../community/admin/DocumentsSection.tsx")),
+    may: isAdmin
+  },
+  {
+    name: "announcements",
+    title: (words) => textsOf(words, "community", community).announcements.title,
+    hint: (words) => textsOf(words, "community", community).announcements.hint,
+    Content: lazy(() => import("../community/admin/AnnouncementsSection.tsx")),
+    may: isAdmin
+  },
+  {
+    name: "emoji",
+    title: (words) => textsOf(words, "community", community).emoji.title,
+    hint: (words) => textsOf(words, "community", community).emoji.hint,
+    Content: lazy(() => import("../community/admin/EmojiSection.tsx")),
+    may: isAdmin
   },
   {
     name: "log-in",
