@@ -11,6 +11,8 @@ x-service: &service
 
 x-settings: &settings
   PUBLIC_URL: https://${DOMAIN:?set it in .env}
+  # /tmp is in memory.
+  VIDEO_WORK_FOLDER: /data/work
   DATABASE_URL: postgres://rookery:${POSTGRES_PASSWORD:?set it in .env}@postgres/rookery
   REDIS_URL: redis://:${REDIS_PASSWORD:?set it in .env}@redis
   NATS_URL: nats://rookery:${NATS_PASSWORD:?set it in .env}@nats:4222

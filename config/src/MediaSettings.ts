@@ -1,4 +1,4 @@
-/** Settings for pictures: where they are stored, and how large they may be. */
+/** Settings for pictures, video and audio: where they are stored, how large they may be, and their conversion. */
 import { boolean, integer, oneOf, optional, path, secret, type Setting, text, url } from "./Setting.ts"
 
 const word = (name: string, doc: string, fallback = "") =>
@@ -13,6 +13,8 @@ const word = (name: string, doc: string, fallback = "") =>
 /** Characters. Amazon promises no limit; its tokens usually have under 4,096. */
 const tokenMax = 16_384
 
+const anyPath = { allowed: "a path of at most 4096 characters", pattern: /^[^\0]+$/, lengthMax: 4_096 }
+
 export const media = {
   mediaStore: oneOf("MEDIA_STORE", ["folder", "s3"], {
     fallback: "folder",
@@ -21,9 +23,7 @@ export const media = {
   mediaFolder: path("MEDIA_FOLDER", {
     fallback: "",
     doc: "The folder for pictures. Default: `media` in DATA_DIR",
-    allowed: "a path of at most 4096 characters",
-    pattern: /^[^\0]+$/,
-    lengthMax: 4_096
+    ...anyPath
   }),
   mediaBaseUrl: url("MEDIA_BASE_URL", ["http:", "https:"], {
     example: "https://media.example.org",
@@ -33,6 +33,34 @@ export const media = {
   mediaMaxBytes: integer("MEDIA_MAX_BYTES", 65_536, 67_108_864, {
     fallback: 41_943_040,
     doc: "Maximum size of an uploaded picture, in bytes"
+  }),
+  videoMaxBytes: integer("VIDEO_MAX_BYTES", 0, 2_147_483_648, {
+    fallback: 103_809_024,
+    doc: "Maximum size of an uploaded video or audio file, in bytes. 0 turns them off"
+  }),
+  ffmpegPath: path("FFMPEG_PATH", {
+    fallback: "ffmpeg",
+    doc:
+      "The program that converts video and audio, with `ffprobe` beside it. A name without a folder is found in PATH",
+    ...anyPath
+  }),
+  videoConversions: integer("VIDEO_CONVERSIONS", 0, 64, {
+    fallback: 1,
+    doc: "Conversions that one front runs at the same time. With 0 it leaves them to other fronts"
+  }),
+  videoSecondsMax: integer("VIDEO_SECONDS_MAX", 1, 3_600, { fallback: 1_800, doc: "Time limit of one conversion" }),
+  videoMegabytesMax: integer("VIDEO_MEGABYTES_MAX", 128, 65_536, {
+    fallback: 1_536,
+    doc: "Memory limit of one ffmpeg process, on Linux"
+  }),
+  videoNiceness: integer("VIDEO_NICENESS", 0, 19, {
+    fallback: 19,
+    doc: "Priority of conversions, as for `nice`. 19 is the lowest"
+  }),
+  videoWorkFolder: path("VIDEO_WORK_FOLDER", {
+    fallback: "",
+    doc: "A local folder for videos that arrive or are being converted. Default: the system's temporary folder",
+    ...anyPath
   }),
   s3Endpoint: url("S3_ENDPOINT", ["http:", "https:"], {
     example: "https://s3.example.org",

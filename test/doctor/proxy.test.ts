@@ -44,7 +44,13 @@ const start = Effect.gen(function*() {
   for (const name of Object.keys(proxies)) ports.set(name, yield* findFreePort)
   const envOf = (name: Name) => ({ DATA_DIR: dataDir, PUBLIC_URL: `https://127.0.0.1:${ports.get(name)}` })
   const port = yield* findFreePort
-  const own = { PORT: String(port), TRUSTED_PROXIES: "127.0.0.2", MEDIA_MAX_BYTES: "2097152", WEB_APP: "false" }
+  const own = {
+    PORT: String(port),
+    TRUSTED_PROXIES: "127.0.0.2",
+    MEDIA_MAX_BYTES: "1048576",
+    VIDEO_MAX_BYTES: "2097152",
+    WEB_APP: "false"
+  }
   const { one } = yield* startOne(dataDir, { ...envOf("good"), ...own, RATE_LIMITS: "off" })
   const lines = Object.entries(proxies).flatMap(([name, rules]) => [
     `listen ${name}`,
@@ -101,6 +107,7 @@ it.layer(Layer.effect(Site, start), { excludeTestServices: true, timeout: 120_00
         assert.strictEqual(code, 0, output)
         assert.match(output, /^ok +Proxy headers +the trusted proxy 127.0.0.2 reports the client 127.0.0.1 and https$/m)
         assert.match(output, /^ok +WebSockets /m)
+        assert.match(output, /^(?:ok|warning) +Video conversion +ffmpeg /m)
         assert.match(output, /^ok +Large uploads +a file of 2 MB/m)
         assert.match(output, /^\d+ ok, \d warnings?, 0 failures, 1 skipped$/m)
       }))

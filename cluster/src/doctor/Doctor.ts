@@ -46,6 +46,9 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration) {
     ...LinkChecks.make(configuration),
     MediaChecks.storage(yield* Database.findMedia(configuration)),
     [MediaChecks.processing()],
+    configuration.videoMaxBytes === 0
+      ? []
+      : MediaChecks.video(configuration.ffmpegPath, Derive.videoWorkFolder(configuration)),
     MailChecks.make(Derive.front(configuration, "doctor").mail),
     PublicUrlChecks.make(
       yield* Database.findPublicUrl(configuration),

@@ -1,5 +1,6 @@
-/** Checks that pictures can be processed and stored. */
+/** Checks that pictures and videos can be processed and stored. */
 import * as Processor from "@rookery/front/features/media/pictures/Processor"
+import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import * as MediaStoreS3 from "@rookery/store/media/MediaStoreS3"
 import { Effect } from "effect"
 import { whatToDo } from "../dependencies/AwaitDependency.ts"
@@ -64,3 +65,18 @@ export const processing = (): Check => ({
   }),
   advise: () => "install Rookery again on this machine, with its optional dependencies"
 })
+
+const installFfmpeg =
+  "install ffmpeg, such as with `apt-get install ffmpeg` or `brew install ffmpeg`, or set FFMPEG_PATH"
+
+export const video = (ffmpegPath: string, workFolder: string): Group => [
+  {
+    name: "Video conversion",
+    run: Effect.map(Effect.promise(() => Ffmpeg.find(ffmpegPath)), (found) =>
+      "problem" in found
+        ? warning(`${found.problem}; only H.264, AAC and MP3 are accepted, without previews`, installFfmpeg)
+        : ok(`ffmpeg ${found.version} encodes H.264, AAC and MP3`)),
+    advise: () => installFfmpeg
+  },
+  FolderChecks.folder("Video work folder", "VIDEO_WORK_FOLDER", workFolder)
+]

@@ -13,8 +13,8 @@ const roundTrip = "Round trip"
 const boundary = "rookery-doctor"
 /** The first byte of a WebSocket's close frame. */
 const closeFrame = 0x88
-/** The highest MEDIA_MAX_BYTES. The size to send comes from an answer, which could say anything. */
-const uploadBytesMax = 64 * 1_024 ** 2
+/** The size to send comes from an answer, which could say anything. The file is made in memory. */
+const uploadBytesMax = 256 * 1_024 ** 2
 
 const addressOf = (url: string, isSet: boolean): Finding => {
   const { hostname, protocol } = new URL(url)
@@ -101,7 +101,7 @@ const webSocket = Effect.fnUntraced(function*(url: string) {
 }, Effect.scoped)
 
 const uploadAdvice =
-  "let the proxy pass bodies of MEDIA_MAX_BYTES and 1 MB more for two minutes, or lower MEDIA_MAX_BYTES"
+  "let the proxy pass bodies of MEDIA_MAX_BYTES and VIDEO_MAX_BYTES, with 1 MB more, or lower these settings"
 
 const upload = (url: string, bytes: number) =>
   Effect.map(post(url, bytes), ({ reply, seen }) =>

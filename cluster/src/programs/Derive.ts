@@ -4,6 +4,7 @@ import { settings } from "@rookery/config/Settings"
 import * as Entities from "@rookery/entities/Settings"
 import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
 import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
+import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"
 import type { MediaPlace } from "../dependencies/MediaStorage.ts"
@@ -137,6 +138,9 @@ const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
   return { smtpUrl, host, from: from === "" ? { name: instanceTitle, address: `no-reply@${host}` } : from }
 }
 
+export const videoWorkFolder = (configuration: Configuration): string =>
+  resolve(configuration.videoWorkFolder || tmpdir())
+
 export const front = (configuration: Configuration, frontId: string): FrontSettings => ({
   host: configuration.host,
   port: configuration.port,
@@ -156,6 +160,14 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
   postCharactersMax: configuration.postTextMax,
+  video: {
+    ffmpegPath: configuration.ffmpegPath,
+    atOnce: configuration.videoConversions,
+    secondsMax: configuration.videoSecondsMax,
+    megabytesMax: configuration.videoMegabytesMax,
+    niceness: configuration.videoNiceness,
+    folder: videoWorkFolder(configuration)
+  },
   limits: {
     ...defaultLimits,
     ...cacheLimits(configuration),
@@ -163,6 +175,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
     shutdownDelayMillis: configuration.shutdownDelayMillis,
     bodyBytesMax: bodyLimit(configuration),
     searchMillisMax: configuration.searchMillisMax,
-    uploadBytesMax: configuration.mediaMaxBytes
+    uploadBytesMax: configuration.mediaMaxBytes,
+    videoBytesMax: configuration.videoMaxBytes
   }
 })

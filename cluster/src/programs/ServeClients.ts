@@ -1,12 +1,24 @@
 /** Starts the front's HTTP server. If it cannot listen, the error names the settings to change. */
 import * as Processor from "@rookery/front/features/media/pictures/Processor"
+import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import * as Front from "@rookery/front/Front"
+import type { FrontSettings } from "@rookery/front/Settings"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import { CannotListen } from "./ListenError.ts"
 
 const settings = { host: "HOST", port: "PORT" }
+
+/** Adds ffmpeg to the settings, if it works. */
+const withFfmpeg = Effect.fnUntraced(function*(own: FrontSettings) {
+  const path = own.video?.ffmpegPath
+  if (path === undefined || own.limits.videoBytesMax === 0) return own
+  const programs = yield* Effect.promise(() => Ffmpeg.find(path))
+  if (!("problem" in programs)) return { ...own, video: { ...own.video, programs } }
+  const line = Effect.logInfo("video and audio are accepted only if they need no conversion")
+  return yield* Effect.as(Effect.annotateLogs(line, { reason: programs.problem }), own)
+})
 
 /** Takes the arguments of `Front.serve`, except the level of overload, which it reads from Postgres. */
 export const serveClients = (...[own, others, endedProcesses, web]: Parameters<typeof Front.serve>) =>
@@ -16,7 +28,7 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
       yield* Effect.annotateLogs(Effect.logWarning("uploads of pictures are refused"), { reason })
     }
     const levels = Stream.provideService(OverloadLevel.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
-    return yield* Front.serve(own, others, endedProcesses, web, levels)
+    return yield* Front.serve(yield* withFfmpeg(own), others, endedProcesses, web, levels)
   }).pipe(
     Effect.catchTag(
       "ListenError",

@@ -8,6 +8,7 @@ import * as Options from "@rookery/domain/instance/Options"
 import * as Limits from "@rookery/domain/Limits"
 import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"
+import type { VideoSettings } from "./features/video/VideoSettings.ts"
 import type { Addresses } from "./http/Addresses.ts"
 
 export interface FrontSettings extends Addresses {
@@ -65,6 +66,8 @@ export interface FrontSettings extends Addresses {
   readonly rateLimits?: RequestLimits
   /** Maximum number of characters in a post, content warning included. */
   readonly postCharactersMax: number
+  /** Read it with `VideoSettings.of`, which has the defaults. */
+  readonly video?: Partial<VideoSettings>
   readonly limits: FrontLimits
 }
 
@@ -105,6 +108,8 @@ export interface FrontLimits {
   /** Maximum bytes of one uploaded file, and of all uploads in memory. */
   readonly uploadBytesMax: number
   readonly uploadsBufferedMax: number
+  /** Maximum bytes of a video or audio file. 0 turns them off. */
+  readonly videoBytesMax: number
   /**
    * Pictures that are encoded at the same time, and pictures that wait. Each takes a core, and memory
    * (docs/pictures.md).
@@ -115,7 +120,7 @@ export interface FrontLimits {
   readonly picturesWaitingPerAccount: number
   /** Maximum number of pixels in an uploaded picture, over all its frames. */
   readonly picturePixelsMax: number
-  /** Pictures that are served at the same time. */
+  /** Pictures that are served at the same time. Clips have as many places again. */
   readonly pictureStreamsMax: number
   readonly keepAliveMillis: number
   /** How long a stopping front keeps serving while `/ready` answers 503, so that load balancers stop using it. */
@@ -214,6 +219,7 @@ export const defaultLimits: FrontLimits = {
   uploadMillisMax: 120_000,
   uploadBytesMax: 40 * 1024 * 1024,
   uploadsBufferedMax: 256 * 1024 * 1024,
+  videoBytesMax: 99 * 1024 * 1024,
   picturesAtOnce: 2,
   picturesWaiting: 16,
   picturesWaitingPerAccount: 5,

@@ -100,6 +100,9 @@ export const published = counter("rookery_published_total", "Posts acknowledged"
 export const scheduledPosts = counters("rookery_scheduled_posts_total", "Attempts to publish scheduled posts", [
   "result"
 ])
+export const mediaConversions = counters("rookery_media_conversions_total", "Attempts to convert video and audio", [
+  "result"
+])
 export const publishGroupSize = histogram("rookery_publish_group_size", "Posts in one group commit", sizes)
 export const followerCacheLoads = counter(
   "rookery_follower_cache_loads_total",

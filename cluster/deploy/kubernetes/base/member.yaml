@@ -28,7 +28,8 @@ spec:
           matchLabelKeys: [pod-template-hash]
       volumes:
         - name: tmp
-          emptyDir: { sizeLimit: 1Gi }
+          # Fronts keep videos here while they arrive and are converted.
+          emptyDir: { sizeLimit: 4Gi }
       # The first pod of a new version migrates, and the others wait for it. Kustomize cannot order a Job before a Deployment.
       initContainers:
         - name: migrate

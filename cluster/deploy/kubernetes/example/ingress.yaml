@@ -1,4 +1,4 @@
-# The controller must allow WebSockets, and bodies of MEDIA_MAX_BYTES. The Secret rookery-tls has the certificate.
+# The controller must allow WebSockets, and bodies of VIDEO_MAX_BYTES. The Secret rookery-tls has the certificate.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

@@ -3,6 +3,7 @@
  * limit.
  */
 import { type ApiError, requestTooSlow, unavailable } from "@rookery/front/http/Errors"
+import { bytesPerMilli } from "@rookery/front/http/input/Spool"
 import { Data, Effect } from "effect"
 import {
   Agent as HttpAgent,
@@ -39,7 +40,10 @@ export interface UpstreamClient {
 
 export interface UpstreamClientLimits {
   readonly connectMillis: number
-  /** Maximum time from the connection to the last byte of the request, in milliseconds. */
+  /**
+   * Maximum time from the connection to the last byte of the request, in milliseconds. It begins again for a body that
+   * comes as fast as a video must. The other front ends those that are too large.
+   */
   readonly bodyMillis: number
   /** Maximum number of connections to one front, without streams. Further requests wait for a free one. */
   readonly connectionsMax: number
@@ -83,8 +87,14 @@ const sendOnce = (
     const begin = () => {
       isConnected = true
       clearTimeout(timer)
-      // If nothing waits to be sent, our client is slow, and not the other front.
-      timer = setTimeout(() => fail(request.writableNeedDrain ? "slow" : "unsent"), limits.bodyMillis)
+      const written = (): number => request.socket?.bytesWritten ?? 0
+      let before = written()
+      timer = setTimeout(() => {
+        // If nothing waits to be sent, our client is slow, and not the other front.
+        if (written() - before < limits.bodyMillis * bytesPerMilli) fail(request.writableNeedDrain ? "slow" : "unsent")
+        else timer.refresh()
+        before = written()
+      }, limits.bodyMillis)
       request.once("finish", () => {
         clearTimeout(timer)
         if (!isDecided) timer = setTimeout(fail, sent.headMillis, "slow")

@@ -14,7 +14,8 @@ export interface Entry {
   readonly peer: Peer
   /** Start time, from `performance.now()`. */
   readonly since: number
-  readonly millisMax: number
+  /** It grows while a large file arrives. */
+  millisMax: number
   /** Whether it has a slot: its handler runs, or starts soon. */
   hasSlot: boolean
   /** Bytes of its body in memory. */

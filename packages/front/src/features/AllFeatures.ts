@@ -98,7 +98,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),
       PollFeature.make(deps),
-      yield* PostFeature.make({ ...deps, ...lists.shared, ...timelines.shared }),
+      yield* PostFeature.make({ ...deps, ...lists.shared, ...media.shared, ...timelines.shared }),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
       yield* SanctionFeature.make(deps, hasWebApp),

@@ -75,7 +75,9 @@ const refusalMillis = () => 500 + 250 * Math.random()
 /** Says why an answer may be older or simpler than usual: the level of overload, or `database`. */
 const degradedHeader = "x-rookery-degraded"
 
-const noFiles: ReadonlyMap<string, Buffer> = new Map()
+type Files = Omit<Upload.Uploaded, "fields">
+
+const noFiles: Files = { files: new Map(), spooled: undefined }
 
 /** A request with its route. */
 interface RoutedRequest {
@@ -106,7 +108,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     body: Buffer | undefined
   ) => {
     const query = Fields.ofQuery(rawQuery)
-    const handleAs = (identity: Identity | undefined, fields: Fields.Fields, files: ReadonlyMap<string, Buffer>) => {
+    const handleAs = (identity: Identity | undefined, fields: Fields.Fields, { files, spooled }: Files) => {
       const isExempt = !entry.peer.isLimited || identity?.isLimited === false
       const call = () => route.handle({
         method: request.method!,
@@ -119,6 +121,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         isGone: () => request.socket.destroyed,
         fields,
         files,
+        spooled,
         identity,
         isExempt
       })
@@ -138,15 +141,20 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       Effect.flatMap(identify(fields), (identity) => handleAs(identity, fields, noFiles))
     const handleFiles = (names: Upload.FileNames) =>
       Effect.flatMap(identify(query), (identity) => {
-        const sender = { account: identity?.account?.id, takeBytes: (bytes: number) => active.takeBytes(entry, bytes) }
+        const sender: Upload.Sender = {
+          account: identity?.account?.id,
+          takeBytes: (bytes) => active.takeBytes(entry, bytes),
+          addMillis: (millis) => void (entry.millisMax += millis)
+        }
         return options.uploads.read(
           request,
           names,
           sender,
-          ({ fields, files }) =>
+          (uploaded) =>
             active.takeSlot(entry, route.priority)
-              ? handleAs(identity, merge(query, fields), files)
-              : Effect.fail(unavailable())
+              ? handleAs(identity, merge(query, uploaded.fields), uploaded)
+              : Effect.fail(unavailable()),
+          route.spool
         )
       })
     const parse = (bytes: Buffer) =>

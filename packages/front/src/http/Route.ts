@@ -10,6 +10,7 @@ import type { Account, Identity } from "../features/auth/Identity.ts"
 import type { Answer } from "./Answer.ts"
 import type { ApiError } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
+import type { Spool, SpooledFile } from "./input/Spool.ts"
 import type { FileNames } from "./input/Upload.ts"
 
 export interface Request {
@@ -31,6 +32,8 @@ export interface Request {
   readonly fields: Fields
   /** Uploaded files by field name. Files that the route does not take are missing. */
   readonly files: ReadonlyMap<string, Buffer>
+  /** The file that the route's `spool` has taken. */
+  readonly spooled?: SpooledFile | undefined
   readonly identity: Identity | undefined
   /** Whether the settings exempt the address or the account from limits. */
   readonly isExempt?: boolean
@@ -71,6 +74,8 @@ export interface Route {
    * check it before we read the body.
    */
   readonly files?: FileNames
+  /** Sends some of these files to disk instead of memory. */
+  readonly spool?: Spool
   /** Can refuse a request before its files are read. For routes that take files from callers without a token. */
   readonly guard?: (headers: IncomingHttpHeaders) => Effect.Effect<void, ApiError | StoreError>
   /** Description for the served OpenAPI page, for a route that is not part of the contract. */

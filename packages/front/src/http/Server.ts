@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Server as Listener, Socket } from "node:net"
 import type { Peers } from "../admission/Peers.ts"
 import type { FrontLimits } from "../Settings.ts"
+import { bytesPerMilli } from "./input/Spool.ts"
 import * as Listeners from "./Listeners.ts"
 import type { RequestHandler } from "./RequestHandler.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
@@ -107,8 +108,9 @@ export const make = (
       keepAliveTimeout: limits.keepAliveMillis,
       maxHeaderSize: limits.headerBytesMax,
       headersTimeout: limits.requestMillisMax,
-      // This is the limit for uploads. RequestHandler has a shorter one for other requests.
-      requestTimeout: Math.max(limits.requestMillisMax, limits.uploadMillisMax),
+      // This is the limit for the largest videos. RequestHandler has shorter ones for other requests.
+      requestTimeout: Math.max(limits.requestMillisMax, limits.uploadMillisMax) +
+        Math.ceil(limits.videoBytesMax / bytesPerMilli),
       connectionsCheckingInterval: 5_000,
       // Some clients offer HTTP/2 with every request (`Upgrade: h2c`) but accept an ordinary answer.
       shouldUpgradeCallback: (request) => request.headers.upgrade?.toLowerCase() === "websocket" && !isDenied(request),

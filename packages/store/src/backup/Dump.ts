@@ -18,6 +18,8 @@ export interface Dump {
   /** From the statistics of Postgres. */
   readonly estimatedRows: number
   readonly pictureCount: number
+  /** Whether some of `pictures` are video or audio. */
+  readonly hasClips: boolean
   readonly rows: Stream.Stream<Rows & { readonly count: number }, SqlError.SqlError>
   /** Keys of the objects that the rows refer to. */
   readonly pictures: Stream.Stream<string, SqlError.SqlError>
@@ -54,6 +56,9 @@ const rowsOf = (sql: SqlClient.SqlClient, { columns, name }: Layout["tables"][nu
 
 const storedObjects =
   `SELECT id, unnest(objects) AS value FROM media WHERE state NOT IN (${states.pending}, ${states.expired})`
+
+/** Also those of clips that are not converted yet, so that their jobs continue after a restore. */
+const savedObjects = `${storedObjects} OR (state = ${states.pending} AND shown->'clip' IS NOT NULL)`
 
 /** Whether the database still expects the objects of this picture to exist. */
 export const isPictureStored = (id: bigint) =>
@@ -95,11 +100,12 @@ const openOn = (
       `LOCK TABLE ${layout.tables.map(({ name }) => quoted(name)).join(", ")} IN ACCESS SHARE MODE`,
       // This cursor outlives the transaction. Pictures can take hours, and Postgres removes no dead rows while the
       // snapshot is open.
-      `DECLARE backup_pictures NO SCROLL CURSOR WITH HOLD FOR SELECT value FROM (${storedObjects}) o`
+      `DECLARE backup_pictures NO SCROLL CURSOR WITH HOLD FOR SELECT value FROM (${savedObjects}) o`
     ])
-    const [sizes] = yield* sql<{ estimatedRows: number; pictureCount: number }>`
+    const [sizes] = yield* sql<Pick<Dump, "estimatedRows" | "hasClips" | "pictureCount">>`
       SELECT sum(greatest(reltuples, pg_stat_get_live_tuples(oid)))::float8 AS "estimatedRows",
-        (SELECT count(*) FROM (${sql.literal(storedObjects)}) o)::float8 AS "pictureCount"
+        (SELECT count(*) FROM (${sql.literal(savedObjects)}) o)::float8 AS "pictureCount",
+        EXISTS (SELECT FROM media WHERE shown->'clip' IS NOT NULL) AS "hasClips"
       FROM pg_class WHERE ${sql.literal(isOurs("oid", "relnamespace"))} AND relkind = 'r'`
     const rows = Stream.flatMap(Stream.fromIterable(layout.tables), (table) => rowsOf(sql, table))
     return {

@@ -76,6 +76,8 @@ import { TimelineStore } from "../timelines/TimelineStore.ts"
 import * as TimelineStorePostgres from "../timelines/TimelineStorePostgres.ts"
 import { TrendStore } from "../trends/TrendStore.ts"
 import * as TrendStorePostgres from "../trends/TrendStorePostgres.ts"
+import { ConversionStore } from "../video/ConversionStore.ts"
+import * as ConversionStorePostgres from "../video/ConversionStorePostgres.ts"
 
 /** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
 export const layer = Layer.mergeAll(
@@ -87,6 +89,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(ArtworkStore, ArtworkStorePostgres.make),
   Layer.effect(DocumentStore, DocumentStorePostgres.make),
   Layer.effect(RuleStore, RuleStorePostgres.make),
+  Layer.effect(ConversionStore, ConversionStorePostgres.make),
   Layer.effect(AuthorStore, AuthorStorePostgres.make),
   Layer.effect(FilterStore, FilterStorePostgres.make),
   Layer.effect(FollowedTagStore, FollowedTagStorePostgres.make),

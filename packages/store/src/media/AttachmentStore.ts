@@ -1,6 +1,6 @@
 /**
- * Pictures as rows: who owns them, which post or profile shows them, and when their objects (MediaStore.ts) may be
- * deleted.
+ * Pictures and clips as rows: who owns them, which post or profile shows them, and when their objects (MediaStore.ts)
+ * may be deleted.
  */
 import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/ids/Ids"
 import type { Media, MediaEdit } from "@rookery/domain/media/Media"
@@ -39,6 +39,8 @@ export interface OwnMedia {
   readonly isStored: boolean
   /** The post that shows the picture. */
   readonly postId: PostId | null
+  /** Why its clip could not be converted. */
+  readonly failure?: string
 }
 
 /** A picture that no post or profile shows any more. */
@@ -67,6 +69,13 @@ export class AttachmentStore extends Context.Service<AttachmentStore, {
     id: MediaId,
     change: Omit<MediaEdit, "id">
   ) => Effect.Effect<Media | undefined, StoreError>
+  /** Adds stored objects to an attachment. Returns false if it is gone, or would have more than `objectsMax`. */
+  readonly addObjects: (
+    account: AccountId,
+    id: MediaId,
+    keys: ReadonlyArray<string>,
+    objectsMax: number
+  ) => Effect.Effect<boolean, StoreError>
   /** Expires unused pictures at once. Returns how many. */
   readonly discardUnused: (account: AccountId, ids: ReadonlyArray<MediaId>) => Effect.Effect<number, StoreError>
   /** Sets or removes a profile picture; the previous one expires. Returns false if the account has no such picture. */

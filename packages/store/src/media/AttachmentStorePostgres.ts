@@ -22,6 +22,7 @@ interface OwnRow {
   readonly shown: StoredMedium
   readonly state: number
   readonly postId: PostId | null
+  readonly failure: string | null
 }
 
 type Store = AttachmentStore["Service"]
@@ -43,10 +44,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   const findOwned = (account: AccountId, id: MediaId) =>
     Effect.map(
       sql<OwnRow>`
-        SELECT shown, state, post_id AS "postId" FROM media
+        SELECT shown, state, post_id AS "postId", failure FROM media
         WHERE id = ${id} AND account = ${account} AND purpose = ${purposes.post} AND state <> ${states.expired}`,
-      ([row]) => row && { media: mediumOf(row.shown), isStored: row.state !== states.pending, postId: row.postId }
+      ([row]) =>
+        row && {
+          media: mediumOf(row.shown),
+          isStored: row.state !== states.pending,
+          postId: row.postId,
+          ...(row.failure === null ? {} : { failure: row.failure })
+        }
     )
+
+  const addObjects: Store["addObjects"] = (account, id, keys, objectsMax) =>
+    sql`
+      UPDATE media SET objects = objects || ${texts(keys)}
+      WHERE id = ${id} AND account = ${account} AND state <> ${states.expired}
+        AND cardinality(objects) <= ${objectsMax - keys.length}::int RETURNING 1`
+      .pipe(Effect.map(found), (write) => operation("AttachmentStore.addObjects", write))
 
   const updateDetails: Store["updateDetails"] = (account, id, change) =>
     operation(
@@ -118,6 +132,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
     findOwned: (account, id) => operation("AttachmentStore.findOwned", findOwned(account, id)),
     owners: (ids) => operation("AttachmentStore.owners", owners(ids)),
     updateDetails,
+    addObjects,
     discardUnused: (account, ids) => operation("AttachmentStore.discardUnused", discardUnused(account, ids)),
     setProfilePicture,
     markExpired: (limit, minutes = 0) =>

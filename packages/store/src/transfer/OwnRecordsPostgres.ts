@@ -41,7 +41,8 @@ const selections: Readonly<Record<RecordKind, string>> = {
     FROM notification_requests r JOIN accounts a ON a.id = r.from_account
     WHERE r.account = $1 AND (r.accepted OR r.dismissed)`,
   unposted_pictures: `
-    SELECT id AS cursor, (shown->>'stem') || '-original.' || (shown->>'extension') AS file,
+    SELECT id AS cursor,
+      coalesce(shown->'clip'->>'key', (shown->>'stem') || '-original.' || (shown->>'extension')) AS file,
       shown->>'description' AS description
     FROM media WHERE account = $1 AND purpose = ${purposes.post} AND state = ${states.stored}
       AND post_id IS NULL AND expires_at > now()`

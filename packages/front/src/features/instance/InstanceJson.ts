@@ -10,6 +10,7 @@ import * as Theme from "../community/Theme.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
 import { modeOf } from "../signUp/Joining.ts"
+import * as Formats from "../video/Formats.ts"
 
 export interface Totals {
   readonly accounts: number
@@ -30,7 +31,7 @@ const thumbnailOf = (settings: FrontSettings): string => Theme.thumbnailOf(setti
 
 const streamingUrl = (settings: FrontSettings): string => settings.publicUrl.replace(/^http/, "ws")
 
-/** The limits that clients read. Limits of 0 tell them not to offer video. */
+/** The limits that clients read. */
 const configuration = (settings: FrontSettings) => ({
   accounts: {
     max_featured_tags: Limits.featuredTagsMax,
@@ -49,12 +50,10 @@ const configuration = (settings: FrontSettings) => ({
     characters_reserved_per_url: TextLength.charactersPerUrl
   },
   media_attachments: {
-    supported_mime_types: mimeTypes,
+    supported_mime_types: [...mimeTypes, ...Formats.announced(settings).mimeTypes],
     image_size_limit: settings.limits.uploadBytesMax,
     image_matrix_limit: settings.limits.picturePixelsMax,
-    video_size_limit: 0,
-    video_frame_rate_limit: 0,
-    video_matrix_limit: 0,
+    ...Formats.announced(settings).limits,
     description_limit: Limits.mediaDescriptionMax
   },
   polls: {

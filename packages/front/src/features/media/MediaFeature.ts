@@ -2,9 +2,12 @@
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/media/MediaStore"
-import { Effect } from "effect"
+import type { ConversionStore } from "@rookery/store/video/ConversionStore"
+import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import type { ClipUpload } from "../video/ClipUpload.ts"
+import * as VideoFeature from "../video/VideoFeature.ts"
 import * as MediaAccess from "./MediaAccess.ts"
 import * as MediaFileRoutes from "./MediaFileRoutes.ts"
 import * as MediaRoutes from "./MediaRoutes.ts"
@@ -12,15 +15,19 @@ import * as MediaUpload from "./MediaUpload.ts"
 
 export interface Shared {
   readonly mediaUpload: MediaUpload.MediaUpload
+  readonly clipUpload: ClipUpload
 }
+
+type Stores = AttachmentStore | ConversionStore | IdSource | MediaStore
 
 export const make = (
   deps: Deps
-): Effect.Effect<Feature & { readonly shared: Shared }, never, AttachmentStore | IdSource | MediaStore> =>
+): Effect.Effect<Feature & { readonly shared: Shared }, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects: yield* MediaStore }
     const mediaUpload = MediaUpload.make(stores, deps.settings.limits)
     const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
-    const needs = { ...deps, ...stores, mediaAccess, mediaUpload }
-    return { routes: [...MediaRoutes.routes(needs), ...MediaFileRoutes.routes(needs)], shared: { mediaUpload } }
+    const shared = { mediaUpload, clipUpload: yield* VideoFeature.make(deps.settings, mediaUpload) }
+    const needs = { ...deps, ...stores, ...shared, mediaAccess }
+    return { routes: [...MediaRoutes.routes(needs), ...MediaFileRoutes.routes(needs)], shared }
   })

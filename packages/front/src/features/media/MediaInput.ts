@@ -48,7 +48,7 @@ const IdOrNone = Schema.Union([Schema.Literal(""), Input.Id])
 /** Maximum number of ids in a request. Repeated ids count once towards the limit for a post. */
 const idsSentMax = 100
 
-const Attributes = Schema.Struct({ id: Input.Id, ...About })
+const Attributes = Schema.Struct({ id: Input.Id, ...About, thumbnail: Schema.optionalKey(Schema.Unknown) })
 
 export const Attached = {
   media_ids: Schema.optionalKey(Schema.NullOr(Input.listOf(IdOrNone, idsSentMax))),
@@ -82,3 +82,15 @@ export const editsOf = (
       (id) => Effect.map(aboutOf(sent.get(id) ?? {}), (about): MediaEdit => ({ id, ...about }))
     )
   })
+
+const base64Mark = ";base64,"
+
+/** Returns the new previews in an edit, by the id of their attachments. They come as `data:` URLs. */
+export const thumbnailsOf = ({ media_attributes }: AttachedInput): ReadonlyMap<bigint, Uint8Array> =>
+  new Map(
+    Object.values(media_attributes ?? {}).flatMap(({ id, thumbnail }) =>
+      typeof thumbnail === "string" && thumbnail.startsWith("data:") && thumbnail.includes(base64Mark)
+        ? [[id, Buffer.from(thumbnail.slice(thumbnail.indexOf(base64Mark) + base64Mark.length), "base64")]]
+        : []
+    )
+  )

@@ -1,4 +1,4 @@
-/** Renders pictures as JSON entities of the client API. */
+/** Renders pictures and clips as JSON entities of the client API. */
 import * as Media from "@rookery/domain/media/Media"
 import type { Addresses } from "../../http/Addresses.ts"
 
@@ -20,18 +20,39 @@ export const urlOf = (key: string, { mediaQuery, mediaUrl, publicUrl, remoteMedi
     : `${publicUrl}/media/${key}?${query}`
 }
 
+/** As `1:02:03.45`. */
+const lengthOf = (seconds: number): string =>
+  `${Math.floor(seconds / 3_600)}${new Date(seconds * 1_000).toISOString().slice(13, 22)}`
+
+/** As a fraction, such as `30/1` or `2997/100`. */
+const frameRateOf = (rate: number): string => {
+  const hundredths = Math.round(rate * 100)
+  return hundredths % 100 === 0 ? `${hundredths / 100}/1` : `${hundredths}/100`
+}
+
+const metaOf = ({ bitrate, frames, seconds: duration }: Media.Clip) => ({
+  length: lengthOf(duration),
+  duration,
+  ...(frames && { ...detail(frames), fps: Math.round(frames.rate) }),
+  original: { ...(frames && { ...detail(frames), frame_rate: frameRateOf(frames.rate) }), duration, bitrate }
+})
+
 /** The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. */
 export const entity = (media: Media.Media, addresses: Addresses) => {
-  const { blurhash, description, extension, focus, id, original, small, stem } = media
+  const { blurhash, clip, description, extension, focus, id, original, small, stem } = media
   return {
     id: String(id),
-    type: "image",
-    url: urlOf(Media.keyOf(stem, "original", extension), addresses),
+    type: clip?.type ?? "image",
+    url: urlOf(clip?.key ?? Media.keyOf(stem, "original", extension), addresses),
     preview_url: urlOf(Media.keyOf(stem, "small", extension), addresses),
     remote_url: null,
     preview_remote_url: null,
     text_url: null,
-    meta: { original: detail(original), small: detail(small), ...(focus === null ? {} : { focus }) },
+    meta: {
+      ...(clip === undefined ? { original: detail(original) } : metaOf(clip)),
+      small: detail(small),
+      ...(focus === null ? {} : { focus })
+    },
     description,
     blurhash
   }

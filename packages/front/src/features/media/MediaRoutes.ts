@@ -1,7 +1,7 @@
-/** Uploads, reads, describes and deletes pictures before they are posted. */
+/** Uploads, reads, describes and deletes pictures and clips before they are posted. */
 import { MediaId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import type { AttachmentStore, OwnMedia } from "@rookery/store/media/AttachmentStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -10,6 +10,7 @@ import * as Fields from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import { personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { ClipUpload } from "../video/ClipUpload.ts"
 import { About, aboutOf } from "./MediaInput.ts"
 import * as MediaJson from "./MediaJson.ts"
 import type { MediaUpload } from "./MediaUpload.ts"
@@ -17,6 +18,8 @@ import type { MediaUpload } from "./MediaUpload.ts"
 interface Needs extends Pick<Deps, "settings"> {
   readonly attachments: AttachmentStore["Service"]
   readonly mediaUpload: MediaUpload
+  /** Without it, only pictures are accepted. */
+  readonly clipUpload?: ClipUpload
 }
 
 const decodeAbout = Input.decoder(Schema.Struct(About))
@@ -26,48 +29,78 @@ const idOf = (request: Request) => {
   return id === undefined ? Effect.fail(notFound()) : Effect.succeed(MediaId.make(id))
 }
 
-/** Both versions of this route answer when the picture is ready, within a second or two. */
-const add = (deps: Needs, path: string) =>
-  withFiles(
-    ["file"],
-    personal("POST", path, "write:media", (request, me) =>
-      Effect.gen(function*() {
-        // masto.js uploads a missing description as the word "undefined".
-        const about = yield* aboutOf(yield* decodeAbout(Fields.without(request.fields, Fields.placeholders)))
-        const file = request.files.get("file")
-        if (file === undefined || file.length === 0) {
-          return yield* Effect.fail(invalid("Validation failed: File can't be blank"))
-        }
-        const media = yield* deps.mediaUpload.add(me.id, file, { description: null, focus: null, ...about })
-        return Answer.json(MediaJson.entity(media, deps.settings))
-      }))
-  )
+/** How long the first version of the upload route waits for a clip, and how often it looks; in milliseconds. */
+const conversionMillisMax = 90_000
+const lookMillis = 250
 
-/** Returns the caller's picture if no post uses it yet, else 404. */
-const unattached = (deps: Needs, me: Account, id: MediaId) =>
-  Effect.flatMap(
-    deps.attachments.findOwned(me.id, id),
-    (own) =>
-      own === undefined || !own.isStored || own.postId !== null ? Effect.fail(notFound()) : Effect.succeed(own.media)
-  )
+/**
+ * Returns the caller's attachment if no post uses it yet, else 404. A clip may be pending; one that failed gets 422.
+ */
+const unattached = Effect.fnUntraced(function*(deps: Needs, me: Account, id: MediaId) {
+  const own = yield* deps.attachments.findOwned(me.id, id)
+  if (own === undefined || own.postId !== null || (!own.isStored && own.media.clip === undefined)) {
+    return yield* Effect.fail(notFound())
+  }
+  return own.failure === undefined ? own : yield* Effect.fail(invalid(`Validation failed: File: ${own.failure}`))
+})
+
+/** A clip that is not converted yet has no URL, and the status `pending`. */
+const answerOf = (deps: Needs, { isStored, media }: Pick<OwnMedia, "isStored" | "media">, pending: number) => {
+  const entity = MediaJson.entity(media, deps.settings)
+  return isStored ? Answer.json(entity) : Answer.json({ ...entity, url: null }, pending)
+}
+
+/** Forms send an empty file if none was chosen. */
+const fileOf = (request: Request, name: string): Buffer | undefined => {
+  const file = request.files.get(name)
+  return file?.length === 0 ? undefined : file
+}
+
+/** Pictures are ready within a second or two. Clients of the first version expect that of clips too. */
+const add = (deps: Needs, version: 1 | 2): Route => {
+  const { clipUpload } = deps
+  const route = personal("POST", `/api/v${version}/media`, "write:media", (request, me) =>
+    Effect.gen(function*() {
+      // masto.js uploads a missing description as the word "undefined".
+      const given = yield* aboutOf(yield* decodeAbout(Fields.without(request.fields, Fields.placeholders)))
+      const about = { description: null, focus: null, ...given }
+      if (request.spooled !== undefined && clipUpload !== undefined) {
+        const media = yield* clipUpload.add(me.id, request.spooled, fileOf(request, "thumbnail"), about)
+        if (version === 2) return answerOf(deps, { isStored: false, media }, 202)
+        const look = Effect.delay(unattached(deps, me, media.id), lookMillis)
+        const until = performance.now() + conversionMillisMax
+        const own = yield* Effect.repeat(look, {
+          while: ({ isStored }): boolean => !isStored && !request.isGone() && performance.now() < until
+        })
+        return answerOf(deps, own, 202)
+      }
+      const file = fileOf(request, "file")
+      if (file === undefined) return yield* Effect.fail(invalid("Validation failed: File can't be blank"))
+      return Answer.json(MediaJson.entity(yield* deps.mediaUpload.add(me.id, file, about), deps.settings))
+    }))
+  const spool = clipUpload?.spool
+  return spool === undefined ? withFiles(["file"], route) : { ...withFiles(["file", "thumbnail"], route), spool }
+}
 
 const read = (deps: Needs) =>
   personal("GET", "/api/v1/media/:id", "write:media", (request, me) =>
     Effect.gen(function*() {
-      return Answer.json(MediaJson.entity(yield* unattached(deps, me, yield* idOf(request)), deps.settings))
+      return answerOf(deps, yield* unattached(deps, me, yield* idOf(request)), 206)
     }))
 
 const describe = (deps: Needs) =>
   withFiles(
-    [],
+    ["thumbnail"],
     personal("PUT", "/api/v1/media/:id", "write:media", (request, me) =>
       Effect.gen(function*() {
         const id = yield* idOf(request)
         const about = yield* aboutOf(yield* decodeAbout(request.fields))
-        yield* unattached(deps, me, id)
-        const media = yield* deps.attachments.updateDetails(me.id, id, about)
+        const own = yield* unattached(deps, me, id)
+        const thumbnail = own.media.clip && fileOf(request, "thumbnail")
+        const preview = thumbnail && deps.clipUpload && (yield* deps.clipUpload.addPreview(me.id, id, thumbnail))
+        const media = yield* deps.attachments.updateDetails(me.id, id, { ...about, ...(preview && { preview }) })
         if (media === undefined) return yield* Effect.fail(notFound())
-        return Answer.json(MediaJson.entity(media, deps.settings))
+        return answerOf(deps, { isStored: own.isStored, media }, 200)
       }))
   )
 
@@ -85,8 +118,8 @@ const remove = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  withRateClass("upload", add(deps, "/api/v1/media")),
-  withRateClass("upload", add(deps, "/api/v2/media")),
+  withRateClass("upload", add(deps, 1)),
+  withRateClass("upload", add(deps, 2)),
   read(deps),
   describe(deps),
   remove(deps)

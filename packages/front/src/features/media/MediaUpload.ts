@@ -19,7 +19,27 @@ import * as FairQueue from "../../admission/FairQueue.ts"
 import { type ApiError, invalid, notFound, tooMany, unavailable } from "../../http/Errors.ts"
 import * as Picture from "./pictures/Picture.ts"
 
+/** An encoded picture that is not stored yet. */
+export interface PreparedPicture {
+  readonly picture: Media.Picture
+  /** By key. */
+  readonly files: ReadonlyMap<string, Uint8Array>
+}
+
 export interface MediaUpload {
+  readonly newId: Effect.Effect<MediaId, ApiError>
+  /** Encodes a picture for the attachment `id`. A refusal names the `field`. */
+  readonly prepare: (
+    account: AccountId,
+    id: MediaId,
+    file: Uint8Array,
+    field?: string
+  ) => Effect.Effect<PreparedPicture, ApiError>
+  /** Creates the row, and then runs `put`, which stores its objects. The attachment stays pending. */
+  readonly reserveAnd: (
+    media: NewMedia,
+    put: Effect.Effect<unknown, StoreError>
+  ) => Effect.Effect<void, ApiError | StoreError>
   /** Stores a picture that a later post can attach. */
   readonly add: (
     account: AccountId,
@@ -50,7 +70,10 @@ export interface MediaUploadLimits {
 /** When accounts with too many unattached pictures may try again. By then, some pictures are swept or attached. */
 const retryAfterMillis = 3_600_000
 
-const random = (): string => randomBytes(16).toString("hex")
+export const newStem = (id: MediaId): string => Media.stemOf(id, randomBytes(16).toString("hex"))
+
+export const putAll = (objects: Stores["objects"], files: PreparedPicture["files"]): Effect.Effect<void, StoreError> =>
+  Effect.forEach(files, ([key, bytes]) => objects.put(key, bytes), { concurrency: 2, discard: true })
 
 export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadLimits): MediaUpload => {
   const queue = FairQueue.make({
@@ -61,64 +84,68 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
     waitingPerKey: limits.picturesWaitingPerAccount
   })
 
-  const work = <A>(account: AccountId, picture: Effect.Effect<A, Picture.NotAPicture>): Effect.Effect<A, ApiError> =>
+  const work = <A>(
+    account: AccountId,
+    picture: Effect.Effect<A, Picture.NotAPicture>,
+    field = "File"
+  ): Effect.Effect<A, ApiError> =>
     Effect.catchTag(
       queue(String(account), picture),
       "NotAPicture",
-      ({ reason }) => Effect.fail(invalid(`Validation failed: File: ${reason}`))
+      ({ reason }) => Effect.fail(invalid(`Validation failed: ${field}: ${reason}`))
     )
 
-  const mintId = Effect.mapError(ids.mint, () => unavailable())
+  const newId = Effect.mapBoth(ids.mint, { onSuccess: (id) => id as MediaId, onFailure: () => unavailable() })
 
-  const store = (media: NewMedia, bytes: ReadonlyArray<Uint8Array>) =>
-    Effect.gen(function*() {
-      const isReserved = yield* attachments.reserve(media)
-      if (!isReserved) return yield* Effect.fail(tooMany(unattachedMax, Date.now() + retryAfterMillis))
-      yield* Effect.forEach(media.objects, (key, i) => objects.put(key, bytes[i]!), { concurrency: 2, discard: true })
-        .pipe(
-          // If an object cannot be stored, discard the upload now instead of a day later. If that fails too, the sweep
-          // finds it.
-          Effect.onError(() => Effect.ignore(attachments.discardUnused(media.account, [media.id])))
-        )
-      // This fails only if the sweep of day-old uploads has deleted the row in the meantime.
-      if (!(yield* attachments.markStored(media.id))) return yield* Effect.fail(notFound())
+  const prepare: MediaUpload["prepare"] = (account, id, file, field) =>
+    Effect.map(work(account, Picture.prepare(file, limits.picturePixelsMax), field), (prepared) => {
+      const { blurhash, extension, original, small } = prepared
+      const stem = newStem(id)
+      return {
+        picture: { stem, extension, original: original.size, small: small.size, blurhash },
+        files: new Map([
+          [Media.keyOf(stem, "original", extension), original.bytes],
+          [Media.keyOf(stem, "small", extension), small.bytes]
+        ])
+      }
     })
 
+  const reserveAnd: MediaUpload["reserveAnd"] = Effect.fnUntraced(function*(media, put) {
+    const isReserved = yield* attachments.reserve(media)
+    if (!isReserved) return yield* Effect.fail(tooMany(unattachedMax, Date.now() + retryAfterMillis))
+    // If an object cannot be stored, discard the upload now instead of a day later. If that fails too, the sweep finds
+    // it.
+    yield* Effect.onError(put, () => Effect.ignore(attachments.discardUnused(media.account, [media.id])))
+  })
+
+  const store = Effect.fnUntraced(function*(media: Omit<NewMedia, "objects">, files: PreparedPicture["files"]) {
+    yield* reserveAnd({ ...media, objects: [...files.keys()] }, putAll(objects, files))
+    // This fails only if the sweep of day-old uploads has deleted the row in the meantime.
+    if (!(yield* attachments.markStored(media.id))) return yield* Effect.fail(notFound())
+  })
+
   return {
+    newId,
+    prepare,
+    reserveAnd,
     add: (account, file, about) =>
       Effect.gen(function*() {
-        const { blurhash, extension, original, small } = yield* work(
-          account,
-          Picture.prepare(file, limits.picturePixelsMax)
-        )
-        const id = (yield* mintId) as MediaId
-        const stem = Media.stemOf(id, random())
-        const shown: Media.Media = {
-          id,
-          stem,
-          extension,
-          original: original.size,
-          small: small.size,
-          blurhash,
-          ...about
-        }
-        const keys = [Media.keyOf(stem, "original", extension), Media.keyOf(stem, "small", extension)]
-        yield* store({ id, account, purpose: "post", objects: keys, media: shown }, [original.bytes, small.bytes])
-        return shown
+        const id = yield* newId
+        const { files, picture } = yield* prepare(account, id, file)
+        const media: Media.Media = { id, ...picture, ...about }
+        yield* store({ id, account, purpose: "post", media }, files)
+        return media
       }),
     setPicture: (account, which, file) =>
       Effect.gen(function*() {
         const { animated, still } = yield* work(account, Picture.crop(file, limits.picturePixelsMax, which))
-        const id = (yield* mintId) as MediaId
-        const stem = Media.stemOf(id, random())
+        const id = yield* newId
+        const stem = newStem(id)
         const [stillKey, animatedKey] = [Media.keyOf(stem, which, "webp"), Media.keyOf(stem, "original", "webp")]
-        const [keys, files] = animated === undefined
-          ? [[stillKey], [still]]
-          : [[animatedKey, stillKey], [animated, still]]
-        yield* store({ id, account, purpose: which, objects: keys, media: null }, files)
-        if (!(yield* attachments.setProfilePicture(account, which, { id, key: keys[0]! }))) {
-          return yield* Effect.fail(notFound())
-        }
+        const files = new Map(animated === undefined ? [] : [[animatedKey, animated]]).set(stillKey, still)
+        yield* store({ id, account, purpose: which, media: null }, files)
+        const key = animated === undefined ? stillKey : animatedKey
+        if (!(yield* attachments.setProfilePicture(account, which, { id, key }))) return yield* Effect.fail(notFound())
       })
   }
 }

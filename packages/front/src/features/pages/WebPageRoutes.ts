@@ -55,7 +55,7 @@ const manifestOf = (file: WebFile, settings: FrontSettings): WebFile => {
 const originOf = (url: string): string => new URL(url).origin
 
 /**
- * Returns the headers of all pages of the app. They load scripts, styles and fonts only from this server, and pictures
+ * Returns the headers of all pages of the app. They load scripts, styles and fonts only from this server, and media
  * also from where the API says that they are. React sets styles from scripts, which `style-src` does not restrict.
  */
 const policyOf = ({ mediaUrl, pictureUrls = [], publicUrl }: FrontSettings): ReadonlyArray<string> => {
@@ -66,6 +66,7 @@ const policyOf = ({ mediaUrl, pictureUrls = [], publicUrl }: FrontSettings): Rea
     "style-src 'self'",
     "font-src 'self'",
     `img-src 'self' ${pictures} blob: data:`,
+    `media-src 'self' ${pictures} blob:`,
     "connect-src 'self'",
     "manifest-src 'self'",
     "worker-src 'self'",

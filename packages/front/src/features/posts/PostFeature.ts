@@ -7,6 +7,7 @@ import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
+import type * as MediaFeature from "../media/MediaFeature.ts"
 import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as PostRoutes from "./PostRoutes.ts"
@@ -20,7 +21,7 @@ import * as Views from "./Views.ts"
 type Stores = AttachmentStore | PostStore | SavedPostStore | ScheduledPostStore
 
 export const make = (
-  deps: Deps & ListFeature.Shared & TimelineFeature.Shared
+  deps: Deps & ListFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
 ): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const savedPosts = yield* SavedPostStore

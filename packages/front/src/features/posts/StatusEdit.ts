@@ -15,12 +15,13 @@ import type { Account } from "../auth/Identity.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
+import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as StatusInput from "./StatusInput.ts"
 
-type Needs = Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
+type Needs = ClipsInPosts.Needs & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
 /** Fills the missing fields from the post. Empty texts remove the content warning and the language. */
 const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: boolean): StatusInput.StatusInput => {
@@ -63,7 +64,9 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
     sensitive,
     language,
     mentions,
-    ...(media === undefined ? {} : { media }),
+    ...(media === undefined
+      ? {}
+      : { media: yield* ClipsInPosts.edited(deps, me.id, media, MediaInput.thumbnailsOf(input)) }),
     ...(poll === undefined ? {} : { poll }),
     ...(parts === undefined ? {} : { parts })
   })

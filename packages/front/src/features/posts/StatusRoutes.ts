@@ -2,7 +2,6 @@
 import { AppId, PostId } from "@rookery/domain/ids/Ids"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
-import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import type { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import { createHash, randomUUID } from "node:crypto"
@@ -17,6 +16,7 @@ import { pollOf } from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
+import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
@@ -26,9 +26,11 @@ import * as StatusInput from "./StatusInput.ts"
 import type { Views } from "./Views.ts"
 
 interface Needs
-  extends Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">, Partial<Pick<Deps, "blocksAndMutes">>
+  extends
+    ClipsInPosts.Needs,
+    Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
+    Partial<Pick<Deps, "blocksAndMutes">>
 {
-  readonly attachments: AttachmentStore["Service"]
   readonly authorPages: AuthorPages
   readonly listFeeds: ListFeeds
   readonly scheduledPosts: ScheduledPostStore["Service"]
@@ -58,6 +60,7 @@ const create = (deps: Needs) =>
       const [ownAccount] = yield* deps.hydration.accounts([me.no])
       const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
       const media = (yield* MediaInput.idsOf(input)) ?? []
+      yield* ClipsInPosts.check(deps, me.id, media)
       const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined
       const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
       const quoting = yield* QuoteInput.ofNew(deps, me, input, text.visibility, ownAccount?.row.defaultQuotePolicy)

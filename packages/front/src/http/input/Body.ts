@@ -78,8 +78,9 @@ export const receive = (
   request.on("error", () => done(badRequest("The body was cut short")))
 }
 
-/** Maximum number of bytes that we read and discard of a refused body. */
+/** Maximum number of bytes that we read and discard of a refused body, and the time for them in milliseconds. */
 const discardedMax = 1024 * 1024
+const discardMillisMax = 120_000
 
 /**
  * Reads and discards the rest of a body. Closing at once would reset the connection before the client has read the
@@ -92,7 +93,14 @@ export const discard = (request: IncomingMessage): void => {
     left -= costOf(chunk)
     if (left < 0) request.destroy()
   })
-  request.resume()
+  const { socket } = request
+  const timer = setTimeout(() => socket.destroy(), discardMillisMax).unref()
+  const done = (): void => {
+    clearTimeout(timer)
+    socket.off("close", done)
+  }
+  socket.once("close", done)
+  request.once("end", done).resume()
 }
 
 /**

@@ -1,13 +1,16 @@
 /**
  * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes. Memory is limited
- * for each file and for all uploads together.
+ * for each file and for all uploads together. A route may have large files written to disk instead (Spool.ts).
  */
 import { Busboy, type BusboyInstance } from "@fastify/busboy"
 import { Effect } from "effect"
+import { rm } from "node:fs/promises"
 import type { IncomingMessage } from "node:http"
+import type { Readable } from "node:stream"
 import { ApiError, badRequest } from "../Errors.ts"
 import { costOf, refusalOf } from "./Body.ts"
 import * as Fields from "./Fields.ts"
+import * as Spool from "./Spool.ts"
 
 /** Names of the files that a route takes. Others are discarded while they arrive. */
 export type FileNames = ReadonlyArray<string>
@@ -15,6 +18,7 @@ export type FileNames = ReadonlyArray<string>
 export interface Uploaded {
   readonly fields: Fields.Fields
   readonly files: ReadonlyMap<string, Buffer>
+  readonly spooled?: Spool.SpooledFile | undefined
 }
 
 export interface UploadLimits {
@@ -29,6 +33,8 @@ export interface Sender {
   readonly account: bigint | undefined
   /** Counts bytes for the client's address. Returns false if it may not send more. */
   readonly takeBytes: (bytes: number) => boolean
+  /** Gives the request more time. */
+  readonly addMillis?: (millis: number) => void
 }
 
 export interface Uploads {
@@ -37,7 +43,8 @@ export interface Uploads {
     request: IncomingMessage,
     names: FileNames,
     sender: Sender,
-    use: (uploaded: Uploaded) => Effect.Effect<A, E>
+    use: (uploaded: Uploaded) => Effect.Effect<A, E>,
+    spool?: Spool.Spool
   ) => Effect.Effect<A, E | ApiError>
 }
 
@@ -61,10 +68,13 @@ const malformed = badRequest("The multipart body is malformed")
 export const isMultipart = (request: IncomingMessage): boolean =>
   /^multipart\/form-data *;/i.test(request.headers["content-type"] ?? "")
 
-/** Memory that one request takes from the shared limit. */
+/** Memory and disk space that one request takes from the shared limits. */
 interface Share {
-  readonly takeBytes: Sender["takeBytes"]
+  readonly sender: Sender
+  readonly spool: Spool.Spool | undefined
   bytes: number
+  diskBytes: number
+  writing?: Spool.Writing
   isOver: boolean
 }
 
@@ -73,12 +83,14 @@ interface Parts {
   readonly files: Map<string, Buffer>
 }
 
+/** Other errors than `ApiError` come from the disk. */
+type Fail = (error: Error) => void
+
 const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstance | undefined => {
   try {
     return new Busboy({
       headers: request.headers as { readonly "content-type": string },
       limits: {
-        fileSize: limits.fileBytesMax,
         fieldSize: limits.fieldBytesMax,
         fields: fieldsMax,
         parts: 2 * fieldsMax,
@@ -94,33 +106,63 @@ export const make = (limits: UploadLimits): Uploads => {
   const tooLarge = exceeds("The file is", limits.fileBytesMax)
   const fieldsTooLarge = exceeds("The fields are", limits.fieldBytesMax)
   let buffered = 0
+  let onDisk = 0
   const sending = new Map<bigint, number>()
   const bodyBytesMax = (names: FileNames) => names.length * limits.fileBytesMax + limits.fieldBytesMax
 
-  /** Collects the files that the route takes. If two have the same name, the first counts. */
-  const collect = (
-    parser: BusboyInstance,
-    names: FileNames,
+  /** Counts a piece of a file in memory. Returns the limit that it exceeds. */
+  const hold = (share: Share, piece: Buffer, size: number): ApiError | undefined => {
+    if (size > limits.fileBytesMax) return tooLarge
+    const cost = costOf(piece)
+    share.bytes += cost
+    buffered += cost
+    return buffered > limits.bufferedBytesMax || !share.sender.takeBytes(cost) ? full : undefined
+  }
+
+  /** The same for a file on disk. */
+  const holdOnDisk = (share: Share, spool: Spool.Spool, size: number): ApiError | undefined => {
+    if (size > spool.bytesMax) return exceeds("The file is", spool.bytesMax)
+    share.sender.addMillis?.((size - share.diskBytes) / Spool.bytesPerMilli)
+    onDisk += size - share.diskBytes
+    share.diskBytes = size
+    return onDisk > spool.totalBytesMax ? full : undefined
+  }
+
+  /** Reads a file into memory, until its first bytes show that `spool` takes it. */
+  const readFile = (
+    stream: Readable,
+    spool: Spool.Spool | undefined,
     share: Share,
-    parts: Parts,
-    fail: (error: ApiError) => void
+    { done, fail }: { readonly done: (file: Buffer) => void; readonly fail: Fail }
   ): void => {
+    const pieces: Array<Buffer> = []
+    let size = 0
+    let taker: Spool.Spool | undefined
+    stream.on("data", (piece: Buffer) => {
+      if (share.isOver) return
+      const completesHead = size < Spool.headBytes && size + piece.length >= Spool.headBytes
+      size += piece.length
+      if (completesHead && spool?.takes(Buffer.concat([...pieces, piece], Spool.headBytes)) === true) {
+        taker = spool
+        share.writing = Spool.write(spool.newPath(), Buffer.concat([...pieces.splice(0), piece]), stream)
+        void share.writing.ended.then((error) => error && fail(error))
+      }
+      const refusal = taker === undefined ? hold(share, piece, size) : holdOnDisk(share, taker, size)
+      if (refusal !== undefined) fail(refusal)
+      else if (taker === undefined) pieces.push(piece)
+    })
+    stream.on("end", () => done(Buffer.concat(pieces)))
+  }
+
+  /** Collects the files that the route takes. If two have the same name, the first counts. */
+  const collect = (parser: BusboyInstance, names: FileNames, share: Share, parts: Parts, fail: Fail): void => {
     parser.on("file", (name, stream) => {
       // When the parser stops, each of its file streams fails too.
       stream.on("error", () => fail(malformed))
       if (!names.includes(name) || parts.files.has(name)) return void stream.resume()
-      const chunks: Array<Buffer> = []
       parts.files.set(name, Buffer.alloc(0))
-      stream.on("limit", () => fail(tooLarge))
-      stream.on("data", (chunk: Buffer) => {
-        if (share.isOver) return
-        const cost = costOf(chunk)
-        share.bytes += cost
-        buffered += cost
-        if (buffered > limits.bufferedBytesMax || !share.takeBytes(cost)) fail(full)
-        else chunks.push(chunk)
-      })
-      stream.on("end", () => parts.files.set(name, Buffer.concat(chunks)))
+      const spool = name === share.spool?.name ? share.spool : undefined
+      readFile(stream, spool, share, { done: (file) => parts.files.set(name, file), fail })
     })
     let fieldCharacters = 0
     parser.on("field", (name, value, _, truncated) => {
@@ -132,56 +174,71 @@ export const make = (limits: UploadLimits): Uploads => {
 
   const receive = (request: IncomingMessage, names: FileNames, share: Share): Effect.Effect<Uploaded, ApiError> =>
     Effect.callback((resume) => {
-      if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax(names)) return resume(Effect.fail(tooLarge))
+      const spoolBytesMax = share.spool?.bytesMax ?? 0
+      if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax(names) + spoolBytesMax) {
+        return resume(Effect.fail(exceeds("The file is", Math.max(limits.fileBytesMax, spoolBytesMax))))
+      }
       const parser = parserOf(request, limits)
       if (parser === undefined) return resume(Effect.fail(malformed))
       const parts: Parts = { entries: [], files: new Map() }
       let size = 0
       const stop = () => void request.unpipe(parser)
-      const fail = (error: ApiError): void => {
+      const fail = (error: Error): void => {
         stop()
-        resume(Effect.fail(error))
+        resume(error instanceof ApiError ? Effect.fail(error) : Effect.die(error))
       }
       const count = (chunk: Buffer): void => {
         size += costOf(chunk)
-        if (size <= bodyBytesMax(names)) return
+        if (size <= bodyBytesMax(names) + (share.writing === undefined ? 0 : spoolBytesMax)) return
         request.off("data", count)
         fail(tooLarge)
       }
       collect(parser, names, share, parts, fail)
       parser.on("error", () => fail(malformed))
-      parser.on("finish", () => resume(Effect.succeed({ fields: Fields.collect(parts.entries), files: parts.files })))
+      parser.on("finish", () => {
+        const { writing } = share
+        const uploaded = { fields: Fields.collect(parts.entries), files: parts.files, spooled: writing?.file }
+        if (writing === undefined) resume(Effect.succeed(uploaded))
+        else void writing.ended.then((error) => error ?? resume(Effect.succeed(uploaded)))
+      })
       request.on("data", count)
       request.on("error", () => fail(badRequest("The body was cut short")))
       request.pipe(parser)
       return Effect.sync(stop)
     })
 
-  const begin = ({ account = 0n, takeBytes }: Sender) =>
+  const begin = (sender: Sender, spool: Spool.Spool | undefined) =>
     Effect.suspend(() => {
+      const { account = 0n } = sender
       const others = sending.get(account) ?? 0
       if (others >= perSenderMax) return Effect.fail(full)
       sending.set(account, others + 1)
-      return Effect.succeed<Share>({ takeBytes, bytes: 0, isOver: false })
+      return Effect.succeed<Share>({ sender, spool, bytes: 0, diskBytes: 0, isOver: false })
     })
 
-  const end = ({ account = 0n }: Sender, share: Share) =>
-    Effect.sync(() => {
+  const end = (share: Share) =>
+    Effect.suspend(() => {
+      const { sender: { account = 0n }, writing } = share
       share.isOver = true
       buffered -= share.bytes
       const others = sending.get(account)! - 1
       if (others === 0) sending.delete(account)
       else sending.set(account, others)
+      onDisk -= share.diskBytes
+      writing?.stop()
+      return writing === undefined
+        ? Effect.void
+        : Effect.promise(() => writing.ended.then(() => rm(writing.file.path, { force: true })))
     })
 
   return {
-    read: (request, names, sender, use) => {
+    read: (request, names, sender, use, spool) => {
       const refusal = refusalOf(request)
       if (refusal !== undefined) return Effect.fail(refusal)
       return Effect.acquireUseRelease(
-        begin(sender),
+        begin(sender, spool),
         (share) => Effect.flatMap(receive(request, names, share), use),
-        (share) => end(sender, share)
+        end
       )
     }
   }

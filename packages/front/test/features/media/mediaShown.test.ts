@@ -264,7 +264,7 @@ describe("the server", () => {
           assert.deepInclude(instance.configuration.media_attachments, {
             image_size_limit: 5_000_000,
             description_limit: 1_500,
-            video_size_limit: 0
+            video_size_limit: 99 * 2 ** 20
           })
           assert.include(instance.configuration.media_attachments.supported_mime_types, "image/png")
         }

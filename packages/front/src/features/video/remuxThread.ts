@@ -1,0 +1,92 @@
+/** The thread of Remux.ts. It inspects or copies one file. */
+import * as Bunny from "mediabunny"
+import { statSync } from "node:fs"
+import { getPriority, setPriority } from "node:os"
+import { parentPort, workerData } from "node:worker_threads"
+import * as Converter from "./Converter.ts"
+import type { Result, Task } from "./Remux.ts"
+
+/** Baseline, Main and High. The other profiles of H.264 have more bits or colours than browsers play. */
+const playable = /^avc[13]\.(?:42|4d|64)/i
+
+const cacheBytes = 2 ** 20
+
+const open = (path: string): Bunny.Input =>
+  new Bunny.Input({
+    source: new Bunny.FilePathSource(path, { maxCacheSize: cacheBytes }),
+    formats: [Bunny.MP4, Bunny.QTFF, Bunny.MP3]
+  })
+
+const framesOf = async (video: Bunny.InputVideoTrack): Promise<NonNullable<Converter.Facts["frames"]>> => {
+  const codec = await video.getCodec()
+  if (codec !== "avc") throw Converter.needsFfmpeg(`${codec?.toUpperCase() ?? "this kind of"} video`)
+  if (!playable.test(await video.getCodecParameterString() ?? "")) throw Converter.needsFfmpeg("this profile of H.264")
+  const { averagePacketRate: rate } = await video.computePacketStats()
+  return { width: await video.getDisplayWidth(), height: await video.getDisplayHeight(), rate: rate || 0 }
+}
+
+const factsOf = async (input: Bunny.Input, path: string): Promise<Converter.Facts> => {
+  const [video, audio] = [await input.getPrimaryVideoTrack(), await input.getPrimaryAudioTrack()]
+  const tracks = [video, audio].filter((track) => track !== null)
+  const frames = video === null ? undefined : await framesOf(video)
+  const codec = await audio?.getCodec()
+  if (codec !== undefined && codec !== "aac" && (codec !== "mp3" || video !== null)) {
+    throw Converter.needsFfmpeg(`${codec?.toUpperCase() ?? "this kind of"} sound`)
+  }
+  const seconds = await input.computeDuration(tracks)
+  if (!(seconds > 0)) throw Converter.damaged()
+  const common = { seconds, bitrate: Math.round(8 * statSync(path).size / seconds) }
+  return frames === undefined
+    ? { ...common, type: "audio", extension: codec === "mp3" ? "mp3" : "m4a" }
+    : { ...common, type: audio === null ? "gifv" : "video", extension: "mp4", frames }
+}
+
+const packetsOf = async (input: Bunny.Input): Promise<number> => {
+  const tracks = [await input.getPrimaryVideoTrack(), await input.getPrimaryAudioTrack()]
+  const stats = await Promise.all(tracks.filter((track) => track !== null).map((track) => track.computePacketStats()))
+  return Math.max(...stats.map(({ packetCount }) => packetCount))
+}
+
+/** Room for the index is reserved at the start of the file. Otherwise the library would hold all packets in memory. */
+const copy = async (input: Bunny.Input, { extension }: Converter.Facts, target: string): Promise<void> => {
+  const format = extension === "mp3" ? new Bunny.Mp3OutputFormat() : new Bunny.Mp4OutputFormat({ fastStart: "reserve" })
+  const output = new Bunny.Output({ format, target: new Bunny.FilePathTarget(target, { chunkSize: cacheBytes }) })
+  const room = { maximumPacketCount: await packetsOf(input) }
+  const conversion = await Bunny.Conversion.init({
+    input,
+    output,
+    tracks: "primary",
+    video: room,
+    audio: room,
+    copy: { mode: "forced" },
+    tags: {},
+    showWarnings: false
+  })
+  if (!conversion.isValid) throw Converter.needsFfmpeg("this file")
+  await conversion.execute()
+}
+
+const work = async ({ format, path, target }: Task): Promise<Converter.Facts> => {
+  using input = open(path)
+  const facts = await factsOf(input, path)
+  const refusal = Converter.refusalOf(facts)
+  if (refusal !== undefined) throw refusal
+  if (target === undefined) return facts
+  await copy(input, facts, target)
+  using written = open(target)
+  const result = await factsOf(written, target)
+  if (result.type !== facts.type) throw Converter.needsFfmpeg("this file")
+  if (format === "mov" && Converter.isCutShort(result.seconds, facts.seconds)) throw Converter.cutShort()
+  return result
+}
+
+const task = workerData as Task
+// Only Linux has a priority for each thread.
+if (process.platform === "linux") setPriority(Math.max(getPriority(), task.niceness))
+
+const result = await work(task).catch((cause: unknown): Result => {
+  // A full disk, for example.
+  if (cause instanceof Error && "syscall" in cause) throw cause
+  return { reason: (cause instanceof Converter.NotAClip ? cause : Converter.damaged()).message }
+})
+parentPort!.postMessage(result, [])
