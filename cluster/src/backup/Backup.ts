@@ -1,4 +1,5 @@
-/** Writes a backup of the database and the pictures, while servers use them. */
+/** Writes a backup of the database and the media, while servers use them. */
+import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/Paths"
 import * as Media from "@rookery/domain/media/Media"
 import { reasonOf } from "@rookery/observe/ReasonOf"
@@ -7,6 +8,7 @@ import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { open, rename, rm, stat } from "node:fs/promises"
 import { sep } from "node:path"
+import type { Readable } from "node:stream"
 import { buffer } from "node:stream/consumers"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
@@ -27,45 +29,66 @@ interface Counts {
   missingKey?: string
 }
 
-const readObject = Effect.fnUntraced(
-  function*(key: string) {
-    const object = yield* (yield* MediaStore).get(key)
-    if (object === undefined) return undefined
-    return yield* Effect.tryPromise(() => buffer(object.bytes)).pipe(
-      Effect.timeout(PICTURE_LIMIT),
-      Effect.ensuring(Effect.sync(() => object.bytes.destroy()))
-    )
-  },
-  (effect, key) =>
-    Effect.mapError(
-      effect,
-      (cause) => new AdminError({ message: `the picture ${key} cannot be read: ${reasonOf(cause)}` })
-    )
-)
+const cannotRead = (key: string) => (cause: unknown): AdminError =>
+  new AdminError({
+    message: `the ${Media.isPicture(key) ? "picture" : "file"} ${key} cannot be read: ${reasonOf(cause)}`
+  })
+
+/** Returns the content of an object, which is open until the scope closes. */
+const openObject = (key: string) =>
+  Effect.acquireRelease(
+    Effect.mapBoth(MediaStore.use((store) => store.get(key)), {
+      onSuccess: (object) => object?.bytes,
+      onFailure: cannotRead(key)
+    }),
+    (bytes) => Effect.sync(() => bytes?.destroy()),
+    { interruptible: true }
+  )
+
+const wholeOf = (key: string, bytes: Readable): Effect.Effect<BackupFile.Entry, AdminError> =>
+  Effect.tryPromise(() => buffer(bytes)).pipe(
+    Effect.timeout(PICTURE_LIMIT),
+    Effect.mapBoth({ onSuccess: (bytes) => ({ kind: "picture", key, bytes }), onFailure: cannotRead(key) })
+  )
+
+const piecesOf = (key: string, bytes: Readable): Stream.Stream<BackupFile.Entry, AdminError> =>
+  NodeStream.fromReadable<Buffer, AdminError>({ evaluate: () => bytes, onError: cannotRead(key) }).pipe(
+    Stream.timeoutOrElse({ duration: PICTURE_LIMIT, orElse: () => Stream.fail(cannotRead(key)("it stalls")) }),
+    Stream.concat(Stream.succeed(Buffer.alloc(0))),
+    Stream.map((bytes) => ({ kind: "piece", key, bytes }))
+  )
 
 const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onStep: OnStep) => {
   const header: BackupFile.Entry = {
     kind: "header",
-    header: { createdAt: new Date().toISOString(), hasPictures, layout: source.layout }
+    header: { createdAt: new Date().toISOString(), hasPictures, layout: source.layout },
+    hasPieces: hasPictures && source.hasClips
   }
   const rows = Stream.map(source.rows, ({ count, json, table }): BackupFile.Entry => {
     counts.rows += count
     onStep("rows", counts.rows / Math.max(counts.rows, source.estimatedRows))
     return { kind: "rows", table, json }
   })
-  const readPicture = Effect.fnUntraced(function*(key: string) {
-    const bytes = yield* readObject(key)
+  const openAndCount = Effect.fnUntraced(function*(key: string) {
+    const bytes = yield* openObject(key)
     if (bytes !== undefined) counts.pictures++
-    else if (yield* dump.isPictureStored(Media.idOf(key))) {
+    // An upload is deleted after its conversion.
+    else if (!Media.isUnconverted(key) && (yield* dump.isPictureStored(Media.idOf(key)))) {
       counts.missing++
       counts.missingKey ??= key
     } else counts.deleted++
     onStep("pictures", (counts.pictures + counts.missing + counts.deleted) / source.pictureCount)
-    return bytes === undefined ? [] : [{ kind: "picture", key, bytes } as const]
+    return bytes
   })
-  const pictures = Stream.flattenIterable(
-    Stream.mapEffect(source.pictures, readPicture, { concurrency: PICTURES_AT_ONCE })
-  )
+  /** Pictures are read ahead. A clip is opened only at its turn, and never held whole. */
+  const read = Effect.fnUntraced(function*(key: string) {
+    if (!Media.isPicture(key)) {
+      return Stream.unwrap(Effect.map(openAndCount(key), (bytes) => bytes ? piecesOf(key, bytes) : Stream.empty))
+    }
+    const bytes = yield* openAndCount(key)
+    return bytes === undefined ? Stream.empty : Stream.succeed(yield* wholeOf(key, bytes))
+  }, Effect.scoped)
+  const pictures = Stream.flatten(Stream.mapEffect(source.pictures, read, { concurrency: PICTURES_AT_ONCE }))
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 

@@ -5,7 +5,10 @@
  *     rookery-backup  1       the header as JSON
  *     rows            TABLE   a batch of rows as JSON
  *     picture         KEY     the object in base64
+ *     piece           KEY     a part of a video or audio file in base64; the last one is empty
  *     end             sha256  the hash of all lines before
+ *
+ * A file with pieces has the format 2, so that earlier versions do not call it damaged.
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/Paths"
@@ -21,6 +24,7 @@ import { AdminError } from "../admin/AdminError.ts"
 
 const MAGIC = "rookery-backup"
 const FORMAT = "1"
+const FORMAT_WITH_PIECES = "2"
 /** Most lines have about 1 MB. The limit keeps a damaged file from filling the memory. */
 const LINE_BYTES_MAX = 256 * 2 ** 20
 const CHUNK_BYTES = 2 ** 18
@@ -29,17 +33,18 @@ const Header = Schema.Struct({ createdAt: Schema.String, hasPictures: Schema.Boo
 export type Header = typeof Header.Type
 
 export type Entry =
-  | { readonly kind: "header"; readonly header: Header }
+  | { readonly kind: "header"; readonly header: Header; readonly hasPieces?: boolean }
   | { readonly kind: "rows" } & Rows
-  | { readonly kind: "picture"; readonly key: string; readonly bytes: Buffer }
+  | { readonly kind: "picture" | "piece"; readonly key: string; readonly bytes: Buffer }
 
 const fieldsOf = (entry: Entry): ReadonlyArray<string> => {
   switch (entry.kind) {
     case "header":
-      return [MAGIC, FORMAT, JSON.stringify(entry.header)]
+      return [MAGIC, entry.hasPieces === true ? FORMAT_WITH_PIECES : FORMAT, JSON.stringify(entry.header)]
     case "rows":
       return [entry.kind, entry.table, entry.json]
     case "picture":
+    case "piece":
       return [entry.kind, entry.key, entry.bytes.toString("base64")]
   }
 }
@@ -87,15 +92,16 @@ async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
     const [kind, name = "", data = ""] = line.toString("utf8", 0, line.length - 1).split("\t", 3)
     if (header === undefined) {
       if (kind !== MAGIC) throw new Error("it has no header")
-      if (name !== FORMAT) {
+      if (name !== FORMAT && name !== FORMAT_WITH_PIECES) {
         throw new AdminError({ message: "a newer Rookery wrote this backup: restore it with that version" })
       }
       header = decodeHeader(data)
       yield { kind: "header", header }
     } else if (kind === "rows" && header.layout.tables.some((table) => table.name === name)) {
       yield { kind, table: name, json: data }
-    } else if (kind === "picture" && Media.isKey(name)) yield { kind, key: name, bytes: Buffer.from(data, "base64") }
-    else if (kind === "end" && data === hash.digest("hex")) return
+    } else if ((kind === "picture" || kind === "piece") && Media.isKey(name)) {
+      yield { kind, key: name, bytes: Buffer.from(data, "base64") }
+    } else if (kind === "end" && data === hash.digest("hex")) return
     else throw new Error(kind === "end" ? "its checksum is wrong" : "it has an invalid line")
     hash.update(line)
   }

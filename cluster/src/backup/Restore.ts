@@ -1,10 +1,14 @@
 /** Restores a backup. The database changes in one transaction, so a failure or Ctrl-C leaves it as it was. */
+import { reasonOf } from "@rookery/observe/ReasonOf"
 import { hasData, load } from "@rookery/store/backup/Load"
 import { isKnownSchema } from "@rookery/store/db/Migrate"
 import { requireRights } from "@rookery/store/db/ServerChecks"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
+import { appendFile, mkdtemp, rm } from "node:fs/promises"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
@@ -45,6 +49,27 @@ export const whileStopped = <A, E, R>(change: Effect.Effect<A, E, R>) =>
       )
   )
 
+const inTemporaryFolder = <A>(run: () => Promise<A>): Effect.Effect<A, AdminError> =>
+  Effect.tryPromise({
+    try: run,
+    catch: (cause) => new AdminError({ message: `${tmpdir()} cannot be written: ${reasonOf(cause)}; set TMPDIR` })
+  })
+
+/** Returns a function that collects the pieces of one clip after the other in a file, and stores each when it ends. */
+const makeAssembler = Effect.gen(function*() {
+  const media = yield* MediaStore
+  let folder: string | undefined
+  yield* Effect.addFinalizer(() => Effect.promise(async () => folder && await rm(folder, { recursive: true })))
+  return Effect.fnUntraced(function*(key: string, bytes: Buffer) {
+    folder ??= yield* inTemporaryFolder(() => mkdtemp(join(tmpdir(), "rookery-restore-")))
+    const path = join(folder, "clip")
+    yield* inTemporaryFolder(() => appendFile(path, bytes))
+    if (bytes.length > 0) return
+    yield* media.putFile(key, path)
+    yield* inTemporaryFolder(() => rm(path))
+  })
+})
+
 /**
  * Replaces the database, and adds the pictures to the media store. Returns the tables and columns that are not
  * Rookery's and were left out.
@@ -60,8 +85,10 @@ export const restore = Effect.fnUntraced(
       })
     }
     const media = yield* MediaStore
+    const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
     const rows = BackupFile.read(path, (share) => onStep("restore", share)).pipe(
+      Stream.tap((entry) => entry.kind === "piece" ? addPiece(entry.key, entry.bytes) : Effect.void),
       Stream.tap((entry) => entry.kind === "picture" ? media.put(entry.key, entry.bytes) : Effect.void, {
         concurrency: PICTURES_AT_ONCE
       }),
@@ -69,5 +96,6 @@ export const restore = Effect.fnUntraced(
     )
     return yield* load(header.layout, rows, (share) => onStep("indexes", share))
   },
+  Effect.scoped,
   whileStopped
 )
