@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { conversationsQuery } from "../api/ListQueries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { kindOf } from "../media/Kind.ts"
 import { ask } from "../parts/Ask.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -60,7 +61,7 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
   const others = chat.people.filter(({ id }) => id !== me.id)
   const names = titleOf(others, locale)
   const text = last.spoilerText || excerpt(withoutAddress(last.content), excerptMax) ||
-    (last.mediaAttachments.length > 0 ? words.picture : excerpt(last.content, excerptMax))
+    (last.mediaAttachments.length > 0 ? kindOf(last.mediaAttachments[0]!, words) : excerpt(last.content, excerptMax))
   return (
     <article className={isUnread ? "conversation conversation-unread" : "conversation"}>
       {isUnread && (

@@ -12,6 +12,8 @@ import { navigate } from "../navigation/History.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { directionOfField } from "../posts/Direction.ts"
+import { useTexts } from "../words/Areas.ts"
+import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, empty } from "../write/drafts/Draft.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
@@ -53,6 +55,7 @@ const without = (draft: Draft, sent: Draft): Draft => ({
 
 export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNode => {
   const words = useWords()
+  const texts = useTexts("video", video)
   const me = useMe()!
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const limits = limitsOf(instance)
@@ -110,7 +113,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
         <button
           type="button"
           className="button-icon tool"
-          aria-label={words.write.addPictures}
+          aria-label={limits.clipBytes > 0 ? texts.add : words.write.addPictures}
           onClick={() => files.current!.click()}
         >
           <Icon name="picture" />

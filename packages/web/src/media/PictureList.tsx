@@ -1,6 +1,8 @@
 /** The pictures of a draft, and those that are on their way to the server. */
 import { type ReactNode, useRef, useState } from "react"
 import { Icon } from "../parts/Icon.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
 import type { DraftPicture } from "../write/drafts/Draft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
@@ -75,14 +77,20 @@ const UploadTile = (
   }
 ): ReactNode => {
   const words = useWords()
-  const { hasFailed, name, progress, url } = upload
-  // Most browsers cannot show HEIC.
+  const texts = useTexts("video", video)
+  const { hasFailed, isConverting = false, name, progress, url } = upload
+  // Most browsers cannot show HEIC, and a clip is no picture.
   const [hasPreview, setPreview] = useState(true)
   return (
     <li className={hasFailed ? "draft-picture draft-upload failed" : "draft-picture draft-upload"}>
       {hasPreview
         ? <img src={url} alt="" onError={() => setPreview(false)} />
-        : <bdi className="upload-name">{name}</bdi>}
+        : (
+          <span className="upload-name">
+            <bdi>{name}</bdi>
+            {isConverting && !hasFailed && <div className="quiet">{texts.converting}</div>}
+          </span>
+        )}
       <div className="tile-top">
         <button
           type="button"
@@ -104,6 +112,8 @@ const UploadTile = (
             {words.tryAgain}
           </button>
         )
+        : isConverting
+        ? <progress key="converting" className="tile-bar" aria-label={`${texts.converting} ${name}`} />
         : <progress className="tile-bar" max={1} value={progress} aria-label={words.write.uploading(name)} />}
     </li>
   )

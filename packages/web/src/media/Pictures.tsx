@@ -1,10 +1,12 @@
-/** The pictures of a post, in a grid. Each has its proportions before it loads, so that nothing moves. */
+/** The pictures and clips of a post, in a grid. Each has its proportions before it loads, so that nothing moves. */
 import { type CSSProperties, lazy, type ReactNode, useState } from "react"
 import type { Picture, Post } from "../api/Api.ts"
 import { wantsStillPictures } from "../Appearance.ts"
 import { Late } from "../parts/Late.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
+import { Clip } from "./Clip.tsx"
+import { isClip } from "./Kind.ts"
 import { readableMin, shapeOf, sizeOf } from "./Size.ts"
 import { StillPicture } from "./StillPicture.tsx"
 
@@ -34,6 +36,13 @@ const positionOf = ({ meta }: Picture): CSSProperties | undefined => {
 
 const Viewer = lazy(() => import("./PictureViewer.tsx"))
 
+/** SVG needs no style attribute, which the Content-Security-Policy would refuse in pages from the server. */
+const proportionsOf = (picture: Picture, isAlone: boolean): ReactNode => {
+  const { height, width } = sizeOf(picture)
+  const ratio = isAlone ? Math.min(ratioMax, Math.max(ratioMin, width / height)) : 1
+  return <svg viewBox={`0 0 ${Math.round(ratio * 1_000)} 1000`} aria-hidden="true" />
+}
+
 interface PictureLinkProps {
   readonly picture: Picture
   readonly isAlone: boolean
@@ -47,15 +56,13 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
   const shape = shapeOf({ height, width })
   const address = previewOf(picture)
   const description = picture.description || words.picture
-  const ratio = isAlone ? Math.min(ratioMax, Math.max(ratioMin, width / height)) : 1
-  // SVG needs no style attribute, which the Content-Security-Policy would refuse in pages from the server.
   return (
     <a
       className={shape === "tall" ? "picture picture-tall" : "picture"}
       href={picture.url ?? picture.previewUrl ?? ""}
       onClick={(event) => (event.preventDefault(), onOpen())}
     >
-      <svg viewBox={`0 0 ${Math.round(ratio * 1_000)} 1000`} aria-hidden="true" />
+      {proportionsOf(picture, isAlone)}
       {wantsStillPictures() && address.endsWith(movingEnding)
         ? <StillPicture address={address} description={description} />
         : (
@@ -86,18 +93,22 @@ export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
   if (!isShown) {
     return (
       <button type="button" className="picture-cover" onClick={() => setShown(true)}>
-        {words.sensitive} · {words.showAnyway}
+        {pictures.some(isClip) ? words.viewer.sensitiveClip : words.sensitive} · {words.showAnyway}
       </button>
     )
   }
+  const isAlone = pictures.length === 1
+  const stills = pictures.filter((picture) => !isClip(picture))
   return (
     <div className={`pictures pictures-${pictures.length}`}>
-      {pictures.map((picture, i) => (
-        <PictureLink key={picture.id} picture={picture} isAlone={pictures.length === 1} onOpen={() => setOpen(i)} />
-      ))}
+      {pictures.map((one) =>
+        isClip(one)
+          ? <Clip key={one.id} clip={one}>{proportionsOf(one, isAlone)}</Clip>
+          : <PictureLink key={one.id} picture={one} isAlone={isAlone} onOpen={() => setOpen(stills.indexOf(one))} />
+      )}
       {open !== undefined && (
         <Late onClose={close}>
-          <Viewer pictures={pictures} first={open} onClose={close} />
+          <Viewer pictures={stills} first={open} onClose={close} />
         </Late>
       )}
     </div>

@@ -1,10 +1,12 @@
 /** Adds pictures to a draft: checks the files, uploads them, and notices pictures that the server has deleted since. */
 import { useEffect, useEffectEvent, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { useTexts } from "../words/Areas.ts"
+import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
 import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
 import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
-import { type Limits, mayBePicture } from "../write/Limits.ts"
+import { bytesMaxOf, isClipType, type Limits, mayBePicture } from "../write/Limits.ts"
 import { isMissing } from "../write/Send.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
 import { type Upload, useUploads } from "./useUploads.ts"
@@ -23,6 +25,7 @@ type Change = (pictures: ReadonlyArray<DraftPicture>) => ReadonlyArray<DraftPict
 export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options) => {
   const api = useApi()
   const { code, words: { write: words } } = useLocale()
+  const texts = useTexts("video", video)
   const [notice, setNotice] = useState<string>()
   const [turns] = useState(() => new Map<string, number>())
   const changePictures = (id: Part["id"], change: Change): void =>
@@ -30,7 +33,7 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
   const { add: upload, remove, retry, uploads } = useUploads(token, (picture, { id, part }) => {
     turns.set(picture.id, id)
     changePictures(part, (pictures) => withPicture(pictures, picture, turns))
-  })
+  }, !limits.convertsClips)
   const uploadsOf = ({ id }: Part): ReadonlyArray<Upload> => uploads.filter(({ part }) => part === id)
 
   const findGone = useEffectEvent(() => {
@@ -48,17 +51,21 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
   useEffect(() => findGone(), [])
 
   const refusalOf = (file: File): string | undefined => {
-    if (!mayBePicture(file.type, limits)) return words.wrongType(file.name)
-    if (file.size <= limits.pictureBytes) return undefined
+    if (!mayBePicture(file.type, limits)) return (isClipType(file.type) ? texts : words).wrongType(file.name)
+    const bytesMax = bytesMaxOf(file.type, limits)
+    if (file.size <= bytesMax) return undefined
     const megabytes = new Intl.NumberFormat(code, { style: "unit", unit: "megabyte" })
     // Rounded down, or a refused file could be smaller than the limit that it is told.
-    return words.tooLarge(file.name, megabytes.format(Math.floor(limits.pictureBytes / 100_000) / 10))
+    return words.tooLarge(file.name, megabytes.format(Math.floor(bytesMax / 100_000) / 10))
   }
 
   const add = (files: ReadonlyArray<File>, part: Part = draft): void => {
     const refusals = files.map(refusalOf)
     const good = files.filter((_, i) => refusals[i] === undefined)
     const room = limits.pictures - part.pictures.length - uploadsOf(part).length
+    const all = [...uploadsOf(part).map(({ file }) => file), ...good]
+    const hasClip = part.pictures.some(({ isAlone }) => isAlone) || all.some(({ type }) => isClipType(type))
+    if (hasClip && good.length > 0 && part.pictures.length + all.length > 1) return setNotice(texts.onlyOne)
     setNotice(
       good.length > room ? words.picturesMax(limits.pictures) : refusals.find((refusal) => refusal !== undefined)
     )

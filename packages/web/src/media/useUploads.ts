@@ -1,6 +1,8 @@
-/** Uploads pictures while somebody writes, with their progress. */
+/** Uploads pictures and clips while somebody writes, with their progress. */
 import { useEffect, useEffectEvent, useRef, useState } from "react"
-import { type DraftPicture, pictureOf } from "../write/drafts/Draft.ts"
+import type { DraftPicture } from "../write/drafts/Draft.ts"
+import { firstFrameOf } from "./FirstFrame.ts"
+import { Refused, sendFile } from "./SendFile.ts"
 
 export interface Upload {
   /** Grows with each file that is chosen. */
@@ -12,42 +14,12 @@ export interface Upload {
   readonly url: string
   /** From 0 to 1. */
   readonly progress: number
+  /** Whether the server has the file, and converts it. */
+  readonly isConverting?: boolean
   readonly hasFailed: boolean
   /** Why the server refused the file, such as the limit that it exceeds. */
   readonly refusal?: string | undefined
   readonly file: File
-}
-
-class Refused extends Error {}
-
-/** `fetch` does not report how much it has sent. */
-const send = (file: File, token: string, onProgress: (progress: number) => void) => {
-  const request = new XMLHttpRequest()
-  const done = new Promise<DraftPicture>((resolve, reject) => {
-    const fail = (): void => reject(new Error(`the upload ended with status ${request.status}`))
-    request.upload.addEventListener("progress", ({ loaded, total }) => onProgress(loaded / total))
-    request.addEventListener("load", () => {
-      const reason = (request.response as { readonly error?: string } | null)?.error
-      const isRefused = request.status === 413 || request.status === 422
-      if (isRefused && reason !== undefined) {
-        return reject(new Refused(reason.replace(/^Validation failed: (?:File: )?/, "")))
-      }
-      if (request.status !== 200) return fail()
-      const { description, id, meta, preview_url: previewUrl, url } = request.response as
-        & Parameters<typeof pictureOf>[0]
-        & { readonly preview_url: string }
-      resolve(pictureOf({ description, id, meta, previewUrl, url } as Parameters<typeof pictureOf>[0]))
-    })
-    request.addEventListener("error", fail)
-    request.addEventListener("abort", fail)
-  })
-  const form = new FormData()
-  form.append("file", file)
-  request.open("POST", "/api/v2/media")
-  request.responseType = "json"
-  request.setRequestHeader("Authorization", `Bearer ${token}`)
-  request.send(form)
-  return { done, stop: () => request.abort() }
 }
 
 let count = 0
@@ -55,8 +27,15 @@ let count = 0
 /** The server lets only a few pictures of one account wait, and a thread can have more. */
 const atOnce = 4
 
-/** Uploads end when the component does. `onDone` gets each picture that the server has. */
-export const useUploads = (token: string, onDone: (picture: DraftPicture, upload: Upload) => void) => {
+/**
+ * Uploads end when the component does. `onDone` gets each picture that the server has. With `sendsPreviews`, the
+ * browser makes the previews of videos.
+ */
+export const useUploads = (
+  token: string,
+  onDone: (picture: DraftPicture, upload: Upload) => void,
+  sendsPreviews = false
+) => {
   const [uploads, setUploads] = useState<ReadonlyArray<Upload>>([])
   const stops = useRef(new Map<number, () => void>())
   const waiting = useRef<Array<Upload>>([])
@@ -76,10 +55,18 @@ export const useUploads = (token: string, onDone: (picture: DraftPicture, upload
   const startNext = (): void => {
     const upload = stops.current.size < atOnce ? waiting.current.shift() : undefined
     if (upload === undefined) return
-    const { file, id } = upload
-    const { done, stop } = send(file, token, (progress) => change(id, { progress }))
-    stops.current.set(id, stop)
-    done.then((picture) => {
+    const { file, id, url } = upload
+    const stopper = new AbortController()
+    stops.current.set(id, () => stopper.abort())
+    const preview = sendsPreviews && file.type.startsWith("video/") ? firstFrameOf(url) : Promise.resolve(undefined)
+    preview.then((thumbnail) =>
+      sendFile(file, thumbnail, {
+        token,
+        signal: stopper.signal,
+        onProgress: (progress) => change(id, { progress }),
+        onConverting: () => change(id, { isConverting: true })
+      })
+    ).then((picture) => {
       onDone(picture, upload)
       remove(upload)
     }, (error: unknown) => {
@@ -111,7 +98,7 @@ export const useUploads = (token: string, onDone: (picture: DraftPicture, upload
       start(upload)
     },
     retry: (upload: Upload): void => {
-      change(upload.id, { hasFailed: false, refusal: undefined, progress: 0 })
+      change(upload.id, { hasFailed: false, refusal: undefined, progress: 0, isConverting: false })
       start(upload)
     }
   }

@@ -8,7 +8,7 @@ import { closeOverlays, navigate } from "./History.ts"
 const isPlain = (event: MouseEvent): boolean =>
   event.button === 0 && !event.defaultPrevented && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey
 
-const controls = "a, button, input, label, select, summary, textarea, dialog"
+const controls = "a, audio, video, button, input, label, select, summary, textarea, dialog"
 
 /** Returns the address that a click on `target` opens, if it is a page of the app. */
 const addressOf = (target: Element): string | undefined => {

@@ -57,8 +57,8 @@ const refusals: ReadonlySet<number> = new Set([401, 403, 404, 410])
 const networkFirst = async (name: string, event: FetchEvent, key: string): Promise<Response> => {
   try {
     const answer = await fetch(event.request)
-    // The reader does not wait for the copy, and a full disk fails no request.
-    if (answer.ok) event.waitUntil(store(name, key, answer.clone()))
+    // The reader does not wait for the copy, and a full disk fails no request. Caches refuse a 206.
+    if (answer.status === 200) event.waitUntil(store(name, key, answer.clone()))
     else if (refusals.has(answer.status)) event.waitUntil(openCache(name).then((cache) => cache.delete(key)))
     return answer
   } catch (error) {

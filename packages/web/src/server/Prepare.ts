@@ -45,7 +45,7 @@ interface Context {
 const found = (head: Head): Prepared => ({ status: 200, head })
 
 const pictureOf = (post: Post): NonNullable<Head["image"]> => {
-  const picture = shownPictures(post).find(({ type }) => type === "image")
+  const picture = shownPictures(post).find(({ type }) => type !== "audio")
   const url = picture?.previewUrl ?? picture?.url
   if (picture === undefined || !url) return { url: post.account.avatarStatic, alt: "" }
   const small = (picture.meta as { readonly small?: { readonly width: number; readonly height: number } } | null)?.small

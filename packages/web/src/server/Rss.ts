@@ -1,5 +1,7 @@
 /** Writes RSS 2.0. Titles are plain text. The description of an item is HTML, so its texts are escaped twice. */
-import type { Post } from "../api/Api.ts"
+import * as Media from "@rookery/domain/media/Media"
+import type { Picture, Post } from "../api/Api.ts"
+import { isClip } from "../media/Kind.ts"
 import { quotedIn, withoutQuoteLink } from "../quotes/Quoted.ts"
 import { escape } from "./Escape.ts"
 import { hasWarning, headlineOf, picturesLabel, shownPictures, titleOf } from "./Summary.ts"
@@ -26,11 +28,26 @@ const replyHtml = ({ account, inReplyToAccountId, inReplyToId, mentions }: Post,
   return linkTo(url, name === undefined ? "In reply to a post" : `In reply to @${name}`)
 }
 
+/** Readers without a player show the link. */
+const clipHtml = ({ description, previewUrl, type, url }: Picture): string => {
+  const [tag, poster] = type === "audio" ? ["audio", ""] : ["video", ` poster="${escape(previewUrl ?? "")}"`]
+  return `<p><${tag} src="${escape(url ?? "")}"${poster} controls preload="none"></${tag}></p>` +
+    linkTo(url ?? "", description || (type === "audio" ? "Audio" : "Video"))
+}
+
+const pictureHtml = ({ description, url }: Picture): string =>
+  `<p><img src="${escape(url ?? "")}" alt="${escape(description ?? "")}"></p>`
+
+/** For podcast players. An item has one at most, and a length of 0 says that it is unknown. */
+const enclosureOf = (post: Post): string => {
+  const clip = shownPictures(post).find(isClip)
+  if (!clip?.url) return ""
+  return `<enclosure url="${escape(clip.url)}" length="0" type="${Media.typeOf(new URL(clip.url).pathname)}"/>`
+}
+
 const picturesHtml = (post: Post): string => {
   if (post.sensitive && post.mediaAttachments.length > 0) return linkTo(post.url ?? "", picturesLabel(post))
-  return shownPictures(post)
-    .map(({ description, url }) => `<p><img src="${escape(url ?? "")}" alt="${escape(description ?? "")}"></p>`)
-    .join("")
+  return shownPictures(post).map((one) => isClip(one) ? clipHtml(one) : pictureHtml(one)).join("")
 }
 
 const pollHtml = ({ poll, url }: Post): string =>
@@ -64,6 +81,7 @@ const itemOf = (post: Post, origin: string): string =>
     element("pubDate", new Date(post.createdAt).toUTCString()),
     post.editedAt ? element("atom:updated", post.editedAt) : "",
     element("description", htmlOf(post, origin)),
+    enclosureOf(post),
     // Hashtags are words of the text.
     ...(hasWarning(post) ? [] : post.tags.map(({ name }) => element("category", name)))
   ].join("")

@@ -4,6 +4,7 @@
  */
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { Account, Post } from "../api/Api.ts"
+import { isClip } from "../media/Kind.ts"
 import { nameOf } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 
@@ -30,9 +31,11 @@ export const hasWarning = ({ spoilerText }: Post): boolean => spoilerText !== ""
 export const shownPictures = (post: Post): Post["mediaAttachments"] =>
   post.sensitive || hasWarning(post) ? [] : post.mediaAttachments
 
-/** Such as "Picture" or "2 sensitive pictures". The post must have some. */
-export const picturesLabel = ({ mediaAttachments: { length }, sensitive }: Post): string => {
-  if (length === 1) return sensitive ? "Sensitive picture" : "Picture"
+/** Such as "Video" or "2 sensitive pictures". The post must have some. */
+export const picturesLabel = ({ mediaAttachments, sensitive }: Post): string => {
+  const { 0: first, length } = mediaAttachments
+  const kind = !isClip(first!) ? "Picture" : first!.type === "audio" ? "Audio" : "Video"
+  if (length === 1) return sensitive ? `Sensitive ${kind.toLowerCase()}` : kind
   return `${length} ${sensitive ? "sensitive " : ""}pictures`
 }
 

@@ -9,7 +9,12 @@ export interface Limits {
   readonly characters: number
   readonly pictures: number
   readonly pictureBytes: number
+  /** Also those of video and audio. */
   readonly pictureTypes: ReadonlyArray<string>
+  /** 0 if the server takes no video and audio. */
+  readonly clipBytes: number
+  /** Whether the server has ffmpeg. Only then it takes WebM, and makes previews. */
+  readonly convertsClips: boolean
   readonly descriptionCharacters: number
   readonly options: number
   readonly optionCharacters: number
@@ -21,6 +26,8 @@ const usual: Limits = {
   pictures: 4,
   pictureBytes: Infinity,
   pictureTypes: [],
+  clipBytes: Infinity,
+  convertsClips: false,
   descriptionCharacters: 1_500,
   options: 4,
   optionCharacters: 50
@@ -34,6 +41,8 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
     pictures: statuses.maxMediaAttachments,
     pictureBytes: media.imageSizeLimit,
     pictureTypes: media.supportedMimeTypes,
+    clipBytes: media.videoSizeLimit,
+    convertsClips: media.supportedMimeTypes.includes("video/webm"),
     // The types of the client do not have it yet.
     descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ??
       usual.descriptionCharacters,
@@ -60,6 +69,12 @@ export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
   const written = partsOf(draft).filter((part) => !isBlank(part))
   return written.length > 0 && written.every((part) => isPartReady(part, limits))
 }
+
+export const isClipType = (type: string): boolean => type.startsWith("video/") || type.startsWith("audio/")
+
+/** A file without a type may be of either kind. */
+export const bytesMaxOf = (type: string, { clipBytes, pictureBytes }: Limits): number =>
+  isClipType(type) ? clipBytes : type.startsWith("image/") ? pictureBytes : Math.max(clipBytes, pictureBytes)
 
 /**
  * Many systems do not know HEIC, so their browsers give such files no type. The server then decides, by the content.

@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { Name } from "../community/CustomEmoji.tsx"
 import { withEmoji } from "../community/EmojiHtml.ts"
+import { kindOf } from "../media/Kind.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { directionOf, directionOfHtml, withDirections } from "../posts/Direction.ts"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
@@ -34,7 +35,7 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
           )
           : <p className="parent-text" dir={directionOf(spoilerText)}>{spoilerText}</p>}
         {content === "" && mediaAttachments.length > 0 && (
-          <p className="quiet">{mediaAttachments[0]!.description || words.picture}</p>
+          <p className="quiet">{mediaAttachments[0]!.description || kindOf(mediaAttachments[0]!, words)}</p>
         )}
       </div>
     </div>

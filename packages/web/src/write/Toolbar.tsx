@@ -1,6 +1,8 @@
 /** Adds things to a draft, and shows how many characters are left. */
 import { type ReactNode, type RefObject, useRef } from "react"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, newPoll, type Part } from "./drafts/Draft.ts"
 import { firstChoice } from "./drafts/Schedule.ts"
@@ -63,6 +65,7 @@ export const Counter = ({ left }: { readonly left: number }): ReactNode => {
 export const Toolbar = (props: ToolbarProps): ReactNode => {
   const { draft, field, isPublished, isUploading, limits, onAddPart, onChange, onFiles, onSchedule, part } = props
   const { threads, write: words } = useWords()
+  const texts = useTexts("video", video)
   const files = useRef<HTMLInputElement>(null)
   const { pictures, poll, warning } = part
   const isScheduled = draft.scheduledAt !== undefined
@@ -83,7 +86,7 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
       />
       <Tool
         icon="picture"
-        label={words.addPictures}
+        label={limits.clipBytes > 0 ? texts.add : words.addPictures}
         isDisabled={poll !== undefined || pictures.length >= limits.pictures}
         onPress={() => files.current!.click()}
       />

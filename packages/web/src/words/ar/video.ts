@@ -1,2 +1,9 @@
 /** Texts about video and audio. */
-export const video = {}
+import { isolated } from "../Grammar.ts"
+
+export const video = {
+  add: "إضافة صور أو فيديو أو صوت",
+  converting: "جارٍ التحويل…",
+  onlyOne: "يجب أن يكون الفيديو أو المقطع الصوتي المرفق الوحيد في المنشور.",
+  wrongType: (name: string): string => `لا يقبل هذا الخادم صيغة الملف ${isolated(name)}.`
+}

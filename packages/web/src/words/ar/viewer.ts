@@ -4,5 +4,8 @@ export const viewer = {
   zoomOut: "تصغير",
   tall: "صورة طويلة",
   wide: "صورة عريضة",
+  video: "فيديو",
+  audio: "مقطع صوتي",
+  sensitiveClip: "تسجيل حساس",
   position: (at: number, count: number): string => `${at} من ${count}`
 }

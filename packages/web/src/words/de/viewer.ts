@@ -4,5 +4,8 @@ export const viewer = {
   zoomOut: "Verkleinern",
   tall: "Langes Bild",
   wide: "Breites Bild",
+  video: "Video",
+  audio: "Audio",
+  sensitiveClip: "Sensible Aufnahme",
   position: (at: number, count: number): string => `${at} von ${count}`
 }

@@ -1,2 +1,7 @@
 /** Texts about video and audio. */
-export const video = {}
+export const video = {
+  add: "Add pictures, video or audio",
+  converting: "Converting…",
+  onlyOne: "A video or an audio file must be the only attachment of its post.",
+  wrongType: (name: string): string => `This server doesn’t accept the format of ${name}.`
+}

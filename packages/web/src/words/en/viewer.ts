@@ -4,5 +4,8 @@ export const viewer = {
   zoomOut: "Zoom out",
   tall: "Long picture",
   wide: "Wide picture",
+  video: "Video",
+  audio: "Audio",
+  sensitiveClip: "Sensitive recording",
   position: (at: number, count: number): string => `${at} of ${count}`
 }

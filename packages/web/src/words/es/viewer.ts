@@ -4,5 +4,8 @@ export const viewer = {
   zoomOut: "Reducir",
   tall: "Imagen larga",
   wide: "Imagen ancha",
+  video: "Vídeo",
+  audio: "Audio",
+  sensitiveClip: "Grabación sensible",
   position: (at: number, count: number): string => `${at} de ${count}`
 }

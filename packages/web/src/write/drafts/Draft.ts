@@ -13,6 +13,8 @@ export interface DraftPicture {
   readonly focus: { readonly x: number; readonly y: number }
   /** Whether the server does not have this description and focus yet. */
   readonly isChanged?: boolean
+  /** Whether it is a clip with sound, which must be the only attachment. `url` is then that of its preview. */
+  readonly isAlone?: true
 }
 
 export interface DraftPoll {
@@ -89,9 +91,11 @@ export const replyTo = (parent: Post, me: string): Draft => ({
   recipients: recipientsOfReply(parent)
 })
 
-export const pictureOf = ({ description, id, meta, previewUrl, url }: mastodon.v1.MediaAttachment): DraftPicture => {
+export const pictureOf = (attachment: mastodon.v1.MediaAttachment): DraftPicture => {
+  const { description, id, meta, previewUrl, type, url } = attachment
   const focus = (meta as { readonly focus?: DraftPicture["focus"] } | null)?.focus
-  return { id, url: previewUrl ?? url ?? "", description: description ?? "", focus: focus ?? { x: 0, y: 0 } }
+  const picture = { id, url: previewUrl ?? url ?? "", description: description ?? "", focus: focus ?? { x: 0, y: 0 } }
+  return type === "video" || type === "audio" ? { ...picture, isAlone: true } : picture
 }
 
 /** An edit sends the poll again, with the time that is left. The server then leaves it as it is. */

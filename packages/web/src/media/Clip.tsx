@@ -1,0 +1,44 @@
+/** A video or an audio file, with the browser's own controls. Nothing but its preview loads until it plays. */
+/* oxlint-disable jsx-a11y/media-has-caption -- The API has no captions. The description is the label. */
+import { type ReactNode, useEffect, useRef } from "react"
+import type { Picture } from "../api/Api.ts"
+import { wantsStillPictures } from "../Appearance.ts"
+import { useWords } from "../words/Words.ts"
+import { kindOf } from "./Kind.ts"
+
+/** `children` gives the frame its proportions. */
+export const Clip = ({ children, clip }: { readonly clip: Picture; readonly children: ReactNode }): ReactNode => {
+  const words = useWords()
+  const player = useRef<HTMLVideoElement>(null)
+  const isLoop = clip.type === "gifv"
+  useEffect(() => {
+    const element = player.current!
+    // A clip without sound plays while it is in view. If the browser refuses that, the controls remain.
+    const inView = new IntersectionObserver((changes) =>
+      changes.at(-1)!.isIntersecting ? void element.play().catch(() => {}) : element.pause()
+    )
+    if (isLoop && !wantsStillPictures()) inView.observe(element)
+    // Pages stay in the document when the reader leaves them.
+    return () => (inView.disconnect(), element.pause())
+  }, [isLoop])
+  const shared = {
+    "ref": player,
+    "src": clip.url ?? undefined,
+    "controls": true,
+    "preload": "none",
+    "aria-label": clip.description || kindOf(clip, words)
+  }
+  return clip.type === "audio"
+    ? (
+      <div className="sound">
+        <img src={clip.previewUrl ?? undefined} alt="" loading="lazy" />
+        <audio {...shared} />
+      </div>
+    )
+    : (
+      <div className="picture">
+        {children}
+        <video {...shared} poster={clip.previewUrl ?? undefined} playsInline loop={isLoop} muted={isLoop} />
+      </div>
+    )
+}
