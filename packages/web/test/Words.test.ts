@@ -21,10 +21,16 @@ const fill = (path: string, text: Text, value: string | number, count: number): 
 const showsValue = (path: string, text: Text): boolean =>
   fill(path, text, "Ada", 2).includes("Ada") || fill(path, text, 5, 2) !== fill(path, text, 7, 2)
 
-const texts = new Map(textsOf(english.words))
+/** The English texts of areas load with the code that uses them. */
+const englishAreas = async (names: ReadonlyArray<string>): Promise<object> =>
+  Object.fromEntries(
+    await Promise.all(names.map(async (name) => [name, (await import(`../src/words/en/${name}.ts`))[name]]))
+  )
 
 test.each(languages)("$name has a text for every number, and names whom English names", async ({ load }) => {
-  const wrong = textsOf(await load()).filter(([path, text]) => {
+  const words = await load()
+  const texts = new Map(textsOf({ ...english.words, areas: await englishAreas(Object.keys(words.areas ?? {})) }))
+  const wrong = textsOf(words).filter(([path, text]) => {
     const isEmpty = [0, 1, 2, 5, 21, 1_000_000].some((count) => fill(path, text, count, count).trim() === "")
     return isEmpty || showsValue(path, text) !== showsValue(path, texts.get(path)!)
   })
