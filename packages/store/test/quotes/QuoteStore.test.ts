@@ -28,6 +28,20 @@ layer(Database.layer, { excludeTestServices: true, timeout: "60 seconds" })("Quo
       const edited = yield* posts.edit(id, 2, { text: "new", spoiler: "", sensitive: false, language: null })
       assert.strictEqual(edited!.post.quotes, 1)
       assert.deepStrictEqual(yield* quotes.page(id, { maxId: undefined, sinceId: 0n, minId: 0n, limit: 9 }), [kept.id])
-      assert.deepStrictEqual([...yield* sql`SELECT object FROM notifications WHERE account = ${bob!.id}`], [{ object: kept.id }])
+      assert.deepStrictEqual(
+        [...yield* sql`SELECT object FROM notifications WHERE account = ${bob!.id}`],
+        [{ object: kept.id }]
+      )
+    }))
+
+  it.effect("filters the notification of a quote by a limited account", () =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [ann, bob, eve] = yield* Database.people(3)
+      yield* sql`INSERT INTO restrictions (account, limited) VALUES (${eve!.id}, true)`
+      const parts = PartsBlob.ofJson({ quote: String((yield* Database.post(ann!)).id) })!
+      for (const who of [bob!, eve!]) yield* Database.post(who, { parts })
+      const rows = yield* sql`SELECT filtered FROM notifications WHERE account = ${ann!.id} ORDER BY id`
+      assert.deepStrictEqual([...rows], [{ filtered: false }, { filtered: true }])
     }))
 })

@@ -44,7 +44,10 @@ RETURNS void LANGUAGE sql AS $$
     INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
     SELECT c.account, what, c.object, other, v.verdict = 1 FROM unnest(hearers, objects) AS c (account, object)
     CROSS JOIN LATERAL notice_verdict(
-      c.account, other, CASE what WHEN ${quote} THEN ${mention} ELSE ${update} END::smallint, private) AS v (verdict)
+      c.account, other, CASE what WHEN ${quote} THEN ${mention} ELSE ${update} END::smallint, private) AS usual (verdict)
+    CROSS JOIN LATERAL (SELECT greatest(usual.verdict, CASE
+      WHEN what = ${quote} AND EXISTS (SELECT FROM restrictions r WHERE r.account = other AND r.limited)
+      THEN limited_verdict(c.account, other) END)) AS v (verdict)
     WHERE v.verdict < 2 ORDER BY c.account, c.object
     ON CONFLICT (account, kind, object, from_account) DO UPDATE
       SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
