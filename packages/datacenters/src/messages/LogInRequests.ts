@@ -21,7 +21,7 @@ export const step = kind(
   { key: Schema.String }
 )
 
-/** The account's datacenter compares the roles, since only it knows that of the account. */
+/** The account's datacenter compares the roles, since others may not know the account's current one. */
 export const reset = kind(
   "login-reset",
   {

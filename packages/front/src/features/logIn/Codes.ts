@@ -39,7 +39,7 @@ export const stepOf = (secret: string, typed: string, timestamp = Date.now()): E
     return delta === null ? undefined : TOTP.counter({ timestamp }) + delta
   })
 
-/** No two of these look alike. Four groups of six have 119 bits, so a fast hash is enough, and no limit is needed. */
+/** No two of these look alike. Four groups of six have 118 bits, so a fast hash is enough, and no limit is needed. */
 const letters = "abcdefghjkmnpqrstuvwxyz23456789"
 const recoveryCodes = 10
 

@@ -1,4 +1,7 @@
 /** The pages of a log-in that follow the password, or replace it. Only passkeys need a script. */
+import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
+import { signUpWordsFor } from "../signUp/words/Words.ts"
+import type { FrontSettings } from "../../Settings.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { field, type Problems } from "../auth/AccountPages.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
@@ -112,15 +115,17 @@ interface NewMember {
   readonly problems?: Problems
 }
 
-export const username = (server: Server, words: Words, member: NewMember, refusal: Refusal = {}): Answer => {
+export const username = (server: FrontSettings, words: Words, member: NewMember, refusal: Refusal = {}): Answer => {
   const { key, problems = {}, provider, username: value } = member
   const { isNew, linkInstead } = textsFor(words)
+  const conditions = conditionsOf(server, signUpWordsFor(words))
+  const { agreement } = conditions === undefined ? words : signUpWordsFor(words)
   const input = { name: "username", label: words.username, hint: words.usernameHint, value, autocomplete: "username" }
   return titled(server, words, refusal, {
     title: words.join(server.title),
     body: html`<p>${isNew(provider)}</p>
-<form method="post" action="${Paths.withQuery(Paths.ssoSignUp, { key })}">${field(input, problems)}
-<label class="check"><input name="agreement" type="checkbox" value="1" required> ${words.agreement}</label>
+<form method="post" action="${Paths.withQuery(Paths.ssoSignUp, { key })}">${field(input, problems)}${conditions}
+<label class="check"><input name="agreement" type="checkbox" value="1" required> ${agreement}</label>
 ${problemLine(problems["agreement"])}
 <button class="first">${words.create}</button></form>
 <p>${words.haveAccount} ${linkInstead(provider)}</p>`

@@ -53,7 +53,7 @@ const reasonField = (
 ${problem === undefined ? html`` : html`<p class="error">${problem}</p>`}`
 
 /** Shows what the person agrees to. Undefined if the server has neither rules nor documents. */
-const conditionsOf = (settings: FrontSettings, texts: SignUpWords): Markup | undefined => {
+export const conditionsOf = (settings: FrontSettings, texts: SignUpWords): Markup | undefined => {
   const rules = Rules.inForce(settings).map(({ hint, text }) =>
     html`<li dir="auto">${text}${hint === "" ? html`` : html`<p class="hint">${hint}</p>`}</li>`
   )

@@ -14,6 +14,7 @@ const publicUrl = "http://localhost:8080"
 const people = {
   zoe: { preferred_username: "Zoë.Ray", email: "zoe@school.example", email_verified: true },
   twin: { preferred_username: "ann", email: "ann@rookery.example", email_verified: true },
+  internal: { email: "sam@intranet" },
   banned: { email: "x@blocked.example", email_verified: true }
 }
 
@@ -77,8 +78,10 @@ it.live("makes and links accounts by issuer and subject, and keeps the client se
 
       // The first log-in, while sign-ups are closed.
       assert.strictEqual((yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "closed" })).status, 200)
+      yield* staff("POST", "/api/x/admin/rules", { text: "Be kind" })
       const zoe = yield* signOn(client, provider, "zoe")
       assert.include(zoe.arrived.text, 'value="Zoe_Ray"')
+      assert.include(zoe.arrived.text, "Be kind")
       assert.strictEqual((yield* zoe.visit(zoe.back)).status, 410)
       const join = (who: typeof zoe, username: string) => who.send(who.arrived, { username, agreement: "1" })
       assert.strictEqual((yield* join(zoe, "zoe")).status, 403)
@@ -121,8 +124,8 @@ it.live("makes and links accounts by issuer and subject, and keeps the client se
       // With approval, a new person waits, also at their next log-in.
       yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "approval" })
       yield* configure({})
-      const waiting = yield* signOn(client, provider, "nameless")
-      for (const page of [yield* join(waiting, "waiting"), (yield* signOn(client, provider, "nameless")).arrived]) {
+      const waiting = yield* signOn(client, provider, "internal")
+      for (const page of [yield* join(waiting, "waiting"), (yield* signOn(client, provider, "internal")).arrived]) {
         assert.match(page.text, /approv/i)
       }
       assert.isUndefined(yield* waiting.who)
@@ -181,7 +184,7 @@ it.live("logs in and resets factors from any datacenter", () =>
       assert.deepStrictEqual(during.map(({ status }) => status), [503, 503])
       cutOff(fixture, 1, false)
 
-      // Only the account's own datacenter knows its role.
+      // The role in the account's own datacenter counts.
       yield* west.sql`UPDATE accounts SET admin = true, role = 'owner' WHERE id = ${BigInt(ann.id)}`
       assert.strictEqual((yield* reset).status, 403)
       yield* west.sql`UPDATE accounts SET role = NULL WHERE id = ${BigInt(ann.id)}`

@@ -1,4 +1,5 @@
 /** Makes an account for somebody who comes from the provider for the first time. */
+import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Provider } from "@rookery/store/logIn/SsoProvider"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -50,7 +51,9 @@ export const begin = (
   profile: OpenId.Profile,
   to: string
 ): Finish.Answering => {
-  const { email, isEmailVerified } = profile
+  const { isEmailVerified } = profile
+  // The person cannot correct an address that sign-up refuses, such as one of an internal host.
+  const email = EmailAddress.isPublic(profile.email) ? profile.email : ""
   const data = { to, issuer, subject, username: suggestionOf(profile), email, isEmailVerified: String(isEmailVerified) }
   return Effect.map(
     Steps.save(deps, Steps.make("username", browser, null, data)),
