@@ -1,12 +1,12 @@
 /** The pages of a log-in that follow the password, or replace it. Only passkeys need a script. */
-import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
-import { signUpWordsFor } from "../signUp/words/Words.ts"
-import type { FrontSettings } from "../../Settings.ts"
 import type { Answer } from "../../http/Answer.ts"
+import type { FrontSettings } from "../../Settings.ts"
 import { field, type Problems } from "../auth/AccountPages.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
 import type { Words } from "../auth/words/en.ts"
 import { html, type Markup, type Page, page } from "../pages/Html.ts"
+import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
+import { signUpWordsFor } from "../signUp/words/Words.ts"
 import * as Paths from "./Paths.ts"
 import { textsFor } from "./words/Texts.ts"
 

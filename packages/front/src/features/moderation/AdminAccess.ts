@@ -20,6 +20,13 @@ const needsSecondFactor = forbidden(
   "The staff of this server needs a second factor: add a passkey or an authenticator app at /settings/security"
 )
 
+/** Fails for a member of the staff who lacks a second factor that the owner requires. */
+export const checkSecondFactor = (deps: Pick<Deps, "accounts">, me: Account) =>
+  Effect.flatMap(
+    deps.accounts.secondFactor(me.id),
+    ({ exists, isRequired }) => isRequired && !exists ? Effect.fail(needsSecondFactor) : Effect.void
+  )
+
 /**
  * Makes routes for a role and those above it, at any path. They also need a scope. Each call reads the account's role
  * from the database. They are `core`, since the staff is needed most while many people come.
@@ -36,10 +43,7 @@ export const staffRoute = (
     Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
       const role = row === undefined ? "none" : Roles.of(row)
       if (!Roles.isAtLeast(role, needed)) return Effect.fail(notAllowed)
-      return Effect.flatMap(
-        deps.accounts.secondFactor(me.id),
-        ({ exists, isRequired }) => isRequired && !exists ? Effect.fail(needsSecondFactor) : handle(request, me, role)
-      )
+      return Effect.flatMap(checkSecondFactor(deps, me), () => handle(request, me, role))
     }))),
   role: needed
 })

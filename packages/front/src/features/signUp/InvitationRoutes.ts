@@ -13,7 +13,7 @@ import { optionsOf } from "../../Settings.ts"
 import { signUpPath } from "../auth/AccountPages.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import type { Account } from "../auth/Identity.ts"
-import { moderating, notAllowed } from "../moderation/AdminAccess.ts"
+import { checkSecondFactor, moderating, notAllowed } from "../moderation/AdminAccess.ts"
 import { wantsPage } from "../pages/Html.ts"
 import { anyAccount, found } from "../RouteSteps.ts"
 import * as Joining from "./Joining.ts"
@@ -66,6 +66,7 @@ const create = (deps: Needs) =>
         const role = yield* roleOf(deps, me)
         const refusal = refusalFor(deps, role)
         if (refusal !== undefined) return yield* Effect.fail(refusal)
+        if (refusalFor(deps, "none") !== undefined) yield* checkSecondFactor(deps, me)
         const input = yield* decode(request.fields)
         const made = yield* deps.joining.store.invitations.create({
           account: me.id,

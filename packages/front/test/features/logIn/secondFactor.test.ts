@@ -218,6 +218,7 @@ it.live("closes the staff's routes to staff without a required second factor, an
 
       const closed = yield* log(mona)
       assert.deepStrictEqual([closed.status, closed.body.error.includes("/settings/security")], [403, true])
+      assert.strictEqual((yield* client.call("POST", "/api/x/invitations", mona)).body.error, closed.body.error)
       yield* client.post(mona, "I can still post")
       for (const person of [mona, adam]) yield* addApp(client, person)
       assert.strictEqual((yield* log(mona)).status, 200)
