@@ -2,7 +2,7 @@
  * Two new people use the web app in two browsers, from the sign-up to the log-out. Each step continues where the one
  * before ended.
  */
-import { codeOf } from "../../packages/front/test/fixtures/Totp.ts"
+import { codeOf } from "@rookery/testkit/Totp"
 import { seriousProblems } from "./Accessibility.ts"
 import { addPasskey, byName } from "./Passkeys.ts"
 import { afterEach, assert, describe, it } from "@effect/vitest"

@@ -2,9 +2,7 @@
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
 import { Context, type Effect } from "effect"
-import type { LoginMethods } from "../logIn/LoginMethods.ts"
-import type { PendingLogins } from "../logIn/PendingLogins.ts"
-import type { SsoProvider } from "../logIn/SsoProvider.ts"
+import type { LoginMethods, PendingLogins, SsoProvider } from "../logIn/LogInStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
 export interface OAuthApp {

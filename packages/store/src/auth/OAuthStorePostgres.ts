@@ -4,8 +4,8 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, storable, texts } from "../db/Statement.ts"
 import * as LoginMethodsPostgres from "../logIn/LoginMethodsPostgres.ts"
-import * as PendingLogins from "../logIn/PendingLogins.ts"
-import * as SsoProvider from "../logIn/SsoProvider.ts"
+import * as PendingLoginsPostgres from "../logIn/PendingLoginsPostgres.ts"
+import * as SsoProviderPostgres from "../logIn/SsoProviderPostgres.ts"
 import { isFrozen, isLockedOut } from "../sanctions/Restrictions.ts"
 import { waitsForSql } from "../signUp/Applications.ts"
 import * as KnownPlaces from "./KnownPlaces.ts"
@@ -101,8 +101,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): OAuthStore["Service"]
     ...OAuthCodes.make(sql),
     ...KnownPlaces.make(sql),
     ...LoginMethodsPostgres.make(sql),
-    ...PendingLogins.make(sql),
-    ...SsoProvider.make(sql),
+    ...PendingLoginsPostgres.make(sql),
+    ...SsoProviderPostgres.make(sql),
     ...Logins.make(sql)
   }
 })

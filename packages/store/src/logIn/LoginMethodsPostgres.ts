@@ -13,7 +13,7 @@ import {
   type NewMethod,
   passkeysMax,
   type Reset
-} from "./LoginMethods.ts"
+} from "./LogInStore.ts"
 
 type Sql = SqlClient.SqlClient
 

@@ -2,7 +2,7 @@
 import { RateLimits } from "@rookery/store/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
-import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"

@@ -1,6 +1,6 @@
 /** Codes that people type: those of an authenticator app (TOTP, RFC 6238), and recovery codes. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { LoginMethods } from "@rookery/store/logIn/LoginMethods"
+import type { LoginMethods } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { randomInt } from "node:crypto"

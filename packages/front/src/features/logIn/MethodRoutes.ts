@@ -1,9 +1,7 @@
 /** Lets people add and remove their own second factors and passkeys. */
 import * as TextLength from "@rookery/domain/text/TextLength"
 import * as Logs from "@rookery/observe/Logs"
-import { type Method, type NewMethod, passkeysMax } from "@rookery/store/logIn/LoginMethods"
-import { pendingMinutes } from "@rookery/store/logIn/PendingLogins"
-import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import { type Method, type NewMethod, passkeysMax, pendingMinutes, type Provider } from "@rookery/store/logIn/LogInStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,7 +1,6 @@
 /** Registers and checks passkeys (WebAuthn). */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { LoginMethods, Method, NewMethod } from "@rookery/store/logIn/LoginMethods"
-import { pendingMinutes } from "@rookery/store/logIn/PendingLogins"
+import { type LoginMethods, type Method, type NewMethod, pendingMinutes } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from "@simplewebauthn/server"
 import { Effect, Option, Schema } from "effect"

@@ -1,6 +1,6 @@
 /** Keeps a password from being enough for an account that has a second factor. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { isSecondFactor, type LoginMethods } from "@rookery/store/logIn/LoginMethods"
+import { isSecondFactor, type LoginMethods } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { ApiError } from "../../http/Errors.ts"

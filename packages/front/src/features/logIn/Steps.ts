@@ -3,7 +3,7 @@
  * for its step and for the browser or token that got it, so it may stand in a URL, and forms need no other proof.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { Pending, PendingLogins } from "@rookery/store/logIn/PendingLogins"
+import type { Pending, PendingLogins } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"

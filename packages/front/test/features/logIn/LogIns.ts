@@ -3,7 +3,7 @@ import { makeBrowser, type Page } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
 import { makePasskey } from "../../fixtures/SoftPasskey.ts"
-import { codeOf } from "../../fixtures/Totp.ts"
+import { codeOf } from "@rookery/testkit/Totp"
 
 export const password = "correct horse"
 export const own = "/api/x/account/log-in"

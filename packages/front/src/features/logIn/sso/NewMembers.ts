@@ -1,7 +1,7 @@
 /** Makes an account for somebody who comes from the provider for the first time. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { Provider } from "@rookery/store/logIn/SsoProvider"
+import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
@@ -77,7 +77,7 @@ const create = (deps: Needs): Take => {
       const problems = problemsOf(words, error)
       const isAboutForm = "username" in problems || "agreement" in problems
       const problem = "email" in problems
-        ? textsFor(words).addressRefused(data.email, problems["email"]!)
+        ? textsFor(words).addressRefused(data.email, problems["email"])
         : words.failed(error.error)
       const refusal = { status: error.status, ...(isAboutForm ? {} : { problem }) }
       return StepPages.username(deps.settings, words, { key, provider: provider.name, username, problems }, refusal)

@@ -1,29 +1,8 @@
-/** What the server remembers between two steps of a log-in, or of adding a way to log in. A part of `OAuthStore`. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
+/** The steps of log-ins in progress, in Postgres. */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { operation } from "../db/Statement.ts"
-import type { StoreError } from "../StoreError.ts"
-
-export interface Pending {
-  /** What may happen next (front/features/logIn/Steps.ts). */
-  readonly step: string
-  /** SHA-256 of the browser's secret or of the token. Nobody else may take the step. */
-  readonly holderHash: string
-  readonly account: AccountId | null
-  readonly data: Readonly<Record<string, string>>
-}
-
-export const pendingMinutes = 10
-
-export interface PendingLogins {
-  /** Replaces what has the same key. */
-  readonly savePending: (keyHash: string, pending: Pending) => Effect.Effect<void, StoreError>
-  /** Undefined after `pendingMinutes`, a new password, or the end of the account's log-ins. */
-  readonly pending: (keyHash: string) => Effect.Effect<Pending | undefined, StoreError>
-  /** Returns true for only one of several callers. */
-  readonly endPending: (keyHash: string) => Effect.Effect<boolean, StoreError>
-}
+import { type Pending, type PendingLogins, pendingMinutes } from "./LogInStore.ts"
 
 export const make = (sql: SqlClient.SqlClient): PendingLogins => ({
   savePending: (keyHash, { account, data, holderHash, step }) =>

@@ -1,26 +1,10 @@
-/** The OpenID provider that the owner has chosen for single sign-on. A part of `OAuthStore`. */
+/** The provider for single sign-on, in a replicated table. */
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operation } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
-import type { StoreError } from "../StoreError.ts"
-
-export interface Provider {
-  /** What people call it. The log-in page shows it. */
-  readonly name: string
-  readonly issuer: string
-  readonly clientId: string
-  readonly clientSecret: string
-  /** Whether its people get an account whatever the sign-up mode is. */
-  readonly admitsEverybody: boolean
-}
-
-export interface SsoProvider {
-  readonly provider: Effect.Effect<Provider | undefined, StoreError>
-  /** Undefined turns single sign-on off. Identities stay, and work again with the same issuer. */
-  readonly setProvider: (provider: Provider | undefined, audit: AuditInfo) => Effect.Effect<void, StoreError>
-}
+import type { Provider, SsoProvider } from "./LogInStore.ts"
 
 const replace = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, provider: Provider | undefined, audit: AuditInfo) {

@@ -1,10 +1,11 @@
 /**
- * What proves who somebody is, besides a password. Only the datacenter of an account has its methods. This is a part of
- * `OAuthStore`, so that no code that checks passwords can lack it.
+ * What proves who somebody is, besides a password. Only the datacenter of an account has its methods. These interfaces
+ * are parts of `OAuthStore`, so that no code that checks passwords can lack them.
  */
 import type * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Effect } from "effect"
+import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
 /**
@@ -92,4 +93,42 @@ export interface LoginMethods {
   readonly useMethod: (id: bigint, counter: number) => Effect.Effect<boolean, StoreError>
   /** Removes the second factors of an account of this datacenter, ends its log-ins, and writes the moderation log. */
   readonly resetFactors: (reset: Reset) => Effect.Effect<ResetResult, StoreError>
+}
+
+/** What the server remembers between two steps of a log-in, or of adding a way to log in. */
+export interface Pending {
+  /** What may happen next (front/features/logIn/Steps.ts). */
+  readonly step: string
+  /** SHA-256 of the browser's secret or of the token. Nobody else may take the step. */
+  readonly holderHash: string
+  readonly account: AccountId | null
+  readonly data: Readonly<Record<string, string>>
+}
+
+export const pendingMinutes = 10
+
+export interface PendingLogins {
+  /** Replaces what has the same key. */
+  readonly savePending: (keyHash: string, pending: Pending) => Effect.Effect<void, StoreError>
+  /** Undefined after `pendingMinutes`, a new password, or the end of the account's log-ins. */
+  readonly pending: (keyHash: string) => Effect.Effect<Pending | undefined, StoreError>
+  /** Returns true for only one of several callers. */
+  readonly endPending: (keyHash: string) => Effect.Effect<boolean, StoreError>
+}
+
+/** The OpenID provider that the owner has chosen for single sign-on. */
+export interface Provider {
+  /** What people call it. The log-in page shows it. */
+  readonly name: string
+  readonly issuer: string
+  readonly clientId: string
+  readonly clientSecret: string
+  /** Whether its people get an account whatever the sign-up mode is. */
+  readonly admitsEverybody: boolean
+}
+
+export interface SsoProvider {
+  readonly provider: Effect.Effect<Provider | undefined, StoreError>
+  /** Undefined turns single sign-on off. Identities stay, and work again with the same issuer. */
+  readonly setProvider: (provider: Provider | undefined, audit: AuditInfo) => Effect.Effect<void, StoreError>
 }
