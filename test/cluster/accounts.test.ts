@@ -1,7 +1,7 @@
 /** Tests `rookery accounts …` while a server is running. */
 import { assert, describe, it } from "@effect/vitest"
-import { Effect } from "effect"
 import { codeOf } from "@rookery/testkit/Totp"
+import { Effect } from "effect"
 import { soon } from "./Actors.ts"
 import { ask, makeToken, startOne } from "./One.ts"
 import * as Program from "./Program.ts"

@@ -2,13 +2,13 @@
  * Two new people use the web app in two browsers, from the sign-up to the log-out. Each step continues where the one
  * before ended.
  */
-import { codeOf } from "@rookery/testkit/Totp"
-import { seriousProblems } from "./Accessibility.ts"
-import { addPasskey, byName } from "./Passkeys.ts"
 import { afterEach, assert, describe, it } from "@effect/vitest"
+import { codeOf } from "@rookery/testkit/Totp"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
+import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"
+import { addPasskey, byName } from "./Passkeys.ts"
 import { landscape } from "./Pictures.ts"
 import { password } from "./Seed.ts"
 import { hasTitle, postWith, until, useSite, type Visit, visit, visitAs } from "./Site.ts"

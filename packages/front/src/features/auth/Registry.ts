@@ -2,7 +2,7 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
-import type { Reset, ResetResult, Pending } from "@rookery/store/logIn/LogInStore"
+import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
 import type { NewMail } from "@rookery/store/mail/MailStore"
 import type { InvitationUse } from "@rookery/store/signUp/Invitations"
 import type { StoreError } from "@rookery/store/StoreError"

@@ -1,7 +1,13 @@
 /** Lets people add and remove their own second factors and passkeys. */
 import * as TextLength from "@rookery/domain/text/TextLength"
 import * as Logs from "@rookery/observe/Logs"
-import { type Method, type NewMethod, passkeysMax, pendingMinutes, type Provider } from "@rookery/store/logIn/LogInStore"
+import {
+  type Method,
+  type NewMethod,
+  passkeysMax,
+  pendingMinutes,
+  type Provider
+} from "@rookery/store/logIn/LogInStore"
 import { Effect, Schema } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"

@@ -1,7 +1,7 @@
 /** Reaches the log-in methods of an account in whichever datacenter has it. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
-import type { Reset, ResetResult, Pending } from "@rookery/store/logIn/LogInStore"
+import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"

@@ -1,9 +1,9 @@
 /** Steps that the tests of second factors and single sign-on share. */
 import { makeBrowser, type Page } from "@rookery/testkit/Browser"
+import { codeOf } from "@rookery/testkit/Totp"
 import { Effect } from "effect"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
 import { makePasskey } from "../../fixtures/SoftPasskey.ts"
-import { codeOf } from "@rookery/testkit/Totp"
 
 export const password = "correct horse"
 export const own = "/api/x/account/log-in"
