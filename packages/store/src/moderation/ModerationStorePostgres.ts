@@ -19,6 +19,9 @@ interface AccountRow extends Omit<ModeratedAccount, "openReports"> {
 const accountColumns = `
   a.id, a.email, (SELECT count(*) FROM reports r WHERE r.target = a.id AND r.resolved_at IS NULL) AS "openReports"`
 
+/** An account whose sign-up is pending has `disabled_at` too. */
+const isSuspended = "(a.disabled_at IS NOT NULL AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = a.id AND u.pending))"
+
 const accountOf = (row: AccountRow): ModeratedAccount => ({ ...row, openReports: Number(row.openReports) })
 
 const makeSuspension = (sql: SqlClient.SqlClient): Store["setSuspended"] => (account, suspended, { by, reason }) =>
@@ -50,7 +53,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
       SELECT ${columns} FROM accounts a
       WHERE ${
         sql.literal(
-          suspended === undefined ? "true" : suspended ? "a.disabled_at IS NOT NULL" : "a.disabled_at IS NULL"
+          suspended === undefined ? "true" : suspended ? isSuspended : `NOT ${isSuspended}`
         )
       }
         AND ${pageBy(sql, "a.id", query)}`

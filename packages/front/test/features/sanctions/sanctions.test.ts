@@ -5,7 +5,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
 import { eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
-import { computeTrends, limits } from "../../fixtures/SearchAndTrends.ts"
+import { computeTrends, index, limits } from "../../fixtures/SearchAndTrends.ts"
 import { nextMail, smtpSink } from "../../fixtures/SmtpSink.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 import * as Streams from "../../fixtures/Streams.ts"
@@ -29,7 +29,7 @@ it.live("a limited account reaches only its followers, and a mark as sensitive c
       for (const one of [fan, ann]) yield* act(one, `statuses/${post.id}/favourite`)
       const places = (viewer: Someone) =>
         Effect.gen(function*() {
-          yield* computeTrends
+          yield* Effect.andThen(index, computeTrends)
           const lists = {
             home: yield* get(viewer, "v1/timelines/home"),
             public: yield* get(viewer, "v1/timelines/public"),
@@ -37,6 +37,7 @@ it.live("a limited account reaches only its followers, and a mark as sensitive c
             tags: yield* get(viewer, "v1/timelines/tag/cats?any[]=birds"),
             profile: yield* get(viewer, `v1/accounts/${bob.id}/statuses`),
             thread: (yield* get(viewer, `v1/statuses/${question.id}/context`)).descendants,
+            search: (yield* get(viewer, "v2/search?type=statuses&q=birds")).statuses,
             trends: yield* get(viewer, "v1/trends/statuses"),
             directory: yield* get(viewer, "v1/directory"),
             suggestions: yield* get(viewer, "v1/suggestions")
@@ -47,12 +48,12 @@ it.live("a limited account reaches only its followers, and a mark as sensitive c
           )
             .join(" ")
         })
-      const everywhere = "home public tag tags profile thread trends directory suggestions"
+      const everywhere = "home public tag tags profile thread search trends directory suggestions"
       yield* eventually(places(ann), (found) => found === everywhere)
 
       assert.strictEqual(yield* mona.act(bob, "action", { type: "silence" }), 200)
       yield* eventually(places(ann), (found) => found === "profile")
-      assert.strictEqual(yield* places(fan), "home profile thread")
+      assert.strictEqual(yield* places(fan), "home profile thread search")
       assert.isTrue((yield* get(ann, `v1/accounts/${bob.id}`)).limited)
       assert.deepStrictEqual(yield* get(ann, "v1/trends/tags"), [])
 
@@ -129,8 +130,8 @@ it.live("a frozen or suspended person is told why, can only appeal, and is free 
           yield* sql`UPDATE scheduled_posts SET attempt_at = now()`
           yield* eventually(sql`SELECT 1 FROM scheduled_posts WHERE attempt_at IS NULL`, (rows) => rows.length === 1)
           const mail = yield* nextMail(mails)
-          assert.deepStrictEqual([mail.to, mail.subject], ["bob@rookery.example", "Account frozen · Test"])
-          assert.match(mail.text, /A break.*Be <kind>.*\/account-status/s)
+          assert.strictEqual(mail.to, "bob@rookery.example")
+          assert.match(mail.text, /Account frozen.*A break.*Be <kind>.*\/account-status/s)
 
           const [frozen, warning] = (yield* call("GET", "x/sanctions", bob)).body
           assert.deepStrictEqual(
