@@ -152,6 +152,48 @@ describe("a report", () => {
   })
 })
 
+describe("the staff", () => {
+  it("suspends from a post's menu, hears the appeal, and appoints a moderator", async () => {
+    const post = await call("sam", "statuses", { status: "Buy my seeds" })
+    const mona = await visitAs(site(), "mona", `/@sam/${post["id"]}`)
+    const { page } = mona
+    await postWith(page, "Buy my seeds").getByRole("button", { name: "More" }).click()
+    await page.getByRole("menuitem", { name: "Warn or restrict @sam" }).click()
+    await page.getByRole("radio", { name: /^Suspend/ }).check()
+    await page.getByLabel("Duration").selectOption("7 days")
+    await page.getByLabel("Message to the person").fill("No advertising")
+    assert.deepStrictEqual(await seriousProblems(page), [])
+    await page.getByRole("dialog").getByRole("button", { name: "Suspend" }).click()
+    await page.getByText("@sam will be told").waitFor()
+
+    const sam = await visit(site(), "/@sam")
+    await sam.page.getByText("This account is suspended").waitFor()
+    await sam.page.goto("/log-in")
+    await sam.page.locator("[name=username]").fill("sam")
+    await sam.page.locator("[name=password]").fill(password)
+    await sam.page.keyboard.press("Enter")
+    await sam.page.getByLabel("Why should this be lifted?").fill("They are free")
+    await sam.page.getByText("No advertising").waitFor()
+    assert.deepStrictEqual(await seriousProblems(sam.page), [])
+    await sam.page.getByRole("button", { name: "Send appeal" }).click()
+    await sam.page.getByText("The appeal is waiting").waitFor()
+    await sam.close()
+
+    await page.goto("/moderation?show=appeals")
+    await page.getByText("They are free").waitFor()
+    await page.getByRole("button", { name: "Approve appeal" }).click()
+    await page.getByRole("dialog").getByRole("button", { name: "Approve appeal" }).click()
+    await page.getByText("No open appeals").waitFor()
+    await page.goto("/settings/roles")
+    await page.getByLabel("Username").fill("sam")
+    await page.getByRole("button", { name: "Set role" }).click()
+    await page.locator(".person", { hasText: "@sam" }).getByText("Moderator").waitFor()
+    await page.goto("/@sam")
+    await postWith(page, "Buy my seeds").locator(".post-time + .staff-badge").waitFor()
+    await mona.close()
+  })
+})
+
 /**
  * Finds names in a source file of the app, so that new pages are checked too. Node cannot import the file, since it
  * leads to JSX.

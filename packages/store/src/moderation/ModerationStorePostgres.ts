@@ -20,7 +20,8 @@ const accountColumns = `
   a.id, a.email, (SELECT count(*) FROM reports r WHERE r.target = a.id AND r.resolved_at IS NULL) AS "openReports"`
 
 /** An account whose sign-up is pending has `disabled_at` too. */
-const isSuspended = "(a.disabled_at IS NOT NULL AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = a.id AND u.pending))"
+const isSuspended =
+  "(a.disabled_at IS NOT NULL AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = a.id AND u.pending))"
 
 const accountOf = (row: AccountRow): ModeratedAccount => ({ ...row, openReports: Number(row.openReports) })
 
