@@ -57,7 +57,10 @@ export interface LogEntry {
 
 const serializer = new SerializerNativeImpl()
 
-/** Calls a route below `/api/x/admin`. Throws masto's errors, like all other calls. */
+/**
+ * Calls a route below `/api/x/admin`, or at a path that begins with a slash. Throws masto's errors, like all other
+ * calls.
+ */
 export type CallAdmin = (
   method: "DELETE" | "GET" | "PATCH" | "POST" | "PUT",
   path: string,
@@ -68,7 +71,7 @@ const makeCall = (token: string): CallAdmin => async (method, path, params = {})
   const isRead = method === "GET"
   const isForm = params instanceof FormData
   const query = isRead ? `?${serializer.serialize("querystring", params)}` : ""
-  const answer = await fetch(`/api/x/admin/${path}${query}`, {
+  const answer = await fetch(`${path.startsWith("/") ? "" : "/api/x/admin/"}${path}${query}`, {
     method,
     headers: { authorization: `Bearer ${token}`, ...(isRead || isForm ? {} : { "content-type": "application/json" }) },
     ...(isRead ? {} : { body: isForm ? params : serializer.serialize("json", params) })
@@ -137,6 +140,9 @@ type ReceivedOptions = { readonly [Name in keyof Options as CamelCase<Name>]: Op
 export interface ServerSettings extends Readonly<Record<ServerSetting, string>>, ReceivedOptions {
   /** The environment variable that sets a value, so that the owner cannot change it. */
   readonly fixedBy: Readonly<Record<ServerSetting, string | null>>
+  /** Whether the environment forbids the modes of sign-up that admit strangers. */
+  readonly signUpLimited: boolean
+  readonly sendsMail: boolean
 }
 
 export const serverSettingsQuery = (call: CallAdmin) =>

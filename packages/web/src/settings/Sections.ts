@@ -1,6 +1,7 @@
 /** The sections of the settings. To add one, write its component and add it to `sections`. */
 import { type ComponentType, lazy } from "react"
 import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
+import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
 import { community } from "../words/en/community.ts"
 import { sanctions } from "../words/en/sanctions.ts"
@@ -89,6 +90,12 @@ export const sections: ReadonlyArray<Section> = [
     may: isAdmin
   },
   {
+    name: "invitations",
+    title: (words) => signUpTexts(words).invitations.title,
+    hint: (words) => signUpTexts(words).invitations.hint,
+    Content: lazy(() => import("../signUp/InvitationsSection.tsx"))
+  },
+  {
     name: "server",
     title: (words) => words.setup.server.title,
     hint: (words) => words.setup.server.hint,
@@ -143,5 +150,26 @@ export const sections: ReadonlyArray<Section> = [
     hint: (words) => words.moderation.keywordsHint,
     Content: lazy(() => import("../reports/KeywordSection.tsx")),
     may: isModerator
+  },
+  {
+    name: "sign-up",
+    title: (words) => signUpTexts(words).mode.title,
+    hint: (words) => signUpTexts(words).mode.hint,
+    Content: lazy(() => import("../signUp/ModeSection.tsx")),
+    may: isOwner
+  },
+  {
+    name: "applications",
+    title: (words) => signUpTexts(words).applications.title,
+    hint: (words) => signUpTexts(words).applications.hint,
+    Content: lazy(() => import("../signUp/ApplicationsSection.tsx")),
+    may: isModerator
+  },
+  {
+    name: "sign-up-blocks",
+    title: (words) => signUpTexts(words).blocks.title,
+    hint: (words) => signUpTexts(words).blocks.hint,
+    Content: lazy(() => import("../signUp/BlocksSection.tsx")),
+    may: isAdmin
   }
 ]

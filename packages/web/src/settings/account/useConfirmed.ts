@@ -7,21 +7,22 @@ import { useWords, type Words } from "../../words/Words.ts"
 /** Problems by field. */
 type Problems = Readonly<Record<string, string>>
 
-const problemsOf = ({ details, status }: Refused, { passwords }: Words["account"]): Problems => {
+const problemsOf = ({ details, status }: Refused, { passwords }: Words["account"], more: Problems): Problems => {
   if (status === 429) return { password: passwords.tooMany }
   const texts: Readonly<Record<string, string>> = {
     ERR_WRONG: passwords.wrong,
     ERR_INVALID: passwords.easy,
     ERR_TOO_LONG: passwords.long,
-    ERR_TOO_SHORT: passwords.short
+    ERR_TOO_SHORT: passwords.short,
+    ...more
   }
   return Object.fromEntries(
     Object.entries(details).map(([field, [first]]) => [field, texts[first?.error ?? ""] ?? passwords.short])
   )
 }
 
-/** Posts the fields of a form to `path`, and calls `onDone` after success. */
-export const useConfirmed = (path: string, onDone: (form: HTMLFormElement) => void) => {
+/** Posts the fields of a form to `path`, and calls `onDone` after success. `texts` explains further codes of errors. */
+export const useConfirmed = (path: string, onDone: (form: HTMLFormElement) => void, texts: Problems = {}) => {
   const words = useWords()
   const call = useOwnAccount()
   const [problems, setProblems] = useState<Problems>({})
@@ -32,7 +33,7 @@ export const useConfirmed = (path: string, onDone: (form: HTMLFormElement) => vo
     setSending(true)
     setProblems({})
     call("POST", path, Object.fromEntries(new FormData(form))).then(() => onDone(form), (error: unknown) => {
-      const found = error instanceof Refused ? problemsOf(error, words.account) : {}
+      const found = error instanceof Refused ? problemsOf(error, words.account, texts) : {}
       if (Object.keys(found).length > 0) setProblems(found)
       else say(words.notDone)
     }).finally(() => setSending(false))

@@ -1,5 +1,6 @@
-/** The account itself: password, log-ins, data and deletion. */
+/** The account itself: password, address, log-ins, data and deletion. */
 import type { ReactNode } from "react"
+import { Email } from "../../signUp/Email.tsx"
 import "../../styles/account.css"
 import { Data } from "../account/Data.tsx"
 import { DeleteAccount } from "../account/DeleteAccount.tsx"
@@ -10,6 +11,7 @@ export default function AccountSection(): ReactNode {
   return (
     <>
       <Password />
+      <Email />
       <Logins />
       <Data />
       <DeleteAccount />

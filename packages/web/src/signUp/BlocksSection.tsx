@@ -1,0 +1,146 @@
+/** Blocks of mail domains, addresses and networks, for admins. */
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import { useInfiniteQuery } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import { type ComponentProps, type ReactNode, useState } from "react"
+import { listQuery, useAdmin } from "../api/Admin.ts"
+import { PagedList } from "../parts/LongList.tsx"
+import { say } from "../parts/Messages.tsx"
+import { reasonOf } from "../parts/ReasonOf.ts"
+import { Empty } from "../parts/States.tsx"
+import * as Times from "../words/Times.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+import { AddForm, Entry, ExpiryField, TextField, useChange } from "./Parts.tsx"
+import { useSignUpTexts } from "./Texts.ts"
+
+interface ListProps<Block> {
+  readonly path: string
+  readonly describe: (block: Block) => Omit<ComponentProps<typeof Entry>, "children">
+}
+
+const List = <Block extends { readonly id: string }>({ describe, path }: ListProps<Block>): ReactNode => {
+  const { blocks: texts } = useSignUpTexts()
+  const change = useChange()
+  const query = useInfiniteQuery(listQuery<Block>(useAdmin(), path, {}))
+  return (
+    <PagedList query={query} empty={<Empty title={texts.empty} />}>
+      {(block) => (
+        <Entry key={block.id} {...describe(block)}>
+          <button type="button" className="button" onClick={() => void change("DELETE", `${path}/${block.id}`)}>
+            {texts.remove}
+          </button>
+        </Entry>
+      )}
+    </PagedList>
+  )
+}
+
+const Domains = (): ReactNode => {
+  const { blocks: texts } = useSignUpTexts()
+  const path = "/api/v1/admin/email_domain_blocks"
+  return (
+    <>
+      <AddForm path={path} action={texts.add} hint={texts.hints.domains}>
+        <TextField label={texts.domain} name="domain" placeholder="example.org" dir="ltr" required />
+        <label className="choice">
+          <input type="checkbox" name="allow_with_approval" />
+          <span>{texts.severities.sign_up_requires_approval}</span>
+        </label>
+      </AddForm>
+      <List<mastodon.v1.admin.EmailDomainBlock & { readonly allowWithApproval: boolean }>
+        path={path}
+        describe={({ allowWithApproval, domain, history }) => ({
+          title: domain,
+          facts: [
+            allowWithApproval
+              ? texts.severities.sign_up_requires_approval
+              : texts.refused(history.reduce((sum, { uses }) => sum + Number(uses), 0))
+          ]
+        })}
+      />
+    </>
+  )
+}
+
+/** The server keeps only hashes, so a block is found by its address. */
+const Addresses = (): ReactNode => {
+  const { notDone } = useWords()
+  const { blocks: texts, email } = useSignUpTexts()
+  const call = useAdmin()
+  const [matches, setMatches] = useState<ReadonlyArray<{ readonly id: string }>>([])
+  const path = "/api/v1/admin/canonical_email_blocks"
+  const test = (form: HTMLFormElement): void =>
+    void call("POST", `${path}/test`, Object.fromEntries(new FormData(form))).then(({ data }) => {
+      const found = data as typeof matches
+      setMatches(found)
+      say(found.length > 0 ? texts.isBlocked : texts.isNotBlocked)
+    }, (error: unknown) => say(reasonOf(error) ?? notDone))
+  return (
+    <>
+      <AddForm path={path} action={texts.add} hint={texts.hints.addresses}>
+        <TextField label={email.title} name="email" type="email" dir="ltr" required />
+        <p>
+          <button type="button" className="button" onClick={({ currentTarget }) => test(currentTarget.form!)}>
+            {texts.test}
+          </button>
+        </p>
+      </AddForm>
+      <List<mastodon.v1.admin.CanonicalEmailBlock>
+        path={path}
+        describe={({ canonicalEmailHash, id }) => ({
+          title: `${canonicalEmailHash.slice(0, 12)}…`,
+          facts: [matches.some((one) => one.id === id) && texts.match]
+        })}
+      />
+    </>
+  )
+}
+
+const Networks = (): ReactNode => {
+  const { code } = useLocale()
+  const { blocks: texts, invitations, until } = useSignUpTexts()
+  const path = "/api/v1/admin/ip_blocks"
+  return (
+    <>
+      <AddForm path={path} action={texts.add} hint={texts.hints.networks}>
+        <TextField label={texts.network} name="ip" placeholder="192.0.2.0/24" dir="ltr" required />
+        <TextField label={invitations.note} name="comment" maxLength={SignUp.noteMax} />
+        <label className="setting-line">
+          <span>{texts.severity}</span>
+          <select className="input" name="severity" defaultValue="sign_up_block">
+            {SignUp.severities.map((one) => <option key={one} value={one}>{texts.severities[one]}</option>)}
+          </select>
+        </label>
+        <ExpiryField />
+      </AddForm>
+      <List<mastodon.v1.admin.IpBlock>
+        path={path}
+        describe={({ comment, expiresAt, ip, severity }) => ({
+          title: ip,
+          text: comment,
+          facts: [texts.severities[severity], expiresAt !== null && until(Times.full(+new Date(expiresAt), code))]
+        })}
+      />
+    </>
+  )
+}
+
+const kinds = [["domains", Domains], ["addresses", Addresses], ["networks", Networks]] as const
+
+export default function BlocksSection(): ReactNode {
+  const { blocks: texts } = useSignUpTexts()
+  const [[shown, Content], show] = useState<(typeof kinds)[number]>(kinds[0])
+  return (
+    <>
+      <fieldset className="entry-kinds" aria-label={texts.title}>
+        {kinds.map((kind) => (
+          <label key={kind[0]} className="choice">
+            <input type="radio" name="kind" checked={shown === kind[0]} onChange={() => show(kind)} />
+            <span>{texts.kinds[kind[0]]}</span>
+          </label>
+        ))}
+      </fieldset>
+      <Content />
+    </>
+  )
+}

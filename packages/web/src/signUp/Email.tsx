@@ -1,0 +1,55 @@
+/** One's e-mail address, in the settings of the account. */
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useOwnAccount } from "../api/OwnAccount.ts"
+import { say } from "../parts/Messages.tsx"
+import { PasswordField } from "../settings/account/PasswordField.tsx"
+import { useConfirmed } from "../settings/account/useConfirmed.ts"
+import { isolated } from "../words/Grammar.ts"
+import { useWords } from "../words/Words.ts"
+import { TextField } from "./Parts.tsx"
+import { useSignUpTexts } from "./Texts.ts"
+
+interface Addresses {
+  readonly email: string | null
+  readonly unconfirmed_email: string | null
+}
+
+export const Email = (): ReactNode => {
+  const words = useWords()
+  const { email: texts } = useSignUpTexts()
+  const call = useOwnAccount()
+  const queries = useQueryClient()
+  const { data } = useQuery({ queryKey: ["own account", "email"], queryFn: () => call<Addresses>("GET", "/email") })
+  const reload = (): void => void queries.invalidateQueries({ queryKey: ["own account"] })
+  const { isSending, problems, submit } = useConfirmed("/email", (form) => {
+    form.reset()
+    say(words.saved)
+    reload()
+  }, { ERR_BLOCKED: texts.blocked, ERR_INVALID: texts.invalid, ERR_TAKEN: texts.taken })
+  const cancel = (): void => void call("DELETE", "/email").then(reload, () => say(words.notDone))
+  return (
+    <section className="setting">
+      <h2>{texts.title}</h2>
+      {data?.email && (
+        <p>
+          <bdi>{data.email}</bdi>
+        </p>
+      )}
+      {data?.unconfirmed_email && (
+        <>
+          <p className="quiet">{texts.waiting(isolated(data.unconfirmed_email))}</p>
+          <button type="button" className="button" onClick={cancel}>{texts.cancel}</button>
+        </>
+      )}
+      <form className="form account-form" onSubmit={submit}>
+        <TextField label={texts.next} name="email" type="email" dir="ltr" autoComplete="email" required />
+        {problems["email"] !== undefined && <p className="field-error" role="alert">{problems["email"]}</p>}
+        <PasswordField name="password" label={texts.password} problem={problems["password"]} />
+        <div>
+          <button type="submit" className="button" disabled={isSending}>{texts.change}</button>
+        </div>
+      </form>
+    </section>
+  )
+}

@@ -1,0 +1,114 @@
+/** One's invitation links. Moderators see everybody's. */
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { listQuery, useAdmin } from "../api/Admin.ts"
+import { isModerator } from "../auth/Roles.ts"
+import { Loaded } from "../parts/Loaded.tsx"
+import { PagedList } from "../parts/LongList.tsx"
+import { say } from "../parts/Messages.tsx"
+import { Empty } from "../parts/States.tsx"
+import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import * as Times from "../words/Times.ts"
+import { useLocale } from "../words/Words.ts"
+import { AddForm, Entry, ExpiryField, TextField, useChange } from "./Parts.tsx"
+import { useSignUpTexts } from "./Texts.ts"
+
+interface Invitation {
+  readonly id: string
+  readonly url: string
+  readonly note: string
+  readonly state: "expired" | "revoked" | "suspended" | "used_up" | "valid"
+  readonly uses: number
+  readonly maxUses: number | null
+  readonly expiresAt: string | null
+  readonly username: string | null
+}
+
+interface Permission {
+  readonly allowed: boolean
+  readonly signUp: SignUp.Mode
+}
+
+const ownPath = "/api/x/invitations"
+
+const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly path: string }): ReactNode => {
+  const { expiresAt, id, maxUses, note, state, url, username, uses } = invitation
+  const { code, words } = useLocale()
+  const { invitations: texts, until } = useSignUpTexts()
+  const change = useChange()
+  // Browsers have no clipboard for pages without TLS.
+  const copy = async (): Promise<void> => navigator.clipboard.writeText(url)
+  const facts = [
+    path !== ownPath && username !== null && `@${username}`,
+    texts.uses(maxUses === null ? String(uses) : `${uses}/${maxUses}`),
+    state === "valid" ? expiresAt && until(Times.full(Date.parse(expiresAt), code)) : texts.states[state]
+  ]
+  return (
+    <Entry title={state === "valid" ? url : <s>{url}</s>} text={note} facts={facts}>
+      {state === "valid" && (
+        <>
+          <button
+            type="button"
+            className="button"
+            onClick={() => void copy().then(() => say(words.write.copied), () => say(words.notDone))}
+          >
+            {texts.copy}
+          </button>
+          <button type="button" className="button" onClick={() => void change("POST", `${path}/${id}/revoke`)}>
+            {texts.revoke}
+          </button>
+        </>
+      )}
+    </Entry>
+  )
+}
+
+const List = ({ path }: { readonly path: string }): ReactNode => {
+  const { invitations: texts } = useSignUpTexts()
+  const query = useInfiniteQuery(listQuery<Invitation>(useAdmin(), path, {}))
+  return (
+    <PagedList query={query} empty={<Empty title={texts.empty} />}>
+      {(invitation) => <Row key={invitation.id} invitation={invitation} path={path} />}
+    </PagedList>
+  )
+}
+
+const Form = ({ permission: { allowed, signUp } }: { readonly permission: Permission }): ReactNode => {
+  const { invitations: texts } = useSignUpTexts()
+  if (!allowed) return <p className="setting">{signUp === "closed" ? texts.closed : texts.notAllowed}</p>
+  return (
+    <AddForm path={ownPath} action={texts.create} hint={texts.intro}>
+      <TextField label={texts.note} name="note" maxLength={SignUp.noteMax} />
+      <TextField
+        label={texts.maxUses}
+        name="max_uses"
+        type="number"
+        min={1}
+        max={SignUp.invitationUsesMax}
+        defaultValue={1}
+      />
+      <ExpiryField days={7} />
+    </AddForm>
+  )
+}
+
+export default function InvitationsSection(): ReactNode {
+  const call = useAdmin()
+  const own = useOwnAccount()
+  const permission = useQuery({
+    queryKey: ["admin", "may invite"],
+    queryFn: async () => (await call("GET", `${ownPath}/permission`)).data as Permission,
+    staleTime: 0
+  })
+  return (
+    <Loaded query={permission}>
+      {(found) => (
+        <>
+          <Form permission={found} />
+          <Loaded query={own}>{(me) => <List path={isModerator(me) ? "invitations" : ownPath} />}</Loaded>
+        </>
+      )}
+    </Loaded>
+  )
+}

@@ -1,0 +1,59 @@
+/** How people get an account, for the owner. */
+import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { ReactNode } from "react"
+import { Loaded } from "../parts/Loaded.tsx"
+import { Switch } from "../parts/Switch.tsx"
+import { useOptions } from "../settings/useOptions.ts"
+import { useSignUpTexts } from "./Texts.ts"
+
+export default function ModeSection(): ReactNode {
+  const { mode: texts } = useSignUpTexts()
+  const { query, save } = useOptions()
+  return (
+    <Loaded query={query}>
+      {(settings) => (
+        <>
+          <section className="setting">
+            <fieldset className="field">
+              <legend>{texts.question}</legend>
+              {SignUp.modes.map((mode) => (
+                <label key={mode} className="choice">
+                  <input
+                    type="radio"
+                    name="mode"
+                    checked={settings.signUp === mode}
+                    disabled={settings.signUpLimited && SignUp.admitsStrangers(mode)}
+                    onChange={() => void save({ sign_up: mode })}
+                  />
+                  <span>
+                    {texts.names[mode]}
+                    <span className="field-hint">{texts.hints[mode]}</span>
+                  </span>
+                </label>
+              ))}
+            </fieldset>
+            {settings.signUpLimited && <p className="quiet">{texts.limited}</p>}
+          </section>
+          <section className="setting">
+            <label className="setting-line">
+              <span>{texts.inviters}</span>
+              <select
+                className="input"
+                value={settings.invitationsBy}
+                onChange={({ target }) => void save({ invitations_by: target.value as SignUp.Inviter })}
+              >
+                {SignUp.inviters.map((role) => <option key={role} value={role}>{texts.roles[role]}</option>)}
+              </select>
+            </label>
+            <Switch
+              label={texts.confirm}
+              hint={settings.sendsMail ? texts.confirmHint : texts.noMail}
+              isOn={settings.confirmEmails}
+              onChange={(isOn) => void save({ confirm_emails: isOn })}
+            />
+          </section>
+        </>
+      )}
+    </Loaded>
+  )
+}

@@ -1,0 +1,101 @@
+/** What the lists of invitations, applications and blocks share. */
+import "../styles/signUp.css"
+import { useQueryClient } from "@tanstack/react-query"
+import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { type CallAdmin, useAdmin } from "../api/Admin.ts"
+import { say } from "../parts/Messages.tsx"
+import { reasonOf } from "../parts/ReasonOf.ts"
+import { useLocale, useWords } from "../words/Words.ts"
+import { useSignUpTexts } from "./Texts.ts"
+
+/** Calls a route, and loads the lists again. A refusal is shown, and the result is then false. */
+export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<boolean> => {
+  const { notDone } = useWords()
+  const call = useAdmin()
+  const queries = useQueryClient()
+  return (...request) =>
+    call(...request)
+      .then(() => true, (error: unknown) => (say(reasonOf(error) ?? notDone), false))
+      .finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
+}
+
+interface AddFormProps {
+  readonly path: string
+  readonly action: string
+  readonly hint: string
+  readonly children: ReactNode
+}
+
+/** Posts its fields to `path`. */
+export const AddForm = ({ action, children, hint, path }: AddFormProps): ReactNode => {
+  const change = useChange()
+  const [isSending, setSending] = useState(false)
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const form = event.currentTarget
+    setSending(true)
+    void change("POST", path, Object.fromEntries(new FormData(form))).then((isDone) => {
+      if (isDone) form.reset()
+      setSending(false)
+    })
+  }
+  return (
+    <section className="setting">
+      <p className="quiet">{hint}</p>
+      <form className="form" onSubmit={submit}>
+        {children}
+        <p className="form-actions">
+          <button className="button button-main" disabled={isSending}>{action}</button>
+        </p>
+      </form>
+    </section>
+  )
+}
+
+export const TextField = ({ label, ...input }: ComponentProps<"input"> & { readonly label: string }): ReactNode => {
+  const id = useId()
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      <input id={id} className="input" dir="auto" autoComplete="off" {...input} />
+    </div>
+  )
+}
+
+const daySeconds = 86_400
+
+/** `days` is chosen at first. Without it, "never" is. */
+export const ExpiryField = ({ days }: { readonly days?: number }): ReactNode => {
+  const texts = useSignUpTexts()
+  const format = new Intl.NumberFormat(useLocale().code, { style: "unit", unit: "day", unitDisplay: "long" })
+  return (
+    <label className="setting-line">
+      <span>{texts.expiresAfter}</span>
+      <select className="input" name="expires_in" defaultValue={days === undefined ? "" : days * daySeconds}>
+        {[1, 7, 30, 365].map((one) => <option key={one} value={one * daySeconds}>{format.format(one)}</option>)}
+        <option value="">{texts.never}</option>
+      </select>
+    </label>
+  )
+}
+
+interface EntryProps {
+  readonly title: ReactNode
+  /** Short facts. Those that are false or empty are left out. */
+  readonly facts: ReadonlyArray<string | false | null>
+  readonly text?: string | undefined
+  readonly children: ReactNode
+}
+
+export const Entry = ({ children, facts, text, title }: EntryProps): ReactNode => (
+  <div className="entry">
+    <div>
+      <p>
+        <bdi className="entry-title">{title}</bdi>
+      </p>
+      {text && <p className="entry-text" dir="auto">{text}</p>}
+      <p className="quiet entry-facts">{facts.map((fact) => fact && <bdi key={fact}>{fact}</bdi>)}</p>
+    </div>
+    <div className="form-actions">{children}</div>
+  </div>
+)
