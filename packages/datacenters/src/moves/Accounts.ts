@@ -90,14 +90,15 @@ export const open = Step.make(
 )
 
 /**
- * Makes the former profile point to the successor, and stops new followers. Active sanctions go with the person.
- * Passkeys and single sign-on then find only the successor. The former account keeps its password, and so its second
- * factors.
+ * Makes the former profile point to the successor, and stops new followers. Invitations and active sanctions go with
+ * the person. Passkeys and single sign-on then find only the successor. The former account keeps its password, and so
+ * its second factors.
  */
 export const closeFormer = (context: Step.MoveContext, move: Step.Move, username: string) =>
   Step.here(
     context,
     Effect.fnUntraced(function*({ invalidations, sql }) {
+      yield* sql`UPDATE invitations SET account = ${move.successor} WHERE account = ${move.former}`
       yield* sql`UPDATE login_methods SET handle = NULL WHERE account = ${move.former}`
       yield* sql`UPDATE accounts SET note = ${`Moved to @${username}`}, locked = true, discoverable = false WHERE id = ${move.former}`
       yield* sql`

@@ -61,6 +61,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     ["filters.json", "your filters", DownloadDocuments.answer(sources, "/api/v2/filters")],
     records("reports", "reports you sent to the moderators"),
     ["sanctions.json", "warnings and sanctions that you got, and your appeals", DownloadDocuments.sanctions(sources)],
+    ["invitations.json", "invitation links you made", DownloadDocuments.invitations(sources)],
     records("notification_senders", "people whose filtered notifications you accepted or dismissed"),
     records("dismissed_suggestions", "suggested people you dismissed"),
     ["logins.json", "apps and browsers that are logged in", DownloadDocuments.answer(sources, "/api/x/account/logins")]

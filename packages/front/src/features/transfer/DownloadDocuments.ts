@@ -85,9 +85,14 @@ export const followedHashtags = listing(async function*({ read }: Sources) {
   }
 })
 
-export const sanctions = listing(async function*({ read }: Sources) {
-  for await (const page of pagesOf<object>(read, "/api/x/sanctions?limit=40")) yield itemsOf(page)
-})
+const listAt = (address: string) =>
+  listing(async function*({ read }: Sources) {
+    for await (const page of pagesOf<object>(read, address)) yield itemsOf(page)
+  })
+
+export const sanctions = listAt("/api/x/sanctions?limit=40")
+
+export const invitations = listAt("/api/x/invitations")
 
 export const featuredAccounts = listing(async function*(sources: Sources) {
   for await (const page of pagesOf<Person>(sources.read, "/api/v1/endorsements?limit=80")) {
