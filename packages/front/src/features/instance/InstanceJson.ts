@@ -83,6 +83,12 @@ export const v1 = (settings: FrontSettings, totals: Totals) => ({
   rules: Rules.inForce(settings).map(Rules.entity)
 })
 
+const timelinesAccess = (isMembersOnly: boolean) => {
+  const access = isMembersOnly ? "authenticated" : "public"
+  const both = { local: access, remote: access }
+  return { live_feeds: both, hashtag_feeds: both, trending_link_feeds: both }
+}
+
 export const v2 = (settings: FrontSettings, totals: Totals) => ({
   domain: new URL(settings.publicUrl).host,
   title: settings.title,
@@ -104,6 +110,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
     },
     vapid: { public_key: "" },
     translation: { enabled: false },
+    timelines_access: timelinesAccess(optionsOf(settings).members_only),
     limited_federation: true
   },
   registrations: {
