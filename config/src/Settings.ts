@@ -5,6 +5,7 @@ import * as RequestLimits from "@rookery/domain/admission/RequestLimits"
 import type { Types } from "effect"
 import { isIP } from "node:net"
 import { datacenters } from "./DatacenterSettings.ts"
+import { forYou } from "./ForYouSettings.ts"
 import { graph, searchAndTrends } from "./JobSettings.ts"
 import { logs } from "./LogSettings.ts"
 import { media, roles } from "./MediaSettings.ts"
@@ -295,6 +296,7 @@ export const settingGroups = {
   Datacenters: datacenters,
   Cluster: cluster,
   "Search and trends": searchAndTrends,
+  "For you": forYou,
   "Graph job": graph,
   Media: media,
   "Roles for S3": roles,

@@ -10,6 +10,7 @@ import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
 import { failover } from "./failover/Failover.ts"
 import { fanout } from "./fanout/Fanout.ts"
 import { feed } from "./feed/Feed.ts"
+import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { graphJobs } from "./graphJobs/GraphJobs.ts"
 import type { Bench } from "./harness/Bench.ts"
@@ -42,6 +43,7 @@ const benches: ReadonlyArray<Bench> = [
   memory,
   redis,
   lists,
+  forYou,
   graphJobs,
   notify,
   stream,

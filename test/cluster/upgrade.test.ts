@@ -45,6 +45,15 @@ const useActors = (url: string, one: number, other: number) =>
     await call(one, "DELETE", `statuses/${id}`)
   })
 
+/** Returns the status of a first page of "For you", and which list it is. */
+const forYou = ({ url }: LocalCluster.Member) =>
+  Effect.promise(async () => {
+    const headers = { authorization: `Bearer ${tokenOf(plan.streams)}` }
+    const response = await fetch(`${url}/api/x/timelines/for-you`, { headers })
+    await response.arrayBuffer()
+    return `${response.status} ${response.headers.get("x-rookery-degraded") ?? "personal"}`
+  })
+
 describe("a cluster of the previous version", () => {
   it.live("is upgraded under load, and clients see no error", ({ skip }) =>
     Effect.scoped(Effect.gen(function*() {
@@ -94,10 +103,13 @@ describe("a cluster of the previous version", () => {
       const next = yield* LocalCluster.make(optionsOf("new"))
       const newFront = yield* next.startFront({ port })
       yield* use(oldFront, newFront)
+      assert.strictEqual(yield* forYou(newFront), "200 popular")
       yield* next.startRunner({ env: { HANDOVER_MILLIS: "1000" } })
       yield* use(oldFront, newFront)
       yield* oldRunner.stop
       yield* use(oldFront, newFront)
+      const isPersonal = (answer: string) => answer === "200 personal"
+      assert.strictEqual(yield* Effect.repeat(forYou(newFront), { until: isPersonal, times: 50 }), "200 personal")
       yield* oldFront.stop
       yield* use(newFront)
 

@@ -1,6 +1,7 @@
 /** Derives the settings of each part of a program from the configuration. */
 import type { Configuration } from "@rookery/config/Load"
 import { settings } from "@rookery/config/Settings"
+import type * as Score from "@rookery/domain/forYou/Score"
 import * as Entities from "@rookery/entities/Settings"
 import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
 import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
@@ -90,11 +91,28 @@ const pauseMax = (configuration: Configuration): number =>
     0.6 * (configuration.shardLockExpirationMillis - configuration.shardLockRefreshMillis)
   )
 
+const forYou = (configuration: Configuration): Score.Settings => ({
+  weights: {
+    followed_account: configuration.forYouFollowedAccount,
+    followed_hashtag: configuration.forYouFollowedHashtag,
+    followees_engaged: configuration.forYouFolloweesEngaged,
+    similar_likes: configuration.forYouSimilarLikes,
+    community: configuration.forYouCommunity,
+    popular: configuration.forYouPopular,
+    small_account: configuration.forYouSmallAccount,
+    recent: configuration.forYouRecent
+  },
+  fadeMillis: configuration.forYouFadeMinutes * 60_000,
+  newAccountMillis: configuration.forYouNewAccountHours * 3_600_000
+})
+
 export const entities = (configuration: Configuration): Entities.Settings => ({
   ...Entities.defaults,
   threshold: { promoteAt: configuration.fanoutPushThreshold, demoteShare: configuration.fanoutDemoteShare },
   residentTimelinesMax: configuration.residentTimelinesMax,
   graphBytesMax: configuration.graphMegabytesMax * 1_048_576,
+  forYou: forYou(configuration),
+  engagementBytesMax: configuration.forYouMegabytesMax * 1_048_576,
   pauseMaxMillis: pauseMax(configuration),
   confirmMillis: 2 * configuration.shardLockRefreshMillis
 })
@@ -159,6 +177,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAddresses: configuration.rateLimitExempt.filter(isAddress),
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
+  forYou: forYou(configuration),
   postCharactersMax: configuration.postTextMax,
   video: {
     ffmpegPath: configuration.ffmpegPath,

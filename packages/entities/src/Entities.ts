@@ -1,4 +1,5 @@
 /** All actors of a runner, and their background loops. */
+import { RecommendationsLive } from "@rookery/graph/forYou/RecommendationsLive"
 import * as GraphUpdates from "@rookery/graph/GraphUpdates"
 import { RelationshipsLive } from "@rookery/graph/RelationshipsLive"
 import { Effect, Layer } from "effect"
@@ -65,6 +66,7 @@ export const layer = <R = never>(
         TimelineShardLive(runner),
         UserTimelineLive(runner),
         RelationshipsLive(runner.graph),
+        RecommendationsLive({ ...runner, settings: { ...defaults, ...settings } }),
         AuthorLive(runner, publishing),
         PostOwnerLive(runner, interactions),
         SessionLive(runner)

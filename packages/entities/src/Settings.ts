@@ -1,8 +1,10 @@
 /** Settings of the actors. Times are in milliseconds. */
+import * as Score from "@rookery/domain/forYou/Score"
 import * as Limits from "@rookery/domain/Limits"
 import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
+import type * as RecentEngagement from "@rookery/graph/forYou/RecentEngagement"
 
-export interface Settings {
+export interface Settings extends Partial<RecentEngagement.Settings> {
   readonly threshold: FanoutMode.Threshold
   /** Maximum entries of a window, and of an author feed cache. */
   readonly windowEntriesMax: number
@@ -65,7 +67,10 @@ export interface Settings {
   readonly fanoutsMax: number
 }
 
-export const defaults: Settings = {
+export const defaults: Required<Settings> = {
+  forYou: Score.defaults,
+  engagementBytesMax: 256 * 1024 * 1024,
+  engagementMaxAgeMillis: 500,
   threshold: FanoutMode.defaultThreshold,
   windowEntriesMax: Limits.windowEntriesMax,
   firstLoadEntries: 64,

@@ -14,6 +14,7 @@ import { Author } from "@rookery/protocol/Author"
 import { awaitingLocks, type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
 import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
 import { PostOwner } from "@rookery/protocol/PostOwner"
+import { Recommendations, type Recommended, type RecommendRequest } from "@rookery/protocol/Recommendations"
 import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
 import { Session } from "@rookery/protocol/Session"
 import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
@@ -185,6 +186,8 @@ export interface ActorCalls {
   ) => Effect.Effect<ReadonlyArray<ReadonlyArray<bigint> | null>, ApiError>
   /** Questions about the follow graph (protocol/Relationships.ts). */
   readonly relationships: GraphCalls
+  /** Searches the recent engagement for a reader. Null if their runner is loading it, or is of an earlier version. */
+  readonly recommend: (reader: AccountId, request: RecommendRequest) => Effect.Effect<Recommended, ApiError>
   /** Returns the people who are connected, from a list of local numbers in one shard. Both are 32-bit words. */
   readonly online: (shard: number, people: Uint8Array) => Effect.Effect<Uint8Array, ApiError>
   readonly connect: (account: AccountId, accountNo: LocalNo, front: string) => Effect.Effect<void, ApiError>
@@ -207,7 +210,9 @@ export const make = (
     const read = bounded(limits.readMillisMax, log)
     const write = flow(bounded(limits.writeMillisMax, log), needsPostgres)
     const relationships = yield* Relationships.client
-    const graphOf = (viewer: AccountId) => relationships(directory.timelineShardId(directory.shardOf(String(viewer))))
+    const recommendations = yield* Recommendations.client
+    const shardIdOf = (account: AccountId): string => directory.timelineShardId(directory.shardOf(String(account)))
+    const graphOf = (viewer: AccountId) => relationships(shardIdOf(viewer))
 
     return {
       relationships: {
@@ -225,6 +230,8 @@ export const make = (
         dismiss: ({ id, no }, target) =>
           ifActorIsUnknown(write(graphOf(id).Dismiss({ viewer: no, account: id, target })), later)
       },
+      recommend: (id, request) =>
+        ifActorIsUnknown(read(recommendations(shardIdOf(id)).Recommend(request)), Effect.succeed(null)),
       publish: (id, requestKey, draft) => write(author(String(id)).Publish({ requestKey, draft })),
       edit: (id, change) => write(postOwner(String(id)).Edit(change)),
       setParts: (id, change) => write(postOwner(String(id)).SetParts(change)),

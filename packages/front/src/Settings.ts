@@ -3,6 +3,7 @@
 import type { RequestLimits } from "@rookery/domain/admission/RequestLimits"
 import type { Version } from "@rookery/domain/community/Documents"
 import type { Rule } from "@rookery/domain/community/Rules"
+import type * as Score from "@rookery/domain/forYou/Score"
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
 import * as Limits from "@rookery/domain/Limits"
@@ -68,6 +69,8 @@ export interface FrontSettings extends Addresses {
   readonly postCharactersMax: number
   /** Read it with `VideoSettings.of`, which has the defaults. */
   readonly video?: Partial<VideoSettings>
+  /** The weights of the "For you" timeline. The defaults apply unless set. */
+  readonly forYou?: Score.Settings
   readonly limits: FrontLimits
 }
 

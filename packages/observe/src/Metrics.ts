@@ -118,6 +118,9 @@ export const graphListsLoaded = counter(
   "rookery_graph_lists_loaded_total",
   "Lists of the follow graph loaded from Postgres"
 )
+export const engagements = gauge("rookery_engagements", "Recent likes, reposts and replies in memory")
+export const engagementMemory = gauge("rookery_engagement_bytes", "Memory of these engagements, in bytes")
+export const forYouLists = counters("rookery_for_you_lists_total", "First pages of the For you timeline", ["kind"])
 export const idMintRefusals = counter(
   "rookery_id_mint_refusals_total",
   "Ids refused because the process had no valid machine lease"

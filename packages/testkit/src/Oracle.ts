@@ -224,6 +224,15 @@ export const isEntitled = (oracle: Oracle, reader: bigint, post: OraclePost): bo
     (comesFromFollowee(oracle, reader, post) || comesFromTag(oracle, reader, post))
 }
 
+/** Whether "For you" may have the post. Its ranking decides whether it does. */
+export const mayBeRecommended = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
+  if (post.author === reader || post.repostOf !== null || isUnwanted(oracle, reader, post)) return false
+  if (isInExclusiveList(oracle, reader, post.author)) return false
+  const follows = oracle.follows.get(reader)!
+  return isReplyWanted(oracle, reader, post, follows) &&
+    (follows.has(post.author) ? reachesFollowers(post.visibility) : post.visibility === "public")
+}
+
 /**
  * Whether the post belongs in the list. Followers-only posts are there if the owner follows the author or is mentioned.
  */

@@ -8,6 +8,8 @@ const FILES = {
   contract: "contract/mastodon-client-api.schema.json",
   /** Follows on Twitter in 2012 (SNAP, higgs-twitter; De Domenico et al. 2013). */
   higgs: "data/twitter-higgs-follows.edges.gz",
+  /** Links that people shared on Twitter in 2010, with their times (from the repository slingling/MS-HGAT). */
+  links: "data/twitter-links-2010-events.txt.gz",
   /** Friends at a college in 2005 (Network Repository, socfb-Reed98; Traud et al. 2012). */
   reed98: "data/socfb-reed98.edges.gz"
 } as const

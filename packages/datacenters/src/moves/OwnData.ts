@@ -112,6 +112,8 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
     "limited_accounts"
   ]),
   announcement_dismissals: plain("announcement_dismissals", "announcement", ["announcement"]),
+  for_you_controls: plain("for_you_controls", "1", ["strangers", "languages"]),
+  for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   presence_hidden: plain("presence_hidden", "1", []),
   bookmarks,
   lists

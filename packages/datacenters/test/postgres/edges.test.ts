@@ -226,6 +226,13 @@ describe("replication of follows, blocks and likes", () => {
       yield* like(south, bob, root.id, false)
       yield* replicateAll(all)
       assert.deepStrictEqual(yield* Effect.all(all.map(likesAt)), [2, 2, 2])
+      // "For you" knows the likes of its own people, and those of its own posts. Each is logged once.
+      const loggedAt = ({ run }: GossipFixture.Datacenter) =>
+        run(Effect.flatMap(
+          SqlClient.SqlClient,
+          (sql) => sql<{ kind: number }>`SELECT kind FROM engagements WHERE abs(kind) = 1 ORDER BY at`
+        )).pipe(Effect.map((rows) => rows.map(({ kind }) => kind)))
+      assert.deepStrictEqual(yield* Effect.all(all.map(loggedAt)), [[1, 1, 1, -1], [1, -1], [1]])
       assert.deepStrictEqual(yield* notificationsOf(north, ann), ["favourite"])
     })))
 

@@ -50,6 +50,7 @@ export const definitions = {
   invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),
   confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
+  for_you: flag(true, 'Whether members have the ranked timeline "For you"'),
   members_only: flag(false, "Whether nothing is readable without logging in")
 } satisfies Record<string, Option<unknown>>
 

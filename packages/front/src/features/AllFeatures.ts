@@ -12,6 +12,7 @@ import * as CommunityFeature from "./community/CommunityFeature.ts"
 import * as ConversationFeature from "./conversations/ConversationFeature.ts"
 import type { ApiReaders, Feature } from "./Feature.ts"
 import * as FilterFeature from "./filters/FilterFeature.ts"
+import * as ForYouFeature from "./forYou/ForYouFeature.ts"
 import * as GraphFeature from "./graph/GraphFeature.ts"
 import * as HashtagFeature from "./hashtags/HashtagFeature.ts"
 import type { Instance } from "./instance/Instance.ts"
@@ -91,6 +92,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),
       yield* FilterFeature.make(deps),
+      yield* ForYouFeature.make({ ...deps, ...search.shared }),
       yield* GraphFeature.make({ ...deps, ...search.shared }),
       yield* HashtagFeature.make({ ...deps, ...search.shared }),
       yield* LogInFeature.make({ ...deps, ...auth.shared }),

@@ -84,7 +84,8 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/v1/accounts/search",
     "GET /api/v2/search",
     "GET /api/x/accounts/:id/common",
-    "GET /api/x/accounts/:id/path"
+    "GET /api/x/accounts/:id/path",
+    "GET /api/x/timelines/for-you/explain"
   ],
   stream: [
     "GET /api/x/stream"
@@ -116,6 +117,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "DELETE /api/x/admin/reports/:id/notes/:note",
     "DELETE /api/x/admin/rules/:id",
     "DELETE /api/x/admin/sso",
+    "DELETE /api/x/timelines/for-you/show_less",
     "PATCH /api/v1/admin/reports/:id",
     "PATCH /api/v2/notifications/policy",
     "PATCH /api/x/admin/announcements/:id",
@@ -196,6 +198,7 @@ const classes: Record<RouteClass, Array<string>> = {
     "POST /api/x/admin/rules",
     "POST /api/x/doctor",
     "POST /api/x/sanctions/:id/appeal",
+    "POST /api/x/timelines/for-you/show_less",
     "POST /log-out",
     "POST /oauth/revoke",
     "POST /oauth/userinfo",
@@ -211,7 +214,8 @@ const classes: Record<RouteClass, Array<string>> = {
     "PUT /api/x/admin/accounts/:id/role",
     "PUT /api/x/admin/logo",
     "PUT /api/x/admin/sso",
-    "PUT /api/x/presence"
+    "PUT /api/x/presence",
+    "PUT /api/x/timelines/for-you/controls"
   ],
   read: [
     "GET /",
@@ -349,6 +353,8 @@ const classes: Record<RouteClass, Array<string>> = {
     "GET /api/x/presence",
     "GET /api/x/sanctions",
     "GET /api/x/suggestions",
+    "GET /api/x/timelines/for-you",
+    "GET /api/x/timelines/for-you/controls",
     "GET /api/x/timelines/home/explain",
     "GET /api/x/trends/community",
     "GET /forgot-password",
@@ -512,6 +518,7 @@ const priorities = {
     "GET /api/x/accounts/:id/path",
     "GET /api/x/presence",
     "GET /api/x/suggestions",
+    "GET /api/x/timelines/for-you/explain",
     "GET /api/x/trends/community"
   ]
 }

@@ -18,6 +18,10 @@ import { ConversationStore } from "../conversations/ConversationStore.ts"
 import * as ConversationStorePostgres from "../conversations/ConversationStorePostgres.ts"
 import { FilterStore } from "../filters/FilterStore.ts"
 import * as FilterStorePostgres from "../filters/FilterStorePostgres.ts"
+import { EngagementStore } from "../forYou/EngagementStore.ts"
+import * as EngagementStorePostgres from "../forYou/EngagementStorePostgres.ts"
+import { ForYouStore } from "../forYou/ForYouStore.ts"
+import * as ForYouStorePostgres from "../forYou/ForYouStorePostgres.ts"
 import { GraphRunStore } from "../graph/GraphRunStore.ts"
 import * as GraphRunStorePostgres from "../graph/GraphRunStorePostgres.ts"
 import { GraphStore } from "../graph/GraphStore.ts"
@@ -95,6 +99,8 @@ export const layer = Layer.mergeAll(
   Layer.effect(FollowedTagStore, FollowedTagStorePostgres.make),
   Layer.effect(FeaturedTagStore, FeaturedTagStorePostgres.make),
   Layer.effect(FollowStore, FollowStorePostgres.make),
+  Layer.effect(EngagementStore, EngagementStorePostgres.make),
+  Layer.effect(ForYouStore, ForYouStorePostgres.make),
   Layer.effect(GraphStore, GraphStorePostgres.make),
   Layer.effect(GraphRunStore, GraphRunStorePostgres.make),
   Layer.effect(InstanceStore, InstanceStorePostgres.make),

@@ -49,6 +49,7 @@ import reports from "./migrations/0061_reports.ts"
 import sanctions from "./migrations/0062_sanctions.ts"
 import video from "./migrations/0064_video.ts"
 import quotes from "./migrations/0066_quotes.ts"
+import forYou from "./migrations/0068_for_you.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -99,7 +100,8 @@ const migrations = {
   "0061_reports": reports,
   "0062_sanctions": sanctions,
   "0064_video": video,
-  "0066_quotes": quotes
+  "0066_quotes": quotes,
+  "0068_for_you": forYou
 }
 
 const table = "rookery_migrations"

@@ -6,6 +6,8 @@ import { SqlClient } from "effect/sql"
 import { sweepPlaces } from "../auth/KnownPlaces.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
+import { sweepEngagements } from "../forYou/EngagementStorePostgres.ts"
+import { sweepLists } from "../forYou/ForYouStorePostgres.ts"
 import { countActivity } from "../instance/Activity.ts"
 import { sweepPending } from "../logIn/PendingLoginsPostgres.ts"
 import { sweepMails } from "../mail/MailStorePostgres.ts"
@@ -179,6 +181,8 @@ export const sweep = (
   yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))
+  yield* drain(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
+  yield* drain(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
   return { changes, keys, reposts, expired, mutes, notifications }

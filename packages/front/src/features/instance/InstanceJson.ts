@@ -121,6 +121,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
     min_age: null,
     url: null
   },
+  for_you: optionsOf(settings).for_you,
   members_only: optionsOf(settings).members_only,
   api_versions: { mastodon: 7 },
   contact: { email: contactOf(settings), account: null },

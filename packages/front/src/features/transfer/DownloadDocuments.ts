@@ -134,6 +134,7 @@ export const settings = async function*({ read, showsPresence }: Sources): Async
     preferences: await valueOf(read, "/api/v1/preferences"),
     notification_policy: await valueOf(read, "/api/v2/notifications/policy"),
     markers: await valueOf(read, "/api/v1/markers?timeline[]=home&timeline[]=notifications"),
+    for_you: await valueOf(read, "/api/x/timelines/for-you/controls"),
     shows_presence: showsPresence
   })
 }

@@ -1,0 +1,84 @@
+/** The entries of a ranked list: how they are stored, and what a reader may learn about them. */
+import * as Score from "@rookery/domain/forYou/Score"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Hydrated } from "../../read/Hydration.ts"
+import * as Rules from "../../read/Rules.ts"
+import type * as Reader from "./Reader.ts"
+
+export interface Entry {
+  readonly id: bigint
+  readonly signals: Score.Signals
+  /** What "show less" multiplies the score by. */
+  readonly factor: number
+  /** As in `Score.Engaged`. */
+  readonly followee: number
+  readonly kind: number
+}
+
+/** Signals are listed in the order of `Score.sources`, with 0 for a missing one. So add new sources at its end. */
+type Stored = readonly [id: string, factor: number, followee: number, kind: number, signals: ReadonlyArray<number>]
+
+export const rounded = (value: number): number => Number(value.toPrecision(3))
+
+export const encode = (entries: ReadonlyArray<Entry>): string =>
+  JSON.stringify(entries.map(({ factor, followee, id, kind, signals }): Stored => [
+    String(id),
+    factor,
+    followee,
+    kind,
+    Score.sources.map((source) => signals[source] === undefined ? 0 : rounded(signals[source]))
+  ]))
+
+export const decode = (text: string): ReadonlyArray<Entry> =>
+  (JSON.parse(text) as ReadonlyArray<Stored>).map(([id, factor, followee, kind, values]) => ({
+    id: BigInt(id),
+    factor,
+    followee,
+    kind,
+    signals: Object.fromEntries(Score.sources.flatMap((source, i) => values[i] ? [[source, values[i]]] : []))
+  }))
+
+/** An entry with only the sources that the reader may know now. */
+export interface Revealed extends Entry {
+  readonly item: Hydrated
+  readonly account: AccountRow | undefined
+  readonly hashtag: string | undefined
+}
+
+/**
+ * Checks each source again, since follows, blocks and privacy settings may have changed after the ranking. An entry
+ * without any source left is dropped.
+ */
+export const reveal = (
+  deps: Reader.Needs,
+  reader: Reader.Reader,
+  entries: ReadonlyArray<readonly [Hydrated, Entry]>
+): Effect.Effect<ReadonlyArray<Revealed>, StoreError> =>
+  Effect.gen(function*() {
+    const nos = [...new Set(entries.map(([, { followee }]) => followee))].filter((no) => no !== 0)
+    const rows = (yield* deps.hydration.accounts(nos)).flatMap((account) => account?.row ?? [])
+    const open = rows.filter((row) => row.disabledAt === null && !row.hideCollections && reader.follows(row.id))
+    const listed = yield* Rules.peopleFor(deps, reader.me, open, Rules.isListed)
+    const named = new Map<number, AccountRow>(listed.map((row) => [row.no, row]))
+    return entries.flatMap(([item, entry]) => {
+      const account = named.get(entry.followee)
+      const hashtag = Rules.followedTagOf(reader.bits, item)
+      const signals = { ...entry.signals }
+      if (account === undefined) delete signals.followees_engaged
+      if (hashtag === undefined) delete signals.followed_hashtag
+      if (!reader.follows(item.author.row.id)) delete signals.followed_account
+      return Object.keys(signals).length === 0 ? [] : [{ ...entry, signals, item, account, hashtag }]
+    })
+  })
+
+const actions = [null, "like", "repost", "reply"]
+
+/** Returns a source as the API has it. */
+export const sourceJson = ({ account, hashtag, kind }: Revealed, source: Score.Source): object => {
+  if (source === "followed_hashtag") return { source, hashtag }
+  if (source !== "followees_engaged") return { source }
+  const { displayName, id, username } = account!
+  return { source, action: actions[kind], account: { id: String(id), username, display_name: displayName } }
+}

@@ -1,0 +1,146 @@
+/** The "For you" timeline, why it has a post, and the reader's controls. */
+import * as Controls from "@rookery/domain/forYou/Controls"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { invalid, notFound } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import { documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
+import type { Account } from "../auth/Identity.ts"
+import { addressOf } from "../RouteSteps.ts"
+import * as Explanation from "./Explanation.ts"
+import * as Pages from "./Pages.ts"
+import * as Reader from "./Reader.ts"
+
+type Needs = Pages.Needs & Pick<Deps, "reader" | "settings">
+
+const path = "/api/x/timelines/for-you"
+
+const cursorLengthMax = 1_000
+
+const decodePage = Input.decoder(Schema.Struct({
+  limit: Input.Offsets.limit,
+  cursor: Schema.optionalKey(Input.shortText(cursorLengthMax))
+}))
+const decodePost = Input.decoder(Schema.Struct({ status_id: Input.Id }))
+const decodeMaybePost = Input.decoder(Schema.Struct({ status_id: Schema.optionalKey(Input.Id) }))
+const decodeControls = Input.decoder(Schema.Struct({
+  strangers: Schema.optionalKey(Input.WholeNumber),
+  languages: Schema.optionalKey(Input.listOf(Schema.String, Controls.languagesMax))
+}))
+
+const isOff = notFound('The owner of this server has turned "For you" off')
+
+const ifOn = (deps: Needs, route: Route): Route => ({
+  ...route,
+  handle: (request) => optionsOf(deps.settings).for_you ? route.handle(request) : Effect.fail(isOff)
+})
+
+const timeline = (deps: Needs) =>
+  personal("GET", path, "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      const { cursor, ...paging } = yield* decodePage(request.fields)
+      const { limit } = Input.pageBounds(paging)
+      const reader = yield* Reader.load(deps, me)
+      const page = yield* cursor === undefined
+        ? Pages.first(deps, reader, limit)
+        : Pages.after(deps, reader, cursor, limit)
+      const statuses = JSON.parse((yield* deps.reader.present(me, page.items)).toString()) as ReadonlyArray<object>
+      return {
+        ...Answer.json(statuses.map((status, i) => Object.assign(status, { for_you: page.reasons[i] }))),
+        link: page.next && `<${addressOf(deps, request)}?limit=${limit}&cursor=${page.next}>; rel="next"`,
+        ...(page.isPersonal ? {} : { headers: ["x-rookery-degraded", "popular"] })
+      }
+    }))
+
+const explain = (deps: Needs) =>
+  personal("GET", `${path}/explain`, "read:statuses", (request, me) =>
+    Effect.gen(function*() {
+      // Nobody learns here that a post exists which they may not see.
+      const item = yield* deps.reader.one(me, (yield* decodePost(request.fields)).status_id)
+      return Answer.json(yield* Explanation.explain(deps, yield* Reader.load(deps, me), item))
+    }))
+
+const controlsAnswer = (deps: Needs, me: Account) =>
+  Effect.map(
+    deps.forYou.choices(me.id),
+    ({ controls, showLess }) => Answer.json({ ...controls, show_less: showLess.map(({ postId }) => String(postId)) })
+  )
+
+const setControls = (deps: Needs) =>
+  personal("PUT", `${path}/controls`, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const input = yield* decodeControls(request.fields)
+      const strangers = Number(input.strangers ?? 0)
+      if (strangers < 0 || strangers > 100) {
+        return yield* Effect.fail(invalid("Validation failed: strangers must be a percentage from 0 to 100"))
+      }
+      // A form cannot send an empty list, only an empty value.
+      const languages = Input.asList<string>(input.languages).filter((tag) => tag !== "").map(Input.languageOf)
+      if (!languages.every((language) => language !== undefined)) {
+        return yield* Effect.fail(invalid("Validation failed: languages must be codes such as en or de"))
+      }
+      yield* deps.forYou.setControls(me.id, {
+        ...(input.strangers === undefined ? {} : { strangers }),
+        ...(input.languages === undefined ? {} : { languages: [...new Set(languages)] })
+      })
+      return yield* controlsAnswer(deps, me)
+    }))
+
+const showLess = (deps: Needs) =>
+  personal("POST", `${path}/show_less`, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const item = yield* deps.reader.one(me, (yield* decodePost(request.fields)).status_id)
+      const { author, rendered } = item.inner ?? item
+      const tags = rendered.tags.slice(0, Controls.showLessTagsMax)
+      yield* deps.forYou.addShowLess(me.id, { postId: rendered.id, author: author.row.id, tags })
+      return yield* controlsAnswer(deps, me)
+    }))
+
+const undoShowLess = (deps: Needs) =>
+  personal("DELETE", `${path}/show_less`, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      yield* deps.forYou.removeShowLess(me.id, (yield* decodeMaybePost(request.fields)).status_id)
+      return yield* controlsAnswer(deps, me)
+    }))
+
+const controlsDoc = "`strangers`, `languages`, and the ids of the posts in `show_less`"
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(ifOn(deps, timeline(deps)), {
+    summary: "Ranked posts that you have not seen here yet. Each call without a cursor starts a new list",
+    fields: {
+      limit: "How many posts to return; the default is 20",
+      cursor: "From the `Link` header of the page before"
+    },
+    answer: "A list of `Status`, each with its strongest source in `for_you`. The last page has no `Link` header"
+  }),
+  documented(withRateClass("search", extra(ifOn(deps, explain(deps)))), {
+    summary: 'Why a post is in your "For you" timeline, or why it is not',
+    fields: { status_id: "The id of the post" },
+    answer: "`shown`; `reason`; `score`; `show_less_factor`; and `sources`, each with its `value` and `weight`"
+  }),
+  documented(personal("GET", `${path}/controls`, "read:accounts", (_, me) => controlsAnswer(deps, me)), {
+    summary: 'Your controls of "For you"',
+    answer: controlsDoc
+  }),
+  documented(setControls(deps), {
+    summary: 'Change your controls of "For you"',
+    fields: {
+      strangers: "The share of posts by people whom you do not follow, from 0 to 100",
+      languages: "The languages that you want, such as `en`. An empty list means all"
+    },
+    answer: controlsDoc
+  }),
+  documented(showLess(deps), {
+    summary: 'Hide a post from "For you", and see less of its author and its hashtags',
+    fields: { status_id: "The id of the post" },
+    answer: controlsDoc
+  }),
+  documented(undoShowLess(deps), {
+    summary: 'Take back a "show less"',
+    fields: { status_id: "The id of the post. Without it, all are taken back" },
+    answer: controlsDoc
+  })
+]

@@ -1,0 +1,87 @@
+/** What the steps of "For you" know about the person who reads, and which posts they leave out. */
+import * as Controls from "@rookery/domain/forYou/Controls"
+import { postAgeMillisMax } from "@rookery/domain/forYou/Score"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Choices, ForYouStore } from "@rookery/store/forYou/ForYouStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import * as Rules from "../../read/Rules.ts"
+import * as ViewerContext from "../../read/ViewerContext.ts"
+import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import type { Account } from "../auth/Identity.ts"
+
+export interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration"> {
+  readonly forYou: ForYouStore["Service"]
+}
+
+export interface Reader extends Choices {
+  readonly me: Account
+  /** Has no blocks and mutes if there are too many to cache. The last step of each page applies those. */
+  readonly bits: ViewerContext.Bits
+  readonly follows: (account: AccountId) => boolean
+  readonly now: number
+}
+
+const noChoices: Choices = { controls: Controls.defaults, showLess: [] }
+
+export const load = (deps: Needs, me: Account): Effect.Effect<Reader, StoreError> =>
+  Effect.map(
+    Effect.all([
+      WithoutDatabase.orElse(deps.forYou.choices(me.id), noChoices),
+      deps.blocksAndMutes.of(me, () => []),
+      WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false)
+    ], { concurrency: "unbounded" }),
+    ([choices, bits, follows]) => ({ ...choices, me, bits, follows, now: Date.now() })
+  )
+
+/** Why a post is not recommended, although the reader may see it. `not_offered` does not say what moderators did. */
+export type Refusal =
+  | "own"
+  | "repost"
+  | "too_old"
+  | "show_less"
+  | "language"
+  | "exclusive_list"
+  | "strangers_off"
+  | "not_offered"
+
+/** Whether the reader follows neither the author nor a hashtag of the post. */
+export const isStranger = ({ bits, follows }: Reader, item: Hydrated): boolean =>
+  !follows(item.author.row.id) && Rules.followedTagOf(bits, item) === undefined
+
+export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined => {
+  const { author: { row }, rendered } = item
+  if (row.id === reader.me.id) return "own"
+  // The reposted post is a candidate itself.
+  if (item.inner !== undefined) return "repost"
+  if (reader.now - Snowflake.millisOf(rendered.id) > postAgeMillisMax) return "too_old"
+  if (reader.showLess.some(({ postId }) => postId === rendered.id)) return "show_less"
+  const { language, sensitive, spoiler } = rendered.post
+  if (!Controls.wantsLanguage(reader.controls, language)) return "language"
+  if (ViewerContext.isInExclusiveList(reader.bits.get(row.no) ?? 0)) return "exclusive_list"
+  if (reader.follows(row.id)) return rendered.visibility === "direct" ? "not_offered" : undefined
+  const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true
+  if (rendered.visibility !== "public" || !row.discoverable || isModerated) return "not_offered"
+  if (!isStranger(reader, item)) return undefined
+  if (reader.controls.strangers === 0) return "strangers_off"
+  return sensitive || spoiler !== "" ? "not_offered" : undefined
+}
+
+/** Returns the posts that pass the filters, and then the rules of visibility as in the reader's lists. In order. */
+export const admitted = (
+  deps: Needs,
+  reader: Reader,
+  ids: ReadonlyArray<bigint>
+): Effect.Effect<ReadonlyArray<Hydrated>, StoreError> =>
+  Effect.flatMap(deps.hydration.posts(ids), (items) =>
+    Rules.visible(
+      deps,
+      reader.me,
+      items.filter((item) => item !== undefined && refusalOf(reader, item) === undefined),
+      "list",
+      "home",
+      reader.follows
+    ))

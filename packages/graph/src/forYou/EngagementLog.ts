@@ -1,0 +1,194 @@
+/**
+ * Who liked, reposted or replied to which post recently, as in GraphJet (Sharma et al., VLDB 2016).
+ *
+ * Engagements are appended to one circular log, and leave it at the other end when they are too old or the memory is
+ * full. Each links to the one before it of the same account, and of the same post. So both sides of the graph can be
+ * read newest first, and an engagement takes 16 bytes.
+ */
+import { engagementMillis, fade, type Kind, kinds, popularityHalfLifeMillis } from "@rookery/domain/forYou/Score"
+import * as IdIndex from "@rookery/domain/structures/IdIndex"
+import { decay } from "@rookery/domain/trends/Trends"
+import * as PostTable from "./PostTable.ts"
+
+export interface Engagement {
+  /** The local number of the account. */
+  readonly account: number
+  /** The words of the post's id. */
+  readonly low: number
+  readonly high: number
+  readonly kind: Kind
+  /** Whether it counts for people who do not follow the account. */
+  readonly isEstablished: boolean
+  /** Minutes since 1970. */
+  readonly minute: number
+}
+
+/** Gets an engagement's post or account, and the share of it that is left at its age. */
+export type Visit = (other: number, left: number, kind: Kind, isEstablished: boolean) => void
+
+export interface EngagementLog {
+  readonly posts: PostTable.PostTable
+  /** Engagements must come roughly in the order of time. An earlier one counts as happening now. */
+  readonly add: (engagement: Engagement) => void
+  readonly remove: (engagement: Pick<Engagement, "account" | "low" | "high" | "kind">) => void
+  /** Sets the clock, and forgets what is too old. */
+  readonly advance: (minute: number) => void
+  /** Visits the slots of the posts among an account's newest `max` engagements. Returns how many it has read. */
+  readonly ofAccount: (account: number, max: number, visit: Visit) => number
+  /** Visits the accounts among a post's newest `max` engagements. */
+  readonly ofPost: (slot: number, max: number, visit: Visit) => number
+  readonly size: () => number
+  readonly bytes: () => number
+}
+
+/** Positions and links have 26 bits. */
+const linkBits = 26
+const linkMask = 2 ** linkBits - 1
+const chunkBits = 14
+const chunkMask = 2 ** chunkBits - 1
+
+/**
+ * An entry is `account | slot, established, kind | link of the account | link of the post`. A link is the distance to
+ * the earlier entry, or 0. The upper 6 bits of both links hold the minute modulo 4,096, which is more than 48 hours. A
+ * removed entry has the kind 0.
+ */
+const entryWords = 4
+const chunkBytes = (chunkMask + 1) * entryWords * 4
+const kindMask = 3
+const establishedBit = 4
+const slotShift = 3
+const minuteMask = 4_095
+
+const windowMinutes = engagementMillis / 60_000
+
+/** How far back an account's engagements are searched for one that is taken back, or repeated. */
+const searchMax = 1_000
+
+const minuteAt = (words: Uint32Array, at: number): number =>
+  (words[at + 2]! >>> linkBits) | ((words[at + 3]! >>> linkBits) << 6)
+
+const offsetOf = (position: number): number => (position & chunkMask) * entryWords
+
+const byMinute = (at: (ageMillis: number) => number) =>
+  Float64Array.from({ length: minuteMask + 1 }, (_, age) => at(age * 60_000))
+
+export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
+  const fades = byMinute((age) => fade(age, fadeMillis))
+  const decays = byMinute((age) => decay(age, popularityHalfLifeMillis))
+  const chunks = new Array<Uint32Array | undefined>(2 ** (linkBits - chunkBits)).fill(undefined)
+  const newestOf = IdIndex.makePairs()
+  let chunkCount = 0
+  let oldest = 0
+  let size = 0
+  let now = 0
+  const posts = PostTable.make((minute) => decays[(now - minute) & minuteMask]!)
+
+  const ageAt = (words: Uint32Array, at: number): number => (now - minuteAt(words, at)) & minuteMask
+
+  /** Returns the position that a link leads to, or -1 if that entry has left the log. */
+  const follow = (position: number, link: number): number => {
+    const distance = link & linkMask
+    return distance === 0 || distance > ((position - oldest) & linkMask) ? -1 : (position - distance) & linkMask
+  }
+
+  const cancel = (words: Uint32Array, at: number): void => {
+    const word = words[at + 1]!
+    if ((word & kindMask) !== 0 && (word & establishedBit) !== 0) {
+      posts.count(word >>> slotShift, -1, -(word & kindMask) * decays[ageAt(words, at)]!, now)
+    }
+    words[at + 1] = word & ~kindMask
+  }
+
+  const dropOldest = (): void => {
+    const words = chunks[oldest >>> chunkBits]!
+    const at = offsetOf(oldest)
+    const slot = words[at + 1]! >>> slotShift
+    cancel(words, at)
+    if (newestOf.get(words[at]!, 0) === oldest) newestOf.delete(words[at]!, 0)
+    if (posts.newestOf(slot) === oldest) posts.release(slot)
+    if ((oldest & chunkMask) === chunkMask) {
+      chunks[oldest >>> chunkBits] = undefined
+      chunkCount--
+    }
+    oldest = (oldest + 1) & linkMask
+    size--
+  }
+
+  const hasOlderThan = (minutes: number): boolean =>
+    size > 0 && ageAt(chunks[oldest >>> chunkBits]!, offsetOf(oldest)) > minutes
+
+  const advance = (minute: number): void => {
+    if (minute <= now) return
+    while (hasOlderThan(windowMinutes - (minute - now))) dropOldest()
+    now = minute
+  }
+
+  const find = ({ account, kind }: Pick<Engagement, "account" | "kind">, slot: number): number => {
+    let position = slot === -1 ? -1 : newestOf.get(account, 0)
+    for (let read = 0; position !== -1 && read < searchMax; read++) {
+      const words = chunks[position >>> chunkBits]!
+      const at = offsetOf(position)
+      if (words[at + 1]! >>> slotShift === slot && (words[at + 1]! & kindMask) === kind) return position
+      position = follow(position, words[at + 2]!)
+    }
+    return -1
+  }
+
+  const bytes = (): number => chunkCount * chunkBytes + newestOf.bytes() + posts.bytes()
+
+  /** Memory returns only in whole chunks. The tables never shrink, so the log gives way to them. */
+  const isFull = (): boolean => size > chunkMask && (bytes() > bytesMax || size >= linkMask - chunkMask)
+
+  const add: EngagementLog["add"] = (engagement) => {
+    const { account, high, isEstablished, kind, low, minute } = engagement
+    advance(minute)
+    // The database allows one like and one repost of a post, but any number of replies.
+    if (kind === kinds.reply && find(engagement, posts.slotOf(low, high)) !== -1) return
+    while (isFull()) dropOldest()
+    const position = (oldest + size++) & linkMask
+    if ((position & chunkMask) === 0) {
+      chunks[position >>> chunkBits] = new Uint32Array(chunkBytes / 4)
+      chunkCount++
+    }
+    const linkTo = (earlier: number): number => earlier === -1 ? 0 : (position - earlier) & linkMask
+    const slot = posts.acquire(low, high)
+    const words = chunks[position >>> chunkBits]!
+    const at = offsetOf(position)
+    words[at] = account
+    words[at + 1] = (slot << slotShift) | (isEstablished ? establishedBit : 0) | kind
+    words[at + 2] = linkTo(newestOf.get(account, 0)) | (now << linkBits)
+    words[at + 3] = linkTo(posts.newestOf(slot)) | ((now >>> 6) << linkBits)
+    newestOf.set(account, 0, position)
+    posts.setNewest(slot, position)
+    if (isEstablished) posts.count(slot, 1, kind, now)
+  }
+
+  const walk = (from: number, max: number, isOfAccount: boolean, visit: Visit): number => {
+    let read = 0
+    for (let position = from; position !== -1 && read < max; read++) {
+      const words = chunks[position >>> chunkBits]!
+      const at = offsetOf(position)
+      const word = words[at + 1]!
+      if ((word & kindMask) !== 0) {
+        const other = isOfAccount ? word >>> slotShift : words[at]!
+        visit(other, fades[ageAt(words, at)]!, (word & kindMask) as Kind, (word & establishedBit) !== 0)
+      }
+      position = follow(position, words[at + (isOfAccount ? 2 : 3)]!)
+    }
+    return read
+  }
+
+  return {
+    posts,
+    add,
+    remove: (engagement) => {
+      const position = find(engagement, posts.slotOf(engagement.low, engagement.high))
+      if (position !== -1) cancel(chunks[position >>> chunkBits]!, offsetOf(position))
+    },
+    advance,
+    ofAccount: (account, max, visit) => walk(newestOf.get(account, 0), max, true, visit),
+    ofPost: (slot, max, visit) => walk(posts.newestOf(slot), max, false, visit),
+    size: () => size,
+    bytes
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Keeps a runner's engagement log in step with Postgres. The log is loaded for the first reader, and again when the
+ * runner's shards change. It is dropped when nobody has read "For you" for an hour.
+ */
+import type * as Score from "@rookery/domain/forYou/Score"
+import * as Metrics from "@rookery/observe/Metrics"
+import { EngagementStore, engagementWords, type LogPosition } from "@rookery/store/forYou/EngagementStore"
+import { Deferred, Effect, Latch, type Scope } from "effect"
+import * as Candidates from "./Candidates.ts"
+import * as EngagementLog from "./EngagementLog.ts"
+
+export interface Settings {
+  readonly forYou: Score.Settings
+  /** Memory for recent engagement, in bytes. Beyond it, the oldest is forgotten early. */
+  readonly engagementBytesMax: number
+  /** If the engagement in memory is older than this, a reader waits a moment for the latest. */
+  readonly engagementMaxAgeMillis: number
+}
+
+export interface RecentEngagement {
+  /** Undefined while the log is loading. */
+  readonly current: Effect.Effect<Candidates.Candidates | undefined>
+}
+
+const updateMillis = 5_000
+const idleMillis = 3_600_000
+
+/** How long a reader waits for an update. Of a load, they wait only for the first moments. */
+const waitMillis = 400
+
+/** The pause after a failure, so that readers do not cause one attempt after the other. */
+const retryMillis = 1_000
+
+interface Memory {
+  readonly shards: string
+  readonly log: EngagementLog.EngagementLog
+  readonly candidates: Candidates.Candidates
+  /** The log has everything up to here. Undefined until it is loaded. */
+  position?: LogPosition
+  /** An update that is under way, or that failed and continues. */
+  pending?: { readonly to: LogPosition; after: bigint | undefined } | undefined
+}
+
+/** Applies a page of the store. */
+export const apply = (log: EngagementLog.EngagementLog, words: Int32Array): void => {
+  for (let at = 0; at < words.length; at += engagementWords) {
+    const kind = words[at + 4]! >> 1
+    const engagement = {
+      account: words[at]!,
+      high: words[at + 1]!,
+      low: words[at + 2]!,
+      minute: words[at + 3]!,
+      kind: Math.abs(kind) as Score.Kind,
+      isEstablished: (words[at + 4]! & 1) === 1
+    }
+    // Later versions may log more kinds.
+    if (engagement.kind > 3) continue
+    if (kind < 0) log.remove(engagement)
+    else log.add(engagement)
+  }
+}
+
+/** `ownShards` returns the shards that the runner has now. */
+export const start = (
+  settings: Settings,
+  ownShards: () => ReadonlyArray<number>
+): Effect.Effect<RecentEngagement, never, EngagementStore | Scope.Scope> =>
+  Effect.gen(function*() {
+    const store = yield* EngagementStore
+    const { fadeMillis, newAccountMillis } = settings.forYou
+    const wanted = Latch.makeUnsafe(false)
+    let memory: Memory | undefined
+    let readAt = -Infinity
+    /** When the latest update began, and whether it still runs. */
+    let updatedAt = -Infinity
+    let isUpdating = false
+    let nextUpdate = Deferred.makeUnsafe<void>()
+
+    const memoryOf = (shards: string): Memory => {
+      const log = EngagementLog.make(settings.engagementBytesMax, fadeMillis)
+      return { shards, log, candidates: Candidates.make(log, settings.forYou) }
+    }
+
+    const update = Effect.gen(function*() {
+      const shards = ownShards()
+      const own = memory?.shards === shards.join() ? memory : memoryOf(shards.join())
+      memory = own
+      const pending = own.pending ??= { to: yield* store.position, after: undefined }
+      do {
+        const page = yield* store.read({ ...pending, from: own.position, shards, newAccountMillis })
+        apply(own.log, page.words)
+        pending.after = page.next
+      } while (pending.after !== undefined)
+      own.position = pending.to
+      own.pending = undefined
+    })
+
+    const round = Effect.gen(function*() {
+      yield* memory === undefined ? wanted.await : Effect.timeoutOption(wanted.await, updateMillis)
+      wanted.closeUnsafe()
+      const done = nextUpdate
+      nextUpdate = Deferred.makeUnsafe()
+      updatedAt = performance.now()
+      isUpdating = true
+      if (updatedAt - readAt > idleMillis) memory = undefined
+      else {
+        yield* Effect.catchCause(
+          update,
+          (cause) =>
+            Effect.andThen(Effect.logWarning("recent engagement could not be read", cause), Effect.sleep(retryMillis))
+        )
+      }
+      isUpdating = false
+      Metrics.engagements.value = memory?.log.size() ?? 0
+      Metrics.engagementMemory.value = memory?.log.bytes() ?? 0
+      yield* Deferred.succeed(done, undefined)
+    })
+    yield* Effect.forkScoped(Effect.forever(round))
+
+    const loaded = () => memory?.position === undefined ? undefined : memory.candidates
+    return {
+      current: Effect.suspend(() => {
+        readAt = performance.now()
+        const age = readAt - updatedAt
+        const isFresh = loaded() !== undefined && age < settings.engagementMaxAgeMillis
+        if (isFresh || (isUpdating && age > waitMillis)) return Effect.succeed(loaded())
+        const done = nextUpdate
+        wanted.openUnsafe()
+        return Effect.map(Effect.timeoutOption(Deferred.await(done), waitMillis), loaded)
+      })
+    }
+  })

@@ -1,0 +1,81 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Seeded from "@rookery/testkit/Seeded"
+import { Effect } from "effect"
+import * as Candidates from "../../src/forYou/Candidates.ts"
+import * as EngagementLog from "../../src/forYou/EngagementLog.ts"
+import { findPeers } from "../../src/forYou/RecommendationsLive.ts"
+
+const minute = 29_000_000
+const now = minute * 60_000
+
+const logOf = (likes: ReadonlyArray<readonly [account: number, post: number]>) => {
+  const log = EngagementLog.make(2 ** 26, Score.defaults.fadeMillis)
+  for (const [account, low] of likes) log.add({ account, low, high: 0, kind: 1, isEstablished: true, minute })
+  return log
+}
+
+const find = (log: EngagementLog.EngagementLog, question: Partial<Candidates.Question>) =>
+  Candidates.make(log, Score.defaults)
+    .find({ reader: 1, followees: [], seeds: [], offered: [], excluded: [], ...question }, now)
+
+const range = (from: number, count: number) => Array.from({ length: count }, (_, i) => from + i)
+
+describe("the search of recent engagement", () => {
+  it("ranks the taste of similar people above what everybody likes", () => {
+    const crowd = range(100, 500).map((account) => [account, 9] as const)
+    const log = logOf([...crowd, [1, 1], [1, 2], [2, 1], [2, 2], [2, 3], [3, 1], [3, 4]])
+    const scoreOf = (one: Score.Engaged) => Score.sumOf(Score.signalsOf([], one, 0, Score.defaults), Score.defaults)
+    const found = Candidates.merge([find(log, { seeds: [1n, 2n] })]).toSorted((a, b) => scoreOf(b) - scoreOf(a))
+    assert.deepStrictEqual(found.map(({ id }) => id), [3n, 4n, 9n])
+  })
+
+  it("adds the results of several runners up to those of one", () => {
+    const random = Seeded.make(1)
+    const likes = range(2, 60).flatMap((account) =>
+      range(1, 30).filter(() => random.chance(0.3)).map((post) => [account, post] as const)
+    )
+    const question = { followees: range(2, 10), seeds: [1n, 2n], offered: range(3, 28).map(BigInt) }
+    const whole = Candidates.merge([find(logOf(likes), question)])
+    const parts = Candidates.merge(range(0, 3).map((n) => find(logOf(likes.filter(([no]) => no % 3 === n)), question)))
+    assert.lengthOf(parts, whole.length)
+    for (const one of whole) {
+      const { count, followee, followees, popular, similar } = parts.find(({ id }) => id === one.id)!
+      assert.deepStrictEqual(
+        [count, followees, popular, followee > 0],
+        [one.count, one.followees, one.popular, one.followee > 0]
+      )
+      // Each runner judges by its own share how rare a seed is.
+      assert.approximately(similar, one.similar, 0.1)
+    }
+  })
+
+  it("reads at most 20,000 engagements, however many there are", () => {
+    const log = logOf(range(2, 2_000).flatMap((account) => range(1, 100).map((post) => [account, post] as const)))
+    let read = 0
+    const counting = (walk: typeof log.ofPost): typeof walk => (...args) => {
+      const count = walk(...args)
+      read += count
+      return count
+    }
+    const question = {
+      followees: range(2, Candidates.bounds.followees),
+      seeds: range(1, Candidates.bounds.seeds).map(BigInt)
+    }
+    find({ ...log, ofAccount: counting(log.ofAccount), ofPost: counting(log.ofPost) }, question)
+    assert.strictEqual(read, 20_000)
+  })
+
+  it("asks one shard of each other runner, and gives up on silent ones", () => {
+    const shards = range(1, 126)
+    const peers = Effect.runSync(
+      findPeers(shards, (shard) => Effect.succeed(shards.filter((s) => s % 4 === shard % 4)))
+    )
+    assert.sameMembers(peers.map((shard) => shard % 4), [0, 1, 2, 3])
+    let asked = 0
+    assert.deepStrictEqual(
+      [Effect.runSync(findPeers(shards, () => Effect.sync(() => (asked++, null)))), asked],
+      [[], 3]
+    )
+  })
+})
