@@ -9,6 +9,7 @@ import * as SecretOwner from "./http/SecretOwner.ts"
 import * as Instances from "./identity/Instances.ts"
 import * as Registry from "./identity/Registry.ts"
 import * as RemoteLogIns from "./identity/RemoteLogIns.ts"
+import * as RemoteCounts from "./insights/RemoteCounts.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
 import { remoteOwnerOf, type Topology } from "./Topology.ts"
@@ -42,6 +43,7 @@ export const connect = (
       }),
       registry: { ...(yield* Registry.make(topology)), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
+      remoteCounts: yield* RemoteCounts.make(topology),
       remotePosts: yield* RemotePosts.make(topology),
       remoteProfiles: yield* RemoteProfiles.make(topology),
       settings: {

@@ -129,7 +129,13 @@ export const serve = (
       tables
     )
     const deps = yield* makeDeps(instance.settings, others, overload, tables)
-    const features = yield* AllFeatures.make(deps, { community, instance, web, isDraining: () => draining.value })
+    const features = yield* AllFeatures.make(deps, {
+      community,
+      instance,
+      remoteCounts: others.remoteCounts,
+      web,
+      isDraining: () => draining.value
+    })
     const { limits, trustedProxies = [] } = settings
     const addressOf = ClientAddress.make(trustedProxies)
     const peers = Peers.make({

@@ -51,6 +51,7 @@ export const definitions = {
   confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
   for_you: flag(true, 'Whether members have the ranked timeline "For you"'),
+  trends_need_review: flag(false, "Whether only what a moderator has approved may trend"),
   members_only: flag(false, "Whether nothing is readable without logging in")
 } satisfies Record<string, Option<unknown>>
 

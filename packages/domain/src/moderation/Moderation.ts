@@ -51,6 +51,8 @@ export const actions = [
   "block_network",
   "change_network_block",
   "unblock_network",
+  "approve_trend",
+  "reject_trend",
   "change_settings"
 ] as const
 export type ModerationAction = (typeof actions)[number]

@@ -15,6 +15,8 @@ import * as FilterFeature from "./filters/FilterFeature.ts"
 import * as ForYouFeature from "./forYou/ForYouFeature.ts"
 import * as GraphFeature from "./graph/GraphFeature.ts"
 import * as HashtagFeature from "./hashtags/HashtagFeature.ts"
+import * as InsightFeature from "./insights/InsightFeature.ts"
+import type { RemoteCounts } from "./insights/RemoteCounts.ts"
 import type { Instance } from "./instance/Instance.ts"
 import * as InstanceFeature from "./instance/InstanceFeature.ts"
 import * as OpenApiRoutes from "./instance/OpenApiRoutes.ts"
@@ -45,6 +47,7 @@ import * as TrendFeature from "./trends/TrendFeature.ts"
 export interface Host {
   readonly community: Community
   readonly instance: Instance
+  readonly remoteCounts?: RemoteCounts | undefined
   /** Undefined if the front serves no web app. */
   readonly web: WebApp | undefined
   /** Whether the front is stopping and accepts no new clients. */
@@ -61,7 +64,7 @@ export interface AllFeatures {
 }
 
 /** Makes all features. It requires every store that one of them takes; the compiler infers that long list. */
-export const make = (deps: Deps, { community, instance, isDraining, web }: Host) =>
+export const make = (deps: Deps, { community, instance, isDraining, remoteCounts, web }: Host) =>
   Effect.gen(function*() {
     const hasWebApp = web !== undefined
 
@@ -96,6 +99,7 @@ export const make = (deps: Deps, { community, instance, isDraining, web }: Host)
       yield* GraphFeature.make({ ...deps, ...search.shared }),
       yield* HashtagFeature.make({ ...deps, ...search.shared }),
       yield* LogInFeature.make({ ...deps, ...auth.shared }),
+      yield* InsightFeature.make(deps, remoteCounts),
       yield* ModerationFeature.make(deps),
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),

@@ -3,6 +3,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { operation, storable, texts } from "../db/Statement.ts"
+import { markActive } from "../insights/ActiveDays.ts"
 import { type Login, loginsMax, type OAuthStore } from "./OAuthStore.ts"
 
 type Part = Pick<
@@ -78,10 +79,13 @@ export const make = (sql: SqlClient.SqlClient): Part => ({
     operation(
       "OAuthStore.markUsed",
       // Other fronts may mark the same tokens now, in another order.
-      Effect.asVoid(sql`
+      Effect.flatMap(
+        sql<{ account: bigint | null }>`
         UPDATE oauth_tokens SET used_at = now() WHERE token_hash = ANY(ARRAY(
           SELECT token_hash FROM oauth_tokens WHERE token_hash = ANY(${texts(tokenHashes)}) FOR UPDATE SKIP LOCKED
-        ))`)
+        )) RETURNING account`,
+        (used) => markActive(sql, used.flatMap(({ account }) => account ?? []))
+      )
     ),
   setPassword: (account, passwordHash, keep = "") =>
     operation("OAuthStore.setPassword", setPassword(sql, account, passwordHash, keep)),

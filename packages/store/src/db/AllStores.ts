@@ -32,6 +32,8 @@ import { FollowedTagStore } from "../hashtags/FollowedTagStore.ts"
 import * as FollowedTagStorePostgres from "../hashtags/FollowedTagStorePostgres.ts"
 import { LeaseStore } from "../ids/LeaseStore.ts"
 import * as LeaseStorePostgres from "../ids/LeaseStorePostgres.ts"
+import { InsightStore } from "../insights/InsightStore.ts"
+import * as InsightStorePostgres from "../insights/InsightStorePostgres.ts"
 import { InstanceStore } from "../instance/InstanceStore.ts"
 import * as InstanceStorePostgres from "../instance/InstanceStorePostgres.ts"
 import { ListStore } from "../lists/ListStore.ts"
@@ -78,6 +80,8 @@ import { PublicTimelineStore } from "../timelines/PublicTimelineStore.ts"
 import * as PublicTimelineStorePostgres from "../timelines/PublicTimelineStorePostgres.ts"
 import { TimelineStore } from "../timelines/TimelineStore.ts"
 import * as TimelineStorePostgres from "../timelines/TimelineStorePostgres.ts"
+import { TrendReviewStore } from "../trends/TrendReviewStore.ts"
+import * as TrendReviewStorePostgres from "../trends/TrendReviewStorePostgres.ts"
 import { TrendStore } from "../trends/TrendStore.ts"
 import * as TrendStorePostgres from "../trends/TrendStorePostgres.ts"
 import { ConversionStore } from "../video/ConversionStore.ts"
@@ -124,6 +128,8 @@ export const layer = Layer.mergeAll(
   Layer.effect(ScheduledPostStore, ScheduledPostStorePostgres.make),
   Layer.effect(SignUpStore, SignUpStorePostgres.make),
   Layer.effect(SearchStore, SearchStorePostgres.make),
+  Layer.effect(InsightStore, InsightStorePostgres.make),
+  Layer.effect(TrendReviewStore, TrendReviewStorePostgres.make),
   Layer.effect(TrendStore, TrendStorePostgres.make),
   Layer.effect(PublicTimelineStore, PublicTimelineStorePostgres.make)
 )

@@ -47,6 +47,7 @@ import signUp from "./migrations/0059_sign_up.ts"
 import loginMethods from "./migrations/0060_login_methods.ts"
 import reports from "./migrations/0061_reports.ts"
 import sanctions from "./migrations/0062_sanctions.ts"
+import insights from "./migrations/0063_insights.ts"
 import video from "./migrations/0064_video.ts"
 import quotes from "./migrations/0066_quotes.ts"
 import forYou from "./migrations/0068_for_you.ts"
@@ -99,6 +100,7 @@ const migrations = {
   "0060_login_methods": loginMethods,
   "0061_reports": reports,
   "0062_sanctions": sanctions,
+  "0063_insights": insights,
   "0064_video": video,
   "0066_quotes": quotes,
   "0068_for_you": forYou

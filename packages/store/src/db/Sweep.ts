@@ -8,6 +8,7 @@ import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
 import { sweepEngagements } from "../forYou/EngagementStorePostgres.ts"
 import { sweepLists } from "../forYou/ForYouStorePostgres.ts"
+import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
 import { sweepPending } from "../logIn/PendingLoginsPostgres.ts"
 import { sweepMails } from "../mail/MailStorePostgres.ts"
@@ -178,6 +179,7 @@ export const sweep = (
   yield* drain(operation("sweep.scheduled", sweepRefused(sql, rowsPerStep)))
   yield* drain(operation("sweep.letters", convertLetters(sql)))
   yield* drain(operation("sweep.activity", countActivity(sql)))
+  yield* drain(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep)))
   yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))

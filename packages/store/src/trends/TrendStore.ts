@@ -27,7 +27,7 @@ export interface TrendingPost {
 }
 
 export class TrendStore extends Context.Service<TrendStore, {
-  /** The highest score first. */
+  /** The highest score first. Only what the review allows (TrendReviewStore.ts). */
   readonly tags: Effect.Effect<ReadonlyArray<TrendingTag>, StoreError>
   readonly posts: Effect.Effect<ReadonlyArray<TrendingPost>, StoreError>
   /**

@@ -8,6 +8,7 @@ import { float8s, int4s, int8s, operation, texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
 import { hasReplicas, preferReplica } from "../replicas/Routing.ts"
 import { isKeptOutOfTrends, isLimited } from "../sanctions/Restrictions.ts"
+import { mayTrend } from "./TrendReviewStorePostgres.ts"
 import type { TrendingPost, TrendingTag, TrendRules, TrendStore } from "./TrendStore.ts"
 
 /** Maximum number of stored trends of each kind. */
@@ -204,14 +205,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
       return true
     }))
 
+  const [allowedTag, allowedPost] = [sql.literal(mayTrend("tag", "tag")), sql.literal(mayTrend("status", "post_id"))]
+
   return {
     tags: operation(
       "TrendStore.tags",
-      sql<TrendingTag>`SELECT tag, score, accounts FROM trending_tags ORDER BY score DESC, tag`
+      sql<TrendingTag>`SELECT tag, score, accounts FROM trending_tags WHERE ${allowedTag} ORDER BY score DESC, tag`
     ),
     posts: operation(
       "TrendStore.posts",
-      sql<TrendingPost>`SELECT post_id AS id, author, score FROM trending_posts ORDER BY score DESC, post_id DESC`
+      sql<TrendingPost>`SELECT post_id AS id, author, score FROM trending_posts WHERE ${allowedPost}
+        ORDER BY score DESC, post_id DESC`
     ),
     communityPosts: (accountNo) =>
       operation(
@@ -219,7 +223,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
         Effect.map(
           sql<{ id: PostId }>`
           SELECT post_id AS id FROM community_trends
-          WHERE run = ${sql.literal(publishedRun)}
+          WHERE ${allowedPost} AND run = ${sql.literal(publishedRun)}
             AND community = (SELECT community FROM graph_scores WHERE run = ${
               sql.literal(publishedRun)
             } AND account_no = ${accountNo})

@@ -4,6 +4,7 @@ import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
 import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
 import { community } from "../words/en/community.ts"
+import { insights } from "../words/en/insights.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
@@ -94,6 +95,20 @@ export const sections: ReadonlyArray<Section> = [
     title: (words) => signUpTexts(words).invitations.title,
     hint: (words) => signUpTexts(words).invitations.hint,
     Content: lazy(() => import("../signUp/InvitationsSection.tsx"))
+  },
+  {
+    name: "trends",
+    title: (words) => textsOf(words, "insights", insights).trends,
+    hint: (words) => textsOf(words, "insights", insights).trendsHint,
+    Content: lazy(() => import("../insights/TrendsSection.tsx")),
+    may: isModerator
+  },
+  {
+    name: "charts",
+    title: (words) => textsOf(words, "insights", insights).charts,
+    hint: (words) => textsOf(words, "insights", insights).chartsHint,
+    Content: lazy(() => import("../insights/ChartsSection.tsx")),
+    may: isAdmin
   },
   {
     name: "server",

@@ -38,12 +38,9 @@ type Store = Pick<OAuthStore["Service"], "markUsed" | "tokens">
 const tokensAtOnce = 256
 const waitingMax = 16_384
 
-/** How often the last use of a token is recorded, in milliseconds. People see only the day. */
-const usedMillis = 86_400_000
-
-/** Records the use of tokens that have not been used for a day. A failure does not matter. */
+/** Records the use of tokens that have not been used today, in UTC. A failure does not matter. */
 const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effect<void> => {
-  const before = Date.now() - usedMillis
+  const before = new Date().setUTCHours(0, 0, 0, 0)
   const hashes = tokens.flatMap(({ account, tokenHash, usedAt }) =>
     account !== null && (usedAt ?? 0) < before ? [tokenHash] : []
   )

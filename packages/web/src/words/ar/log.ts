@@ -47,5 +47,7 @@ export const log = {
   block_network: (who: string) => `${who} حظر الشبكة`,
   change_network_block: (who: string) => `${who} عدّل حظر الشبكة`,
   unblock_network: (who: string) => `${who} ألغى حظر الشبكة`,
+  approve_trend: (who: string) => `${isolated(who)}: قبول موضوع رائج`,
+  reject_trend: (who: string) => `${isolated(who)}: رفض موضوع رائج`,
   change_settings: (who: string) => `${isolated(who)}: تغيير الإعدادات`
 }

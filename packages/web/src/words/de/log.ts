@@ -45,5 +45,7 @@ export const log = {
   block_network: (who: string) => `${who} sperrte das Netzwerk`,
   change_network_block: (who: string) => `${who} änderte die Sperre des Netzwerks`,
   unblock_network: (who: string) => `${who} entsperrte das Netzwerk`,
+  approve_trend: (who: string) => `${who} hat einen Trend freigegeben:`,
+  reject_trend: (who: string) => `${who} hat einen Trend abgelehnt:`,
   change_settings: (who: string) => `${who} hat die Einstellungen geändert`
 }

@@ -45,5 +45,7 @@ export const log = {
   block_network: (who: string) => `${who} blocked the network`,
   change_network_block: (who: string) => `${who} changed the block of the network`,
   unblock_network: (who: string) => `${who} unblocked the network`,
+  approve_trend: (who: string) => `${who} approved a trend:`,
+  reject_trend: (who: string) => `${who} rejected a trend:`,
   change_settings: (who: string) => `${who} changed the settings`
 }

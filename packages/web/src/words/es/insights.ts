@@ -1,2 +1,32 @@
 /** Texts about charts, and the review of trends. */
-export const insights = {}
+export const insights = {
+  charts: "Estadísticas",
+  chartsHint: "Miembros, registros, actividad y retención",
+  period: "Periodo",
+  before: (n: string) => `Periodo anterior: ${n}`,
+  measures: {
+    members: "Miembros",
+    new_users: "Registros",
+    active_users: "Personas activas",
+    statuses: "Publicaciones",
+    interactions: "Me gusta, republicaciones y respuestas",
+    opened_reports: "Denuncias"
+  },
+  retention: "Retención",
+  retentionHint: "Cuántas de las personas que se unieron en un mes estuvieron activas en cada mes posterior.",
+  joined: "Alta",
+  trends: "Tendencias",
+  trendsHint: "Aprueba o rechaza lo que se hace popular",
+  needReview: "Mostrar solo tendencias aprobadas",
+  kinds: {
+    tags: "Hashtags",
+    statuses: "Publicaciones"
+  },
+  none: "Ahora no hay tendencias",
+  approve: "Aprobar",
+  reject: "Rechazar",
+  approved: "Aprobada",
+  rejected: "Rechazada",
+  waiting: "Oculta hasta que se apruebe",
+  unreviewed: "Visible, sin revisar"
+}

@@ -45,5 +45,7 @@ export const log = {
   block_network: (who: string) => `${who} bloqueó la red`,
   change_network_block: (who: string) => `${who} cambió el bloqueo de la red`,
   unblock_network: (who: string) => `${who} desbloqueó la red`,
+  approve_trend: (who: string) => `${who} aprobó una tendencia:`,
+  reject_trend: (who: string) => `${who} rechazó una tendencia:`,
   change_settings: (who: string) => `${who} cambió los ajustes`
 }

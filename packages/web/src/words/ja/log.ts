@@ -45,5 +45,7 @@ export const log = {
   block_network: (who: string) => `${who} がネットワークをブロックしました：`,
   change_network_block: (who: string) => `${who} がネットワークのブロックを変更しました：`,
   unblock_network: (who: string) => `${who} がネットワークのブロックを解除しました：`,
+  approve_trend: (who: string) => `${who}がトレンドを承認:`,
+  reject_trend: (who: string) => `${who}がトレンドを却下:`,
   change_settings: (who: string) => `${who}が設定を変更:`
 }

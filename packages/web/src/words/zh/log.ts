@@ -45,5 +45,7 @@ export const log = {
   block_network: (who: string) => `${who} 屏蔽了网络`,
   change_network_block: (who: string) => `${who} 修改了网络屏蔽`,
   unblock_network: (who: string) => `${who} 解除屏蔽了网络`,
+  approve_trend: (who: string) => `${who} 批准了热门内容`,
+  reject_trend: (who: string) => `${who} 拒绝了热门内容`,
   change_settings: (who: string) => `${who} 更改了设置`
 }

@@ -1,0 +1,45 @@
+/** Implements the port `RemoteCounts` of fronts. */
+import * as Insights from "@rookery/domain/insights/Insights"
+import type { RemoteCounts } from "@rookery/front/features/insights/RemoteCounts"
+import { unavailable } from "@rookery/front/http/Errors"
+import { InsightStore } from "@rookery/store/insights/InsightStore"
+import { Effect, Schema, type Scope } from "effect"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import type { LinkError } from "../links/Links.ts"
+import { kind } from "../messages/JsonMessage.ts"
+import * as Topology from "../Topology.ts"
+
+const request = kind(
+  "counts",
+  {
+    name: Schema.Literals([...Insights.daily, ...Insights.others]),
+    from: Schema.Int,
+    to: Schema.Int,
+    tag: Schema.String
+  },
+  { counts: Schema.Array(Schema.Tuple([Schema.String, Schema.Number])) }
+)
+
+/** A count may read many rows. */
+const askMillis = 8_000
+
+/** Also answers the other datacenters, until the scope closes. */
+export const make = (topology: Topology.Linked): Effect.Effect<RemoteCounts, LinkError, InsightStore | Scope.Scope> =>
+  Effect.gen(function*() {
+    const store = yield* InsightStore
+    yield* answer(
+      topology,
+      request,
+      (question) => Effect.map(store.count(question), (found) => ({ counts: [...found] }))
+    )
+    return (question) =>
+      Effect.forEach(
+        Topology.others(topology),
+        (other) =>
+          Effect.mapBoth(ask(topology, other, request, question, askMillis), {
+            onFailure: ({ datacenter }) => unavailable(`The datacenter ${datacenter} cannot count its accounts now`, 5),
+            onSuccess: ({ counts }) => new Map(counts)
+          }),
+        { concurrency: "unbounded" }
+      )
+  })

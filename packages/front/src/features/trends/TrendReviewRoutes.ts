@@ -1,0 +1,115 @@
+/** Mastodon's admin routes for trends: moderators see what would trend, and approve or reject it. */
+import type { StoreError } from "@rookery/store/StoreError"
+import type { Candidate, TrendKind, TrendReviewStore } from "@rookery/store/trends/TrendReviewStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Route } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
+import { actOf, staffRoute } from "../moderation/AdminAccess.ts"
+import { found, tagNamed } from "../RouteSteps.ts"
+import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
+
+type Store = TrendReviewStore["Service"]
+
+interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
+  readonly reviews: Store
+  readonly searchAndTrends: SearchAndTrends
+}
+
+/** An entity of the client API, and what the log says about it. */
+interface Shown<Key> {
+  readonly key: Key
+  readonly entity: object
+  readonly about: Parameters<Store["decide"]>[4]
+}
+
+/** One kind of trend. */
+export interface Reviewed<Key> {
+  readonly kind: TrendKind
+  /** Below `/api/v1/admin/trends/`. */
+  readonly path: string
+  readonly candidates: Effect.Effect<ReadonlyArray<Candidate<Key>>, StoreError>
+  readonly keyOf: (id: string) => Effect.Effect<Key, ApiError>
+  /** Keeps the order, and leaves out what does not exist or is hidden. */
+  readonly show: (keys: ReadonlyArray<Key>) => Effect.Effect<ReadonlyArray<Shown<Key>>, ApiError | StoreError>
+}
+
+const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
+
+export const reviewRoutes = <Key extends bigint | string>(
+  deps: Pick<Needs, "accounts" | "reviews" | "settings">,
+  { candidates, keyOf, kind, path, show }: Reviewed<Key>
+): ReadonlyArray<Route> => {
+  const root = `/api/v1/admin/trends/${path}`
+  const withDecision = (entity: object, approved: boolean | null) => ({
+    ...entity,
+    trendable: approved ?? !optionsOf(deps.settings).trends_need_review,
+    requires_review: approved === null
+  })
+  const list = staffRoute(
+    deps,
+    "moderator",
+    "GET",
+    root,
+    "admin:read",
+    Effect.fnUntraced(function*(request) {
+      const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 20, 100)
+      const decisions = new Map((yield* candidates).slice(offset, offset + limit).map((one) => [one.key, one.approved]))
+      const shown = yield* show([...decisions.keys()])
+      return Answer.json(shown.map(({ entity, key }) => withDecision(entity, decisions.get(key) ?? null)))
+    })
+  )
+  const decide = (verb: string, approved: boolean) =>
+    staffRoute(
+      deps,
+      "moderator",
+      "POST",
+      `${root}/:id/${verb}`,
+      "admin:write",
+      Effect.fnUntraced(function*(request, me) {
+        const { about, entity, key } = yield* found((yield* show([yield* keyOf(request.params[0]!)]))[0])
+        yield* deps.reviews.decide(kind, String(key), approved, yield* actOf(request, me), about)
+        return Answer.json(withDecision(entity, approved))
+      })
+    )
+  return [list, decide("approve", true), decide("reject", false)]
+}
+
+const tags = ({ reviews, searchAndTrends }: Needs): Reviewed<string> => ({
+  kind: "tag",
+  path: "tags",
+  candidates: reviews.tags,
+  keyOf: tagNamed,
+  show: (names) =>
+    Effect.map(searchAndTrends.tagEntities(names), (all) =>
+      all.map((tag) => ({
+        key: tag.name,
+        entity: { ...tag, usable: true, listable: true },
+        about: { subject: `#${tag.name}` }
+      })))
+})
+
+/** Reads as a visitor does, so that a moderator's own blocks and mutes hide nothing. */
+const posts = ({ reader, reviews }: Needs): Reviewed<bigint> => ({
+  kind: "status",
+  path: "statuses",
+  candidates: reviews.posts,
+  keyOf: Input.postId,
+  show: Effect.fnUntraced(function*(ids) {
+    const items = yield* reader.visible(undefined, ids, "offered")
+    const entities: ReadonlyArray<object> = JSON.parse((yield* reader.present(undefined, items)).toString("utf8"))
+    return items.map(({ author, rendered }, i) => ({
+      key: rendered.id,
+      entity: entities[i]!,
+      about: { account: author.row.id, post: rendered.id }
+    }))
+  })
+})
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  ...reviewRoutes(deps, tags(deps)),
+  ...reviewRoutes(deps, posts(deps))
+]

@@ -1,0 +1,145 @@
+/** Charts of members, sign-ups, activity and retention, for admins. */
+import "../styles/insights.css"
+import { dayMillis } from "@rookery/domain/insights/Insights"
+import { useQuery } from "@tanstack/react-query"
+import type { mastodon } from "masto"
+import { type ReactNode, useState } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { Loaded } from "../parts/Loaded.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { insights } from "../words/en/insights.ts"
+import { useLocale } from "../words/Words.ts"
+
+const keys = ["members", "new_users", "active_users", "statuses", "interactions", "opened_reports"] as const
+const lengths = [7, 30, 90, 365]
+/** Retention covers the last six months. */
+const retentionMonths = 6
+
+const today = (): Date => new Date()
+
+/** The days of the server are those of UTC. */
+const dateOf = (date: string, language: string, options: Intl.DateTimeFormatOptions): string =>
+  new Date(date).toLocaleDateString(language, { ...options, timeZone: "UTC" })
+
+const Chart = (
+  { label, measure }: { readonly label: string; readonly measure: mastodon.v1.admin.Measure }
+): ReactNode => {
+  const { code } = useLocale()
+  const texts = useTexts("insights", insights)
+  const number = (value = "0"): string => Number(value).toLocaleString(code)
+  const day = (date: string): string => dateOf(date, code, { day: "numeric", month: "short" })
+  const { data, previousTotal, total } = measure
+  const top = Math.max(1, ...data.map(({ value }) => Number(value)))
+  return (
+    <figure className="chart">
+      <figcaption>{label}</figcaption>
+      <strong>{number(total)}</strong>
+      <span className="quiet">{texts.before(number(previousTotal))}</span>
+      <div dir="ltr">
+        <svg viewBox={`0 0 ${data.length} ${top}`} preserveAspectRatio="none" aria-hidden="true">
+          {data.map(({ date, value }, i) => (
+            <rect key={date} x={i + 0.1} width={0.8} y={top - Number(value)} height={value}>
+              <title>{`${day(date)}: ${number(value)}`}</title>
+            </rect>
+          ))}
+        </svg>
+        <div className="chart-days">
+          <bdi>{day(data[0]!.date)}</bdi>
+          <bdi>{day(data.at(-1)!.date)}</bdi>
+        </div>
+      </div>
+    </figure>
+  )
+}
+
+const Charts = ({ days }: { readonly days: number }): ReactNode => {
+  const texts = useTexts("insights", insights)
+  const api = useApi()
+  const query = useQuery({
+    queryKey: ["admin", "measures", days],
+    queryFn: () =>
+      api.v1.admin.measures.create({
+        // masto's type lacks the keys that only Rookery has.
+        keys: keys as ReadonlyArray<string> as ReadonlyArray<mastodon.v1.admin.MeasureKey>,
+        startAt: new Date(today().getTime() - (days - 1) * dayMillis).toISOString(),
+        endAt: today().toISOString()
+      })
+  })
+  return (
+    <Loaded query={query}>
+      {(measures) => (
+        <div className="charts">
+          {keys.map((key, i) => <Chart key={key} label={texts.measures[key]} measure={measures[i]!} />)}
+        </div>
+      )}
+    </Loaded>
+  )
+}
+
+const Retention = (): ReactNode => {
+  const { code } = useLocale()
+  const texts = useTexts("insights", insights)
+  const api = useApi()
+  const query = useQuery({
+    queryKey: ["admin", "retention"],
+    queryFn: () => {
+      const start = Date.UTC(today().getUTCFullYear(), today().getUTCMonth() - retentionMonths + 1)
+      const time = { startAt: new Date(start).toISOString(), endAt: today().toISOString() }
+      return api.v1.admin.retention.create({ ...time, frequency: "month" })
+    }
+  })
+  const month = (date: string): string => dateOf(date, code, { month: "short" })
+  return (
+    <Loaded query={query}>
+      {(cohorts) => (
+        <table className="cohorts">
+          <thead>
+            <tr>
+              <th scope="col">{texts.joined}</th>
+              {cohorts.map(({ period }) => <th key={period} scope="col">{month(period)}</th>)}
+            </tr>
+          </thead>
+          <tbody>
+            {cohorts.map(({ data, period }, at) => (
+              <tr key={period}>
+                <th scope="row">{month(period)}</th>
+                {cohorts.slice(0, at).map((earlier) => <td key={earlier.period}>{" "}</td>)}
+                {data.map(({ date, rate }) => (
+                  <td key={date}>{rate === 0 ? "–" : rate.toLocaleString(code, { style: "percent" })}</td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </Loaded>
+  )
+}
+
+export default function ChartsSection(): ReactNode {
+  const { code } = useLocale()
+  const texts = useTexts("insights", insights)
+  const [days, setDays] = useState(30)
+  return (
+    <>
+      <section className="setting">
+        <label className="setting-line">
+          {texts.period}
+          <select className="input" value={days} onChange={({ target }) => setDays(Number(target.value))}>
+            {lengths.map((length) => (
+              <option key={length} value={length}>
+                {length.toLocaleString(code, { style: "unit", unit: "day", unitDisplay: "long" })}
+              </option>
+            ))}
+          </select>
+        </label>
+      </section>
+      <Charts days={days} />
+      <section className="setting">
+        <h2>{texts.retention}</h2>
+        <p className="quiet">{texts.retentionHint}</p>
+        <Retention />
+      </section>
+    </>
+  )
+}
