@@ -48,7 +48,7 @@ const many = (deps: Needs) =>
       const byId = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
       return Answer.json(ids.flatMap((one) => {
         const row = byId.get(one)
-        return row === undefined ? [] : [AccountJson.entity(row, deps.settings)]
+        return row === undefined || row.pending === true ? [] : [AccountJson.entity(row, deps.settings)]
       }))
     }))
 
