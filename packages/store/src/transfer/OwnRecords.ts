@@ -3,6 +3,7 @@
 export type RecordKind =
   | "notes"
   | "votes"
+  | "announcement_reactions"
   | "reports"
   | "follow_requests"
   | "muted_conversations"

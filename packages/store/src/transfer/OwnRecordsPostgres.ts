@@ -22,6 +22,9 @@ const selections: Readonly<Record<RecordKind, string>> = {
       WHERE (v.choices >> (o.place - 1)::int) & 1 = 1 ORDER BY o.place
     ) AS choices
     FROM poll_votes v JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot WHERE v.account = $1`,
+  announcement_reactions: `
+    SELECT announcement AS cursor, announcement::text AS announcement_id, array_agg(name ORDER BY name) AS emoji
+    FROM announcement_reactions WHERE account = $1 GROUP BY announcement`,
   reports: `
     SELECT r.id AS cursor, a.username AS account, r.comment, r.posts::text[] AS post_ids,
       ('{${categories.join(",")}}'::text[])[r.category + 1] AS category, ${iso("r.created_at")} AS created_at

@@ -63,6 +63,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     ["sanctions.json", "warnings and sanctions that you got, and your appeals", DownloadDocuments.sanctions(sources)],
     ["invitations.json", "invitation links you made", DownloadDocuments.invitations(sources)],
     records("notification_senders", "people whose filtered notifications you accepted or dismissed"),
+    records("announcement_reactions", "your reactions to announcements"),
     records("dismissed_suggestions", "suggested people you dismissed"),
     ["logins.json", "apps and browsers that are logged in", DownloadDocuments.answer(sources, "/api/x/account/logins")]
   ]

@@ -6,6 +6,7 @@ import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { parse } from "csv-parse/sync"
 import { Effect } from "effect"
 import { type Client, eventually, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
+import * as Moderators from "../../fixtures/Moderators.ts"
 import { added } from "../../fixtures/Pictures.ts"
 import { unzip } from "../../fixtures/Unzip.ts"
 
@@ -51,6 +52,10 @@ describe("the download of a person's data", () => {
           category: "spam",
           status_ids: [theirs.id]
         })
+        const news = yield* as(client, yield* Moderators.make(client))("POST", "x/admin/announcements", {
+          text: "news"
+        })
+        yield* call("PUT", `v1/announcements/${news.id}/reactions/🎉`)
         yield* call("DELETE", `v1/suggestions/${cat.id}`)
         yield* call("PUT", "v2/notifications/policy", { for_not_following: "filter" })
         yield* call("POST", "v1/lists", { title: "Empty" })
@@ -94,6 +99,7 @@ describe("the download of a person's data", () => {
           reports: { ...bobs, comment: "too much tea", category: "spam", post_ids: [theirs.id] },
           notification_senders: { account: "stranger@rookery.example", accepted: true },
           dismissed_suggestions: cats,
+          announcement_reactions: { announcement_id: news.id, emoji: ["🎉"] },
           logins: { app: { name: "test", website: null } }
         }
         for (const [name, expected] of Object.entries(only)) {
