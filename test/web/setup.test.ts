@@ -2,12 +2,69 @@
 import { assert, inject, it } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
-import type { Browser } from "playwright-core"
+import type { Browser, Page } from "playwright-core"
+import sharp from "sharp"
 import { makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { startTestBrowser } from "./Browser.ts"
 import { password } from "./Seed.ts"
+
+const logoOf = (page: Page) => page.evaluate("getComputedStyle(document.querySelector('.logo')).backgroundImage")
+
+/** The owner gives the server a look, a rule, an about page, an emoji and an announcement, and then uses them. */
+const dressUp = async (page: Page): Promise<void> => {
+  const main = page.getByRole("main")
+  const field = (name: string) => main.getByLabel(name, { exact: true })
+  const press = (name: string) => main.getByRole("button", { name, exact: true }).first().click()
+  const open = async (name: RegExp) => {
+    await page.getByRole("navigation").getByRole("link", { name: "Settings" }).click()
+    await main.getByRole("link", { name }).click()
+  }
+  const buffer = await sharp({ create: { width: 64, height: 64, channels: 3, background: "teal" } }).png().toBuffer()
+  const file = { name: "rook.png", mimeType: "image/png", buffer }
+
+  await open(/^Logo/)
+  await field("Logo").setInputFiles(file)
+  await press("Upload logo")
+  await field("Accent colour").fill("#ffcc00")
+  await press("Save")
+  await main.getByRole("button", { name: "Use the default colour" }).waitFor()
+  await open(/^Rules/)
+  await field("Rule").fill("Be <kind>")
+  await press("Add rule")
+  await main.getByRole("listitem").getByText("Be <kind>").waitFor()
+  await open(/^About, privacy/)
+  await field("About page").fill("We are **rooks**.")
+  await press("Publish")
+  await main.getByRole("link", { name: /^Version of/ }).waitFor()
+  await open(/^Custom emoji/)
+  await field("Picture").setInputFiles(file)
+  await field("Shortcode").fill("rook")
+  await press("Add emoji")
+  await main.getByText(":rook:").waitFor()
+  await open(/^Announcements/)
+  await field("Announcement").fill("Party :rook:")
+  await press("Add announcement")
+  await main.getByRole("listitem").getByText("Party").waitFor()
+
+  // The browser's copy of /write is from before the logo.
+  await page.goto("/write?text=Look")
+  await page.getByRole("dialog").locator("textarea").fill("Look :ro")
+  await page.getByRole("option", { name: ":rook:" }).click()
+  await page.getByRole("button", { name: "Post", exact: true }).click()
+  await page.locator("main .post:visible", { hasText: "Look" }).getByAltText(":rook:").waitFor()
+  await press("Add a reaction")
+  await page.getByRole("dialog").getByRole("button", { name: "Custom emoji" }).click()
+  await page.getByRole("dialog").getByRole("button", { name: "rook", exact: true }).click()
+  await main.getByRole("button", { name: ":rook: 1", pressed: true }).waitFor()
+  assert.deepStrictEqual(await seriousProblems(page), [])
+  assert.include(await logoOf(page), "/logo/")
+  await press("Dismiss")
+  await page.locator(".announcement").waitFor({ state: "detached" })
+  await page.goto("/terms-of-service")
+  assert.include(await logoOf(page), "/logo/")
+}
 
 const setUp = async (browser: Browser, url: string, link: string): Promise<void> => {
   const page = await browser.newPage({
@@ -50,10 +107,11 @@ const setUp = async (browser: Browser, url: string, link: string): Promise<void>
   await page.getByLabel("Contact address").fill("office@rookery.example")
   await press("Save")
   await page.getByRole("link", { name: "Crow Hill" }).waitFor()
+  await dressUp(page)
 }
 
 it.live(
-  "the printed link makes an owner, who renames the server in the web app",
+  "the printed link makes an owner, who renames the server and customises it in the web app",
   () =>
     Effect.scoped(Effect.gen(function*() {
       const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), INSTANCE_DESCRIPTION: "Fixed" }
@@ -67,6 +125,11 @@ it.live(
       const { contact, description, title } = JSON.parse(yield* read("/api/v2/instance"))
       assert.deepStrictEqual([title, description, contact.email], ["Crow Hill", "Fixed", "office@rookery.example"])
       for (const path of ["/", "/log-in", "/manifest.webmanifest"]) assert.include(yield* read(path), "Crow Hill", path)
+      const about = yield* read("/about")
+      for (
+        const part of ["<strong>rooks</strong>", "Be &lt;kind&gt;", "/theme.css?v=ffcc00", 'rel="icon" href="/logo/']
+      ) assert.include(about, part)
+      assert.include(yield* read("/manifest.webmanifest"), '"src":"/logo/')
     })),
   180_000
 )

@@ -8,6 +8,7 @@ import { core, type Handler, open, type Request, type Route, route, withRateClas
 import type { Account } from "../auth/Identity.ts"
 import * as Picture from "../media/pictures/Picture.ts"
 import { actOf, forRole } from "../moderation/AdminAccess.ts"
+import * as PageStyle from "../pages/PageStyle.ts"
 import { type Encode, newKey, withImage } from "./Artwork.ts"
 import type { Community } from "./Community.ts"
 import { found } from "./CommunityInput.ts"
@@ -21,6 +22,18 @@ interface Needs extends Pick<Deps, "accounts" | "settings"> {
 
 /** For addresses whose content changes. */
 const briefly = "public, max-age=60"
+
+/** Browsers ask for an icon on every page that names none. */
+const defaultIcon: Answer.Answer = {
+  ...Answer.text(
+    PageStyle.logo.replace('class="logo"', 'xmlns="http://www.w3.org/2000/svg" color="#4a3fc0"').replace(
+      "var(--surface)",
+      "#fff"
+    ),
+    "image/svg+xml; charset=utf-8"
+  ),
+  cache: briefly
+}
 
 const file = (path: string, handle: Handler): Route => core(withRateClass("file", route("GET", path, open, handle)))
 
@@ -46,10 +59,14 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   return [
     file(
       Theme.stylePath,
-      () => Effect.succeed({ ...Answer.text(Theme.styleOf(settings), "text/css; charset=utf-8"), cache: briefly })
+      ({ fields }) =>
+        Effect.succeed({
+          ...Answer.text(Theme.styleOf(settings), "text/css; charset=utf-8"),
+          cache: "v" in fields ? briefly : "no-cache"
+        })
     ),
     file("/logo/:key/:name", ({ params: [key, name] }) => logo(name!, key)),
-    file("/favicon.ico", () => logo("icon.png")),
+    file("/favicon.ico", () => community.logo.current().length > 0 ? logo("icon.png") : Effect.succeed(defaultIcon)),
     withImage(
       forRole("owner")(
         deps,

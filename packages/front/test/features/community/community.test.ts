@@ -280,6 +280,6 @@ it.live("another datacenter gets everything, also the pictures", () =>
       assert.include(reactions[0], { name: "rook", count: 1, me: false })
       assert.match(reactions[0].static_url, /\/emoji\//)
       yield* owner.ok("DELETE", "logo")
-      yield* eventually(west.call("GET", "/favicon.ico"), ({ status }) => status === 404)
+      yield* eventually(west.call("GET", "/favicon.ico"), ({ text }) => text.startsWith("<svg xmlns"))
     })
   ))

@@ -21,6 +21,7 @@ const allowed = [
   "/api/x/openapi.json",
   "/api/x/status",
   "/avatars/missing.svg",
+  "/favicon.ico",
   "/forgot-password",
   "/headers/missing.svg",
   "/health",
