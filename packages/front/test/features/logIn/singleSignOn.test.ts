@@ -1,11 +1,13 @@
 /** Tests single sign-on against a real provider, and log-ins that arrive in another datacenter than their account's. */
 import { assert, it } from "@effect/vitest"
+import * as Logs from "@rookery/observe/Logs"
 import { makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { cutOff, withDatacenters } from "../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import { clientSecret, startProvider } from "../../fixtures/OpenIdProvider.ts"
+import { withLog } from "../../fixtures/WithLog.ts"
 import { addApp, addPasskey, makeVisitor, own, password } from "./LogIns.ts"
 
 /** Nothing connects to this address. */
@@ -52,91 +54,99 @@ const fromSettings = Effect.fnUntraced(
 )
 
 it.live("makes and links accounts by issuer and subject, and keeps the client secret to itself", () =>
-  withFront((client) =>
-    Effect.scoped(Effect.gen(function*() {
-      const provider = yield* startProvider(publicUrl, people)
-      const olga = yield* makeOwner(client, yield* SqlClient.SqlClient)
-      const ann = yield* client.signUp("ann")
-      const staff = (method: string, path: string, json?: object) =>
-        client.call(method, path, { token: olga.token, json })
-      const configure = (change: object) => staff("PUT", "/api/x/admin/sso", { ...provider.settings, ...change })
-      assert.include((yield* configure({ issuer: `${provider.issuer}/none` })).body.error, "No OpenID provider answers")
-      assert.include((yield* configure({ issuer: "ftp://id.example" })).body.error, "https")
-      assert.notInclude((yield* makeVisitor(client)).page.text, "School")
-      yield* configure({ client_secret: "a wrong one" })
-      assert.include((yield* makeVisitor(client)).page.text, "Log in with School")
-      assert.strictEqual((yield* signOn(client, provider, "zoe")).arrived.status, 502)
-      const saved = yield* configure({})
-      const moved = yield* configure({ issuer: `${provider.issuer}/other`, client_secret: "" })
-      assert.include(moved.body.error, "client_secret")
-      for (
-        const { text } of [saved, yield* staff("GET", "/api/x/admin/sso"), yield* staff("GET", "/api/x/admin/log")]
-      ) {
-        assert.include(text, provider.issuer)
-        assert.notInclude(text, clientSecret)
-      }
+  withLog((logged) =>
+    withFront((client) =>
+      Effect.scoped(Effect.gen(function*() {
+        const provider = yield* startProvider(publicUrl, people)
+        const olga = yield* makeOwner(client, yield* SqlClient.SqlClient)
+        const ann = yield* client.signUp("ann")
+        const staff = (method: string, path: string, json?: object) =>
+          client.call(method, path, { token: olga.token, json })
+        const configure = (change: object) => staff("PUT", "/api/x/admin/sso", { ...provider.settings, ...change })
+        assert.include(
+          (yield* configure({ issuer: `${provider.issuer}/none` })).body.error,
+          "No OpenID provider answers"
+        )
+        assert.include((yield* configure({ issuer: "ftp://id.example" })).body.error, "https")
+        assert.notInclude((yield* makeVisitor(client)).page.text, "School")
+        yield* configure({ client_secret: "a wrong one" })
+        assert.include((yield* makeVisitor(client)).page.text, "Log in with School")
+        assert.strictEqual((yield* signOn(client, provider, "zoe")).arrived.status, 502)
+        const failures = JSON.stringify(logged(Logs.names.logInFailed))
+        assert.include(failures, "invalid_client")
+        assert.notInclude(failures, "a wrong one")
+        const saved = yield* configure({})
+        const moved = yield* configure({ issuer: `${provider.issuer}/other`, client_secret: "" })
+        assert.include(moved.body.error, "client_secret")
+        for (
+          const { text } of [saved, yield* staff("GET", "/api/x/admin/sso"), yield* staff("GET", "/api/x/admin/log")]
+        ) {
+          assert.include(text, provider.issuer)
+          assert.notInclude(text, clientSecret)
+        }
 
-      // The first log-in, while sign-ups are closed.
-      assert.strictEqual((yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "closed" })).status, 200)
-      yield* staff("POST", "/api/x/admin/rules", { text: "Be kind" })
-      const zoe = yield* signOn(client, provider, "zoe")
-      assert.include(zoe.arrived.text, 'value="Zoe_Ray"')
-      assert.include(zoe.arrived.text, "Be kind")
-      assert.strictEqual((yield* zoe.visit(zoe.back)).status, 410)
-      const join = (who: typeof zoe, username: string) => who.send(who.arrived, { username, agreement: "1" })
-      assert.strictEqual((yield* join(zoe, "zoe")).status, 403)
-      yield* configure({ client_secret: "", admits_everybody: true })
-      assert.include((yield* join(zoe, "ann")).text, "already been taken")
-      assert.include((yield* join(zoe, "zoe")).text, "@zoe")
-      assert.strictEqual(yield* (yield* signOn(client, provider, "zoe")).who, "zoe")
+        // The first log-in, while sign-ups are closed.
+        assert.strictEqual((yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "closed" })).status, 200)
+        yield* staff("POST", "/api/x/admin/rules", { text: "Be kind" })
+        const zoe = yield* signOn(client, provider, "zoe")
+        assert.include(zoe.arrived.text, 'value="Zoe_Ray"')
+        assert.include(zoe.arrived.text, "Be kind")
+        assert.strictEqual((yield* zoe.visit(zoe.back)).status, 410)
+        const join = (who: typeof zoe, username: string) => who.send(who.arrived, { username, agreement: "1" })
+        assert.strictEqual((yield* join(zoe, "zoe")).status, 403)
+        yield* configure({ client_secret: "", admits_everybody: true })
+        assert.include((yield* join(zoe, "ann")).text, "already been taken")
+        assert.include((yield* join(zoe, "zoe")).text, "@zoe")
+        assert.strictEqual(yield* (yield* signOn(client, provider, "zoe")).who, "zoe")
 
-      // Blocks apply all the same, and an address gives no access to the account that has it.
-      yield* staff("POST", "/api/v1/admin/email_domain_blocks", { domain: "blocked.example" })
-      for (const subject of ["banned", "twin"]) {
-        const stranger = yield* signOn(client, provider, subject)
-        assert.include((yield* join(stranger, "stranger")).text, "can’t be used")
-        assert.isUndefined(yield* stranger.who)
-      }
+        // Blocks apply all the same, and an address gives no access to the account that has it.
+        yield* staff("POST", "/api/v1/admin/email_domain_blocks", { domain: "blocked.example" })
+        for (const subject of ["banned", "twin"]) {
+          const stranger = yield* signOn(client, provider, subject)
+          assert.include((yield* join(stranger, "stranger")).text, "can’t be used")
+          assert.isUndefined(yield* stranger.who)
+        }
 
-      // Without a password, the provider confirms changes.
-      const token = yield* zoe.token
-      const setPassword = client.call("POST", "/api/x/account/password", { token, json: { new_password: password } })
-      assert.strictEqual((yield* fromSettings(client, provider, token, "confirm", "twin")).status, 403)
-      assert.strictEqual((yield* setPassword).body.details.password[0].error, "ERR_UNCONFIRMED")
-      assert.strictEqual((yield* fromSettings(client, provider, token, "confirm", "zoe")).location, "/settings")
-      const { confirmed, has_password, methods: [{ id }] } = yield* client.ok("GET", own, { token })
-      assert.deepStrictEqual([confirmed, has_password], [true, false])
-      assert.include(
-        (yield* client.call("POST", `${own}/methods/${id}/delete`, { token })).body.error,
-        "password first"
-      )
-      assert.strictEqual((yield* setPassword).status, 200)
+        // Without a password, the provider confirms changes.
+        const token = yield* zoe.token
+        const setPassword = client.call("POST", "/api/x/account/password", { token, json: { new_password: password } })
+        assert.strictEqual((yield* fromSettings(client, provider, token, "confirm", "twin")).status, 403)
+        assert.strictEqual((yield* setPassword).body.details.password[0].error, "ERR_UNCONFIRMED")
+        assert.strictEqual((yield* fromSettings(client, provider, token, "confirm", "zoe")).location, "/settings")
+        const { confirmed, has_password, methods: [{ id }] } = yield* client.ok("GET", own, { token })
+        assert.deepStrictEqual([confirmed, has_password], [true, false])
+        assert.include(
+          (yield* client.call("POST", `${own}/methods/${id}/delete`, { token })).body.error,
+          "password first"
+        )
+        assert.strictEqual((yield* setPassword).status, 200)
 
-      // A member links their identity, and still needs their second factor.
-      assert.strictEqual((yield* client.call("POST", "/log-in/sso/link", { token: ann.token })).status, 422)
-      assert.strictEqual((yield* fromSettings(client, provider, ann.token, "link", "zoe")).status, 409)
-      assert.strictEqual((yield* fromSettings(client, provider, ann.token, "link", "twin")).location, "/settings")
-      const { next } = yield* addApp(client, ann)
-      const linked = yield* signOn(client, provider, "twin")
-      assert.isUndefined(yield* linked.who)
-      assert.include((yield* linked.send(linked.arrived, { otp: next })).text, "@ann")
+        // A member links their identity, and still needs their second factor.
+        assert.strictEqual((yield* client.call("POST", "/log-in/sso/link", { token: ann.token })).status, 422)
+        assert.strictEqual((yield* fromSettings(client, provider, ann.token, "link", "zoe")).status, 409)
+        assert.strictEqual((yield* fromSettings(client, provider, ann.token, "link", "twin")).location, "/settings")
+        const { next } = yield* addApp(client, ann)
+        const linked = yield* signOn(client, provider, "twin")
+        assert.isUndefined(yield* linked.who)
+        assert.include((yield* linked.send(linked.arrived, { otp: next })).text, "@ann")
 
-      // With approval, a new person waits, also at their next log-in.
-      yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "approval" })
-      yield* configure({})
-      const waiting = yield* signOn(client, provider, "internal")
-      for (const page of [yield* join(waiting, "waiting"), (yield* signOn(client, provider, "internal")).arrived]) {
-        assert.match(page.text, /approv/i)
-      }
-      assert.isUndefined(yield* waiting.who)
+        // With approval, a new person waits, also at their next log-in.
+        yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "approval" })
+        yield* configure({})
+        const waiting = yield* signOn(client, provider, "internal")
+        for (const page of [yield* join(waiting, "waiting"), (yield* signOn(client, provider, "internal")).arrived]) {
+          assert.match(page.text, /approv/i)
+        }
+        assert.isUndefined(yield* waiting.who)
 
-      // The same subject of another issuer is another person.
-      const second = yield* startProvider(publicUrl, people)
-      yield* configure(second.settings)
-      assert.include((yield* signOn(client, second, "zoe")).arrived.text, "Choose the name")
-      assert.isNull((yield* staff("DELETE", "/api/x/admin/sso")).body.provider)
-      assert.strictEqual((yield* zoe.visit("/log-in/sso")).status, 404)
-    })), { settings: { publicUrl } }))
+        // The same subject of another issuer is another person.
+        const second = yield* startProvider(publicUrl, people)
+        yield* configure(second.settings)
+        assert.include((yield* signOn(client, second, "zoe")).arrived.text, "Choose the name")
+        assert.isNull((yield* staff("DELETE", "/api/x/admin/sso")).body.provider)
+        assert.strictEqual((yield* zoe.visit("/log-in/sso")).status, 404)
+      })), { settings: { publicUrl } })
+  ))
 
 it.live("logs in and resets factors from any datacenter", () =>
   withDatacenters((fixture) =>

@@ -54,7 +54,9 @@ const reasonMax = 300
 /** Takes only messages and OAuth's error code: other fields of the library's errors may contain tokens. */
 const reasonOf = (error: unknown): string => {
   if (!(error instanceof Error)) return "unknown error"
-  const code = "error" in error && typeof error.error === "string" ? error.error : undefined
+  // A wrong client secret comes back as a challenge.
+  const [challenge] = Array.isArray(error.cause) ? error.cause as Array<Partial<Client.WWWAuthenticateChallenge>> : []
+  const code = "error" in error && typeof error.error === "string" ? error.error : challenge?.parameters?.error
   const detail = code ?? (error.cause instanceof Error ? error.cause.message : undefined)
   return (detail === undefined ? error.message : `${error.message}: ${detail}`).slice(0, reasonMax)
 }
