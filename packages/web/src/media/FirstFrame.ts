@@ -1,6 +1,6 @@
 /** Makes the preview of a video in the browser, for a server that cannot. */
 
-const millisMax = 3_000
+const millisMax = 10_000
 const sideMax = 1_280
 
 /** Undefined if this browser cannot show the video. */

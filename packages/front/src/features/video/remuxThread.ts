@@ -58,7 +58,8 @@ const copy = async (input: Bunny.Input, { extension }: Converter.Facts, target: 
     tracks: "primary",
     video: room,
     audio: room,
-    copy: { mode: "forced" },
+    // MP3 has no times, so the silence that encoders put before the start moves to 0.
+    copy: { mode: "forced", shiftTolerance: extension === "mp3" ? 1 : 0 },
     tags: {},
     showWarnings: false
   })
