@@ -33,6 +33,8 @@ import { start as startTime } from "./start/Start.ts"
 import { stream } from "./stream/Stream.ts"
 import { runSurgeChild, surgeChild } from "./surge/Generator.ts"
 import { surge } from "./surge/Surge.ts"
+import { runUploadChild, uploadChild } from "./video/Uploader.ts"
+import { video } from "./video/Video.ts"
 import { watch } from "./watch/Watch.ts"
 import { web } from "./web/Web.ts"
 
@@ -52,6 +54,7 @@ const benches: ReadonlyArray<Bench> = [
   archive,
   datacenterLatency,
   neighbours,
+  video,
   relations,
   surge,
   failover,
@@ -84,6 +87,7 @@ const start = async (name: string | undefined, args: ReadonlyArray<string>): Pro
   if (name === bareChild) return runBareChild()
   if (name === surgeChild) return runSurgeChild()
   if (name === clientChild) return runClientChild()
+  if (name === uploadChild) return runUploadChild()
   const bench = benches.find((candidate) => candidate.name === name)
   if (bench === undefined) {
     console.log(help(benches))

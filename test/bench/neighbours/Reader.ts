@@ -32,7 +32,11 @@ const checkPage = (status: number | undefined, body: string): void => {
   if (!Array.isArray(page) || page.length !== pageLength) throw new Error("not a full page")
 }
 
-const readOne = ({ port, token }: ReadOptions, agent: Agent | false, signal: AbortSignal): Promise<void> =>
+export const readOne = (
+  { port, token }: Omit<ReadOptions, "seconds">,
+  agent: Agent | false,
+  signal: AbortSignal
+): Promise<void> =>
   new Promise((resolve, reject) => {
     const path = `/api/v1/timelines/home?limit=${pageLength}`
     const request = get(

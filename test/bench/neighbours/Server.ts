@@ -65,15 +65,15 @@ export const launch = (
     onLine: (line) => appendFileSync(join(options.out, logName), `${new Date().toISOString()} ${line}\n`)
   })
 
-/** Starts and warms up a server, with the code of `checkout`. It ends when the scope closes. */
+/** Starts and warms up a server, with the code of `checkout` and `more` settings. It ends when the scope closes. */
 export const start = Effect.fnUntraced(
-  function*({ people, postgres }: TestData, options: BenchOptions, checkout = own) {
+  function*({ people, postgres }: TestData, options: BenchOptions, checkout = own, more = {}) {
     const port = yield* findFreePort
     const place = { postgresUrl: postgres.socketUrl, dataDir: yield* temporaryFolder, port }
     const running = yield* launch(
       place,
       options,
-      settingsFor({ address: "127.0.0.1", accountId: people[0]!.accountId }),
+      { ...settingsFor({ address: "127.0.0.1", accountId: people[0]!.accountId }), ...more },
       checkout
     )
     // Kill it at once: it may hang, and its state is not needed.

@@ -1,0 +1,135 @@
+/** Measures home reads and the server's memory while large videos are uploaded and converted. */
+import { ensureServers } from "@rookery/cluster/servers/Debian"
+import { Effect } from "effect"
+import { mkdir, stat } from "node:fs/promises"
+import { Agent } from "node:http"
+import { join } from "node:path"
+import { setTimeout as wait } from "node:timers/promises"
+import * as Clips from "../../video/Clips.ts"
+import { say } from "../cluster/BenchCluster.ts"
+import { type Bench, type BenchOptions, type Report, whole } from "../harness/Bench.ts"
+import * as ChildTask from "../harness/ChildTask.ts"
+import * as Histogram from "../harness/Histogram.ts"
+import { readOne } from "../neighbours/Reader.ts"
+import * as Server from "../neighbours/Server.ts"
+import * as TestData from "../neighbours/TestData.ts"
+import { withPeakMemory } from "../neighbours/Watch.ts"
+import { uploadChild, type UploadPlan, type UploadResult } from "./Uploader.ts"
+
+const MB = 2 ** 20
+const readEveryMillis = 20
+/** A read that fails counts as this long. */
+const longestMillis = 10_000
+
+/** Noise at 100 Mbit/s, in 720p. It is turned, so the server must encode it again. */
+const makeVideo = Effect.fnUntraced(function*(clips: Clips.Clips, megabytes: number) {
+  const noise = "-f lavfi -i testsrc2=1280x720:r=30:d=1,noise=alls=20:allf=t -f lavfi -i sine=d=1"
+  yield* clips.ffmpeg(`${noise} -c:v libx264 -preset ultrafast -b:v 100M -maxrate 100M -bufsize 10M second.mov`)
+  // ffmpeg stops a frame or two after this size.
+  yield* clips.ffmpeg(
+    `-stream_loop -1 ${clips.turning("second.mov")} -fs ${Math.round((megabytes - 1.5) * MB)} large.mov`
+  )
+  return join(clips.folder, "large.mov")
+})
+
+/**
+ * Reads home at fixed times until `other` ends. Returns when each read was due and how long it took, in milliseconds.
+ */
+const readBeside = Effect.fnUntraced(function*<A, E>(server: Server.Server, token: string, other: Effect.Effect<A, E>) {
+  const agent = new Agent({ keepAlive: true })
+  const reads: Array<Promise<{ readonly at: number; readonly millis: number }>> = []
+  const start = performance.now()
+  const reading = Effect.promise(async (signal) => {
+    for (let at = 0; !signal.aborted; at += readEveryMillis) {
+      const since = Math.min(performance.now(), start + at + readEveryMillis)
+      reads.push(
+        readOne({ port: server.port, token }, agent, AbortSignal.timeout(longestMillis))
+          .then(() => ({ at, millis: performance.now() - since }), () => ({ at, millis: longestMillis }))
+      )
+      await wait(Math.max(0, start + at + readEveryMillis - performance.now()))
+    }
+  })
+  const beside = Effect.raceFirst(other, Effect.andThen(reading, Effect.never))
+  const { bytes, result } = yield* withPeakMemory(server.pid, 6_144 * MB, beside)
+  const all = yield* Effect.promise(() => Promise.all(reads))
+  agent.destroy()
+  return { bytes, result, reads: all }
+})
+
+const summaryOf = (reads: ReadonlyArray<{ readonly millis: number }>) => {
+  const histogram = Histogram.make()
+  for (const { millis } of reads) Histogram.record(histogram, millis)
+  const failed = reads.filter(({ millis }) => millis >= longestMillis).length
+  return { ...Histogram.summary(histogram), reads: reads.length, failed }
+}
+
+const run = Effect.fnUntraced(function*(options: BenchOptions) {
+  const [count, megabytes] = [whole(options, "count", 10), whole(options, "megabytes", 99)]
+  if (count < 1 || count > 100 || megabytes < 2) throw new RangeError("--count is 1 to 100, and --megabytes 2 or more")
+  yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
+  yield* ensureServers(["ffmpeg"], console.log)
+  yield* say("preparing the video and the database")
+  const clips = yield* Clips.make
+  const path = yield* makeVideo(clips, megabytes)
+  const { size } = yield* Effect.promise(() => stat(path))
+  const testData = yield* TestData.prepare(options)
+  const { VIDEO_NICENESS: _, ...settings } = clips.settings
+  const server = yield* Server.start(testData, options, undefined, settings)
+  const [reader, ...others] = testData.people.map(({ token }) => token)
+
+  yield* say("reading alone")
+  const normal = yield* readBeside(server, reader!, Effect.sleep(options.seconds * 1_000))
+  yield* say(`reading beside ${count} uploads of ${(size / MB).toFixed(1)} MB`)
+  const megabits = whole(options, "megabits", 100)
+  const plan: UploadPlan = { port: server.port, tokens: others.slice(0, count), path, megabits }
+  const busy = yield* readBeside(server, reader!, yield* ChildTask.start<Array<UploadResult>>(uploadChild, plan))
+
+  const last = (key: "acceptedMillis" | "readyMillis") => Math.max(...busy.result.map((upload) => upload[key]))
+  const phases = {
+    "normal": summaryOf(normal.reads),
+    "until all are uploaded": summaryOf(busy.reads.filter(({ at }) => at <= last("acceptedMillis"))),
+    "until all are converted": summaryOf(busy.reads)
+  }
+  const failures = busy.result.flatMap(({ failure }) => failure ?? [])
+  const relative = (what: string, value: number, max: number) => ({
+    what,
+    goal: `< ${max}`,
+    measured: value.toFixed(2),
+    isMet: value < max
+  })
+  return {
+    tables: [{
+      title: `Home reads beside ${count} uploads of ${(size / MB).toFixed(1)} MB`,
+      columns: ["phase", "seconds", "p50 ms", "p99 ms", "failed"],
+      rows: Object.entries(phases).map(([name, { failed, p50, p99, reads }]) => [
+        name,
+        reads * readEveryMillis / 1_000,
+        p50,
+        p99,
+        failed
+      ])
+    }, {
+      title: "Peak resident memory of the server, without ffmpeg",
+      columns: ["phase", "MB"],
+      rows: [["normal", normal.bytes / MB], ["beside the videos", busy.bytes / MB]]
+    }],
+    charts: [],
+    goals: [
+      relative("home p99 relative to normal", phases["until all are converted"].p99 / phases.normal.p99, 3),
+      relative("server memory relative to normal", busy.bytes / normal.bytes, 1.5),
+      { what: "videos that failed", goal: "0", measured: failures[0] ?? "0", isMet: failures.length === 0 }
+    ],
+    data: { size, megabits, phases, uploads: busy.result, bytes: { normal: normal.bytes, busy: busy.bytes } }
+  } satisfies Report
+})
+
+export const video: Bench = {
+  name: "video",
+  about: "home reads and the server's memory while large videos are uploaded and converted",
+  options: {
+    count: "videos that are uploaded at the same time, each by another person (10)",
+    megabytes: "size of each (99)",
+    megabits: "speed of each upload, per second; 0 for no limit (100)"
+  },
+  run
+}
