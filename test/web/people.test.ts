@@ -119,7 +119,7 @@ describe("a report", () => {
     await page.getByRole("button", { name: "Reopen" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Reopen" }).click()
     await page.locator(".menu").getByLabel("1 open report").click()
-    await page.getByLabel("Select all").check()
+    await page.getByRole("checkbox", { name: "Select all" }).check()
     await page.getByRole("button", { name: "Resolve selected (1)" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Resolve selected (1)" }).click()
     await page.getByText("No open reports").waitFor()

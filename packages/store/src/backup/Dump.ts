@@ -60,6 +60,11 @@ const storedObjects =
 /** Also those of clips that are not converted yet, so that their jobs continue after a restore. */
 const savedObjects = `${storedObjects} OR (state = ${states.pending} AND shown->'clip' IS NOT NULL)`
 
+/** Deleted objects that reports keep, before and after the media sweep copies them. */
+const reportedObjects = `
+  SELECT copy FROM kept_files
+  UNION ALL SELECT key FROM media, unnest(objects) key WHERE state = ${states.expired} AND key IN (SELECT key FROM report_files)`
+
 /** Whether the database still expects the objects of this picture to exist. */
 export const isPictureStored = (id: bigint) =>
   Effect.flatMap(
@@ -96,15 +101,17 @@ const openOn = (
     const schema = yield* schemaOf
     if (schema === undefined) return yield* new SchemaMismatch({ found: undefined, isNewer: false })
     const layout = yield* readLayout(schema)
+    const hasReports = layout.tables.some(({ name }) => name === "kept_files")
+    const objects = `SELECT value FROM (${savedObjects}) o ${hasReports ? `UNION ALL ${reportedObjects}` : ""}`
     yield* runAll([
       `LOCK TABLE ${layout.tables.map(({ name }) => quoted(name)).join(", ")} IN ACCESS SHARE MODE`,
       // This cursor outlives the transaction. Pictures can take hours, and Postgres removes no dead rows while the
       // snapshot is open.
-      `DECLARE backup_pictures NO SCROLL CURSOR WITH HOLD FOR SELECT value FROM (${savedObjects}) o`
+      `DECLARE backup_pictures NO SCROLL CURSOR WITH HOLD FOR ${objects}`
     ])
     const [sizes] = yield* sql<Pick<Dump, "estimatedRows" | "hasClips" | "pictureCount">>`
       SELECT sum(greatest(reltuples, pg_stat_get_live_tuples(oid)))::float8 AS "estimatedRows",
-        (SELECT count(*) FROM (${sql.literal(savedObjects)}) o)::float8 AS "pictureCount",
+        (SELECT count(*) FROM (${sql.literal(objects)}) o)::float8 AS "pictureCount",
         EXISTS (SELECT FROM media WHERE shown->'clip' IS NOT NULL) AS "hasClips"
       FROM pg_class WHERE ${sql.literal(isOurs("oid", "relnamespace"))} AND relkind = 'r'`
     const rows = Stream.flatMap(Stream.fromIterable(layout.tables), (table) => rowsOf(sql, table))

@@ -11,6 +11,7 @@ import type { NewReport, Report, ReportFilter, ReportStore } from "../reports/Re
 import type { StoreError } from "../StoreError.ts"
 import type { AuditInfo } from "./ModerationLog.ts"
 
+/** @public Earlier releases declared these here. */
 export type { AuditInfo, NewReport, Report, ReportFilter }
 
 /** Account details that only moderators see. */

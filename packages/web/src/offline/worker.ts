@@ -73,7 +73,7 @@ const startPage = "/"
 
 /** Paths that only the server can answer. The app would say that they do not exist. */
 const serverPaths =
-  /^\/(?:api|archive|confirm-email|forgot-password|invite|log-in|media|oauth|reset-password|sign-up)(?:\/|$)/
+  /^\/(?:api|archive|confirm-email|forgot-password|invite|log-in|media|oauth|reported-media|reset-password|sign-up)(?:\/|$)/
 const isOfApp = ({ pathname }: URL): boolean => !serverPaths.test(pathname) && !pathname.endsWith(".rss")
 
 /** Starts the app from its stored copy if there is no network, or if an overloaded server refuses the page. */

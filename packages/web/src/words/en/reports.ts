@@ -27,7 +27,9 @@ export const reports = {
   earlier: "Earlier versions",
   openPost: "Open the post",
   keptFor: (days: number) =>
-    `Only moderators see this copy. Days until it is erased, once the report is resolved: ${days}.`,
+    `Only moderators see this copy. It will be erased ${days} ${
+      days === 1 ? "day" : "days"
+    } after the report is resolved.`,
   keptUntil: (day: string) => `Only moderators see this copy. It will be erased on ${day}.`,
   notKept: "No copy is kept. You see what exists today.",
   keywordsAbout:
