@@ -1,7 +1,7 @@
 /** Counts the uses of an invitation in the datacenter that made it, so that their number is exact. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import type { Invitations, InvitationUse } from "@rookery/store/signUp/Invitations"
+import type { Invitations, InvitationUse } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"

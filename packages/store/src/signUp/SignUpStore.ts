@@ -6,6 +6,13 @@ import type { EmailBlocks } from "./EmailBlocks.ts"
 import type { Invitations } from "./Invitations.ts"
 import type { IpBlocks } from "./IpBlocks.ts"
 
+export type { AddressState } from "./Addresses.ts"
+export type { Application } from "./Applications.ts"
+export type { BlockList } from "./BlockList.ts"
+export type { CanonicalBlock, DomainBlock } from "./EmailBlocks.ts"
+export type { Invitation, Invitations, InvitationUse } from "./Invitations.ts"
+export type { IpBlock, NewIpBlock } from "./IpBlocks.ts"
+
 export class SignUpStore extends Context.Service<SignUpStore, {
   readonly addresses: Addresses
   readonly applications: Applications

@@ -4,7 +4,7 @@ import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/
 import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStore"
 import type { NewMail } from "@rookery/store/mail/MailStore"
-import type { InvitationUse } from "@rookery/store/signUp/Invitations"
+import type { InvitationUse } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 

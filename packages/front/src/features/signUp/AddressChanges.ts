@@ -1,7 +1,7 @@
 /** Gives an account another e-mail address, or sends the link for the awaited one again. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import type { RateLimits } from "@rookery/store/admission/RateLimits"
-import type { AddressState } from "@rookery/store/signUp/Addresses"
+import type { AddressState } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"

@@ -1,8 +1,7 @@
 /** Decides who may join, and on which terms. Every way of signing up goes through `makeJoin` (auth/SignUpRoutes.ts). */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
-import type { Invitation } from "@rookery/store/signUp/Invitations"
-import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
+import { type Invitation, SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"

@@ -1,5 +1,5 @@
 /** Pages for people who wait, and for the links in their mails. They work without scripts. */
-import type { AddressState } from "@rookery/store/signUp/Addresses"
+import type { AddressState } from "@rookery/store/signUp/SignUpStore"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { FrontSettings } from "../../Settings.ts"
