@@ -97,7 +97,6 @@ export const make = (client: Client) =>
       "GET /api/v1/timelines/tag/{hashtag}": monas("/api/v1/timelines/tag/walk"),
       "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
       "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
-      "GET /api/v1/admin/reports": monas("/api/v1/admin/reports"),
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
       "GET /api/x/admin/log": monas("/api/x/admin/log")
     }
