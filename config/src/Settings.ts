@@ -284,6 +284,22 @@ const cluster = {
   })
 }
 
+const outgoing = {
+  linkPreviews: boolean("LINK_PREVIEWS", {
+    fallback: true,
+    doc: "Whether the server fetches the pages that posts link to, and shows their title and picture"
+  }),
+  outgoingProxy: url("OUTGOING_PROXY", ["http:", "https:"], {
+    example: "http://proxy.example.org:3128",
+    doc: "An HTTP proxy for link previews and Web Push. It must allow CONNECT to IP addresses, on ports 80 and 443"
+  }),
+  outgoingAllowedNetworks: list("OUTGOING_ALLOWED_NETWORKS", isNetwork, {
+    countMax: 64,
+    allowed: "at most 64 IP addresses or networks such as 10.1.2.0/24, separated by commas",
+    doc: "Private addresses that link previews and Web Push may reach. Every member can then send requests to them"
+  })
+}
+
 /** The settings by topic. The keys are the headings of docs/settings.md. */
 export const settingGroups = {
   "HTTP server": serving,
@@ -291,6 +307,7 @@ export const settingGroups = {
   Caching: caching,
   Instance: product,
   Mail: mail,
+  "Requests to other sites": outgoing,
   "Postgres, Redis and NATS": dependencies,
   "Fan-out and memory": fanout,
   Datacenters: datacenters,

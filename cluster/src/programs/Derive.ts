@@ -178,6 +178,8 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
   forYou: forYou(configuration),
+  outgoing: { proxy: configuration.outgoingProxy, allowedNetworks: configuration.outgoingAllowedNetworks },
+  linkPreviews: configuration.linkPreviews,
   postCharactersMax: configuration.postTextMax,
   video: {
     ffmpegPath: configuration.ffmpegPath,

@@ -11,6 +11,7 @@ import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"
 import type { VideoSettings } from "./features/video/VideoSettings.ts"
 import type { Addresses } from "./http/Addresses.ts"
+import type { OutgoingSettings } from "./outgoing/GuardedClient.ts"
 
 export interface FrontSettings extends Addresses {
   /** Address to listen on; port 0 takes a free one. */
@@ -71,6 +72,10 @@ export interface FrontSettings extends Addresses {
   readonly video?: Partial<VideoSettings>
   /** The weights of the "For you" timeline. The defaults apply unless set. */
   readonly forYou?: Score.Settings
+  /** How to reach URLs that users choose. */
+  readonly outgoing?: OutgoingSettings
+  /** Whether this front makes previews of links. It does not unless set. */
+  readonly linkPreviews?: boolean
   readonly limits: FrontLimits
 }
 
