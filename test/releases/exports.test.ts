@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import { execFileSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"
+import { dirname, join } from "node:path"
 import { commit, isInHistory } from "../cluster/PreviousVersion.ts"
 
 const git = (args, input?) => execFileSync("git", args, { cwd: import.meta.dirname, input, maxBuffer: 1 << 26 })
@@ -23,11 +24,17 @@ const readReleased = (paths) => {
 
 const { resolve } = createRequire(import.meta.url)
 
+/** Follows `export * from` to the modules beside the file. */
+const namesIn = (file) => {
+  const text = readFileSync(file, "utf8")
+  const others = [...text.matchAll(/^export \* from "(\.[^"]+)"/gm)].map(([, other]) => join(dirname(file), other))
+  return [...exportedNames(file, text), ...others.flatMap(namesIn)]
+}
+
 const lostOf = (path, text) => {
   const [folder, module] = path.slice(0, -".ts".length).split("/src/")
   const specifier = `@rookery/${folder.split("/").at(-1)}/${module}`
-  const file = resolve(specifier)
-  const now = exportedNames(file, readFileSync(file, "utf8"))
+  const now = namesIn(resolve(specifier))
   return exportedNames(path, text).filter((name) => !now.includes(name)).map((name) => `${specifier}: ${name}`)
 }
 

@@ -58,7 +58,7 @@ export const makeRenderer = (assets: Assets): RenderPage => async (path, search,
   const queries = new QueryClient({
     defaultOptions: { queries: { retry: false, gcTime: Infinity, staleTime: Infinity } }
   })
-  const match = findRoute(path)
+  const match = path.endsWith(".rss") ? undefined : findRoute(path)
   const query = new URLSearchParams(search)
   const prepared = await prepare(match, query, server, queries, api)
   const { head, location, status } = prepared

@@ -4,7 +4,6 @@ import { Effect } from "effect"
 import type { Listener } from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
 import type { Route } from "../http/Route.ts"
-import { optionsOf } from "../Settings.ts"
 import * as AccountFeature from "./accounts/AccountFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
 import type { Community } from "./community/Community.ts"
@@ -24,7 +23,7 @@ import * as ListFeature from "./lists/ListFeature.ts"
 import * as LogInFeature from "./logIn/LogInFeature.ts"
 import * as MailFeature from "./mail/MailFeature.ts"
 import * as MediaFeature from "./media/MediaFeature.ts"
-import * as MembersOnly from "./membersOnly/MembersOnly.ts"
+import * as MembersOnlyFeature from "./membersOnly/MembersOnlyFeature.ts"
 import * as ModerationFeature from "./moderation/ModerationFeature.ts"
 import * as NotificationFeature from "./notifications/NotificationFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
@@ -114,14 +113,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     ]
 
     const routes = features.flatMap((feature) => feature.routes ?? [])
-    // Rendered posts and accounts contain the URLs of media, which are signed only in that mode.
-    instance.onMembersOnlyChange(deps.hydration.clear)
     const all: AllFeatures = {
-      routes: MembersOnly.guard(
-        [...routes, ...OpenApiRoutes.routes(deps.settings, routes)],
-        () => optionsOf(deps.settings).members_only,
-        instance.mediaLinks
-      ),
+      routes: MembersOnlyFeature.make(deps, instance, [...routes, ...OpenApiRoutes.routes(deps.settings, routes)]),
       pages: (api) => features.flatMap((feature) => feature.pages?.(api) ?? []),
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,

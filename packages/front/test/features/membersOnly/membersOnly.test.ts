@@ -10,7 +10,10 @@ import * as Pictures from "../../fixtures/Pictures.ts"
 
 /** All calls that succeed for a visitor or an app. Think before you add one. */
 const allowed = [
+  "POST /account-status",
   "POST /forgot-password",
+  "/account-status",
+  "/log-in/passkey",
   "/api/v1/apps/verify_credentials",
   "/.well-known/oauth-authorization-server",
   "/api/v1/instance",
