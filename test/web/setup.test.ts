@@ -1,4 +1,4 @@
-/** Somebody starts an empty server, becomes its owner, and renames it. */
+/** Somebody starts an empty server, becomes its owner, renames it, and lets people in. */
 import { assert, inject, it } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
@@ -7,6 +7,7 @@ import sharp from "sharp"
 import { makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
+import { admitPeople } from "./Admission.ts"
 import { startTestBrowser } from "./Browser.ts"
 import { password } from "./Seed.ts"
 
@@ -108,6 +109,7 @@ const setUp = async (browser: Browser, url: string, link: string): Promise<void>
   await press("Save")
   await page.getByRole("link", { name: "Crow Hill" }).waitFor()
   await dressUp(page)
+  await admitPeople(page, await browser.newPage({ baseURL: url, locale: "en-GB", serviceWorkers: "block" }))
 }
 
 it.live(
