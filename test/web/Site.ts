@@ -20,9 +20,14 @@ const settings = { RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MI
 
 const nobody: Seeded = { people: new Map(), posts: [] }
 
-const start = Effect.fnUntraced(function*(isEmpty: boolean) {
+type MoreSettings = Effect.Effect<Readonly<Record<string, string>>, unknown, Scope.Scope>
+
+/** At the lowest priority, other tests would leave conversions no CPU time. */
+const noMore: MoreSettings = Effect.succeed({ VIDEO_NICENESS: "0" })
+
+const start = Effect.fnUntraced(function*(isEmpty: boolean, more: MoreSettings) {
   const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
-  const { url } = yield* startOne(yield* Program.folder, { ...settings, DATABASE_URL: databaseUrl })
+  const { url } = yield* startOne(yield* Program.folder, { ...settings, ...yield* more, DATABASE_URL: databaseUrl })
   const browser = yield* startTestBrowser
   return { url, databaseUrl, browser, seeded: isEmpty ? nobody : yield* Effect.promise(() => seed(url)) }
 })
@@ -33,11 +38,11 @@ const startMillisMax = 120_000
  * Starts the server and the browser before the first test of the file, and stops them after the last. Call it outside
  * of tests.
  */
-export const useSite = ({ isEmpty = false } = {}): () => Site => {
+export const useSite = ({ isEmpty = false, more = noMore } = {}): () => Site => {
   const scope = Scope.makeUnsafe()
   let site: Site | undefined
   beforeAll(async () => {
-    site = await Effect.runPromise(Scope.provide(start(isEmpty), scope))
+    site = await Effect.runPromise(Scope.provide(start(isEmpty, more), scope))
   }, startMillisMax)
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   return () => site!

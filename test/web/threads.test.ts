@@ -1,12 +1,16 @@
-/** Tests conversations in the web app: threads, replies, emoji, private posts, and the order of pictures. */
+/** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, and video. */
 import { assert, describe, it } from "@effect/vitest"
+import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
+import { makeClient } from "../../packages/front/test/fixtures/FrontFixture.ts"
+import * as Clips from "../video/Clips.ts"
 import { seriousProblems } from "./Accessibility.ts"
-import { callAs, postWith, soon, useSite, visitAs } from "./Site.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
-const site = useSite()
+let clips: Clips.Clips
+const site = useSite({ more: Effect.map(Clips.make, (made) => (clips = made).settings) })
 
 const write = async (name: string, status: string, more: object = {}): Promise<string> =>
   (await callAs(site(), name, "POST", "statuses", { status, ...more }))["id"]!
@@ -187,4 +191,70 @@ describe("pictures", () => {
     assert.deepStrictEqual(posted.map(({ meta }) => meta.original.width), [...widths, photoWidth])
     await close()
   })
+})
+
+describe("video and audio", () => {
+  it(
+    "are uploaded, played and sought; only a silent clip starts by itself, and pages without scripts have them",
+    async () => {
+      const options = { serviceWorkers: "block", reducedMotion: "no-preference" } as const
+      const { close, page, problems } = await visitAs(site(), "lena", "/write", options)
+      const phone = {
+        name: "IMG_1.MOV",
+        mimeType: "video/quicktime",
+        buffer: await Effect.runPromise(clips.turned("hevc.mov"))
+      }
+      const input = page.locator("input[type=file]")
+      const { promise: wasSeen, resolve } = Promise.withResolvers<void>()
+      await page.route("**/api/v1/media/*", (route) => wasSeen.then(() => route.continue()), { times: 1 })
+      await input.setInputFiles(phone)
+      await page.getByRole("progressbar", { name: "Converting… IMG_1.MOV" }).waitFor()
+      resolve()
+      await button(page, "Describe (picture 1)").waitFor()
+      await input.setInputFiles(phone)
+      await page.getByRole("alert").getByText("must be the only attachment").waitFor()
+      const sent = await sentBy(page, () => button(page, "Post").click())
+
+      const lena = { token: site().seeded.people.get("lena")!.token }
+      for (const name of ["variable.webm", "sound.ogg", "silent.mov"] as const) {
+        const multipart = { file: new Blob([await Effect.runPromise(clips.made(name))]), description: name }
+        const { id } = await Effect.runPromise(
+          makeClient(site().url).ok("POST", "/api/v1/media", { ...lena, multipart })
+        )
+        await write("lena", name, { media_ids: [id], in_reply_to_id: sent.id })
+      }
+      const path = `/@lena/${sent.id}`
+      await page.goto(path)
+      const player = (label: string) => `document.querySelector('main [aria-label="${label}"]')`
+      // The app replaces the page of the server when it starts.
+      await until(page, `${player("silent.mov")}?.scrollIntoView(), ${player("silent.mov")}?.currentTime > 0`)
+      // Colours would be checked while they change.
+      await page.emulateMedia({ reducedMotion: "reduce" })
+      assert.deepStrictEqual(await seriousProblems(page), [])
+      for (const one of ["Video", "variable.webm", "sound.ogg"].map(player)) {
+        assert.deepStrictEqual(await page.evaluate(`[${one}.paused, ${one}.readyState]`), [true, 0])
+        await page.evaluate(`${one}.play().then(() => ${one}.pause())`)
+        await page.evaluate(`${one}.currentTime = 1.5; ${one}.play()`)
+        await until(page, `${one}.ended && ${one}.played.start(${one}.played.length - 1) > 1`)
+      }
+      assert.deepStrictEqual(await page.evaluate(`[${player("Video")}.videoWidth, ${player("Video")}.videoHeight]`), [
+        96,
+        160
+      ])
+      await page.getByLabel("variable.webm").click()
+      assert.strictEqual(new URL(page.url()).pathname, path)
+      assert.deepStrictEqual(problems.filter((problem) => !problem.includes("favicon")), [])
+      await close()
+
+      const { url } = sent.media_attachments[0]
+      const plain = await visit(site(), path, { javaScriptEnabled: false })
+      assert.strictEqual(await plain.page.locator("video[controls]").first().getAttribute("src"), url)
+      await plain.close()
+      assert.include(
+        await (await fetch(`${site().url}/@lena.rss`)).text(),
+        `<enclosure url="${url}" length="0" type="video/mp4"/>`
+      )
+    },
+    180_000
+  )
 })

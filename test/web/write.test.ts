@@ -3,8 +3,10 @@
  * would.
  */
 import { assert, describe, it } from "@effect/vitest"
+import { Effect } from "effect"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
+import * as Clips from "../video/Clips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { callAs, postWith, until, useSite, visit, visitAs } from "./Site.ts"
 
@@ -184,4 +186,18 @@ describe("the menu of a post", () => {
     assert.deepStrictEqual(problems, [])
     await close()
   })
+})
+
+describe("a video", () => {
+  it("has its first frame as the preview, also if the server has no ffmpeg", async () => {
+    const buffer = await Effect.runPromise(
+      Effect.scoped(Effect.flatMap(Clips.make, (clips) => clips.made("plain.mp4")))
+    )
+    const { close, page } = await visitAs(site(), "lena", "/write")
+    await page.locator("input[type=file]").setInputFiles({ name: "flag.mp4", mimeType: "video/mp4", buffer })
+    const preview = await page.locator(".draft-picture:not(.draft-upload) img").getAttribute("src")
+    const [red, , blue] = await sharp(await (await fetch(preview!)).arrayBuffer()).raw().toBuffer()
+    assert.isAbove(red! - blue!, 150)
+    await close()
+  }, longMillisMax)
 })
