@@ -86,6 +86,35 @@ describe("a profile's menu", () => {
   })
 })
 
+describe("For you", () => {
+  it("says why each post is there, shows less of one, ends, and follows the reader's controls", async () => {
+    const sam = await visitAs(site(), "sam", "/")
+    const { page } = sam
+    await page.getByRole("link", { name: "For you" }).click()
+    const first = page.locator(".ranked:visible").first()
+    await first.locator(".ranked-reason", { hasText: /Ada Birk/ }).waitFor()
+    const path = await first.locator(".post").getAttribute("data-href")
+    await first.getByRole("button", { name: "More" }).last().click()
+    await page.getByRole("menuitem", { name: /^Why/ }).click()
+    await page.getByText(/^Score [0-9.]+ · .*Ada Birk/).waitFor()
+    await page.setViewportSize({ width: 390, height: 800 })
+    await first.getByRole("button", { name: "More" }).last().click()
+    await page.getByRole("menuitem", { name: "Show less like this" }).click()
+    await page.locator(`.ranked .post[data-href="${path}"]`).waitFor({ state: "detached" })
+    await page.getByRole("link", { name: "Adjust this timeline" }).click()
+    await page.getByRole("radio", { name: "None" }).check()
+    await page.getByLabel("Add a language").selectOption("de")
+    await page.getByRole("button", { name: "Undo for all posts (1)" }).click()
+    await soon(async () => {
+      const controls = await callAs(site(), "sam", "GET", "../x/timelines/for-you/controls")
+      assert.deepStrictEqual<unknown>(controls, { strangers: 0, languages: ["de"], show_less: [] })
+    })
+    await page.goBack()
+    await page.getByRole("button", { name: "Look for more" }).waitFor()
+    assert.deepStrictEqual(await finish(sam), [])
+  })
+})
+
 describe("a report", () => {
   it("reaches moderators, who delete the post and close it", async () => {
     const noor = await visitAs(site(), "noor", "/@sam")

@@ -55,6 +55,7 @@ const routes: ReadonlyArray<Route> = [
   personal("chat", "/conversations/@:name", () => import("./conversations/ChatPage.tsx")),
   personal("favourites", "/favourites", () => import("./posts/FavouritesPage.tsx")),
   personal("follow-requests", "/follow-requests", () => import("./relations/FollowRequestsPage.tsx")),
+  personal("for-you", "/for-you", () => import("./forYou/ForYouPage.tsx")),
   personal("followed-tags", "/followed-tags", () => import("./hashtags/FollowedTagsPage.tsx")),
   personal("people", "/people", () => import("./graph/WhoToFollowPage.tsx")),
   personal("lists", "/lists", () => import("./lists/ListsPage.tsx")),

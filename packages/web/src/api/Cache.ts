@@ -78,6 +78,10 @@ const changeAll = (
 export const changePost = (queries: QueryClient, id: string, change: Change, isIdempotent = false): void =>
   changeAll(queries, { queryKey: ["posts"] }, (post) => post.id === id, change, isIdempotent)
 
+/** Changes a post only in the lists with this key. */
+export const changeIn = (queries: QueryClient, queryKey: ReadonlyArray<unknown>, id: string, change: Change): void =>
+  changeAll(queries, { queryKey }, (post) => post.id === id, change, true)
+
 /** Removes a person's posts and reposts from one timeline, or from all lists. Their profile keeps them. */
 export const removeAuthor = (queries: QueryClient, author: string, name?: TimelineName): void =>
   changeAll(

@@ -15,7 +15,7 @@ export interface Page<T> {
 }
 
 /** A link repeats the filters of the request too. The caller knows those better: a cursor cannot hold lists. */
-const cursorNames: ReadonlySet<string> = new Set(["max_id", "min_id", "since_id", "offset"])
+const cursorNames: ReadonlySet<string> = new Set(["max_id", "min_id", "since_id", "offset", "cursor"])
 
 /** Returns the cursor in a `Link` header. */
 export const nextOf = (link: string | null): Cursor | undefined => {

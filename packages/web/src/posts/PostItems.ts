@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { pinnedQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { forYouItems } from "../forYou/Reasons.ts"
 import { leave, navigate } from "../navigation/History.ts"
 import { ask } from "../parts/Ask.tsx"
 import type { MenuItem } from "../parts/MenuButton.tsx"
@@ -123,7 +124,7 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
   const why: MenuItem = { id: "why", icon: "question", label: words.write.why, run: explain }
   const items: ReadonlyArray<MenuItem> = [
     { id: "copy", icon: "link", label: words.write.copyLink, run: copy },
-    ...(post.visibility === "direct" ? [] : [why])
+    ...(post.visibility === "direct" ? [] : kind === "forYou" ? forYouItems({ api, queries, words, post }) : [why])
   ]
   if (me === undefined) return items
   const context = { api, queries, words, me, post }

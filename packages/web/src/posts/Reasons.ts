@@ -8,7 +8,7 @@ import { nameOf } from "./Addresses.ts"
 interface Question {
   readonly api: Api
   /** The timeline with the post, if it is in one. */
-  readonly kind: TimelineName["kind"] | undefined
+  readonly kind: TimelineName["kind"] | "forYou" | undefined
   /** The post, or the repost that brought it here. */
   readonly entry: Post
   /** The path of the page with the post. */

@@ -4,6 +4,7 @@ import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
 import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
 import { community } from "../words/en/community.ts"
+import { forYou } from "../words/en/forYou.ts"
 import { insights } from "../words/en/insights.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
@@ -40,6 +41,12 @@ export const sections: ReadonlyArray<Section> = [
     title: (words) => words.preferences.notifications.title,
     hint: (words) => words.preferences.notifications.short,
     Content: lazy(() => import("./sections/Notifications.tsx"))
+  },
+  {
+    name: "for-you",
+    title: (words) => textsOf(words, "forYou", forYou).title,
+    hint: (words) => textsOf(words, "forYou", forYou).hint,
+    Content: lazy(() => import("./sections/ForYou.tsx"))
   },
   {
     name: "filters",

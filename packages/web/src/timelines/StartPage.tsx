@@ -7,6 +7,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Announcements } from "../community/Announcements.tsx"
+import { HomeTabs } from "../forYou/HomeTabs.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/Title.ts"
 import { SuggestionsAboveHome } from "../welcome/FirstPeople.tsx"
@@ -19,6 +20,7 @@ const Home = (): ReactNode => {
   return (
     <>
       <PageHeader title={words.home} />
+      <HomeTabs current="/" />
       <Announcements />
       <SuggestionsAboveHome />
       <HomeTimeline />

@@ -9,6 +9,8 @@ import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
 import { Switch } from "../../parts/Switch.tsx"
+import { useTexts } from "../../words/Areas.ts"
+import { forYou } from "../../words/en/forYou.ts"
 import { useWords } from "../../words/Words.ts"
 import { useOptions } from "../useOptions.ts"
 
@@ -91,6 +93,7 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
 
 export default function ServerSection(): ReactNode {
   const texts = useWords().setup.server
+  const ranking = useTexts("forYou", forYou)
   const { query, save } = useOptions()
   return (
     <Loaded query={query}>
@@ -105,6 +108,12 @@ export default function ServerSection(): ReactNode {
               hint={texts.membersOnlyHint}
               isOn={settings.membersOnly}
               onChange={(isOn) => void save({ members_only: isOn })}
+            />
+            <Switch
+              label={ranking.ownerSwitch}
+              hint={ranking.ownerHint}
+              isOn={settings.forYou}
+              onChange={(isOn) => void save({ for_you: isOn })}
             />
           </section>
         </>

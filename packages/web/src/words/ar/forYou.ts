@@ -1,2 +1,43 @@
 /** Texts about the ranked timeline. */
-export const forYou = {}
+import { isolated } from "../Grammar.ts"
+
+export const forYou = {
+  title: "لك",
+  chronological: "أحدث المنشورات",
+  hint: "الغرباء واللغات وما تراه أقل",
+  adjust: "ضبط هذا الخط الزمني",
+  end: "المنشورات التي رأيتها هنا لا تعود.",
+  lookAgain: "البحث عن المزيد",
+  isOff: "أوقف هذا الخادم ميزة «لك»",
+  reasons: {
+    follow: (name: string) => `أنت تتابع ${isolated(name)}`,
+    hashtag: (tag: string) => `أنت تتابع ${isolated(`#${tag}`)}`,
+    like: (name: string) => `أعجب هذا ${isolated(name)}`,
+    repost: (name: string) => `أعاد ${isolated(name)} نشر هذا`,
+    reply: (name: string) => `ردّ ${isolated(name)} على هذا`,
+    similar_likes: "أعجب أشخاصًا يعجبهم ما يعجبك",
+    community: "رائج في مجتمعك",
+    popular: "شائع على هذا الخادم",
+    small_account: "جديد من حساب صغير",
+    recent: "حديث على هذا الخادم",
+    common_list: "الخادم مشغول: يحصل الجميع على هذه القائمة"
+  },
+  score: (score: string) => `الدرجة ${isolated(score)}`,
+  showLess: "عرض أقل من هذا",
+  showingLess: "سترى أقل من هذا الكاتب وهذه الوسوم",
+  showLessHint: "اختر هذا من قائمة المنشور لترى أقل من كاتبه ووسومه.",
+  forget: (count: number) => `التراجع لكل المنشورات (${count})`,
+  strangers: "منشورات أشخاص لا تتابعهم",
+  shares: {
+    none: "لا شيء",
+    few: "الربع",
+    half: "النصف",
+    most: "ثلاثة أرباع"
+  },
+  languages: "اللغات",
+  languagesHint: "إن لم تختر شيئًا فسترى كل اللغات. المنشورات التي لا تحدد لغتها تظهر دائمًا.",
+  addLanguage: "إضافة لغة",
+  removeLanguage: (name: string) => `إزالة ${isolated(name)}`,
+  ownerSwitch: "إتاحة «لك»",
+  ownerHint: "خط زمني مرتب حسب الاهتمام بجانب الخط الزمني المعتاد. يستخدم الإعجابات وإعادات النشر والردود في آخر يومين."
+}

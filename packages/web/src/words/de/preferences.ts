@@ -27,7 +27,8 @@ export const preferences = {
     locked: "Follower bestätigen",
     lockedHint: "Wer dir folgen will, fragt zuerst. Beiträge für Follower lesen nur deine Follower.",
     discoverable: "Mich anderen vorschlagen",
-    discoverableHint: "Du erscheinst in Listen mit Personen, denen andere vielleicht folgen möchten.",
+    discoverableHint:
+      "Du erscheinst in Vorschlägen zum Folgen, und deine Beiträge in Trends und in „Für dich“ von Personen, die dir nicht folgen.",
     indexable: "Meine Beiträge in der Suche zeigen",
     indexableHint: "Alle auf diesem Server können deine öffentlichen Beiträge durchsuchen.",
     hideFollows: "Verbergen, wem ich folge",

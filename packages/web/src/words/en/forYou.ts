@@ -1,2 +1,42 @@
 /** Texts about the ranked timeline. */
-export const forYou = {}
+export const forYou = {
+  title: "For you",
+  chronological: "Latest posts",
+  hint: "Strangers, languages, what you see less of",
+  adjust: "Adjust this timeline",
+  end: "Posts that you have seen here do not come back.",
+  lookAgain: "Look for more",
+  isOff: "This server has turned “For you” off",
+  reasons: {
+    follow: (name: string) => `You follow ${name}`,
+    hashtag: (tag: string) => `You follow #${tag}`,
+    like: (name: string) => `${name} liked this`,
+    repost: (name: string) => `${name} reposted this`,
+    reply: (name: string) => `${name} replied to this`,
+    similar_likes: "Liked by people who like what you like",
+    community: "Trending in your community",
+    popular: "Popular on this server",
+    small_account: "New from a small account",
+    recent: "Recent on this server",
+    common_list: "The server is busy: everybody gets this list"
+  },
+  score: (score: string) => `Score ${score}`,
+  showLess: "Show less like this",
+  showingLess: "You will see less from this author and these hashtags",
+  showLessHint: "Choose this in the menu of a post to see less from its author and its hashtags.",
+  forget: (count: number) => `Undo for all posts (${count})`,
+  strangers: "Posts by people you don’t follow",
+  shares: {
+    none: "None",
+    few: "A quarter",
+    half: "Half",
+    most: "Three quarters"
+  },
+  languages: "Languages",
+  languagesHint: "Without a choice you see all languages. Posts that name no language always appear.",
+  addLanguage: "Add a language",
+  removeLanguage: (name: string) => `Remove ${name}`,
+  ownerSwitch: "Offer “For you”",
+  ownerHint:
+    "A ranked timeline beside the chronological one. It uses the likes, reposts and replies of the last two days."
+}

@@ -27,7 +27,8 @@ export const preferences = {
     locked: "Approve followers",
     lockedHint: "People need your approval to follow you and see your followers-only posts.",
     discoverable: "Suggest me to others",
-    discoverableHint: "Your profile can appear in suggestions of who to follow.",
+    discoverableHint:
+      "Your profile can appear in suggestions of who to follow, and your posts in trends and in “For you” of people who don’t follow you.",
     indexable: "Include my posts in search",
     indexableHint: "Anyone on this server can search your public posts.",
     hideFollows: "Hide my follows and followers",

@@ -27,7 +27,8 @@ export const preferences = {
     locked: "Aprobar seguidores",
     lockedHint: "Primero te lo piden. Las publicaciones para seguidores solo las leen ellos.",
     discoverable: "Sugerir mi cuenta",
-    discoverableHint: "Apareces en listas de personas que otros quizá quieran seguir.",
+    discoverableHint:
+      "Apareces en sugerencias de a quién seguir, y tus publicaciones en las tendencias y en «Para ti» de quienes no te siguen.",
     indexable: "Mostrar mis publicaciones en la búsqueda",
     indexableHint: "Todo el mundo en este servidor puede buscar en tus publicaciones públicas.",
     hideFollows: "Ocultar a quién sigo",

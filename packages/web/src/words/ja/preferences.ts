@@ -29,7 +29,8 @@ export const preferences: Words["preferences"] = {
     locked: "フォローを承認制にする",
     lockedHint: "フォローには承認が必要になります。フォロワー限定の投稿は、フォロワーだけが読めます。",
     discoverable: "おすすめに表示する",
-    discoverableHint: "おすすめユーザーの一覧に表示されます。",
+    discoverableHint:
+      "おすすめユーザーの一覧に表示され、投稿がトレンドやフォロワー以外の人の「おすすめ」に表示されます。",
     indexable: "投稿を検索できるようにする",
     indexableHint: "このサーバーの全員が、あなたの公開投稿を検索できます。",
     hideFollows: "フォローとフォロワーを隠す",

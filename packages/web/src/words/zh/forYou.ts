@@ -1,2 +1,41 @@
 /** Texts about the ranked timeline. */
-export const forYou = {}
+export const forYou = {
+  title: "为你推荐",
+  chronological: "最新帖子",
+  hint: "陌生人、语言、少看的内容",
+  adjust: "调整此时间线",
+  end: "你在这里看过的帖子不会再次出现。",
+  lookAgain: "查找更多",
+  isOff: "此服务器已关闭“为你推荐”",
+  reasons: {
+    follow: (name: string) => `你关注了 ${name}`,
+    hashtag: (tag: string) => `你关注了 #${tag}`,
+    like: (name: string) => `${name} 赞了这条帖子`,
+    repost: (name: string) => `${name} 转发了这条帖子`,
+    reply: (name: string) => `${name} 回复了这条帖子`,
+    similar_likes: "与你喜好相近的人赞过",
+    community: "你的社区中的热门",
+    popular: "此服务器上的热门",
+    small_account: "来自小账号的新帖子",
+    recent: "此服务器上的新帖子",
+    common_list: "服务器繁忙：所有人看到的是同一列表"
+  },
+  score: (score: string) => `得分 ${score}`,
+  showLess: "减少此类内容",
+  showingLess: "你将少看到这位作者和这些话题标签",
+  showLessHint: "在帖子的菜单中选择此项，即可少看到其作者和话题标签。",
+  forget: (count: number) => `对所有帖子撤销（${count}）`,
+  strangers: "你未关注的人的帖子",
+  shares: {
+    none: "不显示",
+    few: "四分之一",
+    half: "一半",
+    most: "四分之三"
+  },
+  languages: "语言",
+  languagesHint: "不选择则显示所有语言。未标明语言的帖子始终显示。",
+  addLanguage: "添加语言",
+  removeLanguage: (name: string) => `移除${name}`,
+  ownerSwitch: "提供“为你推荐”",
+  ownerHint: "按时间排序的时间线之外的推荐时间线。它使用最近两天的赞、转发和回复。"
+}

@@ -29,7 +29,7 @@ export const preferences: Words["preferences"] = {
     locked: "关注需要批准",
     lockedHint: "别人需要经你批准，才能关注你并看到仅粉丝可见的帖子。",
     discoverable: "向别人推荐我",
-    discoverableHint: "你可能会出现在推荐关注中。",
+    discoverableHint: "你可能会出现在推荐关注中，你的帖子也可能出现在热门和未关注你的人的“为你推荐”中。",
     indexable: "允许搜索我的帖子",
     indexableHint: "本站的任何人都能搜索你的公开帖子。",
     hideFollows: "隐藏我的关注和粉丝",

@@ -1,0 +1,28 @@
+/** The tabs of Home and "For you". There are none if the owner has turned "For you" off. */
+import { useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { instanceQuery } from "../api/Queries.ts"
+import { useTexts } from "../words/Areas.ts"
+import { forYou } from "../words/en/forYou.ts"
+import { useWords } from "../words/Words.ts"
+
+/** masto's type of the instance lacks this field of ours. */
+export const useIsOff = (): boolean => {
+  const { data: instance } = useQuery(instanceQuery(useApi()))
+  return instance !== undefined && !("forYou" in instance && instance.forYou === true)
+}
+
+export const HomeTabs = ({ current }: { readonly current: "/" | "/for-you" }): ReactNode => {
+  const words = useWords()
+  const texts = useTexts("forYou", forYou)
+  const tab = (path: string, label: string) => (
+    <a href={path} aria-current={path === current ? "page" : undefined}>{label}</a>
+  )
+  return !useIsOff() && (
+    <nav className="tabs" aria-label={words.home}>
+      {tab("/", texts.chronological)}
+      {tab("/for-you", texts.title)}
+    </nav>
+  )
+}
