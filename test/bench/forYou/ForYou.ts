@@ -10,7 +10,7 @@ import * as Replay from "./Replay.ts"
 import * as Report from "./Report.ts"
 import * as Scale from "./Scale.ts"
 
-const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 1_000 }
+const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 2_000 }
 
 const runReplay = Effect.fnUntraced(function*(options: BenchOptions) {
   const file = options.more.get("events")

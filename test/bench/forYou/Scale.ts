@@ -10,6 +10,7 @@ import * as Histogram from "../harness/Histogram.ts"
 import { microsOf, processCpu, type Watched } from "../harness/ProcessCpu.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"
 import { paced } from "../load/Paced.ts"
+import { profiled } from "../memory/Probing.ts"
 import * as Data from "./Data.ts"
 import * as Search from "./Search.ts"
 
@@ -39,6 +40,7 @@ export interface Load {
   readonly failed: number
   /** CPU time of a request in all processes, in microseconds. */
   readonly micros: number
+  readonly byProcess: Readonly<Record<string, number>>
 }
 
 const run = Effect.fnUntraced(
@@ -67,13 +69,14 @@ const run = Effect.fnUntraced(
         return true
       }
     })
-    const micros = Object.values(microsOf(before, yield* processCpu(watched), answered + failed))
+    const byProcess = microsOf(before, yield* processCpu(watched), answered + failed)
     for (const connection of open) connection.close()
     const load: Load = {
       latency: Histogram.summary(histogram),
       answered,
       failed: failed + unsent,
-      micros: micros.reduce((sum, one) => sum + one, 0)
+      micros: Object.values(byProcess).reduce((sum, one) => sum + one, 0),
+      byProcess
     }
     return load
   }
@@ -143,7 +146,11 @@ export const measure = Effect.fnUntraced(
 
         yield* say("reading first pages")
         yield* Effect.forEach(readers, (reader) => readOnce(port, reader), { concurrency: 2 })
-        const firstPages = yield* run(target, rate, seconds, () => ["GET", path])
+        const reading = run(target, rate, seconds, () => ["GET", path])
+        const pids = [...runners, front].map(({ pid }) => pid)
+        const firstPages = yield* options.isProfiled
+          ? profiled(pids, cluster.probeFolder, "for-you", options.out, reading)
+          : reading
         const home = { off: homeOff, on: yield* readHome() }
 
         yield* say("liking")

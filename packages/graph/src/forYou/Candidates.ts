@@ -6,6 +6,7 @@ import * as Score from "@rookery/domain/forYou/Score"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as ScoreTable from "../ScoreTable.ts"
 import type { EngagementLog } from "./EngagementLog.ts"
+import * as Tally from "./Tally.ts"
 
 export interface Question {
   readonly reader: number
@@ -25,7 +26,7 @@ export interface Found {
   readonly similarity: number
 }
 
-/** Together these limit a search to 20,000 engagements of other people. */
+/** Together these limit a search to 15,000 engagements of other people. */
 export const bounds = {
   followees: 2_000,
   /** Engagements of all followees together, and of one. */
@@ -39,6 +40,8 @@ export const bounds = {
   people: 100,
   ofPerson: 50,
   popular: 200,
+  /** Of more, the last ones count. */
+  excluded: 3_000,
   /** Posts in the result, besides the offered ones. */
   results: 200
 } as const
@@ -61,8 +64,6 @@ export interface Candidates {
 export const seedsFrom = (recent: ReadonlyArray<bigint>, liked: ReadonlyArray<bigint>): ReadonlyArray<bigint> =>
   [...new Set([...recent, ...liked.slice(0, bounds.seeds)])].slice(0, bounds.seeds)
 
-type Table = ScoreTable.ScoreTable
-
 const never = (): boolean => false
 
 const mostPopular = ({ posts }: EngagementLog): ReadonlyArray<bigint> => {
@@ -81,85 +82,95 @@ const mostPopular = ({ posts }: EngagementLog): ReadonlyArray<bigint> => {
 
 export const make = (log: EngagementLog, { weights }: Score.Settings): Candidates => {
   const { posts } = log
-  const tables = Array.from({ length: 5 }, ScoreTable.make)
-  const [overlaps, byFollowees, bySimilar, named, totals] = tables as [Table, Table, Table, Table, Table]
+  const overlaps = ScoreTable.make()
+  const tally = Tally.make()
   let popular = { ids: [] as ReadonlyArray<bigint>, at: -Infinity }
 
   const slotsOf = (ids: ReadonlyArray<bigint>): Array<number> =>
     ids.map((id) => posts.slotOf(Snowflake.low(id), Snowflake.high(id))).filter((slot) => slot !== -1)
 
-  const followeesEngaged = (followees: ArrayLike<number>, touched: Set<number>): void => {
+  const followeesEngaged = (followees: ArrayLike<number>): void => {
     const each = Math.min(bounds.ofFollowee, Math.floor(bounds.ofFollowees / followees.length))
     for (let i = 0; i < followees.length; i++) {
-      log.ofAccount(followees[i]!, each, (slot, left, kind) => {
-        byFollowees.add(slot, kind * left)
-        if (named.get(slot) === 0) named.add(slot, followees[i]! * 4 + kind)
-        touched.add(slot)
-      })
+      const { kind, left, length, other } = log.ofAccount(followees[i]!, each)
+      for (let at = 0; at < length; at++) {
+        const row = tally.rowOf(other[at]!)
+        tally.followees[row]! += kind[at]! * left[at]!
+        tally.followee[row] = followees[i]!
+        tally.kind[row] = kind[at]!
+      }
     }
   }
 
   /** A post that few people engaged with says more about a taste than one that everybody likes. */
-  const findSimilarPeople = ({ reader, seeds }: Question): ReadonlyArray<number> => {
-    const slots = slotsOf(seeds)
-    for (const seed of slots) {
+  const findSimilarPeople = (reader: number, seeds: ReadonlyArray<number>): ReadonlyArray<number> => {
+    for (const seed of seeds) {
       const rarity = 1 / Math.log2(2 + posts.countOf(seed))
-      log.ofPost(seed, Math.floor(bounds.ofSeeds / slots.length), (person, _left, _kind, isEstablished) => {
-        if (isEstablished && person !== reader) overlaps.add(person, rarity)
-      })
+      const { isEstablished, length, other } = log.ofPost(seed, Math.floor(bounds.ofSeeds / seeds.length))
+      for (let at = 0; at < length; at++) {
+        if (isEstablished[at] === 1 && other[at] !== reader) overlaps.add(other[at]!, rarity)
+      }
     }
     return overlaps.best(bounds.people, never)
   }
 
   /** Similarity is the cube of the cosine, so that the few most similar people lead. Returns its sum. */
-  const similarLikes = (people: ReadonlyArray<number>, touched: Set<number>): number => {
+  const similarLikes = (people: ReadonlyArray<number>): number => {
     let sum = 0
     for (const person of people) {
-      const similarity = (overlaps.get(person) / Math.sqrt(log.ofAccount(person, bounds.ofPerson, never))) ** 3
+      const { isEstablished, left, length, other } = log.ofAccount(person, bounds.ofPerson)
+      if (length === 0) continue
+      const similarity = (overlaps.get(person) / Math.sqrt(length)) ** 3
       sum += similarity
-      log.ofAccount(person, bounds.ofPerson, (slot, left, _kind, isEstablished) => {
-        if (!isEstablished) return
-        bySimilar.add(slot, similarity * left)
-        touched.add(slot)
-      })
+      for (let at = 0; at < length; at++) {
+        if (isEstablished[at] === 1) tally.similar[tally.rowOf(other[at]!)]! += similarity * left[at]!
+      }
     }
     return sum
   }
 
-  const engagedOf = (slot: number): Score.Engaged => ({
-    id: posts.idOf(slot),
-    followees: byFollowees.get(slot),
-    similar: bySimilar.get(slot),
-    popular: posts.popularityOf(slot),
-    count: posts.countOf(slot),
-    followee: Math.floor(named.get(slot) / 4),
-    kind: named.get(slot) % 4
+  /** The score of each row, as far as this runner knows it. */
+  const estimates = (similarity: number): Float64Array => {
+    const scores = new Float64Array(tally.size())
+    for (let row = 0; row < scores.length; row++) {
+      const slot = tally.slot[row]!
+      let score = weights.similar_likes * Math.sqrt(tally.similar[row]! / (similarity + priorSimilarity))
+      if (tally.followee[row] !== 0) score += weights.followees_engaged * Score.damped(tally.followees[row]!)
+      if (posts.countOf(slot) >= Score.popularMin) score += weights.popular * Score.damped(posts.popularityOf(slot))
+      scores[row] = score
+    }
+    return scores
+  }
+
+  const engagedOf = (row: number): Score.Engaged => ({
+    id: posts.idOf(tally.slot[row]!),
+    followees: tally.followees[row]!,
+    similar: tally.similar[row]!,
+    popular: posts.popularityOf(tally.slot[row]!),
+    count: posts.countOf(tally.slot[row]!),
+    followee: tally.followee[row]!,
+    kind: tally.kind[row]!
   })
 
   return {
     ownOf: (account) => {
-      const slots = new Set<number>()
-      log.ofAccount(account, bounds.own, (slot) => void slots.add(slot))
-      return Array.from(slots, posts.idOf)
+      const { length, other } = log.ofAccount(account, bounds.own)
+      return Array.from(new Set(other.subarray(0, length)), posts.idOf)
     },
     find: (question, now) => {
       log.advance(Math.floor(now / 60_000))
       if (now - popular.at >= popularMillis || posts.end() < fewPosts) popular = { ids: mostPopular(log), at: now }
-      for (const table of tables) table.clear()
-      const touched = new Set(slotsOf(popular.ids))
-      followeesEngaged(question.followees, touched)
-      const similarity = similarLikes(findSimilarPeople(question), touched)
-      const offered = slotsOf(question.offered)
-      for (const slot of [...offered, ...slotsOf(question.excluded), ...slotsOf(question.seeds)]) touched.delete(slot)
-      for (const slot of touched) {
-        totals.add(
-          slot,
-          weights.followees_engaged * Score.damped(byFollowees.get(slot)) +
-            weights.similar_likes * Math.sqrt(bySimilar.get(slot) / (similarity + priorSimilarity)) +
-            weights.popular * Score.damped(posts.popularityOf(slot))
-        )
-      }
-      return { posts: [...offered, ...totals.best(bounds.results, never)].map(engagedOf), similarity }
+      overlaps.clear()
+      tally.clear()
+      const seeds = slotsOf(question.seeds)
+      for (const slot of slotsOf(popular.ids)) tally.rowOf(slot)
+      followeesEngaged(question.followees)
+      const similarity = similarLikes(findSimilarPeople(question.reader, seeds))
+      const scores = estimates(similarity)
+      const offered = slotsOf(question.offered).map(tally.rowOf)
+      const excluded = [...seeds, ...slotsOf(question.excluded.slice(-bounds.excluded))].map(tally.rowOf)
+      for (const row of [...offered, ...excluded]) if (row < scores.length) scores[row] = 0
+      return { posts: [...offered, ...Tally.highest(scores, bounds.results)].map(engagedOf), similarity }
     }
   }
 }

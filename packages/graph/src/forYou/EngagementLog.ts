@@ -23,8 +23,18 @@ export interface Engagement {
   readonly minute: number
 }
 
-/** Gets an engagement's post or account, and the share of it that is left at its age. */
-export type Visit = (other: number, left: number, kind: Kind, isEstablished: boolean) => void
+/** Engagements, newest first. The next read overwrites them. */
+export interface Read {
+  length: number
+  /** The slot of the post, or the account. */
+  readonly other: Uint32Array
+  /** The share of the engagement that is left at its age. */
+  readonly left: Float64Array
+  readonly kind: Uint8Array
+  readonly isEstablished: Uint8Array
+}
+
+const readMax = 8_192
 
 export interface EngagementLog {
   readonly posts: PostTable.PostTable
@@ -33,10 +43,9 @@ export interface EngagementLog {
   readonly remove: (engagement: Pick<Engagement, "account" | "low" | "high" | "kind">) => void
   /** Sets the clock, and forgets what is too old. */
   readonly advance: (minute: number) => void
-  /** Visits the slots of the posts among an account's newest `max` engagements. Returns how many it has read. */
-  readonly ofAccount: (account: number, max: number, visit: Visit) => number
-  /** Visits the accounts among a post's newest `max` engagements. */
-  readonly ofPost: (slot: number, max: number, visit: Visit) => number
+  /** Reads an account's newest `max` engagements. Those that were taken back count for `max`. */
+  readonly ofAccount: (account: number, max: number) => Read
+  readonly ofPost: (slot: number, max: number) => Read
   readonly size: () => number
   readonly bytes: () => number
 }
@@ -125,7 +134,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
 
   const find = ({ account, kind }: Pick<Engagement, "account" | "kind">, slot: number): number => {
     let position = slot === -1 ? -1 : newestOf.get(account, 0)
-    for (let read = 0; position !== -1 && read < searchMax; read++) {
+    for (let step = 0; position !== -1 && step < searchMax; step++) {
       const words = chunks[position >>> chunkBits]!
       const at = offsetOf(position)
       if (words[at + 1]! >>> slotShift === slot && (words[at + 1]! & kindMask) === kind) return position
@@ -163,18 +172,28 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     if (isEstablished) posts.count(slot, 1, kind, now)
   }
 
-  const walk = (from: number, max: number, isOfAccount: boolean, visit: Visit): number => {
-    let read = 0
-    for (let position = from; position !== -1 && read < max; read++) {
+  const read: Read = {
+    length: 0,
+    other: new Uint32Array(readMax),
+    left: new Float64Array(readMax),
+    kind: new Uint8Array(readMax),
+    isEstablished: new Uint8Array(readMax)
+  }
+  const walk = (from: number, max: number, isOfAccount: boolean): Read => {
+    let length = 0
+    for (let position = from, steps = Math.min(max, readMax); position !== -1 && steps > 0; steps--) {
       const words = chunks[position >>> chunkBits]!
       const at = offsetOf(position)
       const word = words[at + 1]!
       if ((word & kindMask) !== 0) {
-        const other = isOfAccount ? word >>> slotShift : words[at]!
-        visit(other, fades[ageAt(words, at)]!, (word & kindMask) as Kind, (word & establishedBit) !== 0)
+        read.other[length] = isOfAccount ? word >>> slotShift : words[at]!
+        read.left[length] = fades[ageAt(words, at)]!
+        read.kind[length] = word & kindMask
+        read.isEstablished[length++] = (word & establishedBit) === 0 ? 0 : 1
       }
       position = follow(position, words[at + (isOfAccount ? 2 : 3)]!)
     }
+    read.length = length
     return read
   }
 
@@ -186,8 +205,8 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
       if (position !== -1) cancel(chunks[position >>> chunkBits]!, offsetOf(position))
     },
     advance,
-    ofAccount: (account, max, visit) => walk(newestOf.get(account, 0), max, true, visit),
-    ofPost: (slot, max, visit) => walk(posts.newestOf(slot), max, false, visit),
+    ofAccount: (account, max) => walk(newestOf.get(account, 0), max, true),
+    ofPost: (slot, max) => walk(posts.newestOf(slot), max, false),
     size: () => size,
     bytes
   }

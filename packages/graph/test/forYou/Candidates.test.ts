@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import * as Candidates from "../../src/forYou/Candidates.ts"
 import * as EngagementLog from "../../src/forYou/EngagementLog.ts"
 import { findPeers } from "../../src/forYou/RecommendationsLive.ts"
+import { highest } from "../../src/forYou/Tally.ts"
 
 const minute = 29_000_000
 const now = minute * 60_000
@@ -50,20 +51,29 @@ describe("the search of recent engagement", () => {
     }
   })
 
-  it("reads at most 20,000 engagements, however many there are", () => {
+  it("reads at most 15,000 engagements, however many there are", () => {
     const log = logOf(range(2, 2_000).flatMap((account) => range(1, 100).map((post) => [account, post] as const)))
     let read = 0
     const counting = (walk: typeof log.ofPost): typeof walk => (...args) => {
-      const count = walk(...args)
-      read += count
-      return count
+      const found = walk(...args)
+      read += found.length
+      return found
     }
     const question = {
       followees: range(2, Candidates.bounds.followees),
       seeds: range(1, Candidates.bounds.seeds).map(BigInt)
     }
     find({ ...log, ofAccount: counting(log.ofAccount), ofPost: counting(log.ofPost) }, question)
-    assert.strictEqual(read, 20_000)
+    assert.strictEqual(read, 15_000)
+  })
+
+  it("selects the highest scores as sorting does", () => {
+    const random = Seeded.make(1)
+    for (const length of [0, 10, 5_000]) {
+      const scores = Float64Array.from({ length }, () => random.chance(0.2) ? 0 : random.next())
+      const sorted = range(0, length).filter((i) => scores[i]! > 0).sort((a, b) => scores[b]! - scores[a]!)
+      assert.sameMembers(highest(scores, 200), sorted.slice(0, 200))
+    }
   })
 
   it("asks one shard of each other runner, and gives up on silent ones", () => {

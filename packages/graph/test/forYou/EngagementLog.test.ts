@@ -38,8 +38,11 @@ describe("the log of engagements", () => {
       }
       if (step % 100 !== 0) continue
 
-      const ofAccount: Array<unknown> = []
-      log.ofAccount(one.account, Infinity, (slot, ...rest) => ofAccount.unshift([log.posts.idOf(slot), ...rest]))
+      const { isEstablished, kind, left, length, other } = log.ofAccount(one.account, Infinity)
+      const ofAccount = Array.from(
+        { length },
+        (_, i) => [log.posts.idOf(other[i]!), left[i], kind[i], isEstablished[i] === 1]
+      ).reverse()
       assert.deepStrictEqual(
         ofAccount,
         model.filter(({ account }) => account === one.account).map((e) => [
@@ -51,8 +54,8 @@ describe("the log of engagements", () => {
       )
       const { low } = random.pick(model)
       const slot = log.posts.slotOf(low, 7)
-      const ofPost: Array<number> = []
-      log.ofPost(slot, Infinity, (account) => ofPost.unshift(account))
+      const read = log.ofPost(slot, Infinity)
+      const ofPost = [...read.other.subarray(0, read.length)].reverse()
       const expected = model.filter((e) => e.low === low)
       const counted = expected.filter((e) => e.isEstablished)
       assert.deepStrictEqual([ofPost, log.posts.countOf(slot)], [expected.map((e) => e.account), counted.length])

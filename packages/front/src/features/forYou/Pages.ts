@@ -31,6 +31,9 @@ export interface Page {
 /** A reader gets the popular list if their own takes longer. */
 const rankMillisMax = 3_000
 
+/** Posts that are read beyond a page, since a few may be hidden by now. */
+const spare = 5
+
 const badCursor = invalid("Validation failed: cursor must come from the Link header of the page before")
 const listGone = new ApiError({ status: 410, error: "This list has expired. Start again without a cursor" })
 
@@ -46,12 +49,15 @@ const popularPage = (deps: Needs, reader: Reader.Reader, ids: ReadonlyArray<bigi
     }
   })
 
-/** Returns a page from `offset` on, and the offset of the next one. It reads to the end, to know if there is one. */
+/** Returns a page from `offset` on, and looks one post further to know whether the list goes on. */
 const cut = Effect.fnUntraced(
   function*(deps: Needs, reader: Reader.Reader, list: ReadonlyArray<Entries.Entry>, offset: number, limit: number) {
-    const rest = new Map(list.slice(offset).map((entry) => [entry.id, entry]))
-    const items = yield* Reader.admitted(deps, reader, [...rest.keys()])
-    const all = yield* Entries.reveal(deps, reader, items.map((item) => [item, rest.get(item.rendered.id)!]))
+    const all: Array<Entries.Revealed> = []
+    for (let from = offset; from < list.length && all.length <= limit; from += limit + spare) {
+      const part = new Map(list.slice(from, from + limit + spare).map((entry) => [entry.id, entry]))
+      const items = yield* Reader.admitted(deps, reader, [...part.keys()])
+      all.push(...yield* Entries.reveal(deps, reader, items.map((item) => [item, part.get(item.rendered.id)!])))
+    }
     const shown = all.slice(0, limit)
     const reasonOf = (one: Entries.Revealed) =>
       Entries.sourceJson(one, Score.strongestFirst(one.signals, deps.scoring)[0]!)
