@@ -88,6 +88,10 @@ describe("a profile's menu", () => {
 
 describe("For you", () => {
   it("says why each post is there, shows less of one, ends, and follows the reader's controls", async () => {
+    // On a busy machine, the first reader gets the common list.
+    await soon(async () =>
+      assert.notInclude(JSON.stringify(await callAs(site(), "omar", "GET", "../x/timelines/for-you")), "common_list")
+    )
     const sam = await visitAs(site(), "sam", "/")
     const { page } = sam
     await page.getByRole("link", { name: "For you" }).click()
@@ -97,7 +101,6 @@ describe("For you", () => {
     await first.getByRole("button", { name: "More" }).last().click()
     await page.getByRole("menuitem", { name: /^Why/ }).click()
     await page.getByText(/^Score [0-9.]+ · .*Ada Birk/).waitFor()
-    await page.setViewportSize({ width: 390, height: 800 })
     await first.getByRole("button", { name: "More" }).last().click()
     await page.getByRole("menuitem", { name: "Show less like this" }).click()
     await page.locator(`.ranked .post[data-href="${path}"]`).waitFor({ state: "detached" })

@@ -1,7 +1,8 @@
 /** Fills a database with accounts, posts and two days of likes. Only the readers follow anybody. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { int8s } from "@rookery/store/db/Statement"
-import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
+import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
+import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { say } from "../cluster/BenchCluster.ts"
@@ -20,8 +21,9 @@ export interface Person {
   readonly token: string
 }
 
-export const postsPerAccount = 3
-export const follows = { followsMin: 100, followsMax: 400 }
+const postsPerAccount = 3
+const followsMin = 100
+const followsMax = 400
 
 /** The likes end now, and none expires during the bench. */
 const spanMillis = 47 * 3_600_000
@@ -32,15 +34,19 @@ const topics = 50
 /** Readers are spread evenly over all accounts, from the busiest to the quietest. */
 const readerEvery = ({ accounts, readers }: Size): number => Math.max(1, Math.floor(accounts / readers))
 
-const graphOf = (size: Size, seed: number): GraphGenerator.FollowGraph => {
-  const whole = GraphGenerator.socialGraph({ accounts: size.accounts, ...follows, seed })
-  const starts = new Uint32Array(size.accounts + 1)
+/** Readers prefer the accounts that like most. */
+const graphOf = (size: Size, seed: number): FollowGraph => {
+  const { accounts } = size
+  const random = Seeded.make(seed)
+  const starts = new Uint32Array(accounts + 1)
   const followees: Array<number> = []
-  for (let i = 0; i < size.accounts; i++) {
-    if (i % readerEvery(size) === 0) followees.push(...whole.followees.subarray(whole.starts[i], whole.starts[i + 1]))
-    starts[i + 1] = followees.length
+  for (let i = 0; i < accounts; i++) {
+    const length = i % readerEvery(size) === 0 ? followsMin + random.int(followsMax - followsMin) : 0
+    const drawn = new Set(Array.from({ length }, () => Math.floor(random.next() ** 2 * accounts)))
+    drawn.delete(i)
+    starts[i + 1] = followees.push(...drawn)
   }
-  return { ...whole, starts, followees: Uint32Array.from(followees) }
+  return { accounts, starts, followees: Uint32Array.from(followees) }
 }
 
 /**

@@ -51,6 +51,8 @@ export class ForYouStore extends Context.Service<ForYouStore, {
    * younger than `newAccountMillis`, unless the server itself is less than twice as old.
    */
   readonly newest: (newAccountMillis: number) => Effect.Effect<ReadonlyArray<bigint>, StoreError>
+  /** The newest posts that moderators have rejected as trends. */
+  readonly rejected: Effect.Effect<ReadonlyArray<bigint>, StoreError>
   /** Returns those posts that enough accounts above that age liked or reposted, most of them first. */
   readonly backedByEstablished: (
     postIds: ReadonlyArray<bigint>,

@@ -25,6 +25,8 @@ const newestPerAuthor = 3
 /** Likes, and reposts, of one post that `backedByEstablished` reads. */
 const backersMax = 500
 
+const rejectedMax = 2_000
+
 const idBefore = (millis: number): bigint => Snowflake.floorAt(Date.now() - millis)
 
 const idsOf = (rows: ReadonlyArray<{ readonly id: bigint }>): ReadonlyArray<bigint> => rows.map(({ id }) => id)
@@ -135,6 +137,9 @@ const backedByEstablished = (
       ) e WHERE account < ${idBefore(newAccountMillis)}
     ) e WHERE backers >= ${popularMin} ORDER BY backers DESC, p.id DESC`
 
+const rejected = (sql: SqlClient.SqlClient) => sql<{ id: bigint }>`
+    SELECT key::bigint AS id FROM trend_reviews WHERE kind = 'status' AND NOT approved ORDER BY 1 DESC LIMIT ${rejectedMax}`
+
 /** Deletes the lists of earlier days. Returns their number. */
 export const sweepLists = (sql: SqlClient.SqlClient, limit: number): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
@@ -164,6 +169,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): ForYouStore["Service"
   lists: (reader, id) => operation("ForYouStore.lists", lists(sql, reader, id)),
   markSeen: (reader, postIds) => operation("ForYouStore.markSeen", Effect.asVoid(markSeen(sql, reader, postIds))),
   newest: (millis) => heavyRead(sql, "ForYouStore.newest", Effect.map(newest(sql, millis), idsOf)),
+  rejected: operation("ForYouStore.rejected", Effect.map(rejected(sql), idsOf)),
   backedByEstablished: (postIds, millis) =>
     heavyRead(sql, "ForYouStore.backedByEstablished", Effect.map(backedByEstablished(sql, postIds, millis), idsOf))
 }))

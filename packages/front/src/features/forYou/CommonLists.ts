@@ -10,6 +10,8 @@ export interface CommonLists {
   readonly newest: Effect.Effect<ReadonlyArray<bigint>, StoreError>
   /** The trends that established accounts back, and then the newest posts. */
   readonly popular: Effect.Effect<ReadonlyArray<bigint>, StoreError>
+  /** Posts that moderators have rejected as trends. */
+  readonly rejected: Effect.Effect<ReadonlyArray<bigint>, StoreError>
 }
 
 /** The link to the next page names all remaining posts, so the list must stay short. */
@@ -37,5 +39,5 @@ export const make = (needs: Needs): Effect.Effect<CommonLists> =>
         newest,
         (trends, others) => [...new Set([...trends, ...others])].slice(0, popularMax)
       ))
-    return { newest, popular }
+    return { newest, popular, rejected: yield* shared("for-you-rejected", () => forYou.rejected) }
   })

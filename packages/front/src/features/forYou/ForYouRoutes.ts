@@ -13,7 +13,7 @@ import * as Explanation from "./Explanation.ts"
 import * as Pages from "./Pages.ts"
 import * as Reader from "./Reader.ts"
 
-type Needs = Pages.Needs & Pick<Deps, "reader" | "settings">
+type Needs = Pages.Needs & Pick<Deps, "reader">
 
 const path = "/api/x/timelines/for-you"
 

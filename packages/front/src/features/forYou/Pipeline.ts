@@ -11,13 +11,12 @@ import type { ApiError } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
 import * as ViewerContext from "../../read/ViewerContext.ts"
+import { optionsOf } from "../../Settings.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
-import type { CommonLists } from "./CommonLists.ts"
 import type { Entry } from "./Entries.ts"
 import * as Reader from "./Reader.ts"
 
-export interface Needs extends Reader.Needs, Pick<Deps, "calls" | "skeleton"> {
-  readonly commonLists: CommonLists
+export interface Needs extends Reader.Needs, Pick<Deps, "calls" | "settings" | "skeleton"> {
   readonly scoring: Score.Settings
   readonly searchAndTrends: SearchAndTrends
 }
@@ -119,6 +118,8 @@ const offersOf = (reader: Reader.Reader, { offers }: Candidate, item: Hydrated):
 export const score = (deps: Needs, reader: Reader.Reader, candidate: Candidate, item: Hydrated): Entry => {
   const { engaged, id } = candidate
   const signals = Score.signalsOf(offersOf(reader, candidate, item), engaged, ageOf(reader, id), deps.scoring)
+  // Otherwise popular posts would reach strangers without the review that trends need.
+  if (optionsOf(deps.settings).trends_need_review && Reader.isStranger(reader, item)) delete signals.popular
   const factor = Controls.factorOf(reader.showLess, item.author.row.id, item.rendered.tags)
   return { id, signals, factor, followee: engaged?.followee ?? 0, kind: engaged?.kind ?? 0 }
 }

@@ -12,8 +12,10 @@ import * as Rules from "../../read/Rules.ts"
 import * as ViewerContext from "../../read/ViewerContext.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { CommonLists } from "./CommonLists.ts"
 
 export interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration"> {
+  readonly commonLists: CommonLists
   readonly forYou: ForYouStore["Service"]
 }
 
@@ -22,6 +24,7 @@ export interface Reader extends Choices {
   /** Has no blocks and mutes if there are too many to cache. The last step of each page applies those. */
   readonly bits: ViewerContext.Bits
   readonly follows: (account: AccountId) => boolean
+  readonly rejected: ReadonlySet<bigint>
   readonly now: number
 }
 
@@ -32,9 +35,17 @@ export const load = (deps: Needs, me: Account): Effect.Effect<Reader, StoreError
     Effect.all([
       WithoutDatabase.orElse(deps.forYou.choices(me.id), noChoices),
       deps.blocksAndMutes.of(me, () => []),
-      WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false)
+      WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false),
+      deps.commonLists.rejected
     ], { concurrency: "unbounded" }),
-    ([choices, bits, follows]) => ({ ...choices, me, bits, follows, now: Date.now() })
+    ([choices, bits, follows, rejected]) => ({
+      ...choices,
+      me,
+      bits,
+      follows,
+      rejected: new Set(rejected),
+      now: Date.now()
+    })
   )
 
 /** Why a post is not recommended, although the reader may see it. `not_offered` does not say what moderators did. */
@@ -63,7 +74,8 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   if (!Controls.wantsLanguage(reader.controls, language)) return "language"
   if (ViewerContext.isInExclusiveList(reader.bits.get(row.no) ?? 0)) return "exclusive_list"
   if (reader.follows(row.id)) return rendered.visibility === "direct" ? "not_offered" : undefined
-  const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true
+  const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true ||
+    reader.rejected.has(rendered.id)
   if (rendered.visibility !== "public" || !row.discoverable || isModerated) return "not_offered"
   if (!isStranger(reader, item)) return undefined
   if (reader.controls.strangers === 0) return "strangers_off"

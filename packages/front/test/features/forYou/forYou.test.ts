@@ -129,8 +129,15 @@ describe("For you", () => {
           )
           const unlisted = yield* client.post(good, "hush", { visibility: "unlisted" })
           const warned = yield* client.post(good, "the end", { spoiler_text: "a film" })
-          for (const post of [...posts, unlisted, warned]) yield* act("favourite", post, one, two)
+          const rejected = yield* client.post(good, "no trend")
+          for (const post of [...posts, unlisted, warned, rejected]) yield* act("favourite", post, one, two)
           yield* computeTrends
+          yield* hasSources(me, posts[2], ["popular", "small_account"])
+          yield* client.ok("POST", `/api/v1/admin/trends/statuses/${rejected.id}/reject`, { token: moderator.token })
+          const sql = yield* SqlClient.SqlClient
+          yield* sql`INSERT INTO server_options VALUES ('trends_need_review', 'true')`
+          yield* hasSources(me, posts[2], ["small_account"])
+          yield* sql`DELETE FROM server_options`
           yield* hasSources(me, posts[2], ["popular", "small_account"])
           yield* profile(quiet, { discoverable: false })
           yield* client.ok("POST", `/api/v1/admin/accounts/${limited.id}/action`, {
