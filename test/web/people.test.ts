@@ -254,7 +254,8 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
     "reports/:id": `reports/${report["id"]}`,
     "people/:id": `people/${kenji}`
   }
-  const sections = await namesIn("settings/Sections.ts", /\{\s+name: "([\w-]+)"/g)
+  // Those of the staff have a fifth line, and owner.test.ts checks them.
+  const sections = await namesIn("settings/Sections.ts", /name: "([\w-]+)",\n.*\n.*\n.*\n {2}\}/g)
   const paths = (await namesIn("Routes.ts", /"(\/[^"]*)",\s+\(\) => import/g))
     .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
     .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))

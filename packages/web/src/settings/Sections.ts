@@ -91,31 +91,10 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../sanctions/OwnSanctions.tsx"))
   },
   {
-    name: "roles",
-    title: (words) => textsOf(words, "sanctions", sanctions).staff,
-    hint: (words) => textsOf(words, "sanctions", sanctions).staffHint,
-    Content: lazy(() => import("../sanctions/StaffSection.tsx")),
-    may: isAdmin
-  },
-  {
     name: "invitations",
     title: (words) => signUpTexts(words).invitations.title,
     hint: (words) => signUpTexts(words).invitations.hint,
     Content: lazy(() => import("../signUp/InvitationsSection.tsx"))
-  },
-  {
-    name: "trends",
-    title: (words) => textsOf(words, "insights", insights).trends,
-    hint: (words) => textsOf(words, "insights", insights).trendsHint,
-    Content: lazy(() => import("../insights/TrendsSection.tsx")),
-    may: isModerator
-  },
-  {
-    name: "charts",
-    title: (words) => textsOf(words, "insights", insights).charts,
-    hint: (words) => textsOf(words, "insights", insights).chartsHint,
-    Content: lazy(() => import("../insights/ChartsSection.tsx")),
-    may: isAdmin
   },
   {
     name: "server",
@@ -160,20 +139,6 @@ export const sections: ReadonlyArray<Section> = [
     may: isAdmin
   },
   {
-    name: "log-in",
-    title: (words) => textsOf(words, "secondFactor", secondFactor).logIn,
-    hint: (words) => textsOf(words, "secondFactor", secondFactor).logInHint,
-    Content: lazy(() => import("../logIn/LogInSection.tsx")),
-    may: isOwner
-  },
-  {
-    name: "keywords",
-    title: (words) => words.moderation.keywords,
-    hint: (words) => words.moderation.keywordsHint,
-    Content: lazy(() => import("../reports/KeywordSection.tsx")),
-    may: isModerator
-  },
-  {
     name: "sign-up",
     title: (words) => signUpTexts(words).mode.title,
     hint: (words) => signUpTexts(words).mode.hint,
@@ -192,6 +157,41 @@ export const sections: ReadonlyArray<Section> = [
     title: (words) => signUpTexts(words).blocks.title,
     hint: (words) => signUpTexts(words).blocks.hint,
     Content: lazy(() => import("../signUp/BlocksSection.tsx")),
+    may: isAdmin
+  },
+  {
+    name: "log-in",
+    title: (words) => textsOf(words, "secondFactor", secondFactor).logIn,
+    hint: (words) => textsOf(words, "secondFactor", secondFactor).logInHint,
+    Content: lazy(() => import("../logIn/LogInSection.tsx")),
+    may: isOwner
+  },
+  {
+    name: "roles",
+    title: (words) => textsOf(words, "sanctions", sanctions).staff,
+    hint: (words) => textsOf(words, "sanctions", sanctions).staffHint,
+    Content: lazy(() => import("../sanctions/StaffSection.tsx")),
+    may: isAdmin
+  },
+  {
+    name: "keywords",
+    title: (words) => words.moderation.keywords,
+    hint: (words) => words.moderation.keywordsHint,
+    Content: lazy(() => import("../reports/KeywordSection.tsx")),
+    may: isModerator
+  },
+  {
+    name: "trends",
+    title: (words) => textsOf(words, "insights", insights).trends,
+    hint: (words) => textsOf(words, "insights", insights).trendsHint,
+    Content: lazy(() => import("../insights/TrendsSection.tsx")),
+    may: isModerator
+  },
+  {
+    name: "charts",
+    title: (words) => textsOf(words, "insights", insights).charts,
+    hint: (words) => textsOf(words, "insights", insights).chartsHint,
+    Content: lazy(() => import("../insights/ChartsSection.tsx")),
     may: isAdmin
   }
 ]

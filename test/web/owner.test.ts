@@ -1,0 +1,184 @@
+/** The first day of a closed community on an empty server, for its owner, a moderator and a member. */
+import { assert, inject, it } from "@effect/vitest"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { Effect } from "effect"
+import type { Page } from "playwright-core"
+import sharp from "sharp"
+import { startOne } from "../cluster/One.ts"
+import * as Program from "../cluster/Program.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { logIn, startTestBrowser } from "./Browser.ts"
+import { addPasskey, byName } from "./Passkeys.ts"
+import { password } from "./Seed.ts"
+import { postWith, type Site, soon, until, visit } from "./Site.ts"
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last()
+
+const openSection = async (page: Page, name: RegExp): Promise<void> => {
+  await page.getByRole("navigation").getByRole("link", { name: "Settings" }).click()
+  await page.getByRole("main").getByRole("link", { name }).click()
+}
+
+/** Opens the path of a printed or copied link, and fills in the new account. */
+const begin = async (site: Site, link: string, name: string): Promise<Page> => {
+  const { pathname, search } = new URL(link)
+  const { page } = await visit(site, pathname + search, { serviceWorkers: "block" })
+  await page.getByLabel("Username").fill(name)
+  await page.getByLabel("E-mail address").fill(`${name}@rookery.example`)
+  await page.getByLabel("Password").fill(password)
+  return page
+}
+
+const join = async (site: Site, invitation: string, name: string): Promise<Page> => {
+  const page = await begin(site, invitation, name)
+  await page.getByText("No advertising").waitFor()
+  await page.getByRole("checkbox").check()
+  await button(page, "Create account").click()
+  await button(page, "Skip").click()
+  return page
+}
+
+const fromMenu = async (page: Page, text: string, item: string): Promise<void> => {
+  await postWith(page, text).getByRole("button", { name: "More" }).click()
+  await page.getByRole("menuitem", { name: item, exact: true }).click()
+}
+
+/** Returns the owner's page, and an invitation for two. */
+const found = async (site: Site, setupLink: string) => {
+  const page = await begin(site, setupLink, "pat")
+  await page.getByLabel("Name of the server").fill("Rook School")
+  await page.getByLabel("Contact address").fill("office@rookery.example")
+  await button(page, "Finish set-up").click()
+  await button(page, "Skip").click()
+  await openSection(page, /^Rules/)
+  await page.getByLabel("Rule", { exact: true }).fill("No advertising")
+  await button(page, "Add rule").click()
+  await page.getByRole("listitem").getByText("No advertising").waitFor()
+  await openSection(page, /^Sign-up Who/)
+  await page.getByRole("radio", { name: /^By invitation/ }).click()
+  await page.getByRole("radio", { name: /^By invitation/, checked: true }).waitFor()
+  await openSection(page, /^Server/)
+  await page.getByRole("checkbox", { name: /^Members only/ }).click()
+  await page.getByRole("checkbox", { name: /^Members only/, checked: true }).waitFor()
+  await openSection(page, /^Invitations/)
+  await page.getByLabel("Number of uses").fill("2")
+  await button(page, "Create link").click()
+  return { owner: page, invitation: await page.getByText("/invite/").innerText() }
+}
+
+/** Visitors, chat programs and feed readers learn nothing about the post, not even whether it exists. */
+const assertClosed = async (site: Site, postPath: string): Promise<void> => {
+  const read = async (path: string) => {
+    const answer = await fetch(site.url + path, { headers: { accept: "text/html" } })
+    return { status: answer.status, text: await answer.text() }
+  }
+  for (const path of ["/", "/explore", "/public", "/search?q=Cheap", "/tags/sale", "/@sam", postPath, "/@nobody/1"]) {
+    const { status, text } = await read(path)
+    assert.deepStrictEqual(
+      [status, text.includes("for members only"), text.includes("seeds")],
+      [200, true, false],
+      path
+    )
+  }
+  for (const path of ["/@sam.rss", "/tags/sale.rss"]) assert.strictEqual((await read(path)).status, 404)
+}
+
+const firstDay = async (site: Site, setupLink: string): Promise<void> => {
+  const { invitation, owner } = await found(site, setupLink)
+  await join(site, invitation, "mona")
+  await openSection(owner, /^Roles/)
+  await owner.getByLabel("Username").fill("mona")
+  await button(owner, "Set role").click()
+  await owner.locator(".person", { hasText: "@mona" }).getByText("Moderator").waitFor()
+
+  const sam = await join(site, invitation, "sam")
+  for (const path of [new URL(invitation).pathname, "/sign-up"]) {
+    assert.notInclude(await (await fetch(site.url + path)).text(), 'name="username"', path)
+  }
+  await addPasskey(sam)
+  await sam.goto("/write")
+  await sam.getByLabel("Text of the post").fill("Cheap seeds #sale")
+  const buffer = await sharp({ create: { width: 60, height: 40, channels: 3, background: "teal" } }).png().toBuffer()
+  await sam.getByRole("dialog").locator("input[type=file]").setInputFiles({
+    name: "a.png",
+    mimeType: "image/png",
+    buffer
+  })
+  await sam.getByRole("dialog").locator("img[src^='blob:'], img[src*='/media/']").first().waitFor()
+  const published = sam.waitForResponse((answer) => answer.url().endsWith("/api/v1/statuses"))
+  await button(sam, "Post").click()
+  const postPath = `/@sam/${(await (await published).json()).id}`
+  await assertClosed(site, postPath)
+
+  await owner.goto(postPath)
+  await until(owner, "document.querySelector('main img[src*=\"signature=\"]')?.naturalWidth > 0")
+  await fromMenu(owner, "Cheap seeds", "Report sam")
+  await owner.getByRole("radio", { name: "It breaks the server’s rules" }).check()
+  await owner.getByRole("checkbox", { name: "No advertising" }).check()
+  await button(owner, "Next").click()
+  await button(owner, "Next").click()
+  await button(owner, "Send report").click()
+  await owner.getByText("A moderator will review your report").waitFor()
+  await sam.goto(postPath)
+  await fromMenu(sam, "Cheap seeds", "Delete")
+  await button(sam, "Delete").click()
+  await sam.getByText("Deleted", { exact: true }).waitFor()
+
+  // A link to a page leads visitors through the log-in to that page.
+  const { page: mona, problems } = await visit(site, "/explore", { serviceWorkers: "block" })
+  await mona.getByRole("main").getByRole("link", { name: "Log in" }).click()
+  await logIn(mona, "mona")
+  await mona.locator(".menu").getByLabel("1 open report").waitFor()
+  await mona.getByRole("navigation").getByRole("link", { name: "Notifications" }).click()
+  await mona.getByRole("link", { name: /New report about/ }).click()
+  await mona.locator(".kept", { hasText: "Cheap seeds" }).getByText("Deleted since").waitFor()
+  await until(mona, "[...document.querySelectorAll('.kept img')].some((picture) => picture.naturalWidth === 60)")
+  await button(mona, "Warn or restrict").click()
+  await mona.getByLabel("Message to the person").fill("Please do not sell here")
+  await button(mona, "Warn").click()
+  await mona.getByText("@sam will be told").waitFor()
+
+  await sam.goto("/notifications")
+  await sam.getByRole("link", { name: /message from the moderators/ }).click()
+  await sam.getByText("Please do not sell here").waitFor()
+  await sam.getByText("No advertising").waitFor()
+  await sam.getByLabel("Why should this be lifted?").fill("They are for the school garden")
+  await button(sam, "Send appeal").click()
+  await sam.getByText("The appeal is waiting").waitFor()
+  await mona.goto("/moderation?show=appeals")
+  await mona.getByText("They are for the school garden").waitFor()
+  assert.deepStrictEqual(problems, [])
+
+  await owner.goto("/moderation?show=log")
+  for (const entry of ['sign_up = "invitation"', "members_only = true", "@mona warned"]) {
+    await owner.getByText(entry).waitFor()
+  }
+  await owner.goto("/settings/charts")
+  await owner.getByRole("figure", { name: "Members" }).getByText("3", { exact: true }).waitFor()
+
+  // people.test.ts checks the sections of members.
+  await owner.goto("/settings")
+  const staffLinks = owner.locator(".settings-group + .settings-list a:visible")
+  await staffLinks.last().waitFor()
+  for (let at = 0; at < await staffLinks.count(); at++) {
+    await staffLinks.nth(at).click()
+    await owner.locator("main :is(.setting, section, form, .state):visible").first().waitFor()
+    await soon(async () => assert.strictEqual(await owner.locator(".skeleton:visible").count(), 0))
+    assert.deepStrictEqual(await seriousProblems(owner), [], owner.url())
+    await owner.goBack()
+    await staffLinks.last().waitFor()
+  }
+}
+
+it.live(
+  "an owner invites people, and a moderator warns one of them on the evidence of a deleted post",
+  () =>
+    Effect.scoped(Effect.gen(function*() {
+      const DATABASE_URL = yield* TestCluster.database(inject("postgresUrl"))
+      const { one, url } = yield* startOne(yield* Program.folder, { DATABASE_URL })
+      const [link] = yield* one.says(/http:\S+\/setup\?key=\S+/)
+      const site = byName({ url, browser: yield* startTestBrowser }) as Site
+      yield* Effect.promise(() => firstDay(site, link))
+    })),
+  240_000
+)
