@@ -16,7 +16,8 @@ CREATE TABLE account_keys (
   key_hash text NOT NULL,
   account bigint NOT NULL,
   purpose text NOT NULL,
-  expires_at timestamp with time zone NOT NULL
+  expires_at timestamp with time zone NOT NULL,
+  email text
 );
 ALTER TABLE account_keys ADD CONSTRAINT account_keys_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE account_keys ADD CONSTRAINT account_keys_pkey PRIMARY KEY (key_hash);
@@ -49,6 +50,14 @@ CREATE TABLE account_removals (
 );
 ALTER TABLE account_removals ADD CONSTRAINT account_removals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE account_removals ADD CONSTRAINT account_removals_pkey PRIMARY KEY (account);
+
+CREATE TABLE account_roles (
+  account bigint NOT NULL,
+  role text NOT NULL
+);
+ALTER TABLE account_roles ADD CONSTRAINT account_roles_pkey PRIMARY KEY (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON account_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+CREATE TRIGGER role_changed AFTER INSERT OR DELETE OR UPDATE ON account_roles FOR EACH ROW EXECUTE FUNCTION role_changed();
 
 CREATE TABLE accounts (
   id bigint NOT NULL,
@@ -83,7 +92,8 @@ CREATE TABLE accounts (
   avatar_description text DEFAULT ''::text NOT NULL,
   header_description text DEFAULT ''::text NOT NULL,
   attribution_domains text[] DEFAULT '{}'::text[] NOT NULL,
-  role text
+  role text,
+  default_quote_policy text
 );
 ALTER TABLE accounts ADD CONSTRAINT accounts_email_taken UNIQUE (email);
 ALTER TABLE accounts ADD CONSTRAINT accounts_no_key UNIQUE (no);
@@ -93,16 +103,32 @@ ALTER TABLE accounts ADD CONSTRAINT accounts_username_taken UNIQUE (username_key
 CREATE INDEX accounts_name_words ON accounts USING gin (name_words) WITH (fastupdate=off);
 CREATE INDEX accounts_not_indexable ON accounts USING btree (id) WHERE NOT indexable;
 CREATE INDEX accounts_owners ON accounts USING btree (id) WHERE role = 'owner'::text;
+CREATE INDEX accounts_staff ON accounts USING btree (id) WHERE admin OR role IS NOT NULL;
 CREATE INDEX accounts_suspended ON accounts USING btree (id DESC) WHERE disabled_at IS NOT NULL;
 CREATE INDEX accounts_unnamed ON accounts USING btree (id) WHERE remote AND NOT gone AND "left"(username_key, 1) = '#'::text;
+CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
+CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
+CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
+CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote) EXECUTE FUNCTION role_stored();
+CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
 CREATE TRIGGER username_retired AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION username_retired();
 CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote) EXECUTE FUNCTION username_taken();
+CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
 
 CREATE TABLE accounts_gone (
   id bigint NOT NULL,
   version bigint NOT NULL
 );
 ALTER TABLE accounts_gone ADD CONSTRAINT accounts_gone_pkey PRIMARY KEY (id);
+
+CREATE TABLE active_days (
+  account bigint NOT NULL,
+  month date NOT NULL,
+  days integer NOT NULL
+) WITH (fillfactor=80);
+ALTER TABLE active_days ADD CONSTRAINT active_days_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE active_days ADD CONSTRAINT active_days_pkey PRIMARY KEY (account, month);
+CREATE INDEX active_days_month ON active_days USING btree (month);
 
 CREATE TABLE activity_progress (
   counted_to bigint NOT NULL
@@ -113,6 +139,45 @@ CREATE TABLE activity_weeks (
   posts bigint NOT NULL
 );
 ALTER TABLE activity_weeks ADD CONSTRAINT activity_weeks_pkey PRIMARY KEY (week);
+
+CREATE TABLE announcement_dismissals (
+  account bigint NOT NULL,
+  announcement bigint NOT NULL
+);
+ALTER TABLE announcement_dismissals ADD CONSTRAINT announcement_dismissals_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE announcement_dismissals ADD CONSTRAINT announcement_dismissals_pkey PRIMARY KEY (account, announcement);
+
+CREATE TABLE announcement_reactions (
+  announcement bigint NOT NULL,
+  account bigint NOT NULL,
+  name text NOT NULL,
+  created_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL
+);
+ALTER TABLE announcement_reactions ADD CONSTRAINT announcement_reactions_pkey PRIMARY KEY (announcement, account, name);
+CREATE INDEX announcement_reactions_account ON announcement_reactions USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcement_reactions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('announcement', 'account', 'name');
+
+CREATE TABLE announcements (
+  id bigint DEFAULT global_id() NOT NULL,
+  text text NOT NULL,
+  starts_at timestamp with time zone,
+  ends_at timestamp with time zone,
+  updated_at timestamp with time zone NOT NULL
+);
+ALTER TABLE announcements ADD CONSTRAINT announcements_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE appeals (
+  sanction bigint NOT NULL,
+  text text NOT NULL,
+  state text DEFAULT 'pending'::text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  decided_by bigint
+);
+ALTER TABLE appeals ADD CONSTRAINT appeals_pkey PRIMARY KEY (sanction);
+CREATE INDEX appeals_by_state ON appeals USING btree (state, sanction);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON appeals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
+CREATE TRIGGER appeal_decided AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state <> 'pending'::text) EXECUTE FUNCTION appeal_decided();
 
 CREATE TABLE authors (
   account bigint NOT NULL,
@@ -157,6 +222,14 @@ CREATE TABLE bookmarks (
 ALTER TABLE bookmarks ADD CONSTRAINT bookmarks_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX bookmarks_list ON bookmarks USING btree (account, id DESC) INCLUDE (post_id);
 
+CREATE TABLE canonical_email_blocks (
+  id bigint DEFAULT global_id() NOT NULL,
+  hash text NOT NULL
+);
+ALTER TABLE canonical_email_blocks ADD CONSTRAINT canonical_email_blocks_pkey PRIMARY KEY (id);
+CREATE INDEX canonical_email_blocks_hash ON canonical_email_blocks USING btree (hash);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON canonical_email_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
 CREATE TABLE cluster_settings (
   name text NOT NULL,
   value text NOT NULL
@@ -198,6 +271,18 @@ ALTER TABLE conversations ADD CONSTRAINT conversations_account_thread_people_key
 ALTER TABLE conversations ADD CONSTRAINT conversations_pkey PRIMARY KEY (id);
 CREATE INDEX conversations_list ON conversations USING btree (account, last_post DESC) WHERE last_post IS NOT NULL;
 
+CREATE TABLE custom_emoji (
+  shortcode text NOT NULL,
+  key text NOT NULL,
+  category text,
+  visible_in_picker boolean NOT NULL,
+  still bytea NOT NULL,
+  animated bytea
+);
+ALTER TABLE custom_emoji ADD CONSTRAINT custom_emoji_pkey PRIMARY KEY (shortcode);
+CREATE INDEX custom_emoji_key ON custom_emoji USING btree (key);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON custom_emoji DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('shortcode');
+
 CREATE TABLE dismissed_suggestions (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -208,6 +293,34 @@ ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_account_f
 ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_pkey PRIMARY KEY (account, target);
 ALTER TABLE dismissed_suggestions ADD CONSTRAINT dismissed_suggestions_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX dismissed_suggestions_of_target ON dismissed_suggestions USING btree (target);
+
+CREATE TABLE documents (
+  kind text NOT NULL,
+  day text NOT NULL,
+  text text NOT NULL,
+  html text NOT NULL,
+  updated_at timestamp with time zone NOT NULL
+);
+ALTER TABLE documents ADD CONSTRAINT documents_pkey PRIMARY KEY (kind, day);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON documents DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'day');
+
+CREATE TABLE email_domain_blocks (
+  id bigint DEFAULT global_id() NOT NULL,
+  domain text NOT NULL,
+  allow_with_approval boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE email_domain_blocks ADD CONSTRAINT email_domain_blocks_pkey PRIMARY KEY (id);
+CREATE INDEX email_domain_blocks_domain ON email_domain_blocks USING btree (domain);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON email_domain_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE email_domain_refusals (
+  block bigint NOT NULL,
+  day date NOT NULL,
+  network text NOT NULL,
+  uses integer DEFAULT 1 NOT NULL
+);
+ALTER TABLE email_domain_refusals ADD CONSTRAINT email_domain_refusals_pkey PRIMARY KEY (block, day, network);
 
 CREATE TABLE endorsements (
   account bigint NOT NULL,
@@ -222,6 +335,15 @@ ALTER TABLE endorsements ADD CONSTRAINT endorsements_pkey PRIMARY KEY (account, 
 ALTER TABLE endorsements ADD CONSTRAINT endorsements_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX endorsements_list ON endorsements USING btree (account, id DESC);
 CREATE INDEX endorsements_of_target ON endorsements USING btree (target);
+
+CREATE TABLE engagements (
+  at bigint DEFAULT ((date_part('epoch'::text, clock_timestamp()) * ('1000000'::numeric)::double precision))::bigint NOT NULL,
+  arrived xid8 DEFAULT pg_current_xact_id() NOT NULL,
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  kind smallint NOT NULL
+);
+CREATE INDEX engagements_time ON engagements USING btree (at);
 
 CREATE TABLE featured_tags (
   account bigint NOT NULL,
@@ -286,6 +408,41 @@ CREATE INDEX follows_of_followee ON follows USING btree (followee, id DESC) INCL
 CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCLUDE (followee, followee_no) WHERE active;
 CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
 CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
+
+CREATE TABLE for_you_controls (
+  account bigint NOT NULL,
+  strangers smallint NOT NULL,
+  languages text[] NOT NULL
+);
+ALTER TABLE for_you_controls ADD CONSTRAINT for_you_controls_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE for_you_controls ADD CONSTRAINT for_you_controls_pkey PRIMARY KEY (account);
+
+CREATE TABLE for_you_less (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  tags text[] NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+);
+ALTER TABLE for_you_less ADD CONSTRAINT for_you_less_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE for_you_less ADD CONSTRAINT for_you_less_pkey PRIMARY KEY (account, post_id);
+
+CREATE TABLE for_you_lists (
+  account bigint NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  entries text NOT NULL
+);
+ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_pkey PRIMARY KEY (account, id);
+CREATE INDEX for_you_lists_age ON for_you_lists USING btree (created_at);
+
+CREATE TABLE for_you_seen (
+  account bigint NOT NULL,
+  post_ids bigint[] NOT NULL
+);
+ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_pkey PRIMARY KEY (account);
 
 CREATE TABLE gossip_batches (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -378,6 +535,63 @@ CREATE TABLE instance_settings (
 ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_pkey PRIMARY KEY (single);
 ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_single_check CHECK (single);
 
+CREATE TABLE invitation_uses (
+  invitation bigint NOT NULL,
+  account bigint NOT NULL
+);
+ALTER TABLE invitation_uses ADD CONSTRAINT invitation_uses_pkey PRIMARY KEY (invitation, account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitation_uses DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation', 'account');
+
+CREATE TABLE invitations (
+  id bigint DEFAULT global_id() NOT NULL,
+  code text NOT NULL,
+  datacenter smallint DEFAULT own_datacenter() NOT NULL,
+  account bigint NOT NULL,
+  note text DEFAULT ''::text NOT NULL,
+  max_uses integer,
+  revoked boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  expires_at timestamp with time zone
+);
+ALTER TABLE invitations ADD CONSTRAINT invitations_pkey PRIMARY KEY (id);
+CREATE INDEX invitations_account ON invitations USING btree (account, id);
+CREATE INDEX invitations_code ON invitations USING btree (code);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE ip_blocks (
+  id bigint DEFAULT global_id() NOT NULL,
+  ip cidr NOT NULL,
+  severity text NOT NULL,
+  comment text DEFAULT ''::text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  expires_at timestamp with time zone
+);
+ALTER TABLE ip_blocks ADD CONSTRAINT ip_blocks_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON ip_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE kept_files (
+  key text NOT NULL,
+  copy text NOT NULL
+);
+ALTER TABLE kept_files ADD CONSTRAINT kept_files_copy_key UNIQUE (copy);
+ALTER TABLE kept_files ADD CONSTRAINT kept_files_pkey PRIMARY KEY (key);
+
+CREATE TABLE keyword_progress (
+  arrived xid8 NOT NULL,
+  post_id bigint NOT NULL,
+  floor bigint NOT NULL,
+  at timestamp with time zone NOT NULL
+);
+
+CREATE TABLE keyword_rules (
+  id bigint DEFAULT global_id() NOT NULL,
+  keyword text NOT NULL,
+  whole_word boolean NOT NULL
+);
+ALTER TABLE keyword_rules ADD CONSTRAINT keyword_rules_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON keyword_rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER keyword_added BEFORE INSERT ON keyword_rules FOR EACH ROW EXECUTE FUNCTION keyword_added();
+
 CREATE TABLE known_places (
   account bigint NOT NULL,
   place_hash text NOT NULL,
@@ -401,6 +615,8 @@ CREATE TABLE likes (
 ALTER TABLE likes ADD CONSTRAINT likes_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX likes_of_account ON likes USING btree (account, id DESC) INCLUDE (post_id);
 CREATE INDEX likes_of_post ON likes USING btree (post_id, id DESC) INCLUDE (account);
+CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION engagement_liked();
+CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();
 
 CREATE TABLE list_members (
   list bigint NOT NULL,
@@ -427,6 +643,34 @@ ALTER TABLE lists ADD CONSTRAINT lists_owner_fkey FOREIGN KEY (owner) REFERENCES
 ALTER TABLE lists ADD CONSTRAINT lists_pkey PRIMARY KEY (id);
 CREATE INDEX lists_of_owner ON lists USING btree (owner, id);
 
+CREATE TABLE login_methods (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  kind text NOT NULL,
+  secret text NOT NULL,
+  name text DEFAULT ''::text NOT NULL,
+  public_key text,
+  handle text,
+  counter bigint DEFAULT 0 NOT NULL,
+  failures integer DEFAULT 0 NOT NULL,
+  blocked_until timestamp with time zone,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  used_at timestamp with time zone
+);
+ALTER TABLE login_methods ADD CONSTRAINT login_methods_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE login_methods ADD CONSTRAINT login_methods_account_kind_secret_key UNIQUE (account, kind, secret);
+ALTER TABLE login_methods ADD CONSTRAINT login_methods_handle_key UNIQUE (handle);
+ALTER TABLE login_methods ADD CONSTRAINT login_methods_pkey PRIMARY KEY (id);
+CREATE UNIQUE INDEX login_methods_single ON login_methods USING btree (account, kind) WHERE kind = ANY (ARRAY['totp'::text, 'sso'::text]);
+
+CREATE TABLE logo_files (
+  name text NOT NULL,
+  key text NOT NULL,
+  bytes bytea NOT NULL
+);
+ALTER TABLE logo_files ADD CONSTRAINT logo_files_pkey PRIMARY KEY (name);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON logo_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
+
 CREATE TABLE machine_leases (
   machine smallint NOT NULL,
   holder text,
@@ -442,7 +686,9 @@ CREATE TABLE mails (
   login text NOT NULL,
   language text NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
-  attempt_at timestamp with time zone DEFAULT now() NOT NULL
+  attempt_at timestamp with time zone DEFAULT now() NOT NULL,
+  recipient text,
+  about bigint
 );
 ALTER TABLE mails ADD CONSTRAINT mails_pkey PRIMARY KEY (id);
 CREATE INDEX mails_due ON mails USING btree (attempt_at);
@@ -465,12 +711,27 @@ CREATE TABLE media (
   objects text[] NOT NULL,
   shown jsonb,
   post_id bigint,
-  expires_at timestamp with time zone
+  expires_at timestamp with time zone,
+  failure text
 );
 ALTER TABLE media ADD CONSTRAINT media_pkey PRIMARY KEY (id);
 CREATE INDEX media_expiring ON media USING btree (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX media_of_account ON media USING btree (account, expires_at);
 CREATE INDEX media_of_post ON media USING btree (post_id) WHERE post_id IS NOT NULL;
+
+CREATE TABLE media_conversions (
+  id bigint NOT NULL,
+  account bigint NOT NULL,
+  format text NOT NULL,
+  needs_ffmpeg boolean NOT NULL,
+  objects text[] NOT NULL,
+  attempts integer DEFAULT 0 NOT NULL,
+  waiting_since timestamp with time zone DEFAULT now() NOT NULL,
+  claim uuid,
+  claimed_until timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE media_conversions ADD CONSTRAINT media_conversions_pkey PRIMARY KEY (id);
+CREATE INDEX media_conversions_of_account ON media_conversions USING btree (account, id);
 
 CREATE TABLE moderation_log (
   id bigint DEFAULT global_id() NOT NULL,
@@ -660,6 +921,19 @@ ALTER TABLE past_parts ADD CONSTRAINT past_parts_pkey PRIMARY KEY (id);
 CREATE UNIQUE INDEX past_parts_filled ON past_parts USING btree ((true)) WHERE NOT live;
 CREATE UNIQUE INDEX past_parts_live ON past_parts USING btree (from_id) WHERE live;
 
+CREATE TABLE pending_logins (
+  key_hash text NOT NULL,
+  step text NOT NULL,
+  holder_hash text NOT NULL,
+  account bigint,
+  data text NOT NULL,
+  expires_at timestamp with time zone NOT NULL
+);
+ALTER TABLE pending_logins ADD CONSTRAINT pending_logins_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE pending_logins ADD CONSTRAINT pending_logins_pkey PRIMARY KEY (key_hash);
+CREATE INDEX pending_logins_account ON pending_logins USING btree (account);
+CREATE INDEX pending_logins_expiry ON pending_logins USING btree (expires_at);
+
 CREATE TABLE pins (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
@@ -750,6 +1024,14 @@ CREATE TABLE post_mentions (
 ALTER TABLE post_mentions ADD CONSTRAINT post_mentions_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX post_mentions_of_post ON post_mentions USING btree (post_id) INCLUDE (account);
 
+CREATE TABLE post_removals (
+  post bigint NOT NULL,
+  actor bigint NOT NULL,
+  reason text NOT NULL
+);
+ALTER TABLE post_removals ADD CONSTRAINT post_removals_pkey PRIMARY KEY (post);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_removals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post');
+
 CREATE TABLE post_search (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -814,12 +1096,16 @@ CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NUL
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
+CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility <= 1 AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
+CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility <= 1 AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION engagement_posted();
 CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
 CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
 CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility = 2 AND new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
 CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (new.visibility = 2 AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
 CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION uncount_private();
+CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (((old.parts -> 'quote'::text) IS NOT NULL OR old.content = 1) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL) EXECUTE FUNCTION quote_deleted();
+CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
 
 CREATE TABLE presence_hidden (
   account bigint NOT NULL
@@ -838,6 +1124,23 @@ CREATE TABLE private_recount (
   done_to bigint NOT NULL,
   end_id bigint NOT NULL
 );
+
+CREATE TABLE quote_counts (
+  post_id bigint NOT NULL,
+  quotes integer DEFAULT 0 NOT NULL
+) WITH (fillfactor=70);
+ALTER TABLE quote_counts ADD CONSTRAINT quote_counts_pkey PRIMARY KEY (post_id);
+
+CREATE TABLE quotes (
+  post_id bigint NOT NULL,
+  quoted bigint NOT NULL,
+  is_open boolean NOT NULL,
+  revoked boolean DEFAULT false NOT NULL
+);
+ALTER TABLE quotes ADD CONSTRAINT quotes_pkey PRIMARY KEY (post_id);
+CREATE INDEX quotes_quoted ON quotes USING btree (quoted, post_id) WHERE NOT revoked;
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post_id');
+CREATE TRIGGER quote_changed AFTER INSERT OR DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 
 CREATE TABLE readers (
   account bigint NOT NULL,
@@ -880,6 +1183,7 @@ CREATE TABLE remote_likes (
 );
 ALTER TABLE remote_likes ADD CONSTRAINT remote_likes_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX remote_likes_bucket ON remote_likes USING btree (bucket);
+CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW EXECUTE FUNCTION engagement_liked_elsewhere();
 
 CREATE TABLE replicated_cursors (
   datacenter smallint NOT NULL,
@@ -905,8 +1209,46 @@ CREATE TABLE replicated_tables (
 );
 ALTER TABLE replicated_tables ADD CONSTRAINT replicated_tables_pkey PRIMARY KEY (name);
 
+CREATE TABLE report_assignments (
+  report bigint NOT NULL,
+  account bigint,
+  at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE report_assignments ADD CONSTRAINT report_assignments_pkey PRIMARY KEY (report);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_assignments DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report');
+
+CREATE TABLE report_evidence (
+  report bigint NOT NULL,
+  item bigint NOT NULL,
+  part smallint NOT NULL,
+  parts smallint NOT NULL,
+  content bytea NOT NULL
+);
+ALTER TABLE report_evidence ADD CONSTRAINT report_evidence_pkey PRIMARY KEY (report, item, part);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_evidence DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'item', 'part');
+
+CREATE TABLE report_files (
+  report bigint NOT NULL,
+  key text NOT NULL,
+  secret uuid DEFAULT gen_random_uuid() NOT NULL
+);
+ALTER TABLE report_files ADD CONSTRAINT report_files_pkey PRIMARY KEY (report, key);
+CREATE INDEX report_files_by_key ON report_files USING btree (key);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'key');
+
+CREATE TABLE report_notes (
+  id bigint DEFAULT global_id() NOT NULL,
+  report bigint NOT NULL,
+  author bigint NOT NULL,
+  text text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE report_notes ADD CONSTRAINT report_notes_pkey PRIMARY KEY (id);
+CREATE INDEX report_notes_of_report ON report_notes USING btree (report, id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_notes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
 CREATE TABLE reports (
-  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  id bigint DEFAULT global_id() NOT NULL,
   reporter bigint,
   target bigint NOT NULL,
   category smallint NOT NULL,
@@ -914,15 +1256,18 @@ CREATE TABLE reports (
   posts bigint[] NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
   resolved_at timestamp with time zone,
-  resolved_by bigint
+  resolved_by bigint,
+  rules bigint[] DEFAULT '{}'::bigint[] NOT NULL,
+  automatic boolean DEFAULT false NOT NULL,
+  updated_at timestamp with time zone
 );
 ALTER TABLE reports ADD CONSTRAINT reports_pkey PRIMARY KEY (id);
-ALTER TABLE reports ADD CONSTRAINT reports_reporter_fkey FOREIGN KEY (reporter) REFERENCES accounts(id) ON DELETE SET NULL;
-ALTER TABLE reports ADD CONSTRAINT reports_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX reports_of_reporter ON reports USING btree (reporter, id DESC);
 CREATE INDEX reports_of_target ON reports USING btree (target, id DESC);
 CREATE INDEX reports_open ON reports USING btree (id DESC) WHERE resolved_at IS NULL;
 CREATE INDEX reports_resolved ON reports USING btree (id DESC) WHERE resolved_at IS NOT NULL;
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER notify_of_report AFTER INSERT ON reports FOR EACH ROW WHEN (new.resolved_at IS NULL) EXECUTE FUNCTION notify_of_report();
 
 CREATE TABLE reposts (
   account bigint NOT NULL,
@@ -932,6 +1277,17 @@ CREATE TABLE reposts (
 );
 ALTER TABLE reposts ADD CONSTRAINT reposts_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX reposts_of_post ON reposts USING btree (post_id, wrapper DESC) INCLUDE (account);
+
+CREATE TABLE restrictions (
+  account bigint NOT NULL,
+  sensitized boolean DEFAULT false NOT NULL,
+  limited boolean DEFAULT false NOT NULL,
+  frozen boolean DEFAULT false NOT NULL,
+  suspended_at timestamp with time zone,
+  review_at timestamp with time zone
+);
+ALTER TABLE restrictions ADD CONSTRAINT restrictions_pkey PRIMARY KEY (account);
+CREATE INDEX restrictions_due ON restrictions USING btree (review_at) WHERE review_at IS NOT NULL;
 
 CREATE TABLE retired_usernames (
   key text NOT NULL,
@@ -948,6 +1304,37 @@ CREATE TABLE rookery_migrations (
   name text NOT NULL
 );
 ALTER TABLE rookery_migrations ADD CONSTRAINT rookery_migrations_pkey PRIMARY KEY (migration_id);
+
+CREATE TABLE rules (
+  id bigint DEFAULT global_id() NOT NULL,
+  text text NOT NULL,
+  hint text NOT NULL,
+  "position" integer NOT NULL,
+  deleted boolean DEFAULT false NOT NULL
+);
+ALTER TABLE rules ADD CONSTRAINT rules_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE sanctions (
+  id bigint DEFAULT global_id() NOT NULL,
+  account bigint NOT NULL,
+  kind text NOT NULL,
+  actor bigint,
+  text text DEFAULT ''::text NOT NULL,
+  report bigint,
+  posts bigint[] DEFAULT '{}'::bigint[] NOT NULL,
+  rules text[] DEFAULT '{}'::text[] NOT NULL,
+  notify boolean DEFAULT false NOT NULL,
+  mail boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL,
+  ends_at timestamp with time zone,
+  lifted_at timestamp with time zone
+);
+ALTER TABLE sanctions ADD CONSTRAINT sanctions_pkey PRIMARY KEY (id);
+CREATE INDEX sanctions_of_account ON sanctions USING btree (account, id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sanctions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER sanction_changed AFTER INSERT OR DELETE OR UPDATE ON sanctions FOR EACH ROW EXECUTE FUNCTION sanction_changed();
+CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
 
 CREATE TABLE scheduled_posts (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -989,12 +1376,50 @@ CREATE TABLE server_options (
 ALTER TABLE server_options ADD CONSTRAINT server_options_pkey PRIMARY KEY (name);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_options DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
 
+CREATE TABLE server_secrets (
+  id bigint DEFAULT global_id() NOT NULL,
+  name text NOT NULL,
+  value text NOT NULL
+);
+ALTER TABLE server_secrets ADD CONSTRAINT server_secrets_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON server_secrets DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
 CREATE TABLE setup_links (
   key_hash text NOT NULL,
   expires_at timestamp with time zone NOT NULL,
   reserved_until timestamp with time zone
 );
 ALTER TABLE setup_links ADD CONSTRAINT setup_links_pkey PRIMARY KEY (key_hash);
+
+CREATE TABLE sign_up_decisions (
+  account bigint NOT NULL,
+  approved boolean NOT NULL
+);
+ALTER TABLE sign_up_decisions ADD CONSTRAINT sign_up_decisions_pkey PRIMARY KEY (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up_decisions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+CREATE TRIGGER decided AFTER INSERT OR UPDATE ON sign_up_decisions FOR EACH ROW EXECUTE FUNCTION sign_up_decided();
+
+CREATE TABLE sign_ups (
+  account bigint NOT NULL,
+  approved boolean NOT NULL,
+  confirmed boolean NOT NULL,
+  pending boolean GENERATED ALWAYS AS ((NOT (approved AND confirmed))) STORED,
+  username text NOT NULL,
+  email text,
+  reason text DEFAULT ''::text NOT NULL,
+  invited_by bigint,
+  ip inet,
+  locale text DEFAULT 'en'::text NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE sign_ups ADD CONSTRAINT sign_ups_pkey PRIMARY KEY (account);
+CREATE INDEX sign_ups_pending ON sign_ups USING btree (account) WHERE pending;
+CREATE INDEX sign_ups_with_ip ON sign_ups USING btree (created_at) WHERE ip IS NOT NULL;
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_ups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+CREATE TRIGGER applied AFTER INSERT OR UPDATE ON sign_ups FOR EACH ROW WHEN (new.confirmed AND NOT new.approved) EXECUTE FUNCTION sign_up_applied();
+CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION sign_up_completed();
+CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
+CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 
 CREATE TABLE split_tags (
   tag text NOT NULL,
@@ -1004,6 +1429,18 @@ CREATE TABLE split_tags (
 ALTER TABLE split_tags ADD CONSTRAINT split_tags_pkey PRIMARY KEY (tag);
 CREATE INDEX split_tags_of_former ON split_tags USING btree (former);
 CREATE INDEX split_tags_unfinished ON split_tags USING btree (tag) WHERE done_to IS NOT NULL;
+
+CREATE TABLE sso_provider (
+  single boolean DEFAULT true NOT NULL,
+  name text NOT NULL,
+  issuer text NOT NULL,
+  client_id text NOT NULL,
+  client_secret text NOT NULL,
+  admits_everybody boolean NOT NULL
+);
+ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_pkey PRIMARY KEY (single);
+ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_single_check CHECK (single);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sso_provider DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
 
 CREATE TABLE tags (
   tag text COLLATE "C" NOT NULL,
@@ -1018,6 +1455,14 @@ CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\
 CREATE TABLE trend_progress (
   computed_at timestamp with time zone NOT NULL
 );
+
+CREATE TABLE trend_reviews (
+  kind text NOT NULL,
+  key text NOT NULL,
+  approved boolean NOT NULL
+);
+ALTER TABLE trend_reviews ADD CONSTRAINT trend_reviews_pkey PRIMARY KEY (kind, key);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON trend_reviews DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'key');
 
 CREATE TABLE trending_posts (
   post_id bigint NOT NULL,
@@ -1060,6 +1505,79 @@ CREATE INDEX write_keys_age ON write_keys USING btree (post_id);
 CREATE SEQUENCE global_ids AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
 
 CREATE SEQUENCE gossip_versions AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
+
+CREATE FUNCTION account_enabled()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     UPDATE sanctions SET lifted_at = now()
+     WHERE account = NEW.id AND kind = 'suspend' AND lifted_at IS NULL AND coalesce(ends_at > clock_timestamp(), true);
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION account_record_erased()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     DELETE FROM appeals WHERE sanction IN (SELECT id FROM sanctions WHERE account = OLD.id);
+     DELETE FROM sanctions WHERE account = OLD.id;
+     DELETE FROM account_roles WHERE account = OLD.id;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION appeal_decided()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     PERFORM mail_sanction(NEW.sanction);
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION engagement_liked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    INSERT INTO engagements (account, post_id, kind)
+    SELECT * FROM (SELECT account, post_id, 1 FROM new_rows) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION engagement_liked_elsewhere()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    INSERT INTO engagements (account, post_id, kind)
+    SELECT * FROM (SELECT NEW.account, NEW.post_id, CASE WHEN NEW.active THEN 1 ELSE -1 END
+      WHERE is_remote(NEW.account) AND NEW.active <> coalesce(OLD.active, false)) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION engagement_posted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    INSERT INTO engagements (account, post_id, kind)
+    SELECT * FROM (SELECT NEW.author, coalesce(NEW.repost_of, NEW.reply_to),
+        CASE WHEN NEW.repost_of IS NULL THEN 3 ELSE 2 END * CASE WHEN NEW.deleted_at IS NULL THEN 1 ELSE -1 END
+      WHERE NEW.id >= ((date_part('epoch', now()) * 1000)::bigint - 1735862400000) << 22 OR NEW.deleted_at IS NOT NULL) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION engagement_unliked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    INSERT INTO engagements (account, post_id, kind)
+    SELECT * FROM (SELECT OLD.account, OLD.post_id, -1) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+    RETURN NULL;
+  END $function$;
 
 CREATE FUNCTION global_id()
  RETURNS bigint
@@ -1207,7 +1725,7 @@ BEGIN
   END IF;
   SELECT CASE
     WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN 3
-    WHEN a.locked THEN 1 ELSE 2 END INTO said
+    WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited) THEN 1 ELSE 2 END INTO said
   FROM accounts a WHERE a.id = e;
   PERFORM gossip_answered(f, e, coalesce(said, 3)::smallint);
 END $function$;
@@ -1631,11 +2149,55 @@ CREATE FUNCTION home_of(id bigint)
  IMMUTABLE
 AS $function$SELECT 0::smallint$function$;
 
+CREATE FUNCTION is_own_report(id bigint)
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$SELECT CASE WHEN id >> 38 = 0 THEN id >> 32 ELSE (id >> 16) & 63 END = own_datacenter()$function$;
+
 CREATE FUNCTION is_remote(id bigint)
  RETURNS boolean
  LANGUAGE sql
  IMMUTABLE
 AS $function$SELECT false$function$;
+
+CREATE FUNCTION keyword_added()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     IF NOT EXISTS (SELECT FROM keyword_rules) THEN PERFORM keyword_restart(); END IF;
+     RETURN NEW;
+   END $function$;
+
+CREATE FUNCTION keyword_restart()
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+   UPDATE keyword_progress SET arrived = pg_snapshot_xmax(pg_current_snapshot()), post_id = 0, at = now(),
+     floor = (millis_of(now() - interval '1 minute') - 1735689600000) << 22 $function$;
+
+CREATE FUNCTION limited_verdict(hearer bigint, other bigint)
+ RETURNS smallint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = other AND active)
+      OR EXISTS (SELECT FROM notification_requests WHERE account = hearer AND from_account = other AND accepted) THEN
+    RETURN 0;
+  END IF;
+  RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = hearer), 1);
+END $function$;
+
+CREATE FUNCTION mail_sanction(sanction bigint)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+   INSERT INTO mails (kind, login, language, about)
+   SELECT 'sanction', a.username, coalesce(u.locale, a.default_language, 'en'), s.id
+   FROM sanctions s JOIN accounts a ON a.id = s.account LEFT JOIN sign_ups u ON u.account = a.id
+   WHERE s.id = sanction AND NOT a.remote AND a.email IS NOT NULL $function$;
 
 CREATE FUNCTION millis_of(at timestamp with time zone)
  RETURNS bigint
@@ -1705,6 +2267,63 @@ BEGIN
   END IF;
   RETURN result;
 END $function$;
+
+CREATE FUNCTION notify_about(people bigint[], what integer, subject bigint, sender bigint, of_group text)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+     WITH made AS (
+       INSERT INTO notifications (account, kind, object, from_account, group_key)
+       SELECT id, what, -subject, sender, of_group FROM accounts WHERE id = ANY (people) AND NOT remote ORDER BY id
+       ON CONFLICT DO NOTHING RETURNING id, account
+     )
+     INSERT INTO outbox (owner, kind, payload, claimed_until)
+     SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(made.id::text)), clock_timestamp()
+     FROM made JOIN accounts a ON a.id = made.account $function$;
+
+CREATE FUNCTION notify_of_quotes(ids bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  one record;
+BEGIN
+  LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
+  FOR one IN SELECT post_id, quoted FROM quotes WHERE post_id = ANY (ids) AND NOT revoked ORDER BY post_id LOOP
+    PERFORM quote_notify(11, p.author, p.visibility = 3, ARRAY[o.author], ARRAY[p.id]) FROM posts p, posts o
+    WHERE p.id = one.post_id AND o.id = one.quoted AND p.deleted_at IS NULL AND o.deleted_at IS NULL
+      AND (p.visibility <= 1
+  OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = p.id)
+  OR (p.visibility = 2
+    AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active)));
+  END LOOP;
+END $function$;
+
+CREATE FUNCTION notify_of_report()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     sender bigint := coalesce(NEW.reporter, NEW.target);
+   BEGIN
+     PERFORM notify_about(staff_except(ARRAY[NEW.target, sender]), 8, NEW.id, sender, NULL);
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION notify_of_sign_up()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     PERFORM notify_about(staff_except(ARRAY[NEW.account]), 9, NEW.account, NEW.account,
+       'admin.sign_up-' || floor(extract(epoch FROM now()) / 43200));
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION notify_of_warning(account bigint, warning bigint)
+ RETURNS void
+ LANGUAGE sql
+AS $function$SELECT notify_about(ARRAY[account], 10, warning, account, NULL)$function$;
 
 CREATE FUNCTION outdated_words_written()
  RETURNS trigger
@@ -1798,6 +2417,86 @@ BEGIN
   RETURN NULL;
 END $function$;
 
+CREATE FUNCTION quote_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  target bigint := coalesce(NEW.quoted, OLD.quoted);
+  change integer := coalesce(NEW.is_open AND NOT NEW.revoked, false)::int - coalesce(OLD.is_open AND NOT OLD.revoked, false)::int;
+BEGIN
+  IF change <> 0 THEN
+    INSERT INTO quote_counts AS c VALUES (target, change) ON CONFLICT (post_id) DO UPDATE SET quotes = c.quotes + change;
+    INSERT INTO outbox (owner, kind, payload, claimed_until)
+    SELECT author, 7, jsonb_build_object('posts', jsonb_build_array(id::text)), clock_timestamp()
+    FROM posts WHERE id = target AND deleted_at IS NULL;
+  END IF;
+  IF TG_OP = 'INSERT' THEN PERFORM notify_of_quotes(ARRAY[NEW.post_id]); END IF;
+  IF NEW.revoked AND OLD.revoked IS NOT TRUE THEN
+    UPDATE notifications n SET dismissed = true, withdrawn = true FROM posts o
+    WHERE o.id = target AND n.account = o.author AND n.kind = 11 AND n.object = NEW.post_id;
+    WITH quoting AS (
+      SELECT id, author, visibility FROM posts WHERE id = NEW.post_id AND deleted_at IS NULL
+    ), logged AS (
+      INSERT INTO post_changes (post_id, author, kind) SELECT id, author, 3 FROM quoting
+    )
+    INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+    SELECT author, 2, id, jsonb_build_object('visibility', visibility), clock_timestamp() FROM quoting;
+  END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION quote_deleted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  DELETE FROM quotes WHERE post_id = OLD.id;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION quote_notify(what integer, other bigint, private boolean, hearers bigint[], objects bigint[])
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  WITH noticed AS (
+    INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
+    SELECT c.account, what, c.object, other, v.verdict = 1 FROM unnest(hearers, objects) AS c (account, object)
+    CROSS JOIN LATERAL notice_verdict(
+      c.account, other, CASE what WHEN 11 THEN 4 ELSE 5 END::smallint, private) AS usual (verdict)
+    CROSS JOIN LATERAL (SELECT greatest(usual.verdict, CASE
+      WHEN what = 11 AND EXISTS (SELECT FROM restrictions r WHERE r.account = other AND r.limited)
+      THEN limited_verdict(c.account, other) END)) AS v (verdict)
+    WHERE v.verdict < 2 ORDER BY c.account, c.object
+    ON CONFLICT (account, kind, object, from_account) DO UPDATE
+      SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
+      WHERE n.kind = 12
+    RETURNING n.id, n.account, n.filtered
+  ), requested AS (
+    INSERT INTO notification_requests (account, from_account) SELECT DISTINCT account, other FROM noticed WHERE filtered
+    ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_agg(n.id::text ORDER BY n.id)),
+    clock_timestamp()
+  FROM noticed n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
+$function$;
+
+CREATE FUNCTION quoted_edited()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM quote_notify(12, NEW.author, false, array_agg(q.author), array_agg(q.post_id)) FROM (
+    SELECT post_id, (SELECT author FROM posts p WHERE p.id = post_id AND p.deleted_at IS NULL) AS author FROM quotes
+    WHERE quoted = NEW.id AND NOT revoked AND NOT is_remote(post_id) ORDER BY post_id DESC LIMIT 10000
+  ) q WHERE q.author IS NOT NULL AND (NEW.visibility <= 1
+  OR EXISTS (SELECT FROM post_mentions m WHERE m.account = q.author AND m.post_id = NEW.id)
+  OR (NEW.visibility = 2
+    AND EXISTS (SELECT FROM follows f WHERE f.follower = q.author AND f.followee = NEW.author AND f.active))) HAVING count(*) > 0;
+  RETURN NULL;
+END $function$;
+
 CREATE FUNCTION replicate_table(of_table text)
  RETURNS void
  LANGUAGE plpgsql
@@ -1863,6 +2562,57 @@ BEGIN
     changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = next_position;
 END $function$;
 
+CREATE FUNCTION role_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   DECLARE
+     who bigint := coalesce(NEW.account, OLD.account);
+     wanted text := coalesce(NEW.role, 'none');
+   BEGIN
+     UPDATE accounts SET admin = wanted IN ('admin', 'owner'), role = CASE WHEN wanted IN ('moderator', 'owner') THEN wanted END
+     WHERE id = who AND NOT remote AND coalesce(role, CASE WHEN admin THEN 'admin' ELSE 'none' END) <> wanted;
+     INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION role_stored()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     IF NEW.admin OR NEW.role IS NOT NULL THEN
+       INSERT INTO account_roles AS r VALUES (NEW.id, coalesce(NEW.role, 'admin'))
+       ON CONFLICT (account) DO UPDATE SET role = excluded.role WHERE r.role <> excluded.role;
+     ELSE
+       DELETE FROM account_roles WHERE account = NEW.id;
+     END IF;
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION sanction_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     IF NEW.kind = 'delete' THEN
+       INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = NEW.account AND NOT remote
+       ON CONFLICT DO NOTHING;
+     END IF;
+     PERFORM settle_sanctions(coalesce(NEW.account, OLD.account));
+     RETURN NULL;
+   END $function$;
+
+CREATE FUNCTION sanction_imposed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN
+     PERFORM notify_of_warning(NEW.account, NEW.id);
+     IF NEW.mail THEN PERFORM mail_sanction(NEW.id); END IF;
+     RETURN NULL;
+   END $function$;
+
 CREATE FUNCTION search_form(word text)
  RETURNS text
  LANGUAGE sql
@@ -1883,6 +2633,131 @@ AS $function$
     WHERE converted <> ''
   ) END
 $function$;
+
+CREATE FUNCTION settle_sanctions(who bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  was restrictions;
+  due restrictions;
+BEGIN
+  INSERT INTO restrictions (account) VALUES (who) ON CONFLICT (account) DO UPDATE SET account = who RETURNING * INTO was;
+  SELECT who, coalesce(bool_or(kind = 'sensitive'), false), coalesce(bool_or(kind = 'silence'), false),
+    coalesce(bool_or(kind = 'disable'), false), min(created_at) FILTER (WHERE kind IN ('suspend', 'delete')), min(ends_at)
+  INTO due FROM sanctions
+  WHERE account = who AND kind <> 'none' AND lifted_at IS NULL AND coalesce(ends_at > clock_timestamp(), true);
+  IF due.sensitized OR due.limited OR due.frozen OR due.suspended_at IS NOT NULL THEN
+    UPDATE restrictions SET sensitized = due.sensitized, limited = due.limited, frozen = due.frozen,
+      suspended_at = due.suspended_at, review_at = due.review_at WHERE account = who;
+  ELSE
+    DELETE FROM restrictions WHERE account = who;
+  END IF;
+  IF (was.suspended_at IS NULL) <> (due.suspended_at IS NULL) THEN
+    WITH changed AS (
+      UPDATE accounts SET disabled_at = due.suspended_at
+      WHERE id = who AND NOT remote AND (disabled_at IS NULL) <> (due.suspended_at IS NULL)
+        AND (disabled_at IS NULL OR NOT EXISTS (SELECT FROM account_removals WHERE account = who))
+      RETURNING disabled_at
+    ) UPDATE authors SET disabled = changed.disabled_at IS NOT NULL FROM changed WHERE account = who;
+  END IF;
+  IF (was.sensitized, was.limited, was.frozen, was.suspended_at IS NULL)
+      <> (due.sensitized, due.limited, due.frozen, due.suspended_at IS NULL) THEN
+    INSERT INTO outbox (owner, kind, payload, claimed_until) VALUES (who, 7, '{}', clock_timestamp());
+  END IF;
+END $function$;
+
+CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject bigint, sender bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+   BEGIN
+     RETURN what = 10 OR (EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
+       AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
+       AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
+   END $function$;
+
+CREATE FUNCTION sign_up_applied()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    IF (TG_OP = 'INSERT' OR NOT OLD.confirmed) AND NOT EXISTS (
+      SELECT FROM sign_ups u WHERE pending AND confirmed AND account <> NEW.account
+        AND NOT EXISTS (SELECT FROM sign_up_decisions d WHERE d.account = u.account)
+    ) THEN
+      INSERT INTO mails (kind, login, language) VALUES ('applied', '', '');
+    END IF;
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION sign_up_completed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    UPDATE accounts SET disabled_at = NULL
+    WHERE id = NEW.account AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = NEW.account);
+    IF FOUND THEN
+      UPDATE authors SET disabled = false WHERE account = NEW.account;
+      INSERT INTO outbox (owner, kind, payload, claimed_until)
+      VALUES (NEW.account, 7, jsonb_build_object('accounts', jsonb_build_array(NEW.account::text)), clock_timestamp());
+    END IF;
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION sign_up_decided()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  DECLARE
+    waiting sign_ups;
+  BEGIN
+    IF is_remote(NEW.account) THEN RETURN NULL; END IF;
+    SELECT * INTO waiting FROM sign_ups WHERE account = NEW.account AND pending FOR UPDATE;
+    IF NOT FOUND OR EXISTS (SELECT FROM account_removals WHERE account = NEW.account) THEN RETURN NULL; END IF;
+    IF NEW.approved THEN
+      UPDATE sign_ups SET approved = true, email = CASE WHEN NOT confirmed THEN email END WHERE account = NEW.account;
+    ELSE
+      INSERT INTO account_removals (account) SELECT id FROM accounts WHERE id = NEW.account;
+    END IF;
+    IF waiting.confirmed AND waiting.email IS NOT NULL THEN
+      INSERT INTO mails (kind, login, language, recipient)
+      VALUES (CASE WHEN NEW.approved THEN 'approved' ELSE 'rejected' END, waiting.username, waiting.locale, waiting.email);
+    END IF;
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION sign_up_stays_hidden()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    IF EXISTS (SELECT FROM sign_ups WHERE account = OLD.id AND pending) THEN NEW.disabled_at := OLD.disabled_at; END IF;
+    RETURN NEW;
+  END $function$;
+
+CREATE FUNCTION sign_up_withdrawn()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+  BEGIN
+    DELETE FROM retired_usernames
+    WHERE key = OLD.username_key AND account = OLD.id AND EXISTS (SELECT FROM sign_ups WHERE account = OLD.id AND pending);
+    DELETE FROM sign_ups WHERE account = OLD.id;
+    DELETE FROM sign_up_decisions WHERE account = OLD.id;
+    DELETE FROM invitation_uses WHERE invitation IN (SELECT id FROM invitations WHERE account = OLD.id);
+    DELETE FROM invitations WHERE account = OLD.id;
+    RETURN NULL;
+  END $function$;
+
+CREATE FUNCTION staff_except(people bigint[])
+ RETURNS bigint[]
+ LANGUAGE sql
+ STABLE
+AS $function$
+     SELECT ARRAY(SELECT id FROM accounts WHERE (admin OR role IS NOT NULL) AND disabled_at IS NULL AND id <> ALL (people)) $function$;
 
 CREATE FUNCTION tag_counted()
  RETURNS trigger
