@@ -14,18 +14,21 @@ interface Picture {
   readonly preview_url: string
 }
 
+/** Sends a file to a route for uploads. */
+export const sendFile = (url: string, token: string, bytes: Uint8Array, fields: Record<string, string> = {}) =>
+  Effect.promise(async () => {
+    const form = new FormData()
+    form.set("file", new Blob([bytes]), "a.png")
+    for (const [name, value] of Object.entries(fields)) form.set(name, value)
+    const response = await fetch(url, { method: "POST", body: form, headers: { authorization: `Bearer ${token}` } })
+    return { status: response.status, body: await response.json() as Picture }
+  })
+
 /** Uploads a small picture. */
 export const upload = (base: string, token: string) =>
-  Effect.promise(async (): Promise<Picture> => {
-    const form = new FormData()
-    form.set("file", new Blob([png]), "a.png")
-    const response = await fetch(`${base}/api/v2/media`, {
-      method: "POST",
-      body: form,
-      headers: { authorization: `Bearer ${token}` }
-    })
-    assert.strictEqual(response.status, 200)
-    return await response.json() as Picture
+  Effect.map(sendFile(`${base}/api/v2/media`, token, png), ({ body, status }) => {
+    assert.strictEqual(status, 200)
+    return body
   })
 
 /** Returns the status and the content type at an address. */

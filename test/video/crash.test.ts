@@ -1,6 +1,8 @@
 /** Kills the real program in the middle of a conversion, and carries the job and its result through backups. */
 import { assert, describe, inject, it, vi } from "@effect/vitest"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import * as Client from "@rookery/store/db/Client"
+import * as Clips from "@rookery/testkit/Clips"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Redacted } from "effect"
@@ -8,19 +10,20 @@ import { SqlClient } from "effect/sql"
 import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { getPriority } from "node:os"
 import { join } from "node:path"
-import { eventually, makeClient } from "../../packages/front/test/fixtures/FrontFixture.ts"
-import { commandOn, makeToken, startOne } from "../cluster/One.ts"
+import { ask, commandOn, makeToken, startOne } from "../cluster/One.ts"
+import { sendFile } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
-import * as Clips from "./Clips.ts"
 
-const soon = (check: () => void) => Effect.promise(() => vi.waitFor(check, { timeout: 120_000, interval: 50 }))
+const soon = <A>(check: () => A | Promise<A>) =>
+  Effect.promise(() => vi.waitFor(check, { timeout: 120_000, interval: 50 }))
 
 describe("a conversion", () => {
   it.live(
     "survives the death of its server, and a backup of the bucket brings back the video",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const [clips, folder] = [yield* Clips.make, yield* Program.folder]
+        const clips = yield* Clips.make(yield* requireServer("ffmpeg"), process.env)
+        const folder = yield* Program.folder
         const access = { bucket: "media", region: "eu-test-1", accessKeyId: "AKIATEST", secretAccessKey: "secret" }
         const bucket = yield* TestObjectServer.make(access)
         const DATABASE_URL = yield* TestCluster.database(inject("postgresUrl"))
@@ -47,11 +50,8 @@ describe("a conversion", () => {
         symlinkSync(clips.programs.ffprobe, join(folder, "ffprobe"))
         const first = yield* startOne(folder, { ...env, FFMPEG_PATH: join(folder, "ffmpeg"), VIDEO_NICENESS: "1" })
         const token = yield* makeToken({ DATA_DIR: folder, DATABASE_URL }, "ada")
-        const multipart = { file: new Blob([yield* clips.turned("hevc.mov")]) }
-        const { body: { id }, status } = yield* makeClient(first.url).call("POST", "/api/v2/media", {
-          token,
-          multipart
-        })
+        const source = yield* clips.turned("hevc.mov")
+        const { body: { id }, status } = yield* sendFile(`${first.url}/api/v2/media`, token, source)
         assert.strictEqual(status, 202)
         yield* soon(() => assert.isTrue(existsSync(started)))
         const [pid, kilobytes, secrets] = readFileSync(started, "utf8").split(" ").map(Number)
@@ -69,8 +69,11 @@ describe("a conversion", () => {
           Effect.provide(Client.operatorLayer({ url: Redacted.make(DATABASE_URL), applicationName: "test" }))
         )
         const second = yield* startOne(folder, env)
-        const ask = makeClient(second.url).call("GET", `/api/v1/media/${id}`, { token })
-        const { body } = yield* eventually(ask, (reply) => reply.status !== 206, 120_000)
+        const body = yield* soon(async () => {
+          const reply = await Effect.runPromise(ask(`${second.url}/api/v1/media/${id}`, token))
+          assert.notStrictEqual(reply.status, 206)
+          return reply.body as { url: string }
+        })
         const bytes = Buffer.from(yield* Effect.promise(async () => (await fetch(body.url)).arrayBuffer()))
         assert.deepInclude((yield* clips.streamsOf(bytes))[0], { codec_name: "h264", width: 96, nb_frames: "30" })
         const extensions = () => [...bucket.objects.keys()].map((key) => key.split(".")[1])

@@ -1,16 +1,17 @@
 /** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, and video. */
 import { assert, describe, it } from "@effect/vitest"
+import type { Clips } from "@rookery/testkit/Clips"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import { makeClient } from "../../packages/front/test/fixtures/FrontFixture.ts"
-import * as Clips from "../video/Clips.ts"
+import { sendFile } from "../cluster/Pictures.ts"
+import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
-let clips: Clips.Clips
-const site = useSite({ more: Effect.map(Clips.make, (made) => (clips = made).settings) })
+let clips: Clips
+const site = useSite({ more: Effect.map(makeClips, (made) => (clips = made).settings) })
 
 const write = async (name: string, status: string, more: object = {}): Promise<string> =>
   (await callAs(site(), name, "POST", "statuses", { status, ...more }))["id"]!
@@ -215,13 +216,14 @@ describe("video and audio", () => {
       await page.getByRole("alert").getByText("must be the only attachment").waitFor()
       const sent = await sentBy(page, () => button(page, "Post").click())
 
-      const lena = { token: site().seeded.people.get("lena")!.token }
+      const { token } = site().seeded.people.get("lena")!
       for (const name of ["variable.webm", "sound.ogg", "silent.mov"] as const) {
-        const multipart = { file: new Blob([await Effect.runPromise(clips.made(name))]), description: name }
-        const { id } = await Effect.runPromise(
-          makeClient(site().url).ok("POST", "/api/v1/media", { ...lena, multipart })
+        const bytes = await Effect.runPromise(clips.made(name))
+        const { body, status } = await Effect.runPromise(
+          sendFile(`${site().url}/api/v1/media`, token, bytes, { description: name })
         )
-        await write("lena", name, { media_ids: [id], in_reply_to_id: sent.id })
+        assert.strictEqual(status, 200)
+        await write("lena", name, { media_ids: [body.id], in_reply_to_id: sent.id })
       }
       const path = `/@lena/${sent.id}`
       await page.goto(path)

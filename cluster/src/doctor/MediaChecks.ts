@@ -72,7 +72,7 @@ const installFfmpeg =
 export const video = (ffmpegPath: string, workFolder: string): Group => [
   {
     name: "Video conversion",
-    run: Effect.map(Effect.promise(() => Ffmpeg.find(ffmpegPath)), (found) =>
+    run: Effect.map(Effect.promise(() => Ffmpeg.find(ffmpegPath, process.env)), (found) =>
       "problem" in found
         ? warning(`${found.problem}; only H.264, AAC and MP3 are accepted, without previews`, installFfmpeg)
         : ok(`ffmpeg ${found.version} encodes H.264, AAC and MP3`)),

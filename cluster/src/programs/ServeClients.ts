@@ -14,7 +14,7 @@ const settings = { host: "HOST", port: "PORT" }
 const withFfmpeg = Effect.fnUntraced(function*(own: FrontSettings) {
   const path = own.video?.ffmpegPath
   if (path === undefined || own.limits.videoBytesMax === 0) return own
-  const programs = yield* Effect.promise(() => Ffmpeg.find(path))
+  const programs = yield* Effect.promise(() => Ffmpeg.find(path, process.env))
   if (!("problem" in programs)) return { ...own, video: { ...own.video, programs } }
   const line = Effect.logInfo("video and audio are accepted only if they need no conversion")
   return yield* Effect.as(Effect.annotateLogs(line, { reason: programs.problem }), own)

@@ -54,6 +54,7 @@ const SEES_IMPLEMENTATIONS = new Set(["store", "bus", "datacenters", "testkit", 
 const OTHER_PORTS = new Set([
   "IdSource",
   "LeasedIds",
+  "MakeFolder",
   "MediaSweep",
   "OwnRecords",
   "RateLimits",

@@ -11,7 +11,6 @@ import { type ApiError, forbidden, unavailable } from "../../http/Errors.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import * as Secrets from "../auth/Secrets.ts"
-import type { MailSender } from "../mail/MailSender.ts"
 import * as BlockedNetworks from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
 
@@ -23,7 +22,7 @@ export interface Joining {
 }
 
 export const make = (
-  { mailSender, tables }: Pick<Deps, "tables"> & { readonly mailSender: MailSender | undefined }
+  { mailSender, tables }: Pick<Deps, "tables"> & { readonly mailSender: { readonly wake: () => void } | undefined }
 ): Effect.Effect<Joining, never, SignUpStore> =>
   Effect.gen(function*() {
     const store = yield* SignUpStore

@@ -1,7 +1,7 @@
 /** What the two converters, Ffmpeg.ts and Remux.ts, have in common: their interface, and the limits of clips. */
 import type { Clip } from "@rookery/domain/media/Media"
 import type { Effect } from "effect"
-import type { Format } from "./Formats.ts"
+import { type Format, framesPerSecondMax, pixelsMax } from "./Formats.ts"
 
 /** A clip without its key. */
 export interface Facts extends Omit<Clip, "key"> {
@@ -32,8 +32,6 @@ export interface Converter {
   readonly convert: (source: Source, target: string) => Effect.Effect<Facts, NotAClip>
 }
 
-export const pixelsMax = 3_840 * 2_160
-export const framesPerSecondMax = 120
 /** Longer files do not fit into the usual size limit, even at the lowest bit rate. */
 const hoursMax = 7
 

@@ -18,8 +18,8 @@ export interface Unusable {
   readonly problem: string
 }
 
-/** Tries `ffmpeg`, which is a path or a name in PATH, and the ffprobe beside it. */
-export const find = async (ffmpeg: string, given: NodeJS.ProcessEnv = process.env): Promise<Programs | Unusable> => {
+/** Tries `ffmpeg`, which is a path or a name in PATH, and the ffprobe beside it. `given` is the environment. */
+export const find = async (ffmpeg: string, given: NodeJS.ProcessEnv): Promise<Programs | Unusable> => {
   const ffprobe = basename(ffmpeg) === ffmpeg ? "ffprobe" : join(dirname(ffmpeg), "ffprobe")
   // Some builds load OpenBLAS, which would reserve memory for each core.
   const env: Record<string, string> = { OPENBLAS_NUM_THREADS: "1" }

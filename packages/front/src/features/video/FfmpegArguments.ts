@@ -1,7 +1,7 @@
 /** Reads what ffprobe says about a file, and chooses ffmpeg's arguments for it. No I/O. */
 import type { Size } from "@rookery/domain/media/Media"
-import { type Facts, pixelsMax } from "./Converter.ts"
-import type { Format } from "./Formats.ts"
+import type { Facts } from "./Converter.ts"
+import { type Format, pixelsMax } from "./Formats.ts"
 import { inputPath } from "./Program.ts"
 
 interface Stream {

@@ -1,6 +1,8 @@
 /** Recognises the containers of video and audio by their first bytes. Names and types from clients do not count. */
 import type { FrontSettings } from "../../Settings.ts"
-import { framesPerSecondMax, pixelsMax } from "./Converter.ts"
+
+export const pixelsMax = 3_840 * 2_160
+export const framesPerSecondMax = 120
 
 /** As ffmpeg calls them. None of them opens other files, as a playlist does. */
 export const formats = ["mov", "matroska", "mp3", "aac", "ogg", "flac", "wav"] as const

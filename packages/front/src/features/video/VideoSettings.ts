@@ -1,6 +1,5 @@
 /** How a front converts video and audio. */
 import { tmpdir } from "node:os"
-import type { FrontSettings } from "../../Settings.ts"
 
 /** The two programs, which `Ffmpeg.find` has tried. */
 export interface Programs {
@@ -28,7 +27,7 @@ export interface VideoSettings {
   readonly folder: string
 }
 
-export const of = ({ video }: Pick<FrontSettings, "video">): VideoSettings => ({
+export const of = ({ video }: { readonly video?: Partial<VideoSettings> }): VideoSettings => ({
   programs: undefined,
   atOnce: 1,
   secondsMax: 1_800,

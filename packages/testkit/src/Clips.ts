@@ -1,12 +1,11 @@
 /** Makes small video and audio files with the real ffmpeg, and inspects files with ffprobe. */
-import { requireServer } from "@rookery/cluster/servers/Debian"
 import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
-import { readFile, writeFile } from "node:fs/promises"
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises"
+import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { promisify } from "node:util"
-import * as Program from "../cluster/Program.ts"
 
 /** In the tags of the files. Nothing that is served may contain it. */
 export const place = "48.8584"
@@ -44,12 +43,21 @@ export interface Stream {
   readonly side_data_list?: ReadonlyArray<{ readonly rotation?: number }>
 }
 
-/** Its files are deleted when the scope closes. */
-export const make = Effect.gen(function*() {
-  const { env, file } = yield* requireServer("ffmpeg")
-  const programs = yield* Effect.promise(() => Ffmpeg.find(file, { ...process.env, ...env }))
+const temporaryFolder = Effect.acquireRelease(
+  Effect.promise(() => mkdtemp(join(tmpdir(), "rookery-clips-"))),
+  (folder) => Effect.promise(() => rm(folder, { recursive: true, force: true }))
+)
+
+interface Program {
+  readonly file: string
+  readonly env: Readonly<Record<string, string>>
+}
+
+/** Takes ffmpeg and the test's environment. Its files are deleted when the scope closes. */
+export const make = Effect.fnUntraced(function*({ env, file }: Program, inherited: NodeJS.ProcessEnv) {
+  const programs = yield* Effect.promise(() => Ffmpeg.find(file, { ...inherited, ...env }))
   if ("problem" in programs) return yield* Effect.die(new Error(programs.problem))
-  const folder = yield* Program.folder
+  const folder = yield* temporaryFolder
   const run = (program: string, args: string) =>
     Effect.promise(async () => {
       const options = { env: programs.env, cwd: folder, encoding: "buffer" } as const
@@ -86,4 +94,4 @@ export const make = Effect.gen(function*() {
   }
 })
 
-export type Clips = Effect.Success<typeof make>
+export type Clips = Effect.Success<ReturnType<typeof make>>

@@ -1,20 +1,23 @@
 /** Uploads real video and audio files to a front, with and without ffmpeg, and inspects what it serves. */
 import { assert, describe, it } from "@effect/vitest"
+import { requireServer } from "@rookery/cluster/servers/Debian"
 import { MediaStore } from "@rookery/store/media/MediaStore"
+import * as Clips from "@rookery/testkit/Clips"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"
-import { readdirSync } from "node:fs"
+import { mkdirSync, readdirSync } from "node:fs"
+import { join } from "node:path"
 import sharp from "sharp"
-import { problems } from "../../packages/front/test/fixtures/Contract.ts"
-import { withDatacenters } from "../../packages/front/test/fixtures/DatacentersFixture.ts"
-import { type Client, eventually, type Someone, withFront } from "../../packages/front/test/fixtures/FrontFixture.ts"
-import { fetched } from "../../packages/front/test/fixtures/Pictures.ts"
-import { unzip } from "../../packages/front/test/fixtures/Unzip.ts"
-import * as Program from "../cluster/Program.ts"
-import * as Clips from "./Clips.ts"
+import { problems } from "../../fixtures/Contract.ts"
+import { withDatacenters } from "../../fixtures/DatacentersFixture.ts"
+import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { fetched } from "../../fixtures/Pictures.ts"
+import { unzip } from "../../fixtures/Unzip.ts"
 
 const limit = 240_000
+
+const makeClips = Effect.flatMap(requireServer("ffmpeg"), (ffmpeg) => Clips.make(ffmpeg, process.env))
 
 const send = (client: Client, { token }: Someone, bytes: Uint8Array, more: Record<string, string | Blob> = {}, v = 2) =>
   client.call("POST", `/api/v${v}/media`, { token, multipart: { file: new Blob([bytes]), ...more } })
@@ -50,7 +53,9 @@ const storedKeys = Effect.gen(function*() {
 describe("a server with ffmpeg", () => {
   const withFfmpeg = <E, R>(use: (client: Client, ann: Someone, clips: Clips.Clips) => Effect.Effect<void, E, R>) =>
     Effect.scoped(Effect.gen(function*() {
-      const [clips, folder] = [yield* Clips.make, yield* Program.folder]
+      const clips = yield* makeClips
+      const folder = join(clips.folder, "work")
+      mkdirSync(folder)
       yield* withFront((client) => Effect.flatMap(client.signUp("ann"), (ann) => use(client, ann, clips)), {
         settings: { video: { programs: clips.programs, niceness: 0, folder } },
         limits: { videoBytesMax: 2 ** 20, uploadBytesMax: 2 ** 16 }
@@ -171,7 +176,7 @@ describe("a server without ffmpeg", () => {
     () =>
       withFront((client) =>
         Effect.gen(function*() {
-          const clips = yield* Clips.make
+          const clips = yield* makeClips
           const ann = yield* client.signUp("ann")
           const { token } = ann
           const { supported_mime_types } = (yield* client.ok("GET", "/api/v2/instance")).configuration.media_attachments
@@ -243,7 +248,7 @@ describe("a server without ffmpeg", () => {
         Effect.gen(function*() {
           const ann = yield* client.signUp("ann")
           const { token } = ann
-          const sound = yield* (yield* Clips.make).made("sound.mp3")
+          const sound = yield* (yield* makeClips).made("sound.mp3")
           const { id } = (yield* send(client, ann, sound)).body
           const waiting = yield* client.call("GET", `/api/v1/media/${id}`, { token })
           assert.deepStrictEqual([waiting.status, waiting.body.url], [206, null])
@@ -265,7 +270,7 @@ describe("a server without ffmpeg", () => {
       withDatacenters(({ all: [east, west] }) =>
         Effect.gen(function*() {
           const ann = yield* east!.client.signUp("ann")
-          const { body } = yield* upload(west!.client, ann, yield* (yield* Clips.make).made("plain.mp4"))
+          const { body } = yield* upload(west!.client, ann, yield* (yield* makeClips).made("plain.mp4"))
           const end = yield* fetched(west!.client, body.url, { range: "bytes=-100" })
           assert.strictEqual(end.status, 206)
           assert.deepStrictEqual(Buffer.from(end.bytes), (yield* bytesAt(east!.client, body.url)).subarray(-100))
