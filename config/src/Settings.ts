@@ -12,7 +12,20 @@ import { media, roles } from "./MediaSettings.ts"
 import { postgresUrl } from "./PostgresSetting.ts"
 import { replicas } from "./ReplicaSettings.ts"
 import { natsUrl, redisUrl } from "./ServerSettings.ts"
-import { boolean, fraction, integer, list, optional, origin, path, prime, type Setting, text, url } from "./Setting.ts"
+import {
+  boolean,
+  fraction,
+  integer,
+  list,
+  optional,
+  origin,
+  path,
+  prime,
+  secret,
+  type Setting,
+  text,
+  url
+} from "./Setting.ts"
 
 const hostPattern = /^[A-Za-z0-9.:_-]+$/
 const aHost = { allowed: "a host name or an address to listen on", pattern: hostPattern, lengthMax: 255 }
@@ -297,7 +310,11 @@ const outgoing = {
     countMax: 64,
     allowed: "at most 64 IP addresses or networks such as 10.1.2.0/24, separated by commas",
     doc: "Private addresses that link previews and Web Push may reach. Every member can then send requests to them"
-  })
+  }),
+  pushTokenSecret: secret(
+    "PUSH_TOKEN_SECRET",
+    "A long random text, the same on all fronts. It encrypts the access tokens that apps expect in Web Push messages. A single process makes one in DATA_DIR"
+  )
 }
 
 /** The settings by topic. The keys are the headings of docs/settings.md. */

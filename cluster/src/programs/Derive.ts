@@ -5,6 +5,7 @@ import type * as Score from "@rookery/domain/forYou/Score"
 import * as Entities from "@rookery/entities/Settings"
 import { defaultLimits, type FrontSettings } from "@rookery/front/Settings"
 import type * as GraphJob from "@rookery/graph/jobs/GraphJob"
+import { Effect } from "effect"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"
@@ -180,6 +181,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   forYou: forYou(configuration),
   outgoing: { proxy: configuration.outgoingProxy, allowedNetworks: configuration.outgoingAllowedNetworks },
   linkPreviews: configuration.linkPreviews,
+  pushTokenSecret: configuration.pushTokenSecret && Effect.succeed(configuration.pushTokenSecret),
   postCharactersMax: configuration.postTextMax,
   video: {
     ffmpegPath: configuration.ffmpegPath,

@@ -31,6 +31,7 @@ import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as derive from "./Derive.ts"
 import { announceReady } from "./Main.ts"
 import * as Migrate from "./Migrate.ts"
+import * as PushTokenSecret from "./PushTokenSecret.ts"
 import { serveClients } from "./ServeClients.ts"
 import { type Addresses, welcome } from "./Welcome.ts"
 
@@ -96,7 +97,9 @@ export const serve = (given: Configuration, postgresUrl: string, isEmbedded: boo
         Layer.provide(Layer.succeedContext(infrastructure))
       )
     )
-    const front = derive.front(singleProcessDefaults(configuration), "one")
+    const derived = derive.front(singleProcessDefaults(configuration), "one")
+    const pushTokenSecret = derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir)
+    const front = { ...derived, pushTokenSecret }
     const web = yield* WebApp.load(configuration)
     const listening = yield* Effect.flatMap(
       others.connectFront(front),

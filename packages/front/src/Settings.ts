@@ -7,6 +7,7 @@ import type * as Score from "@rookery/domain/forYou/Score"
 import type * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
 import * as Limits from "@rookery/domain/Limits"
+import type { Effect, Redacted } from "effect"
 import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"
 import type { VideoSettings } from "./features/video/VideoSettings.ts"
@@ -76,6 +77,10 @@ export interface FrontSettings extends Addresses {
   readonly outgoing?: OutgoingSettings
   /** Whether this front makes previews of links. It does not unless set. */
   readonly linkPreviews?: boolean
+  /** Returns the secret that encrypts the tokens of push subscriptions. It runs once, when it is first needed. */
+  readonly pushTokenSecret?: Effect.Effect<Redacted.Redacted | undefined> | undefined
+  /** Returns the public key for new push subscriptions. */
+  readonly vapidKey?: () => string
   readonly limits: FrontLimits
 }
 

@@ -103,6 +103,7 @@ export const scheduledPosts = counters("rookery_scheduled_posts_total", "Attempt
 export const mediaConversions = counters("rookery_media_conversions_total", "Attempts to convert video and audio", [
   "result"
 ])
+export const pushMessages = counters("rookery_push_messages_total", "Attempts to send Web Push messages", ["result"])
 export const publishGroupSize = histogram("rookery_publish_group_size", "Posts in one group commit", sizes)
 export const followerCacheLoads = counter(
   "rookery_follower_cache_loads_total",

@@ -31,6 +31,7 @@ import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
 import * as PostFeature from "./posts/PostFeature.ts"
+import * as PushFeature from "./push/PushFeature.ts"
 import * as QuoteFeature from "./quotes/QuoteFeature.ts"
 import * as RelationFeature from "./relations/RelationFeature.ts"
 import * as ReportFeature from "./reports/ReportFeature.ts"
@@ -104,6 +105,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       PageFeature.make({ ...deps, ...server.shared }, web),
       PollFeature.make(deps),
       yield* PostFeature.make({ ...deps, ...lists.shared, ...media.shared, ...timelines.shared }),
+      yield* PushFeature.make(deps, instance.pushKeys),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
       yield* SanctionFeature.make(deps, hasWebApp),

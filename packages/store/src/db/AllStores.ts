@@ -58,6 +58,8 @@ import { SavedPostStore } from "../posts/SavedPostStore.ts"
 import * as SavedPostStorePostgres from "../posts/SavedPostStorePostgres.ts"
 import { ScheduledPostStore } from "../posts/ScheduledPostStore.ts"
 import * as ScheduledPostStorePostgres from "../posts/ScheduledPostStorePostgres.ts"
+import { PushStore } from "../push/PushStore.ts"
+import * as PushStorePostgres from "../push/PushStorePostgres.ts"
 import { QuoteStore } from "../quotes/QuoteStore.ts"
 import * as QuoteStorePostgres from "../quotes/QuoteStorePostgres.ts"
 import { FollowStore } from "../relations/FollowStore.ts"
@@ -118,6 +120,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(OutboxStore, OutboxStorePostgres.make),
   Layer.effect(PollStore, PollStorePostgres.make),
   Layer.effect(PostStore, PostStorePostgres.make),
+  Layer.effect(PushStore, PushStorePostgres.make),
   Layer.effect(QuoteStore, QuoteStorePostgres.make),
   Layer.effect(RelationStore, RelationStorePostgres.make),
   Layer.effect(TimelineStore, TimelineStorePostgres.make),

@@ -30,15 +30,14 @@ const decodeApp = Input.decoder(Schema.Struct({
 const redirectsOf = (given: string | ReadonlyArray<string> | undefined): ReadonlyArray<string> =>
   Input.asList<string>(given).flatMap((text) => text.split(/\s+/)).filter((uri) => uri !== "")
 
-const entity = (app: OAuthApp) => ({
+const entity = ({ settings }: Needs, app: OAuthApp) => ({
   id: String(app.id),
   name: app.name,
   website: app.website,
   scopes: app.scopes.split(" "),
   redirect_uris: app.redirectUris,
   redirect_uri: app.redirectUris.join("\n"),
-  // Rookery has no web push, and clients understand an empty key.
-  vapid_key: ""
+  vapid_key: settings.vapidKey?.() ?? ""
 })
 
 interface Registration {
@@ -92,7 +91,7 @@ const create = (deps: Needs) => route("POST", "/api/v1/apps", open, (request) =>
       secretHash: Secrets.digest(secret)
     })
     return Answer.json({
-      ...entity(created),
+      ...entity(deps, created),
       client_id: created.clientId,
       client_secret: secret,
       client_secret_expires_at: 0
@@ -107,7 +106,7 @@ const verify = (deps: Needs) =>
     (request) =>
       Effect.flatMap(
         deps.oauth.appById(request.identity!.appId),
-        (app) => app === undefined ? Effect.fail(unauthorized()) : Effect.succeed(Answer.json(entity(app)))
+        (app) => app === undefined ? Effect.fail(unauthorized()) : Effect.succeed(Answer.json(entity(deps, app)))
       )
   )
 

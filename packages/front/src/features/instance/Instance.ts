@@ -12,6 +12,7 @@ import { Effect, Schedule, type Scope } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as MediaLinks from "../membersOnly/MediaLinks.ts"
+import * as ServerKeys from "../push/ServerKeys.ts"
 import type { OtherInstances } from "./OtherInstances.ts"
 
 /** How soon a change reaches other fronts, and other datacenters. */
@@ -33,6 +34,7 @@ export interface Instance {
   /** Calls `listener` after each change of the option `members_only`. */
   readonly onMembersOnlyChange: (listener: () => void) => void
   readonly mediaLinks: MediaLinks.MediaLinks
+  readonly pushKeys: ServerKeys.ServerKeys
   readonly store: InstanceStore["Service"]
   readonly others: OtherInstances
 }
@@ -60,6 +62,7 @@ export const start = (
       }
     )
     const mediaLinks = yield* MediaLinks.make(store, tables)
+    const pushKeys = yield* ServerKeys.watch(store, tables)
     let saved: SavedSettings | undefined
     const current = (name: InstanceSettings.Name): string =>
       configured.fixedBy?.[name] === undefined ? saved?.[name] ?? configured[name] : configured[name]
@@ -67,6 +70,7 @@ export const start = (
       ...configured,
       options: options.current,
       mediaQuery: (key) => options.current().members_only ? mediaLinks.queryFor(key) : undefined,
+      vapidKey: () => ServerKeys.announced(pushKeys()[0]!.publicKey),
       get registrationsOpen() {
         return SignUp.admitsStrangers(SignUp.modeOf(options.current().sign_up, configured.registrationsOpen))
       },
@@ -100,6 +104,7 @@ export const start = (
       reload: Effect.andThen(reload, options.reload),
       onMembersOnlyChange: (listener) => void listeners.push(listener),
       mediaLinks,
+      pushKeys,
       store,
       others
     }

@@ -108,7 +108,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
       privacy_policy: Documents.urlsOf(settings).privacy,
       terms_of_service: Documents.urlsOf(settings).terms
     },
-    vapid: { public_key: "" },
+    vapid: { public_key: settings.vapidKey?.() ?? "" },
     translation: { enabled: false },
     timelines_access: timelinesAccess(optionsOf(settings).members_only),
     limited_federation: true

@@ -1,5 +1,6 @@
 /** How to call the operations for notifications, notification requests and markers. */
 import { Effect } from "effect"
+import { keysOf, makeDevice } from "../../fixtures/PushDevice.ts"
 import { personal, type Rows } from "./Row.ts"
 import { group, heldBack, notified, type Person, type WalkFixture } from "./WalkFixture.ts"
 
@@ -15,7 +16,17 @@ const marker = ({ post }: WalkFixture) => ({ home: { last_read_id: post } })
 const marked = (fixture: WalkFixture, me: Person) =>
   fixture.client.ok("POST", "/api/v1/markers", { token: me.token, json: marker(fixture) })
 
+const pushPath = "/api/v1/push/subscription"
+/** It has no alerts, so nothing is sent. */
+const subscription = { json: { subscription: { endpoint: "https://push.test/1", keys: keysOf(makeDevice()) } } }
+const subscribed = (fixture: WalkFixture, me: Person) =>
+  Effect.as(fixture.client.ok("POST", pushPath, { token: me.token, ...subscription }), {})
+
 export const rows: Rows = {
+  [`POST ${pushPath}`]: personal(() => subscription),
+  [`GET ${pushPath}`]: personal(subscribed),
+  [`PUT ${pushPath}`]: personal(subscribed),
+  [`DELETE ${pushPath}`]: personal(subscribed),
   "GET /api/v1/notifications": personal((fixture, me) => Effect.as(notified(fixture, me), {})),
   "GET /api/v1/notifications/{id}": personal(aNotice),
   "POST /api/v1/notifications/{id}/dismiss": personal(aNotice),

@@ -1,0 +1,91 @@
+/** One attempt to deliver a push message. The notification is read now, by the rules of the person's own list. */
+import * as WebPush from "@rookery/domain/push/WebPush"
+import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import type { Message, PushStore, Recipient, Subscription } from "@rookery/store/push/PushStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, type Redacted } from "effect"
+import type { GuardedClient, RequestFailed } from "../../outgoing/GuardedClient.ts"
+import * as Notifications from "../notifications/Notifications.ts"
+import * as PushPayload from "./PushPayload.ts"
+import type { MakeRequest } from "./PushRequest.ts"
+import * as SealedTokens from "./SealedTokens.ts"
+import type { ServerKeys } from "./ServerKeys.ts"
+
+export interface Needs extends Notifications.NotificationDeps {
+  readonly client: GuardedClient
+  readonly makeRequest: MakeRequest
+  readonly notifications: NotificationStore["Service"]
+  readonly push: PushStore["Service"]
+  readonly serverKeys: ServerKeys
+  readonly tokenSecret: Effect.Effect<Redacted.Redacted | undefined>
+}
+
+/** `skipped`: the person should no longer get it. `busy`: our limit for the push service's host is reached. */
+export interface Result {
+  readonly outcome: ReturnType<typeof WebPush.outcomeOf> | "skipped" | "busy"
+  readonly reason?: string
+  /** From `Retry-After`. */
+  readonly askedSeconds?: number
+}
+
+const tokenOf = ({ tokenSecret }: Needs, { sealedToken, tokenHash }: Subscription): Effect.Effect<string> =>
+  sealedToken === null
+    ? Effect.succeed("")
+    : Effect.map(tokenSecret, (secret) => (secret && SealedTokens.open(secret, tokenHash, sealedToken)) ?? "")
+
+const secondsOf = (retryAfter = ""): number =>
+  (/^[0-9]{1,9}$/.test(retryAfter) ? Number(retryAfter) : Math.ceil((Date.parse(retryAfter) - Date.now()) / 1_000)) || 0
+
+/**
+ * An app may have read the public key before the datacenters agreed on one, and does not tell us which it has. So if
+ * the push service refuses the signature, the other keys are tried.
+ */
+const send = Effect.fnUntraced(function*(needs: Needs, to: Subscription, payload: string) {
+  const isOwn = ({ publicKey }: { readonly publicKey: string }): number => Number(publicKey === to.serverKey)
+  for (const key of needs.serverKeys().toSorted((a, b) => isOwn(b) - isOwn(a))) {
+    const { headers, status } = yield* needs.client.send(yield* needs.makeRequest(to, key, payload))
+    if (status === 401 || status === 403) continue
+    const outcome = WebPush.outcomeOf(status)
+    if (outcome === "gone") yield* needs.push.removeGone(to)
+    if (outcome === "sent" && key.publicKey !== to.serverKey) yield* needs.push.setServerKey(to, key.publicKey)
+    return { outcome, reason: `status ${status}`, askedSeconds: secondsOf(headers["retry-after"]) } satisfies Result
+  }
+  return { outcome: "refused", reason: "the signature was refused" } satisfies Result
+})
+
+const resultOf = ({ message, reason }: RequestFailed): Result => ({
+  outcome: reason === "busy" ? "busy" : reason === "forbidden" ? "refused" : "retry",
+  reason: message
+})
+
+const deliverTo = Effect.fnUntraced(
+  function*(needs: Needs, { account, subscription }: Recipient, id: bigint): Effect.fn.Return<Result, StoreError> {
+    const row = yield* needs.notifications.one(account.id, id)
+    if (row === undefined) return { outcome: "skipped" }
+    const [visible] = yield* Notifications.show(needs, account, [row])
+    if (visible === undefined) {
+      return row.object !== null && needs.hydration.isUnavailable(row.object)
+        ? { outcome: "retry", reason: "the datacenter of the post does not answer" }
+        : { outcome: "skipped" }
+    }
+    const payload = PushPayload.payloadOf(JSON.parse(Notifications.json(visible)) as PushPayload.Shown, {
+      accountId: account.id,
+      language: subscription.language,
+      token: yield* tokenOf(needs, subscription)
+    })
+    return yield* Effect.catchTag(
+      send(needs, subscription, payload),
+      "RequestFailed",
+      (e) => Effect.succeed(resultOf(e))
+    )
+  }
+)
+
+export const attempt = (needs: Needs, message: Message): Effect.Effect<Result, StoreError> =>
+  Effect.flatMap(
+    needs.push.recipientOf(message),
+    (recipient) =>
+      recipient === undefined
+        ? Effect.succeed<Result>({ outcome: "skipped" })
+        : deliverTo(needs, recipient, message.notification)
+  )

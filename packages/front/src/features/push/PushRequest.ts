@@ -1,0 +1,49 @@
+/** Encrypts and signs a message for a push service (RFC 8030, 8291 and 8292, or their drafts). */
+import * as WebPush from "@rookery/domain/push/WebPush"
+import type { Subscription } from "@rookery/store/push/PushStore"
+import { Effect } from "effect"
+import type { Request } from "../../outgoing/Exchange.ts"
+import type { ServerKey } from "./ServerKeys.ts"
+
+export type MakeRequest = (to: Subscription, key: ServerKey, payload: string) => Effect.Effect<Request>
+
+/** Apple asks senders to keep a signature for an hour at least. */
+const signatureMillis = 3_600_000
+const signaturesMax = 1_000
+
+/** `contact` returns the e-mail address under which a push service can reach the operator. */
+export const make = (contact: () => string): MakeRequest => {
+  const signatures = new Map<string, { readonly header: string; readonly until: number }>()
+  const remembered = (name: string, sign: () => string): string => {
+    const known = signatures.get(name)
+    if (known !== undefined && known.until > Date.now()) return known.header
+    if (signatures.size >= signaturesMax) signatures.delete(signatures.keys().next().value!)
+    const header = sign()
+    signatures.set(name, { header, until: Date.now() + signatureMillis })
+    return header
+  }
+
+  return ({ auth, endpoint, p256dh, standard }, { privateKey, publicKey }, payload) =>
+    Effect.map(Effect.promise(() => import("web-push")), ({ encrypt, getVapidHeaders }) => {
+      const encoding = standard ? "aes128gcm" : "aesgcm"
+      const { origin } = new URL(endpoint)
+      const { cipherText, localPublicKey, salt } = encrypt(p256dh, auth, payload, encoding)
+      const ofDraft = {
+        encryption: `salt=${salt}`,
+        "crypto-key": `dh=${localPublicKey.toString("base64url")};p256ecdsa=${publicKey}`
+      }
+      const headers = {
+        authorization: remembered(
+          `${origin} ${publicKey} ${encoding}`,
+          () => getVapidHeaders(origin, `mailto:${contact()}`, publicKey, privateKey, encoding).Authorization
+        ),
+        "content-type": "application/octet-stream",
+        "content-encoding": encoding,
+        "content-length": String(cipherText.length),
+        ttl: String(WebPush.lifetimeSeconds),
+        urgency: "normal",
+        ...standard ? {} : ofDraft
+      }
+      return { url: endpoint, method: "POST", headers, body: cipherText, bytesMax: 0, wantsBody: () => false }
+    })
+}

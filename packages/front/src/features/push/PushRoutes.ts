@@ -1,0 +1,79 @@
+/** The Web Push subscription of the caller's token. */
+import * as Notification from "@rookery/domain/notifications/Notification"
+import type { PushStore, Subscription } from "@rookery/store/push/PushStore"
+import { Effect, type Redacted } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { tokenOf } from "../../http/Authorize.ts"
+import { notFound, unauthorized } from "../../http/Errors.ts"
+import { preferredLanguage } from "../../http/input/AcceptLanguage.ts"
+import { personal, type Request, type Route } from "../../http/Route.ts"
+import * as AddressRule from "../../outgoing/AddressRule.ts"
+import * as Secrets from "../auth/Secrets.ts"
+import * as PushInput from "./PushInput.ts"
+import * as SealedTokens from "./SealedTokens.ts"
+import * as ServerKeys from "./ServerKeys.ts"
+import { titles } from "./Titles.ts"
+
+interface Needs extends Pick<Deps, "settings"> {
+  readonly push: PushStore["Service"]
+  readonly serverKeys: ServerKeys.ServerKeys
+  readonly tokenSecret: Effect.Effect<Redacted.Redacted | undefined>
+  readonly onSubscribed: () => void
+}
+
+const path = "/api/v1/push/subscription"
+
+const entity = ({ alerts, endpoint, id, policy, serverKey, standard }: Subscription) => ({
+  id: String(id),
+  endpoint,
+  standard,
+  alerts: Object.fromEntries(Notification.kinds.map((kind) => [kind, alerts.includes(kind)])),
+  policy,
+  server_key: ServerKeys.announced(serverKey)
+})
+
+const answer = (found: Subscription | undefined) =>
+  found === undefined ? Effect.fail(notFound()) : Effect.succeed(Answer.json(entity(found)))
+
+const hashOf = ({ identity }: Request): string => identity!.tokenHash
+
+const sealedTokenOf = ({ tokenSecret }: Needs, request: Request): Effect.Effect<string | null> =>
+  Effect.map(tokenSecret, (secret) => {
+    const token = tokenOf(request.headers, request.fields) ?? ""
+    // The query and the body may each have one.
+    const isCallers = Secrets.digest(token) === hashOf(request)
+    return secret !== undefined && isCallers ? SealedTokens.seal(secret, hashOf(request), token) : null
+  })
+
+const subscribe = (needs: Needs): Route => {
+  const isAllowed = AddressRule.allowing(needs.settings.outgoing?.allowedNetworks ?? [])
+  return personal("POST", path, "push", (request) =>
+    Effect.gen(function*() {
+      const { withToken, ...device } = yield* PushInput.deviceOf(request.fields, isAllowed)
+      const { alerts = [], policy = "all" } = yield* PushInput.choicesOf(request.fields)
+      const saved = yield* needs.push.subscribe({
+        ...device,
+        alerts,
+        policy,
+        tokenHash: hashOf(request),
+        serverKey: needs.serverKeys()[0]!.publicKey,
+        language: preferredLanguage(request.headers["accept-language"], titles),
+        sealedToken: withToken ? yield* sealedTokenOf(needs, request) : null
+      })
+      if (saved === undefined) return yield* Effect.fail(unauthorized())
+      needs.onSubscribed()
+      return Answer.json(entity(saved))
+    }))
+}
+
+export const routes = (needs: Needs): ReadonlyArray<Route> => [
+  subscribe(needs),
+  personal("GET", path, "push", (request) => Effect.flatMap(needs.push.ofToken(hashOf(request)), answer)),
+  personal("PUT", path, "push", (request) =>
+    PushInput.choicesOf(request.fields).pipe(
+      Effect.flatMap((choices) => needs.push.change(hashOf(request), choices)),
+      Effect.flatMap(answer)
+    )),
+  personal("DELETE", path, "push", (request) => Effect.as(needs.push.unsubscribe(hashOf(request)), Answer.json({})))
+]

@@ -1,0 +1,95 @@
+/** The titles of push messages, by language. `%` stands for the sender's name. The translations are machine-made. */
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+
+export const titles: Readonly<Record<string, Readonly<Record<NotificationKind, string>>>> = {
+  en: {
+    favourite: "% liked your post",
+    reblog: "% reposted your post",
+    follow: "% followed you",
+    follow_request: "% requested to follow you",
+    mention: "% mentioned you",
+    update: "% edited a post you reposted",
+    status: "% posted",
+    poll: "A poll has ended",
+    "admin.report": "New report",
+    "admin.sign_up": "% signed up",
+    moderation_warning: "A message from the moderators",
+    quote: "% quoted your post",
+    quoted_update: "% edited a post you quoted"
+  },
+  de: {
+    favourite: "% gefällt dein Beitrag",
+    reblog: "% hat deinen Beitrag geteilt",
+    follow: "% folgt dir jetzt",
+    follow_request: "% möchte dir folgen",
+    mention: "% hat dich erwähnt",
+    update: "% hat einen Beitrag bearbeitet, den du geteilt hast",
+    status: "% hat etwas gepostet",
+    poll: "Eine Umfrage ist beendet",
+    "admin.report": "Neue Meldung",
+    "admin.sign_up": "% hat sich registriert",
+    moderation_warning: "Eine Nachricht der Moderation",
+    quote: "% hat deinen Beitrag zitiert",
+    quoted_update: "% hat einen Beitrag bearbeitet, den du zitiert hast"
+  },
+  es: {
+    favourite: "A % le gustó tu publicación",
+    reblog: "% compartió tu publicación",
+    follow: "% empezó a seguirte",
+    follow_request: "% solicitó seguirte",
+    mention: "% te mencionó",
+    update: "% editó una publicación que compartiste",
+    status: "% publicó algo",
+    poll: "Una encuesta ha terminado",
+    "admin.report": "Nueva denuncia",
+    "admin.sign_up": "% se registró",
+    moderation_warning: "Un aviso de moderación",
+    quote: "% citó tu publicación",
+    quoted_update: "% editó una publicación que citaste"
+  },
+  ar: {
+    favourite: "إعجاب بمنشورك من %",
+    reblog: "إعادة نشر لمنشورك من %",
+    follow: "متابعة جديدة من %",
+    follow_request: "طلب متابعة من %",
+    mention: "إشارة إليك من %",
+    update: "تعديل من % على منشور أعدت نشره",
+    status: "منشور جديد من %",
+    poll: "انتهى استطلاع",
+    "admin.report": "بلاغ جديد",
+    "admin.sign_up": "تسجيل جديد: %",
+    moderation_warning: "رسالة من المشرفين",
+    quote: "اقتباس لمنشورك من %",
+    quoted_update: "تعديل من % على منشور اقتبسته"
+  },
+  ja: {
+    favourite: "%さんがあなたの投稿にいいねしました",
+    reblog: "%さんがあなたの投稿をリポストしました",
+    follow: "%さんにフォローされました",
+    follow_request: "%さんからフォローリクエストが届きました",
+    mention: "%さんからメンションされました",
+    update: "%さんがあなたのリポストした投稿を編集しました",
+    status: "%さんが投稿しました",
+    poll: "アンケートが終了しました",
+    "admin.report": "新しい通報",
+    "admin.sign_up": "%さんが登録しました",
+    moderation_warning: "モデレーターからのお知らせ",
+    quote: "%さんがあなたの投稿を引用しました",
+    quoted_update: "%さんがあなたの引用した投稿を編集しました"
+  },
+  zh: {
+    favourite: "% 赞了你的帖子",
+    reblog: "% 转发了你的帖子",
+    follow: "% 关注了你",
+    follow_request: "% 请求关注你",
+    mention: "% 提到了你",
+    update: "% 编辑了你转发过的帖子",
+    status: "% 发布了新帖子",
+    poll: "投票已结束",
+    "admin.report": "新的举报",
+    "admin.sign_up": "% 注册了",
+    moderation_warning: "来自管理员的通知",
+    quote: "% 引用了你的帖子",
+    quoted_update: "% 编辑了你引用过的帖子"
+  }
+}
