@@ -1,8 +1,6 @@
 /** Kills the real program in the middle of a conversion, and carries the job and its result through backups. */
 import { assert, describe, inject, it, vi } from "@effect/vitest"
-import { requireServer } from "@rookery/cluster/servers/Debian"
 import * as Client from "@rookery/store/db/Client"
-import * as Clips from "@rookery/testkit/Clips"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
 import { Effect, Redacted } from "effect"
@@ -13,6 +11,7 @@ import { join } from "node:path"
 import { ask, commandOn, makeToken, startOne } from "../cluster/One.ts"
 import { sendFile } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
+import { makeClips } from "./MakeClips.ts"
 
 const soon = <A>(check: () => A | Promise<A>) =>
   Effect.promise(() => vi.waitFor(check, { timeout: 120_000, interval: 50 }))
@@ -22,8 +21,7 @@ describe("a conversion", () => {
     "survives the death of its server, and a backup of the bucket brings back the video",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const clips = yield* Clips.make(yield* requireServer("ffmpeg"), process.env)
-        const folder = yield* Program.folder
+        const [clips, folder] = [yield* makeClips, yield* Program.folder]
         const access = { bucket: "media", region: "eu-test-1", accessKeyId: "AKIATEST", secretAccessKey: "secret" }
         const bucket = yield* TestObjectServer.make(access)
         const DATABASE_URL = yield* TestCluster.database(inject("postgresUrl"))

@@ -6,7 +6,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
-import * as Clips from "../video/Clips.ts"
+import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { callAs, postWith, until, useSite, visit, visitAs } from "./Site.ts"
 
@@ -191,7 +191,7 @@ describe("the menu of a post", () => {
 describe("a video", () => {
   it("has its first frame as the preview, also if the server has no ffmpeg", async () => {
     const buffer = await Effect.runPromise(
-      Effect.scoped(Effect.flatMap(Clips.make, (clips) => clips.made("plain.mp4")))
+      Effect.scoped(Effect.flatMap(makeClips, (clips) => clips.made("plain.mp4")))
     )
     const { close, page } = await visitAs(site(), "lena", "/write")
     await page.locator("input[type=file]").setInputFiles({ name: "flag.mp4", mimeType: "video/mp4", buffer })

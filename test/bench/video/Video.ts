@@ -1,11 +1,12 @@
 /** Measures home reads and the server's memory while large videos are uploaded and converted. */
 import { ensureServers } from "@rookery/cluster/servers/Debian"
+import type { Clips } from "@rookery/testkit/Clips"
 import { Effect } from "effect"
 import { mkdir, stat } from "node:fs/promises"
 import { Agent } from "node:http"
 import { join } from "node:path"
 import { setTimeout as wait } from "node:timers/promises"
-import * as Clips from "../../video/Clips.ts"
+import { makeClips } from "../../video/MakeClips.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, type Report, whole } from "../harness/Bench.ts"
 import * as ChildTask from "../harness/ChildTask.ts"
@@ -22,7 +23,7 @@ const readEveryMillis = 20
 const longestMillis = 10_000
 
 /** Noise at 100 Mbit/s, in 720p. It is turned, so the server must encode it again. */
-const makeVideo = Effect.fnUntraced(function*(clips: Clips.Clips, megabytes: number) {
+const makeVideo = Effect.fnUntraced(function*(clips: Clips, megabytes: number) {
   const noise = "-f lavfi -i testsrc2=1280x720:r=30:d=1,noise=alls=20:allf=t -f lavfi -i sine=d=1"
   yield* clips.ffmpeg(`${noise} -c:v libx264 -preset ultrafast -b:v 100M -maxrate 100M -bufsize 10M second.mov`)
   // ffmpeg stops a frame or two after this size.
@@ -69,7 +70,7 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   yield* ensureServers(["ffmpeg"], console.log)
   yield* say("preparing the video and the database")
-  const clips = yield* Clips.make
+  const clips = yield* makeClips
   const path = yield* makeVideo(clips, megabytes)
   const { size } = yield* Effect.promise(() => stat(path))
   const testData = yield* TestData.prepare(options)
