@@ -11,9 +11,6 @@ export interface SecondFactorState {
 
 export const read = (sql: SqlClient.SqlClient, id: AccountId): Effect.Effect<SecondFactorState, SqlError.SqlError> =>
   Effect.map(
-    sql<SecondFactorState>`
-      SELECT EXISTS (SELECT FROM login_methods WHERE account = ${id} AND kind IN ('totp', 'passkey')) AS "exists",
-        EXISTS (SELECT FROM server_options WHERE name = 'staff_second_factor' AND value = 'true')
-          AND EXISTS (SELECT FROM accounts WHERE id = ${id} AND (admin OR role IS NOT NULL)) AS "isRequired"`,
+    sql<SecondFactorState>`SELECT has_second_factor(${id}) AS "exists", needs_second_factor(${id}) AS "isRequired"`,
     ([row]) => row!
   )

@@ -211,6 +211,12 @@ it.live("closes the staff's routes to staff without a required second factor, an
         json: { staff_second_factor: true }
       })
       const log = ({ token }: Someone) => client.call("GET", "/api/x/admin/log", { token })
+      const heard = Effect.map(
+        client.ok("GET", "/api/v1/notifications", mona),
+        (list) => list.map(({ type }: { type: string }) => type)
+      )
+      const ann = yield* client.signUp("ann")
+      yield* client.ok("POST", "/api/v1/reports", { token: ann.token, json: { account_id: adam.id } })
       assert.include((yield* require).body.error, "your own account")
       assert.strictEqual((yield* log(mona)).status, 200)
       yield* addApp(client, olga)
@@ -220,7 +226,9 @@ it.live("closes the staff's routes to staff without a required second factor, an
       assert.deepStrictEqual([closed.status, closed.body.error.includes("/settings/security")], [403, true])
       assert.strictEqual((yield* client.call("POST", "/api/x/invitations", mona)).body.error, closed.body.error)
       yield* client.post(mona, "I can still post")
+      assert.deepStrictEqual(yield* heard, [])
       for (const person of [mona, adam]) yield* addApp(client, person)
+      assert.deepStrictEqual(yield* heard, ["admin.report", "admin.sign_up"])
       assert.strictEqual((yield* log(mona)).status, 200)
       const { methods: [{ id }] } = yield* client.ok("GET", own, olga)
       const last = yield* client.call("POST", `${own}/methods/${id}/delete`, { token: olga.token, json: { password } })

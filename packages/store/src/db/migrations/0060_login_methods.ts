@@ -39,6 +39,14 @@ const pending = [
   "CREATE INDEX pending_logins_expiry ON pending_logins (expires_at)"
 ]
 
+const factors = [
+  `CREATE FUNCTION has_second_factor(who bigint) RETURNS boolean LANGUAGE sql STABLE AS $$
+   SELECT EXISTS (SELECT FROM login_methods WHERE account = who AND kind IN ('totp', 'passkey')) $$`,
+  `CREATE FUNCTION needs_second_factor(who bigint) RETURNS boolean LANGUAGE sql STABLE AS $$
+   SELECT EXISTS (SELECT FROM server_options WHERE name = 'staff_second_factor' AND value = 'true')
+     AND EXISTS (SELECT FROM accounts WHERE id = who AND (admin OR role IS NOT NULL)) $$`
+]
+
 const provider = [
   `CREATE TABLE sso_provider (
     single boolean PRIMARY KEY DEFAULT true CHECK (single),
@@ -53,5 +61,6 @@ const provider = [
 
 export default Effect.flatMap(
   SqlClient.SqlClient,
-  (sql) => Effect.forEach([...methods, ...pending, ...provider], (text) => sql.unsafe(text), { discard: true })
+  (sql) =>
+    Effect.forEach([...methods, ...pending, ...factors, ...provider], (text) => sql.unsafe(text), { discard: true })
 )

@@ -128,6 +128,7 @@ const notifications = [
    LANGUAGE plpgsql STABLE AS $$
    BEGIN
      RETURN what = 10 OR (EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
+       AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
        AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
        AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
    END $$`
