@@ -109,5 +109,6 @@ export const logIn = (
     ]
   })
 
+/** Also ends the log-in of somebody who is locked out. It would work again when their sanction ends. */
 export const logOut = (deps: Needs, browser: BrowserSession): Effect.Effect<void, StoreError> =>
-  browser.account === undefined ? Effect.void : deps.oauth.endLogin(Secrets.digest(browser.secret))
+  browser.headers.length > 0 ? Effect.void : deps.oauth.endLogin(Secrets.digest(browser.secret))

@@ -12,7 +12,6 @@ import { logInPath } from "../auth/AccountPages.ts"
 import { hidden, problemLine } from "../auth/AuthorizePages.ts"
 import { goTo, textOf } from "../auth/AuthorizeRoutes.ts"
 import * as BrowserSession from "../auth/BrowserSession.ts"
-import * as Secrets from "../auth/Secrets.ts"
 import { wordsFor } from "../auth/words/Words.ts"
 import { html, type Markup, page } from "../pages/Html.ts"
 import { anyAccount } from "../RouteSteps.ts"
@@ -107,7 +106,7 @@ const act = (deps: Needs, request: Request, browser: Browser, account: AccountId
   const again = (status: number, text: string) => show(deps, request, browser, account, { status, text })
   if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
   if (request.fields["step"] === "log_out") {
-    return Effect.as(deps.oauth.endLogin(Secrets.digest(browser.secret)), goTo("/"))
+    return Effect.as(BrowserSession.logOut(deps, browser), goTo("/"))
   }
   const text = textOf(request.fields["text"]).replaceAll("\r\n", "\n")
   return AppealRoutes.appeal(deps, account, textOf(request.fields["sanction"]), text).pipe(

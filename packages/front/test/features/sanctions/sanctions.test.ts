@@ -179,6 +179,15 @@ it.live("a frozen or suspended person is told why, can only appeal, and is free 
           assert.match(page.text, /Account suspended.*Until .*Too &lt;much&gt;.*The appeal was rejected/s)
           assert.strictEqual((yield* browser.submit(page, { text: "Forged", form_key: "x" })).status, 403)
           assert.strictEqual((yield* browser.submit(page, { text: "Please" })).status, 303)
+          yield* browser.press(
+            yield* browser.visit(`/oauth/authorize?${query.toString()}&force_login=true`),
+            "log_in",
+            {
+              username: "mona",
+              password: "correct horse"
+            }
+          )
+          assert.deepStrictEqual(yield* sql`SELECT account FROM oauth_logins`, [{ account: BigInt(mona.id) }])
           const [pending, ...more] = yield* mona.get("/api/x/admin/appeals")
           assert.deepStrictEqual([pending.appeal, more], [{ text: "Please", state: "pending" }, []])
           assert.isFalse((yield* call("POST", `x/admin/appeals/${pending.id}/approve`, mona)).body.active)
