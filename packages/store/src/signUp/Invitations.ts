@@ -8,6 +8,7 @@ import { operation, storable } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import { isLockedOut } from "../sanctions/Restrictions.ts"
 import type { StoreError } from "../StoreError.ts"
 
 export interface Invitation {
@@ -24,7 +25,7 @@ export interface Invitation {
   readonly maxUses: number | null
   readonly createdAt: Date
   readonly expiresAt: Date | null
-  /** `suspended` is about its maker. */
+  /** `suspended` is about its maker, who may also be frozen. */
   readonly state: "valid" | "revoked" | "expired" | "used_up" | "suspended"
 }
 
@@ -59,7 +60,7 @@ const invitations = `
   SELECT i.id, i.code, i.datacenter, i.account, a.username, i.note, c.uses, i.max_uses AS "maxUses",
     i.created_at AS "createdAt", i.expires_at AS "expiresAt", CASE
       WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses THEN 'used_up' WHEN i.expires_at <= now() THEN 'expired'
-      WHEN a.disabled_at IS NOT NULL THEN 'suspended' ELSE 'valid' END AS state
+      WHEN a.disabled_at IS NOT NULL OR ${isLockedOut("i.account")} THEN 'suspended' ELSE 'valid' END AS state
   FROM invitations i LEFT JOIN accounts a ON a.id = i.account,
     LATERAL (SELECT count(*)::int AS uses FROM invitation_uses WHERE invitation = i.id) c`
 

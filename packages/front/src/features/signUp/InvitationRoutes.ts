@@ -30,7 +30,7 @@ const linkPath = "/invite"
 const codeBytes = 12
 
 const answer =
-  "`{id, code, url, note, state, uses, max_uses, created_at, expires_at, account_id, username}`. `state` is `valid`, `revoked`, `expired`, `used_up`, or `suspended` if its maker is"
+  "`{id, code, url, note, state, uses, max_uses, created_at, expires_at, account_id, username}`. `state` is `valid`, `revoked`, `expired`, `used_up`, or `suspended` if its maker is suspended or frozen"
 
 const entityOf = ({ settings }: Needs, invitation: Invitation) => ({
   id: String(invitation.id),

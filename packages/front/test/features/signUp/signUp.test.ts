@@ -79,6 +79,9 @@ it.live("an invitation admits exactly as many as it says, also with REGISTRATION
         assert.include((yield* apply("eve", { invite_code: code })).body.error, "This invitation")
       }
       assert.strictEqual((yield* client.ok("GET", new URL(valid.url).pathname)).invite_code, valid.code)
+      const ofMember = yield* client.ok("POST", "/api/x/invitations", { token: member })
+      yield* as("POST", `/api/v1/admin/accounts/${ofMember.account_id}/action`, { type: "disable" })
+      assert.include((yield* apply("eve", { invite_code: ofMember.code })).body.error, "This invitation")
       yield* as("PATCH", "/api/x/admin/settings", { sign_up: "closed" })
       assert.strictEqual((yield* apply("eve", { invite_code: valid.code })).status, 403)
       assert.deepStrictEqual(yield* announced(client), [false, false, false, false])
