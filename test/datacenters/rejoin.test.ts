@@ -11,6 +11,7 @@ import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Context, Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import { agreed, named, postAt, query, rejoin, serveUsernames, signUp, threeDatacenters } from "./inProcess/People.ts"
 import { until } from "./People.ts"
@@ -50,9 +51,14 @@ const untilBackup = Effect.gen(function*() {
       INSERT INTO scheduled_posts (account, scheduled_at, draft, media, request_key, attempt_at) VALUES (${ann.id}, '${due}', '{}', '{}', '${due}', 'tomorrow 23:00')`
     )
   }
+  const applicant = yield* signUp(east, "applicant")
+  yield* query(
+    east,
+    `INSERT INTO sign_ups (account, approved, confirmed, username) VALUES (${applicant.id}, false, false, '')`
+  )
   const lose = yield* east.backUp
   yield* serveUsernames(east)
-  return { deployment, east, west, south, lose, ...people, ...posts }
+  return { deployment, east, west, south, lose, applicant, ...people, ...posts }
 })
 
 const untilLoss = Effect.gen(function*() {
@@ -123,6 +129,14 @@ const untilLoss = Effect.gen(function*() {
   yield* east.run(
     Effect.flatMap(ModerationStore, (moderation) => moderation.setSuspended(rude.id, true, { by: null, reason: "" }))
   )
+  const served = yield* signUp(east, "served")
+  yield* query(east, `INSERT INTO sanctions (account, kind) VALUES (${served.id}, 'suspend')`)
+  yield* query(east, "UPDATE sign_ups SET confirmed = true")
+  yield* until(
+    "west has the sanction and the confirmation",
+    query(west, "SELECT 1 FROM sanctions, sign_ups WHERE confirmed"),
+    (rows) => rows.length > 0
+  )
   yield* agreed(deployment)
 
   deployment.network.cut("east", "south")
@@ -144,6 +158,8 @@ const untilLoss = Effect.gen(function*() {
   ])
   yield* readInWest([later.read, before.edited])
   yield* before.lose
+  yield* query(west, "UPDATE sanctions SET lifted_at = now()")
+  yield* query(west, `INSERT INTO sign_up_decisions VALUES (${before.applicant.id}, true)`)
   return { ...before, ...later, newcomer, question, regretted, retiredName, rowsOfRefused, rowsBeforeLoss }
 })
 
@@ -171,10 +187,15 @@ const story = Effect.gen(function*() {
       )
     )
   )
+  const decidedAtStart = yield* east.command(() =>
+    Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
+      SELECT username FROM accounts WHERE disabled_at IS NOT NULL AND NOT remote
+      UNION ALL SELECT 'pending' FROM sign_ups WHERE pending`)
+  )
   yield* east.start
   yield* serveUsernames(east)
   yield* agreed(deployment)
-  return { ...lost, whileCut, whenOld, whenInterrupted, summaries, shownAtStart }
+  return { ...lost, whileCut, whenOld, whenInterrupted, summaries, shownAtStart, decidedAtStart }
 })
 
 class Story extends Context.Service<Story, Effect.Success<typeof story>>()("test/RejoinStory") {}
@@ -211,6 +232,9 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
         assert.isUndefined(yield* named(east, "leaver"))
       })
     )
+
+    it.effect("has carried out what the staff decided meanwhile before a server starts", () =>
+      Effect.map(Story, ({ decidedAtStart }) => assert.deepEqual(decidedAtStart, [{ username: "rude" }])))
 
     it.effect(
       "recovers cached texts and reposts, and withdraws the other posts and edits",

@@ -48,15 +48,14 @@ const dropReplacedPicture = (sql: SqlClient.SqlClient, copy: ReplicatedAccount, 
     )
     UPDATE accounts a SET ${sql(picture)} = NULL FROM replaced r WHERE a.id = r.id`
 
+const recovered = { by: null, reason: "recovered from other datacenters" }
+
 const adoptProfile = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copy: ReplicatedAccount, isNew: boolean) {
   const { bot, discoverable, displayName, fields, id, locked, note, settings = usualSettings } = copy
   if (isNew) yield* sql`DELETE FROM account_removals WHERE account = ${id}`
   yield* takeName(sql, copy)
   yield* (yield* AccountStore).update(id, { bot, discoverable, displayName, fields, locked, note, ...settings })
-  yield* (yield* ModerationStore).setSuspended(id, copy.suspended, {
-    by: null,
-    reason: "recovered from other datacenters"
-  })
+  yield* (yield* ModerationStore).setSuspended(id, copy.suspended, recovered)
   yield* dropReplacedPicture(sql, copy, "avatar")
   yield* dropReplacedPicture(sql, copy, "header")
 })
@@ -82,6 +81,19 @@ export const profiles = Effect.fnUntraced(
     return created
   }
 )
+
+/**
+ * Opens the accounts that were adopted as suspended `since` then, if their sanction has ended meanwhile. Only this
+ * datacenter could have changed their copies.
+ */
+export const endPastSuspensions = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, since: Date) {
+  const ended = yield* sql<{ id: AccountId }>`
+    SELECT id FROM accounts a WHERE NOT remote AND disabled_at >= ${since}
+      AND id IN (SELECT account FROM sanctions WHERE kind = 'suspend')
+      AND NOT EXISTS (SELECT FROM restrictions WHERE account = a.id AND suspended_at IS NOT NULL)
+      AND NOT EXISTS (SELECT FROM account_removals WHERE account = a.id)`
+  for (const { id } of ended) yield* (yield* ModerationStore).setSuspended(id, false, recovered)
+})
 
 /**
  * Stores moves that began after the backup, so that they can be finished. A move to this datacenter is done here if its

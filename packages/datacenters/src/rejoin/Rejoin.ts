@@ -17,6 +17,7 @@ import { assignUsernames } from "../postgres/AssignUsernames.ts"
 import * as ChangeSet from "../postgres/ChangeSet.ts"
 import { ageMarginMillis, type Settings } from "../postgres/Settings.ts"
 import { Refused } from "../Refused.ts"
+import * as TableReplication from "../tables/TableReplication.ts"
 import { nameOf } from "../Topology.ts"
 import * as AdoptAccounts from "./AdoptAccounts.ts"
 import { adoptPosts, type Outcome, recountPolls } from "./AdoptPosts.ts"
@@ -99,6 +100,18 @@ const fetchMoves = (sql: SqlClient.SqlClient, context: GossipContext, other: num
     })
   )
 
+/**
+ * Fetches the replicated tables, so that no server starts with the roles, sanctions and options of the backup. Sign-ups
+ * come first: a decision changes its sign-up, and the row of the backup would then win over later ones.
+ */
+const fetchTables = Effect.fnUntraced(function*(context: GossipContext, { others, report }: Options) {
+  for (const other of others) yield* TableReplication.catchUp(context, other, (table) => table === "sign_ups")
+  for (const other of others) {
+    if (yield* TableReplication.catchUp(context, other, () => true)) continue
+    yield* report(`  ${nameOf(context, other)} did not send the decisions of the staff. Runners will ask again`)
+  }
+})
+
 /** Creates the accounts that the copies name, and adopts all copies except profiles and posts. */
 const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: ChangeSet.ChangeSet) =>
   sql.withTransaction(Effect.gen(function*() {
@@ -143,6 +156,7 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
   yield* Restored.holdScheduledPosts(sql, newestIds)
 
   yield* report("recovering accounts, blocks, follows and likes")
+  const [clock] = yield* sql<{ now: Date }>`SELECT now()`
   yield* table.forEachPage(
     "Account",
     Effect.fnUntraced(function*(copies) {
@@ -154,6 +168,8 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
       summary.accountsRecovered += created.length
     })
   )
+  yield* fetchTables(context, options)
+  yield* AdoptAccounts.endPastSuspensions(sql, clock!.now)
   for (const kind of ["Block", "Follow", "Answer", "Like", "Counts", "AccountCounts"] as const) {
     yield* table.forEachPage(kind, (copies) => adoptQuietly(sql, settings, copies))
   }

@@ -1,7 +1,7 @@
 /** Copies the replicated tables of the other datacenters, and answers theirs (docs/replicated-tables.md). */
 import { Effect } from "effect"
 import * as Supervised from "../gossip/Supervised.ts"
-import { answer, ask } from "../links/DatacenterCalls.ts"
+import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"
 import * as TableRequests from "../messages/TableRequests.ts"
 import * as Topology from "../Topology.ts"
 import * as TableRows from "./TableRows.ts"
@@ -32,6 +32,27 @@ const round = (topology: Topology.Linked, rows: TableRows.TableRows, from: numbe
     // The metrics of the links show a datacenter that is away. One of an earlier version does not answer either.
     Effect.catchTag("DatacenterUnreachable", () => Effect.succeed(idleMillis))
   )
+
+/**
+ * Copies all that a datacenter has changed so far in the tables that `isWanted` selects. Returns false if it does not
+ * say what it has, like one of an earlier version.
+ */
+export const catchUp = Effect.fnUntraced(
+  function*(topology: Topology.Linked, from: number, isWanted: (table: string) => boolean) {
+    const rows = yield* TableRows.make
+    const theirs = yield* Effect.option(ask(topology, from, TableRequests.positions, {}))
+    if (theirs._tag === "None") return false
+    for (const { name, position } of (yield* rows.cursors(from)).filter(({ name }) => isWanted(name))) {
+      for (let after = position; BigInt(after) < BigInt(theirs.value.positions[name] ?? 0);) {
+        const { versions } = yield* askPatiently(topology, from, TableRequests.changes, { table: name, after })
+        if (versions.length === 0) break
+        yield* rows.apply(from, name, versions)
+        after = versions.at(-1)!.position
+      }
+    }
+    return true
+  }
+)
 
 /** Runs until the scope closes. */
 export const start = (topology: Topology.Linked) =>
