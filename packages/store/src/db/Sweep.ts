@@ -12,6 +12,7 @@ import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
 import { sweepPending } from "../logIn/PendingLoginsPostgres.ts"
 import { sweepMails } from "../mail/MailStorePostgres.ts"
+import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { removeReposts } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStorePostgres.ts"
 import { eraseEvidence, releaseCopies } from "../reports/EvidenceSweep.ts"
@@ -182,6 +183,7 @@ export const sweep = (
   yield* drain(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep)))
   yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
+  yield* drain(operation("sweep.leftovers", sweepLeftovers(sql, rowsPerStep)))
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))
   yield* drain(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))

@@ -1,11 +1,13 @@
 /** Tests roles, and Mastodon's admin API for accounts. */
 import { assert, it } from "@effect/vitest"
+import { sweep } from "@rookery/store/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"
 import { problems } from "../../fixtures/Contract.ts"
 import { type Datacenter, withDatacenters } from "../../fixtures/DatacentersFixture.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { makeApply, verify } from "../../fixtures/SignUps.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
 it.live("the staff acts only downwards, finds accounts, and works with masto", () =>
@@ -87,6 +89,24 @@ it.live("the staff acts only downwards, finds accounts, and works with masto", (
       assert.strictEqual(yield* status("DELETE", `v1/admin/accounts/${bob.id}`, adam), 200)
       yield* eventually(status("GET", `v1/admin/accounts/${bob.id}`, adam), (code) => code === 404)
       assert.deepStrictEqual(yield* sql`SELECT id FROM sanctions`, [])
+
+      // The rows below come from a datacenter that had not heard of the sign-up, or of the deletion.
+      yield* client.ok("PATCH", "/api/x/admin/settings", { token: olga.token, json: { sign_up: "approval" } })
+      const { access_token: token } = (yield* (yield* makeApply(client))("eve")).body
+      const [eve] = yield* mona.get("/api/x/admin/applications")
+      yield* sql`INSERT INTO sanctions (id, account, kind)
+                 VALUES (1, ${BigInt(eve.id)}, 'suspend'), (2, ${BigInt(bob.id)}, 'silence')`
+      // Sanction 3 has not arrived yet.
+      yield* sql`INSERT INTO appeals (sanction, text) VALUES (1, 'no'), (2, 'no'), (3, 'no')`
+      assert.strictEqual(yield* mona.act(eve, "approve"), 200)
+      assert.strictEqual((yield* verify(client, token)).body.error, "Your login is currently disabled")
+      yield* sweep({ notificationDays: 30 })
+      assert.deepStrictEqual(
+        yield* sql`SELECT sanction, s.id FROM appeals FULL JOIN sanctions s ON s.id = sanction ORDER BY sanction`,
+        [{ sanction: 1n, id: 1n }, { sanction: 3n, id: null }]
+      )
+      yield* mona.act(eve, "unsuspend")
+      assert.strictEqual((yield* verify(client, token)).status, 200)
     })
   ))
 

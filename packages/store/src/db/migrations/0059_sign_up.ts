@@ -28,14 +28,18 @@ const signUps = [
   "ALTER TABLE account_keys ADD COLUMN email text"
 ]
 
-/** Opens an account that waits for nothing more. Outbox rows of kind 7 make all fronts drop their copies. */
+/**
+ * Opens an account that waits for nothing more, unless it is suspended (`restrictions` of 0062_sanctions.ts). Outbox
+ * rows of kind 7 make all fronts drop their copies.
+ */
 const opening = [
   `CREATE FUNCTION sign_up_completed() RETURNS trigger LANGUAGE plpgsql AS $$
   BEGIN
     UPDATE accounts SET disabled_at = NULL
-    WHERE id = NEW.account AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = NEW.account);
-    IF FOUND THEN
-      UPDATE authors SET disabled = false WHERE account = NEW.account;
+    WHERE id = NEW.account AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = NEW.account)
+      AND NOT EXISTS (SELECT FROM restrictions WHERE account = NEW.account AND suspended_at IS NOT NULL);
+    IF FOUND THEN UPDATE authors SET disabled = false WHERE account = NEW.account; END IF;
+    IF NOT is_remote(NEW.account) THEN
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       VALUES (NEW.account, 7, jsonb_build_object('accounts', jsonb_build_array(NEW.account::text)), clock_timestamp());
     END IF;

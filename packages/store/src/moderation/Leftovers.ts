@@ -1,0 +1,34 @@
+/** Erases rows of replicated tables that one datacenter wrote while another deleted what they belong to. */
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+
+/** Only its own datacenter can tell a deleted account from one that has not arrived yet. */
+const accountIsDeleted = "NOT is_remote(t.account) AND NOT EXISTS (SELECT FROM accounts WHERE id = t.account)"
+
+/** A deleted row has left its key. One that has not arrived yet has none. */
+const isDeleted = (table: string, column: string): string => `
+  NOT EXISTS (SELECT FROM ${table} p WHERE p.id = t.${column}) AND EXISTS (
+    SELECT FROM replicated_rows WHERE table_name = '${table}' AND key = jsonb_build_object('id', t.${column}))`
+
+const reportIsDeleted = isDeleted("reports", "report")
+
+const conditions = {
+  account_roles: accountIsDeleted,
+  invitations: accountIsDeleted,
+  sanctions: accountIsDeleted,
+  appeals: isDeleted("sanctions", "sanction"),
+  report_assignments: reportIsDeleted,
+  report_evidence: reportIsDeleted,
+  report_files: reportIsDeleted,
+  report_notes: reportIsDeleted
+}
+
+/** Deletes at most `rows` of each table. Returns how many. */
+export const sweepLeftovers = (sql: SqlClient.SqlClient, rows: number): Effect.Effect<number, SqlError.SqlError> =>
+  Effect.map(
+    Effect.forEach(Object.entries(conditions), ([table, condition]) => sql`
+      DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
+        SELECT ctid FROM ${sql(table)} t WHERE ${sql.literal(condition)} LIMIT ${rows} FOR UPDATE SKIP LOCKED
+      )) RETURNING 1`),
+    (deleted) => deleted.flat().length
+  )
