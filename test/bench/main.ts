@@ -102,6 +102,9 @@ const start = async (name: string | undefined, args: ReadonlyArray<string>): Pro
   return measure(bench, args, stop.signal)
 }
 
+// Every program that a bench starts inherits it.
+process.env["LINK_PREVIEWS"] = "false"
+
 try {
   process.exitCode = await start(process.argv[2], process.argv.slice(3))
 } catch (error) {

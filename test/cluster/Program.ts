@@ -103,7 +103,7 @@ const launch = (
   const child = spawn(command, args, {
     cwd,
     ...(uid === undefined ? {} : { uid, gid: uid }),
-    env: { ...process.env, ...unset, ...env },
+    env: { ...process.env, ...unset, LINK_PREVIEWS: "false", ...env },
     stdio: ["pipe", "pipe", "pipe"]
   })
   const collected = { output: "", stdout: "", listeners: new Set<() => void>() }

@@ -11,6 +11,8 @@ import type { TestServers } from "./Provided.ts"
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   provideRandomRun(project)
+  // Workers, and all programs that they start, inherit it. So no link in a test's post is ever requested.
+  process.env["LINK_PREVIEWS"] = "false"
   for (const path of OutsideData.missing()) console.log(`SKIPPED: all checks that read ${path}, which is missing`)
   const started = process.env[Servers.SERVERS_VARIABLE]
   if (started !== undefined) {

@@ -1,8 +1,10 @@
 /** Tests the pages that everybody may see, without scripts: as browsers, search engines and chat programs read them. */
+import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import { Effect } from "effect"
+import { Effect, Redacted } from "effect"
 import * as program from "../cluster/Program.ts"
-import { postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
+import { seriousProblems } from "./Accessibility.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
 
@@ -51,6 +53,31 @@ describe("pages without scripts", () => {
     assert.strictEqual(await page.getByRole("link", { name: "Explore" }).count(), 1)
     await close()
   })
+})
+
+it("shows a link's preview as text, with and without scripts, and in feeds", async () => {
+  const url = "https://news.example/rooks"
+  const { id } = await callAs(site(), "marta", "POST", "statuses", { status: `Worth reading: ${url}` })
+  const none = { siteName: "", authorName: "", creator: "", language: "", publishedAt: "" }
+  const card = {
+    ...none,
+    url,
+    link: url,
+    title: "Rooks <b>return</b>",
+    description: "They nest in the old elms again."
+  }
+  // This server fetches nothing, so the test stores the card. The like makes caches drop the post.
+  await PgClient.PgClient.use((sql) =>
+    sql`UPDATE posts SET parts = ${JSON.stringify({ card })}::text::jsonb WHERE id = ${BigInt(id)}`
+  ).pipe(Effect.provide(PgClient.layer({ url: Redacted.make(site().databaseUrl) })), Effect.runPromise)
+  await callAs(site(), "kenji", "POST", `statuses/${id}/favourite`)
+  await soon(async () => assert.include((await get("/@marta.rss")).text, "old elms"))
+  for (const javaScriptEnabled of [false, true]) {
+    const { close, page } = await visit(site(), `/explore/link?url=${url}`, { javaScriptEnabled })
+    assert.strictEqual(await page.getByRole("link", { name: `news.example ${card.title}` }).getAttribute("href"), url)
+    if (javaScriptEnabled) assert.deepStrictEqual(await seriousProblems(page), [])
+    await close()
+  }
 })
 
 describe("a link to a post", () => {

@@ -49,6 +49,8 @@ const configure = (dataDir: string, port: number) =>
     LOG_LEVEL: "Warn",
     // All sample people share one address. The demo listens only on loopback.
     RATE_LIMITS: "off",
+    // The demo contacts no other site.
+    LINK_PREVIEWS: "false",
     REQUEST_WAIT_MILLIS_MAX: "0",
     TRENDS_MILLIS: "5000",
     TRENDS_ACCOUNTS_MIN: "2"

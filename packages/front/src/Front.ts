@@ -27,6 +27,7 @@ import * as Community from "./features/community/Community.ts"
 import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
+import * as CardStates from "./features/links/CardStates.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
@@ -64,7 +65,10 @@ const makeDeps = (
     const calls = yield* ActorCalls.make(directory, limits)
     const hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
     const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
-    const viewerStates = yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context)
+    const viewerStates = yield* CardStates.addTo(
+      yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context),
+      { accounts, blocksAndMutes: context, follows, hydration, settings }
+    )
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
     const deps: Deps = {
       settings,

@@ -104,6 +104,9 @@ export const mediaConversions = counters("rookery_media_conversions_total", "Att
   "result"
 ])
 export const pushMessages = counters("rookery_push_messages_total", "Attempts to send Web Push messages", ["result"])
+export const linkPreviews = counters("rookery_link_previews_total", "Attempts to fetch a page for a link preview", [
+  "result"
+])
 export const publishGroupSize = histogram("rookery_publish_group_size", "Posts in one group commit", sizes)
 export const followerCacheLoads = counter(
   "rookery_follower_cache_loads_total",

@@ -41,6 +41,7 @@ const routes: ReadonlyArray<Route> = [
   open("about", "/about", () => import("./instance/AboutPage.tsx")),
   open("shortcuts", "/shortcuts", () => import("./navigation/ShortcutsPage.tsx")),
   open("explore", "/explore", () => import("./trends/ExplorePage.tsx")),
+  open("link", "/explore/link", () => import("./links/LinkPage.tsx")),
   open("public", "/public", () => import("./timelines/PublicPage.tsx")),
   open("search", "/search", () => import("./search/SearchPage.tsx")),
   open("edits", "/@:name/:id/edits", () => import("./posts/Edits.tsx")),

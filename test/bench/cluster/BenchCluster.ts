@@ -28,6 +28,7 @@ const settings: Readonly<Record<string, string>> = {
   RESIDENT_ENTITIES_MAX: "1000000",
   // All requests come from one address.
   RATE_LIMITS: "off",
+  LINK_PREVIEWS: "false",
   RATE_LIMIT_EXEMPT: "127.0.0.1",
   SHARD_LOCK_REFRESH_MILLIS: String(lockMillis.refresh),
   SHARD_LOCK_EXPIRATION_MILLIS: String(lockMillis.expiration),

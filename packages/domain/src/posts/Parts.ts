@@ -4,6 +4,7 @@
  */
 import { Exit, Result, Schema } from "effect"
 import { PostId } from "../ids/Ids.ts"
+import { Card } from "../links/Card.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
 /**
@@ -11,6 +12,8 @@ import * as PartsBlob from "./PartsBlob.ts"
  * The key is stored, so never rename one, or use it for another type.
  */
 const fields = {
+  /** The preview of a link. The server sets it after publishing. */
+  card: Card,
   /** The post that this one quotes. It never changes. */
   quote: PostId,
   /** Who may quote this post besides its author. Without it, everybody may. */

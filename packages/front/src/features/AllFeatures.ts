@@ -19,6 +19,7 @@ import type { RemoteCounts } from "./insights/RemoteCounts.ts"
 import type { Instance } from "./instance/Instance.ts"
 import * as InstanceFeature from "./instance/InstanceFeature.ts"
 import * as OpenApiRoutes from "./instance/OpenApiRoutes.ts"
+import * as LinkFeature from "./links/LinkFeature.ts"
 import * as ListFeature from "./lists/ListFeature.ts"
 import * as LogInFeature from "./logIn/LogInFeature.ts"
 import * as MailFeature from "./mail/MailFeature.ts"
@@ -98,6 +99,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* ForYouFeature.make({ ...deps, ...search.shared }),
       yield* GraphFeature.make({ ...deps, ...search.shared }),
       yield* HashtagFeature.make({ ...deps, ...search.shared }),
+      yield* LinkFeature.make({ ...deps, ...media.shared }),
       yield* LogInFeature.make({ ...deps, ...auth.shared }),
       yield* InsightFeature.make(deps, remoteCounts),
       yield* ModerationFeature.make(deps),

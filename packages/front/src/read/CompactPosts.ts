@@ -90,7 +90,9 @@ class CompactPost implements StatusJson.RenderedPost {
 /** Returns the compact form of a rendering. A post that cannot be packed (PostBytes.ts) is returned unchanged. */
 export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedPost => {
   // The compact form has only the shared tails.
-  if (rendered instanceof CompactPost || rendered.emojis !== undefined) return rendered
+  if (rendered instanceof CompactPost || rendered.emojis !== undefined || rendered.liveCard !== undefined) {
+    return rendered
+  }
   const packed = PostBytes.pack(rendered.post, rendered.username)
   return packed === undefined ? rendered : new CompactPost(rendered.id, joined(packed, rendered.head), packed.length)
 }

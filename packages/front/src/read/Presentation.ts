@@ -18,12 +18,13 @@ const applicationOf = ({ inner }: Hydrated, state: ViewerState | undefined): Buf
 const quoteOf = ({ inner }: Hydrated, state: ViewerState | undefined): ViewerState["quote"] =>
   inner === undefined ? state?.quote : undefined
 
+const headOf = ({ inner, rendered }: Hydrated, state: ViewerState | undefined): string =>
+  state === undefined || inner !== undefined ? rendered.head : state.quote?.head ?? state.head ?? rendered.head
+
 const sizeOf = (item: Hydrated, state: ViewerState | undefined): number => {
   const inserted = (state?.filtered?.length ?? 0) + applicationOf(item, state).length - StatusJson.nullBytes.length
   const quote = quoteOf(item, state)
-  const head = quote === undefined
-    ? item.rendered.head.length
-    : quote.head.length + quote.json.length - StatusJson.nullBytes.length
+  const head = headOf(item, state).length + (quote === undefined ? 0 : quote.json.length - StatusJson.nullBytes.length)
   const own = head + item.author.json.length + item.rendered.tail.length + inserted
   return item.inner === undefined ? own : own + sizeOf(item.inner, state) + StatusJson.repostEnd.length
 }
@@ -80,7 +81,7 @@ const copy = (
 ): number => {
   const { tail } = item.rendered
   let at = start
-  const head = quoteOf(item, state)?.head ?? item.rendered.head
+  const head = headOf(item, state)
   at += out.write(head, at, "latin1")
   if (item.author.row.sensitized === true) markSensitive(out, start, head)
   at += out.write(item.author.json, at, "latin1")

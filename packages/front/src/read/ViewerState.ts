@@ -16,6 +16,8 @@ export interface ViewerState {
   readonly filtered?: Buffer
   /** Set if the viewer may quote the post, although strangers may not. */
   readonly mayQuote?: true
+  /** For a post whose card depends on the viewer: the head that replaces the shared one. */
+  readonly head?: string
   /** For a quote: the value of its key `quote`, and the head that replaces the shared one. */
   readonly quote?: { readonly json: Buffer; readonly head: string }
 }

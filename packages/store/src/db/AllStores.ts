@@ -36,6 +36,10 @@ import { InsightStore } from "../insights/InsightStore.ts"
 import * as InsightStorePostgres from "../insights/InsightStorePostgres.ts"
 import { InstanceStore } from "../instance/InstanceStore.ts"
 import * as InstanceStorePostgres from "../instance/InstanceStorePostgres.ts"
+import { LinkStore } from "../links/LinkStore.ts"
+import * as LinkStorePostgres from "../links/LinkStorePostgres.ts"
+import { LinkTrendStore } from "../links/LinkTrendStore.ts"
+import * as LinkTrendStorePostgres from "../links/LinkTrendStorePostgres.ts"
 import { ListStore } from "../lists/ListStore.ts"
 import * as ListStorePostgres from "../lists/ListStorePostgres.ts"
 import { MailStore } from "../mail/MailStore.ts"
@@ -132,6 +136,8 @@ export const layer = Layer.mergeAll(
   Layer.effect(SignUpStore, SignUpStorePostgres.make),
   Layer.effect(SearchStore, SearchStorePostgres.make),
   Layer.effect(InsightStore, InsightStorePostgres.make),
+  Layer.effect(LinkStore, LinkStorePostgres.make),
+  Layer.effect(LinkTrendStore, LinkTrendStorePostgres.make),
   Layer.effect(TrendReviewStore, TrendReviewStorePostgres.make),
   Layer.effect(TrendStore, TrendStorePostgres.make),
   Layer.effect(PublicTimelineStore, PublicTimelineStorePostgres.make)

@@ -49,6 +49,7 @@ import reports from "./migrations/0061_reports.ts"
 import sanctions from "./migrations/0062_sanctions.ts"
 import insights from "./migrations/0063_insights.ts"
 import video from "./migrations/0064_video.ts"
+import links from "./migrations/0065_links.ts"
 import quotes from "./migrations/0066_quotes.ts"
 import push from "./migrations/0067_push.ts"
 import forYou from "./migrations/0068_for_you.ts"
@@ -103,6 +104,7 @@ const migrations = {
   "0062_sanctions": sanctions,
   "0063_insights": insights,
   "0064_video": video,
+  "0065_links": links,
   "0066_quotes": quotes,
   "0067_push": push,
   "0068_for_you": forYou

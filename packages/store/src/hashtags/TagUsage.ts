@@ -1,4 +1,4 @@
-/** Daily usage of hashtags. */
+/** Daily usage of hashtags and links. */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -17,12 +17,22 @@ interface Row {
   readonly accounts: bigint
 }
 
-/** Returns the usage of each tag on the last seven days, today first. `now` is in milliseconds since 1970. */
-export const tagUsages = (
+type Usages = Effect.Effect<ReadonlyMap<string, ReadonlyArray<TagUsageDay>>, SqlError.SqlError>
+
+/** Average number of accounts a day, without today. */
+export const accountsPerDay = (days: ReadonlyArray<TagUsageDay>): number =>
+  days.slice(1).reduce((sum, day) => sum + day.accounts, 0) / Math.max(1, days.length - 1)
+
+/**
+ * Returns the usage of each key on the last seven days, today first. `now` is in milliseconds since 1970. `uses` is a
+ * table `t` with a `WHERE` clause that selects the uses of `w.tag`.
+ */
+export const dailyUsages = (
   sql: SqlClient.SqlClient,
   tags: ReadonlyArray<string>,
-  now: number
-): Effect.Effect<ReadonlyMap<string, ReadonlyArray<TagUsageDay>>, SqlError.SqlError> => {
+  now: number,
+  uses: string
+): Usages => {
   const today = Math.floor(now / dayMillis)
   const days = Array.from({ length: usageDays }, (_, i) => (today - i) * dayMillis)
   const floor = Snowflake.floorAt(days[usageDays - 1]!)
@@ -30,7 +40,7 @@ export const tagUsages = (
     SELECT w.tag, ((u.post_id >> 22) + ${BigInt(Snowflake.epochMillis)}) / ${BigInt(dayMillis)} AS day,
       count(*) AS uses, count(DISTINCT u.author) AS accounts
     FROM unnest(${texts(tags)}) AS w (tag) CROSS JOIN LATERAL (
-      SELECT post_id, author FROM post_tags t WHERE t.tag = w.tag AND t.visibility = 0 AND t.post_id >= ${floor}
+      SELECT post_id, author FROM ${sql.literal(uses)} AND t.post_id >= ${floor}
         AND t.author NOT IN (SELECT account FROM authors WHERE disabled)
       ORDER BY post_id DESC LIMIT ${usageMax}
     ) u GROUP BY 1, 2`
@@ -45,3 +55,6 @@ export const tagUsages = (
     ]))
   })
 }
+
+export const tagUsages = (sql: SqlClient.SqlClient, tags: ReadonlyArray<string>, now: number): Usages =>
+  dailyUsages(sql, tags, now, "post_tags t WHERE t.tag = w.tag AND t.visibility = 0")

@@ -12,6 +12,9 @@ import type { StoreError } from "../StoreError.ts"
  */
 export const unattachedMax = 200
 
+/** Stands for the owner of a link preview's picture, which many posts can share. */
+export const noOwner = -1
+
 /** Hours that an unused picture is kept. The author of a deleted post may use it in a new draft. */
 export const unusedHours = 24
 

@@ -12,6 +12,7 @@ import {
   detachedMinutes,
   type ExpiredMedia,
   type NewMedia,
+  noOwner,
   type ProfilePicture,
   unattachedMax,
   unusedHours
@@ -81,8 +82,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): Store => {
   const owners = (ids: ReadonlyArray<MediaId>) =>
     Effect.map(
       sql<{ id: MediaId; no: LocalNo }>`
-        SELECT m.id, a.no FROM media m JOIN accounts a ON a.id = m.account
-        WHERE m.id = ANY(${int8s(ids)}) AND m.state <> ${states.expired} AND (m.state <> ${states.detached}
+        SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no FROM media m LEFT JOIN accounts a ON a.id = m.account
+        WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
+          AND m.state <> ${states.expired} AND (m.state <> ${states.detached}
           OR m.expires_at > now() + ${unusedHours}::int * interval '1 hour' - ${detachedMinutes}::int * interval '1 minute')`,
       (rows) => new Map(rows.map(({ id, no }) => [id, no]))
     )

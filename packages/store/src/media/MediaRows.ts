@@ -6,8 +6,8 @@ import { storable } from "../db/Statement.ts"
 export type StoredMedium = Omit<Media, "id"> & { readonly id: string }
 export type StoredMedia = ReadonlyArray<StoredMedium> | null
 
-/** Values of `media.purpose`. */
-export const purposes = { post: 0, avatar: 1, header: 2 } as const
+/** Values of `media.purpose`. The picture of a link preview is a `card`, and its account is 0. */
+export const purposes = { post: 0, avatar: 1, header: 2, card: 3 } as const
 /**
  * Values of `media.state`. `detached`: the post was deleted, and another post may use the picture. `scheduled`: kept
  * for a scheduled post.

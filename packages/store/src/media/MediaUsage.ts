@@ -30,7 +30,7 @@ const withUses = Effect.fnUntraced(function*(objects: ReadonlyArray<ListedObject
       WHEN EXISTS (SELECT FROM kept_files WHERE copy = i.key) THEN 'reported'
       WHEN m.id IS NULL THEN CASE WHEN is_remote(i.id) THEN 'remote' ELSE 'orphan' END
       WHEN m.expires_at IS NOT NULL THEN 'unused'
-      WHEN m.purpose = ${purposes.post} THEN 'post' ELSE 'profile' END AS use
+      WHEN m.purpose IN (${purposes.post}, ${purposes.card}) THEN 'post' ELSE 'profile' END AS use
     FROM unnest(${int8s(objects.map(({ key }) => Media.idOf(key)))}, ${texts(objects.map(({ key }) => key))})
       WITH ORDINALITY AS i (id, key, place)
     LEFT JOIN media m ON m.id = i.id LEFT JOIN accounts a ON a.id = m.account ORDER BY i.place`

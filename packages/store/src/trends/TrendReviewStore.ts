@@ -5,8 +5,8 @@ import type { About } from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import type { StoreError } from "../StoreError.ts"
 
-/** The key of a tag is its normalised name, and that of a post its id. */
-export type TrendKind = "tag" | "status"
+/** The key of a tag is its normalised name, that of a post or link its id, and that of a publisher its host. */
+export type TrendKind = "tag" | "status" | "link" | "publisher"
 
 export interface Candidate<Key> {
   readonly key: Key

@@ -7,7 +7,7 @@ import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { Candidate, TrendKind, TrendReviewStore } from "./TrendReviewStore.ts"
 
 /** SQL for the decision about a trend; null without one. `key` is an expression. */
-const decision = (kind: TrendKind, key: string): string =>
+export const decision = (kind: TrendKind, key: string): string =>
   `(SELECT approved FROM trend_reviews review WHERE review.kind = '${kind}' AND review.key = ${key}::text)`
 
 /** SQL for whether people may see a trend. Without a decision, the owner's option counts. */

@@ -5,7 +5,8 @@ import * as Trends from "@rookery/domain/trends/Trends"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { float8s, int4s, int8s, operation, texts } from "../db/Statement.ts"
-import { tagUsages } from "../hashtags/TagUsage.ts"
+import { accountsPerDay, tagUsages } from "../hashtags/TagUsage.ts"
+import { refreshLinks } from "../links/LinkTrendStorePostgres.ts"
 import { hasReplicas, preferReplica } from "../replicas/Routing.ts"
 import { isKeptOutOfTrends, isLimited } from "../sanctions/Restrictions.ts"
 import { mayTrend } from "./TrendReviewStorePostgres.ts"
@@ -77,16 +78,12 @@ const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLife
     SELECT tag, count(*) AS accounts, sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
     FROM used GROUP BY tag HAVING count(*) >= ${accountsMin} ORDER BY weight DESC LIMIT ${candidatesMax}`
 
-/** Average number of accounts a day, without today. */
-const perDay = (days: ReadonlyArray<{ readonly accounts: number }>): number =>
-  days.slice(1).reduce((sum, day) => sum + day.accounts, 0) / Math.max(1, days.length - 1)
-
 const scoredTags = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =>
   Effect.gen(function*() {
     const rows = yield* usedTags(sql, now, rules)
     const usages = yield* tagUsages(sql, rows.map((row) => row.tag), now)
     const judged = rows.map(({ accounts, tag, weight }): TrendingTag => {
-      const usual = Trends.expected(perDay(usages.get(tag) ?? []), rules.halfLifeMillis)
+      const usual = Trends.expected(accountsPerDay(usages.get(tag) ?? []), rules.halfLifeMillis)
       return { tag, accounts: Number(accounts), score: Trends.surprise(weight, usual) }
     })
     return Trends.rank(judged, ({ tag }) => tag, 1, trendsMax)
@@ -201,6 +198,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TrendStore["Service"]
       )
       yield* save(sql, yield* preferReplica(sql, scoredTags(sql, now, rules)), posts.slice(0, trendsMax))
       yield* saveCommunities(sql, posts)
+      yield* refreshLinks(sql, now, rules)
       yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${now / 1_000}::float8)`
       return true
     }))

@@ -11,6 +11,7 @@ type Source =
   | { readonly kind: "home" | "public" | "favourites" | "bookmarks" | "popular" | "community" }
   | { readonly kind: "search"; readonly text: string; readonly below: string }
   | { readonly kind: "tag"; readonly tag: string }
+  | { readonly kind: "link"; readonly url: string }
   | { readonly kind: "list"; readonly id: string }
   | { readonly kind: "account"; readonly id: string; readonly show: "posts" | "replies" | "media" }
 
@@ -46,6 +47,8 @@ export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | unde
       return readPage(api.v1.bookmarks.list.$raw, cursor, pageSizeOf(name))
     case "tag":
       return readPage(timelines.tag.$select(encodeURIComponent(name.tag)).list.$raw, cursor)
+    case "link":
+      return readPage((params) => timelines.link.list.$raw({ url: name.url, ...params }), cursor)
     case "list":
       return readPage(timelines.list.$select(name.id).list.$raw, cursor)
     case "account": {

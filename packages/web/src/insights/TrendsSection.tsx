@@ -1,6 +1,6 @@
 /** Lets moderators approve or reject what would trend. */
 import "../styles/insights.css"
-import { useQuery } from "@tanstack/react-query"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -29,8 +29,8 @@ interface Trend extends Decision {
 }
 
 /** The server sends the decision with every kind of trend, but masto's types have it only for hashtags. */
-const trendOf = (entity: { readonly id: string }, href: string, text: string): Trend => {
-  const { id, requiresReview, trendable } = entity as typeof entity & Decision
+const trendOf = (entity: object, href: string, text: string): Trend => {
+  const { id, requiresReview, trendable } = entity as Omit<Trend, "href" | "text">
   return { id, href, text, requiresReview, trendable }
 }
 
@@ -44,7 +44,16 @@ const lists = {
   statuses: async (api: Api) =>
     (await api.v1.admin.trends.statuses.list(all)).map((post) =>
       trendOf(post, pathOfPost(post), `@${post.account.acct}: ${excerpt(post.content, 200)}`)
-    )
+    ),
+  links: async (api: Api) =>
+    (await api.v1.admin.trends.links.list(all)).map((link) =>
+      trendOf(link, link.url, `${new URL(link.url).host}: ${link.title}`)
+    ),
+  publishers: async (api: Api) =>
+    (await api.v1.admin.trends.links.publishers.list(all)).map((publisher) => {
+      const { domain } = publisher as unknown as { readonly domain: string }
+      return trendOf(publisher, `https://${domain}`, domain)
+    })
 }
 
 type Kind = keyof typeof lists
@@ -54,9 +63,12 @@ const Review = ({ kind }: { readonly kind: Kind }): ReactNode => {
   const texts = useTexts("insights", insights)
   const api = useApi()
   const query = useQuery({ queryKey: ["admin", "trends", kind], queryFn: () => lists[kind](api), staleTime: 0 })
+  const resource = kind === "publishers" ? api.v1.admin.trends.links.publishers : api.v1.admin.trends[kind]
+  const queries = useQueryClient()
   const decide = ({ id }: Trend, verb: "approve" | "reject"): void =>
-    void api.v1.admin.trends[kind].$select(encodeURIComponent(id))[verb]().then(
-      () => query.refetch(),
+    void resource.$select(encodeURIComponent(id))[verb]().then(
+      // A decision about a publisher also applies to its links.
+      () => queries.invalidateQueries({ queryKey: ["admin", "trends"] }),
       (error: unknown) => say(reasonOf(error) ?? words.notDone)
     )
   const stateOf = ({ requiresReview, trendable }: Trend): string =>

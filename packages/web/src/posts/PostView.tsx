@@ -2,6 +2,7 @@
 import { memo, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
+import { CardView } from "../links/CardView.tsx"
 import { Pictures } from "../media/Pictures.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
@@ -36,6 +37,7 @@ export const Content = ({ isMain, isQuoted, post }: ContentProps): ReactNode => 
       <PostText post={post} isWhole={isMain} />
       <Pictures post={post} />
       <PollView post={post} />
+      {post.card && <CardView card={post.card} hidesPicture={post.sensitive} ownUrl={post.uri} />}
       <QuoteView post={post} render={isQuoted ? undefined : renderQuoted} />
     </>
   )

@@ -16,6 +16,7 @@ import {
 } from "../api/Queries.ts"
 import { isForVisitors, isMembersOnly } from "../auth/MembersOnly.ts"
 import { aboutQuery } from "../community/Queries.ts"
+import { trendingLinksQuery } from "../links/Queries.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
 import { type Reaction, reactionsQuery } from "../posts/Reactions.ts"
@@ -151,9 +152,19 @@ const readPopular = async ({ api, queries }: Context): Promise<void> => {
   }
 }
 
-const preparePopular = (path: string, title?: string) => async (context: Context): Promise<Prepared> => {
+const prepareStart = async (context: Context): Promise<Prepared> => {
   await readPopular(context)
-  return plain(path, title)(context)
+  return plain("/")(context)
+}
+
+const prepareExplore = async (context: Context): Promise<Prepared> => {
+  await Promise.all([readPopular(context), context.queries.prefetchQuery(trendingLinksQuery(context.api))])
+  return plain("/explore", "Explore")(context)
+}
+
+const prepareLink = async ({ api, queries, query, server }: Context): Promise<Prepared> => {
+  await queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "link", url: query.get("url") ?? "" }))
+  return found({ title: `Shared links · ${server.title}`, description: "", canonical: "", isHidden: true })
 }
 
 const preparePublic = async (context: Context): Promise<Prepared> => {
@@ -177,8 +188,9 @@ const prepareSearch = async (context: Context): Promise<Prepared> => {
  * How to prepare each public page, by the name of its route. Others show only their frame until the app has started.
  */
 const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Prepared>>> = {
-  start: preparePopular("/"),
-  explore: preparePopular("/explore", "Explore"),
+  start: prepareStart,
+  explore: prepareExplore,
+  link: prepareLink,
   post: preparePost,
   edits: prepareEdits,
   likes: prepareReactions("likes"),

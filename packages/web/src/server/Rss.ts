@@ -67,10 +67,13 @@ const quoteHtml = (post: Post): string => {
     }</blockquote>`
 }
 
+const cardHtml = ({ card }: Post): string =>
+  card ? `<blockquote>${linkTo(card.url, card.title)}${element("p", card.description)}</blockquote>` : ""
+
 const htmlOf = (post: Post, origin: string): string =>
   replyHtml(post, origin) + (hasWarning(post)
     ? `<p><strong>Content warning:</strong> ${escape(post.spoilerText)}</p>${linkTo(post.url ?? "", "Show the post")}`
-    : withoutQuoteLink(post.content) + picturesHtml(post) + pollHtml(post) + quoteHtml(post))
+    : withoutQuoteLink(post.content) + picturesHtml(post) + pollHtml(post) + cardHtml(post) + quoteHtml(post))
 
 const itemOf = (post: Post, origin: string): string =>
   [

@@ -1,5 +1,6 @@
-/** The hashtags and posts that people talk about. */
+/** The hashtags, links and posts that people talk about. */
 import type { ReactNode } from "react"
+import { TrendingLinks } from "../links/TrendingLinks.tsx"
 import { ExploreHeader } from "../search/ExploreHeader.tsx"
 import { Popular } from "../timelines/Popular.tsx"
 import { Trends } from "./Trends.tsx"
@@ -9,6 +10,7 @@ export default function ExplorePage(): ReactNode {
     <>
       <ExploreHeader current="/explore" />
       <Trends />
+      <TrendingLinks />
       <Popular />
     </>
   )

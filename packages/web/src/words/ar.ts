@@ -233,6 +233,7 @@ export const ar: Required<Words> = {
   community: "رائج في مجتمعك",
   newest: "الأحدث",
   trending: "المتداول",
+  sharedLinks: "روابط متداولة",
   talking: (count) => `عدد المتحدثين: ${number(count)}`,
 
   // Start and about

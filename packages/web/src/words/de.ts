@@ -156,6 +156,7 @@ export const de: Required<Words> = {
   community: "Beliebt in deinem Umfeld",
   newest: "Neueste",
   trending: "Im Trend",
+  sharedLinks: "Geteilte Links",
   talking: counted("de", { one: "# Person spricht darüber", other: "# sprechen darüber" }),
 
   // Start and about

@@ -144,6 +144,7 @@ export const en = {
   community: "Popular in your community",
   newest: "Newest",
   trending: "Trending",
+  sharedLinks: "Shared links",
   talking: (count: number) => `${people(count)} talking`,
 
   // Start and about

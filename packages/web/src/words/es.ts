@@ -157,6 +157,7 @@ export const es: Required<Words> = {
   community: "Popular en tu comunidad",
   newest: "Lo más nuevo",
   trending: "Tendencias",
+  sharedLinks: "Enlaces compartidos",
   talking: counted("es", { one: "# persona hablando", many: "# de personas hablando", other: "# personas hablando" }),
 
   // Start and about

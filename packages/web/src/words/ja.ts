@@ -150,6 +150,7 @@ export const ja: Required<Words> = {
   community: "あなたのコミュニティで人気",
   newest: "新着",
   trending: "トレンド",
+  sharedLinks: "共有されているリンク",
   talking: (count) => `${people(count)}が話題にしています`,
 
   // Start and about

@@ -145,6 +145,7 @@ export const zh: Required<Words> = {
   community: "圈内热门",
   newest: "最新",
   trending: "热门话题",
+  sharedLinks: "热门链接",
   talking: (count) => `${people(count)}在讨论`,
 
   // Start and about

@@ -9,9 +9,6 @@ import { type Access, core, open, optional, person, type Route, route } from "..
 const lists: ReadonlyArray<readonly [pattern: string, access: Access]> = [
   ["/api/v1/accounts/:id/identity_proofs", optional()],
   ["/api/v1/domain_blocks", person("read:blocks")],
-  ["/api/v1/trends/links", open],
-  // Articles have no timelines, because links have no previews.
-  ["/api/v1/timelines/link", optional("read:statuses")],
   ["/api/v1/instance/peers", open],
   ["/api/v1/instance/domain_blocks", open]
 ]
@@ -27,11 +24,13 @@ const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: unk
 const emptyList = ([pattern, access]: (typeof lists)[number]): Route =>
   core(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))
 
-/** For released/AllRoutes.ts, which lacks features/community. */
+/** For released/AllRoutes.ts, which lacks features/community and features/links. */
 export const withoutCommunity: ReadonlyArray<Route> = [
   emptyList(["/api/v1/announcements", optional()]),
   emptyList(["/api/v1/custom_emojis", open]),
-  emptyList(["/api/v1/instance/rules", open])
+  emptyList(["/api/v1/instance/rules", open]),
+  emptyList(["/api/v1/timelines/link", optional("read:statuses")]),
+  emptyList(["/api/v1/trends/links", open])
 ]
 
 /** The lists are `core`. Apps ask for them when they start, and a refusal would cost as much as the answer. */

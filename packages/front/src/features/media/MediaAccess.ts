@@ -6,7 +6,7 @@
  * `no-store`, since a suspension can end. It precedes `If-None-Match`, so that revalidating caches notice it.
  */
 import type { LocalNo, MediaId } from "@rookery/domain/ids/Ids"
-import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
+import { type AttachmentStore, noOwner } from "@rookery/store/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
@@ -50,7 +50,9 @@ export const make = (
     }),
     (owners) => {
       const isOwnerActive = (no: LocalNo) =>
-        Effect.map(accounts([no]), ([owner]) => owner !== undefined && owner.row.disabledAt === null)
+        no === noOwner
+          ? Effect.succeed(true)
+          : Effect.map(accounts([no]), ([owner]) => owner !== undefined && owner.row.disabledAt === null)
       return {
         isAllowed: (id) =>
           isRemote(id)

@@ -5,6 +5,7 @@
  */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Links from "@rookery/domain/links/Links"
 import type { Poll } from "@rookery/domain/polls/Poll"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
@@ -14,6 +15,7 @@ import type { Addresses } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
+import * as CardJson from "../links/CardJson.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
 import * as QuoteJson from "../quotes/QuoteJson.ts"
@@ -41,6 +43,8 @@ export interface RenderedPost {
   readonly quotePolicy: QuotePolicy
   /** Its custom emoji; undefined if it has none. With them, it has a tail of its own. */
   readonly emojis?: ReadonlyArray<Emoji.Entity> | undefined
+  /** What CardStates.ts adds to its card for each viewer; undefined for most posts. */
+  readonly liveCard?: CardJson.LiveCard | undefined
   /** The whole post. A cached post builds this object at every access, so pages read the fields above instead. */
   readonly post: Post
   /** The author's username, which never changes. */
@@ -117,6 +121,8 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
 interface Named {
   readonly tokens: ReadonlyArray<TextTokens.Part>
   readonly tags: ReadonlyArray<string>
+  /** The keys of its optional content. Undefined if the tail has their defaults. */
+  readonly optional: object | undefined
 }
 
 /** Constant parts of the JSON, in order. */
@@ -211,9 +217,7 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   writeList(named.tags, (name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) }))
   JsonBytes.bytes(pieces.media)
   writeList(post.media, (media) => MediaJson.entity(media, addresses))
-  if (post.parts !== undefined && post.repostOf === null) {
-    JsonBytes.json(`,${JSON.stringify(PartsJson.ofStatus(post.parts, addresses)).slice(1, -1)}`)
-  }
+  if (named.optional !== undefined) JsonBytes.json(`,${JSON.stringify(named.optional).slice(1, -1)}`)
   JsonBytes.bytes(pieces.account)
   return JsonBytes.finish()
 }
@@ -247,9 +251,9 @@ export const tailOf = (isRepost: boolean, hasParts = false, policy: QuotePolicy 
 const textsOf = ({ poll, spoiler, text }: Post): ReadonlyArray<string> => [spoiler, text, ...poll?.options ?? []]
 
 /** It has its own memory, since a part of Node's pool would keep the whole pool in the cache. */
-const tailWithEmojis = (post: Post, emojis: ReadonlyArray<Emoji.Entity>): Buffer => {
+const tailWithEmojis = (post: Post, emojis: ReadonlyArray<Emoji.Entity>, hasParts: boolean): Buffer => {
   const tail = makeTail(
-    { ...post.parts === undefined ? PartsJson.statusDefaults : {}, emojis },
+    { ...hasParts ? {} : PartsJson.statusDefaults, emojis },
     QuoteJson.tailEnd(Quotes.policyOf(post))
   )
   return Buffer.alloc(tail.length, tail)
@@ -277,6 +281,13 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
   const quotePolicy = Quotes.policyOf(post)
   const used = Emoji.of(addresses, post, textsOf)
   const emojis = used.length === 0 || repostOf !== null ? undefined : used
+  const link = tokens.length === 0 ? undefined : Links.linkOf(post, originOf(addresses.publicUrl).host, tokens)
+  const card = Links.cardOf(post, link)
+  const liveCard = CardJson.liveCardOf(link, card)
+  const hasParts = repostOf === null && (post.parts !== undefined || liveCard !== undefined)
+  const optional = hasParts
+    ? { ...PartsJson.ofStatus(post.parts, addresses), ...card && { card: CardJson.ofPage(card, addresses) } }
+    : undefined
   return {
     id,
     authorNo,
@@ -292,12 +303,13 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
     isQuoteRevoked: post.isQuoteRevoked === true,
     quotePolicy,
     emojis,
+    liveCard,
     post,
     username,
     tags,
-    head: headOf(post, username, { tokens, tags }, addresses),
+    head: headOf(post, username, { tokens, tags, optional }, addresses),
     tail: emojis === undefined
-      ? tailOf(repostOf !== null, post.parts !== undefined, quotePolicy)
-      : tailWithEmojis(post, emojis)
+      ? tailOf(repostOf !== null, hasParts, quotePolicy)
+      : tailWithEmojis(post, emojis, hasParts)
   }
 }

@@ -13,6 +13,7 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http"
 import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import * as ViewerStates from "../../read/ViewerStates.ts"
+import * as CardStates from "../links/CardStates.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
@@ -169,7 +170,8 @@ export const make = (
   forwarder: RequestForwarder
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const viewerStates = QuoteStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps.hydration, deps)
+    const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
+    const viewerStates = QuoteStates.addTo(withCards, deps.hydration, deps)
     const { check, clients } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
     yield* PublicTimelineStreams.listen(deps.bus, {

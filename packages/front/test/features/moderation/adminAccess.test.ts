@@ -47,6 +47,12 @@ moderator admin:write:reports                POST   v1/reports/:id/reopen
 moderator admin:write:reports                POST   v1/reports/:id/resolve
 moderator admin:write:reports                POST   v1/reports/:id/unassign
 admin     admin:read                         POST   v1/retention
+moderator admin:read                         GET    v1/trends/links
+moderator admin:write                        POST   v1/trends/links/:id/approve
+moderator admin:write                        POST   v1/trends/links/:id/reject
+moderator admin:read                         GET    v1/trends/links/publishers
+moderator admin:write                        POST   v1/trends/links/publishers/:id/approve
+moderator admin:write                        POST   v1/trends/links/publishers/:id/reject
 moderator admin:read                         GET    v1/trends/statuses
 moderator admin:write                        POST   v1/trends/statuses/:id/approve
 moderator admin:write                        POST   v1/trends/statuses/:id/reject

@@ -52,10 +52,36 @@ const Fields = ({ fields, onChange }: FieldsProps): ReactNode => {
   )
 }
 
+interface WebsitesProps {
+  readonly domains: ReadonlyArray<string>
+  readonly onChange: (domains: Array<string>) => void
+}
+
+const Websites = ({ domains, onChange }: WebsitesProps): ReactNode => {
+  const texts = useWords().preferences.profile
+  return (
+    <div className="field">
+      <label htmlFor="profile-websites">{texts.websites}</label>
+      <p id="profile-websites-hint" className="field-hint">{texts.websitesHint}</p>
+      <textarea
+        id="profile-websites"
+        className="input"
+        aria-describedby="profile-websites-hint"
+        dir="ltr"
+        placeholder="example.org"
+        spellCheck={false}
+        value={domains.join("\n")}
+        onChange={({ target }) => onChange(target.value.split("\n"))}
+      />
+    </div>
+  )
+}
+
 interface Edits {
   readonly displayName?: string
   readonly note?: string
   readonly fieldsAttributes?: Array<Field>
+  readonly attributionDomains?: Array<string>
 }
 
 /** Keeps and sends only what the person has typed. The rest follows the server, where another client may change it. */
@@ -103,6 +129,10 @@ const ProfileForm = ({ own }: { readonly own: OwnAccount }): ReactNode => {
         />
       </div>
       <Fields fields={fieldsAttributes} onChange={(fields) => edit({ fieldsAttributes: fields })} />
+      <Websites
+        domains={edits.attributionDomains ?? own.source.attributionDomains ?? []}
+        onChange={(attributionDomains) => edit({ attributionDomains })}
+      />
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">
         <button className="button button-main" disabled={isSaving}>{words.save}</button>

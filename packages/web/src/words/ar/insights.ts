@@ -20,7 +20,9 @@ export const insights = {
   needReview: "عرض الرائج المقبول فقط",
   kinds: {
     tags: "الوسوم",
-    statuses: "المنشورات"
+    statuses: "المنشورات",
+    links: "الروابط",
+    publishers: "المواقع"
   },
   none: "لا يوجد شيء رائج الآن",
   approve: "قبول",

@@ -16,6 +16,9 @@ export const preferences: Words["preferences"] = {
     removePicture: "إزالة الصورة",
     fields: "المزيد عنك",
     fieldsHint: "مثل موقعك الإلكتروني، أو كيفية مخاطبتك.",
+    websites: "المواقع التي تكتب فيها",
+    websitesHint:
+      "موقع واحد في كل سطر. إذا ذكرتك صفحة منها في الوسم fediverse:creator، فستشير معاينتها إلى ملفك الشخصي.",
     fieldName: "العنوان",
     fieldValue: "المحتوى",
     tags: "الوسوم المميزة",

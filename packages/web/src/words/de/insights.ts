@@ -20,7 +20,9 @@ export const insights = {
   needReview: "Nur freigegebene Trends zeigen",
   kinds: {
     tags: "Hashtags",
-    statuses: "Beiträge"
+    statuses: "Beiträge",
+    links: "Links",
+    publishers: "Websites"
   },
   none: "Gerade gibt es keine Trends",
   approve: "Freigeben",

@@ -11,6 +11,9 @@ export const preferences = {
     removePicture: "Bild entfernen",
     fields: "Mehr über dich",
     fieldsHint: "Zum Beispiel deine Website oder wie man dich ansprechen soll.",
+    websites: "Websites, für die du schreibst",
+    websitesHint:
+      "Eine pro Zeile. Nennt dich dort eine Seite im Tag fediverse:creator, verweist ihre Vorschau auf dein Profil.",
     fieldName: "Bezeichnung",
     fieldValue: "Inhalt",
     tags: "Hashtags im Profil",

@@ -20,7 +20,9 @@ export const insights = {
   needReview: "Show only approved trends",
   kinds: {
     tags: "Hashtags",
-    statuses: "Posts"
+    statuses: "Posts",
+    links: "Links",
+    publishers: "Websites"
   },
   none: "Nothing is trending right now",
   approve: "Approve",

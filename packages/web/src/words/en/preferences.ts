@@ -11,6 +11,9 @@ export const preferences = {
     removePicture: "Remove picture",
     fields: "More about you",
     fieldsHint: "For example, your website or your pronouns.",
+    websites: "Websites that you write for",
+    websitesHint:
+      "One on each line. If a page there names you in its fediverse:creator tag, its preview links to your profile.",
     fieldName: "Label",
     fieldValue: "Content",
     tags: "Featured hashtags",

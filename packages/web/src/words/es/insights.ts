@@ -20,7 +20,9 @@ export const insights = {
   needReview: "Mostrar solo tendencias aprobadas",
   kinds: {
     tags: "Hashtags",
-    statuses: "Publicaciones"
+    statuses: "Publicaciones",
+    links: "Enlaces",
+    publishers: "Sitios web"
   },
   none: "Ahora no hay tendencias",
   approve: "Aprobar",

@@ -11,6 +11,9 @@ export const preferences = {
     removePicture: "Quitar imagen",
     fields: "Más sobre ti",
     fieldsHint: "Por ejemplo, tu sitio web o cómo dirigirse a ti.",
+    websites: "Sitios web en los que escribes",
+    websitesHint:
+      "Uno por línea. Si una de sus páginas te nombra en la etiqueta fediverse:creator, su vista previa enlaza a tu perfil.",
     fieldName: "Etiqueta",
     fieldValue: "Contenido",
     tags: "Hashtags destacados",

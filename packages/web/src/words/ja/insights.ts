@@ -20,7 +20,9 @@ export const insights = {
   needReview: "承認したトレンドだけを表示",
   kinds: {
     tags: "ハッシュタグ",
-    statuses: "投稿"
+    statuses: "投稿",
+    links: "リンク",
+    publishers: "ウェブサイト"
   },
   none: "現在トレンドはありません",
   approve: "承認",

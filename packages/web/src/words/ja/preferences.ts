@@ -13,6 +13,9 @@ export const preferences: Words["preferences"] = {
     removePicture: "画像を削除",
     fields: "追加情報",
     fieldsHint: "ウェブサイトや呼び方など。",
+    websites: "執筆しているウェブサイト",
+    websitesHint:
+      "1行に1つ入力します。そのサイトのページが fediverse:creator タグであなたを指定すると、プレビューにプロフィールへのリンクが表示されます。",
     fieldName: "項目名",
     fieldValue: "内容",
     tags: "注目のハッシュタグ",

@@ -20,7 +20,9 @@ export const insights = {
   needReview: "只显示已批准的热门内容",
   kinds: {
     tags: "话题标签",
-    statuses: "帖子"
+    statuses: "帖子",
+    links: "链接",
+    publishers: "网站"
   },
   none: "目前没有热门内容",
   approve: "批准",

@@ -13,6 +13,8 @@ export const preferences: Words["preferences"] = {
     removePicture: "移除图片",
     fields: "更多信息",
     fieldsHint: "例如你的网站，或希望别人怎么称呼你。",
+    websites: "你供稿的网站",
+    websitesHint: "每行一个。如果其中的页面在 fediverse:creator 标签中写明了你，其预览会链接到你的主页。",
     fieldName: "名称",
     fieldValue: "内容",
     tags: "精选话题",

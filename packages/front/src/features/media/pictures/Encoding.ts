@@ -78,6 +78,12 @@ export const prepare = async (file: Uint8Array, pixelsMax: number): Promise<Prep
   return { extension, original, small, blurhash: await hashOf(pixels) }
 }
 
+export const still = async (file: Uint8Array, pixelsMax: number): Promise<Encoded & { readonly blurhash: string }> => {
+  const pixels = firstFrameOf(await decode(file, pixelsMax, smallSize))
+  const size = { width: pixels.width, height: pixels.height }
+  return { bytes: await bytesOf(asWebp(open(pixels), pixels)), size, blurhash: await hashOf(pixels) }
+}
+
 /** Cropping first scales the whole picture to cover the shape. So only this many times the shape's length is used. */
 const cropSlack = 6
 

@@ -45,6 +45,13 @@ export const crop = (
   which: "avatar" | "header"
 ): Effect.Effect<Encoding.Cropped, NotAPicture> => convert((encoding) => encoding.crop(input, pixelsMax, shapes[which]))
 
+/** Makes only a small WebP of the first frame, for a link preview. */
+export const still = (
+  input: Uint8Array,
+  pixelsMax: number
+): Effect.Effect<Encoding.Encoded & { readonly blurhash: string }, NotAPicture> =>
+  convert((encoding) => encoding.still(input, pixelsMax))
+
 export const logo = (input: Uint8Array, pixelsMax: number): Effect.Effect<Logo, NotAPicture> =>
   convert(async () => (await import("./Artwork.ts")).logo(input, pixelsMax))
 

@@ -1,0 +1,89 @@
+/** The `PreviewCard` entity. */
+import { type Card, lengthsMax } from "@rookery/domain/links/Card"
+import type * as Links from "@rookery/domain/links/Links"
+import * as Media from "@rookery/domain/media/Media"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { Addresses } from "../../http/Addresses.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
+import { urlOf } from "../media/MediaJson.ts"
+import { lineOf } from "./PageTags.ts"
+
+/** The part of a card that depends on the viewer, and on the present state of a post or an account. */
+export type LiveCard = Links.OwnLink | { readonly kind: "creator"; readonly username: string; readonly id: bigint }
+
+export const liveCardOf = (link: Links.Link | undefined, card: Card | undefined): LiveCard | undefined => {
+  if (link?.kind !== "page") return link
+  return card?.creatorId === undefined ? undefined : { kind: "creator", username: card.creator, id: card.creatorId }
+}
+
+type Shown = Omit<Card, "creator" | "link">
+
+/** There are no embedded players, since they would load from other sites. */
+const entityOf = (card: Shown, addresses: Addresses, authorUrl: string | undefined, account: object | null) => {
+  const { authorName: name, picture } = card
+  return {
+    url: card.url,
+    title: card.title,
+    description: card.description,
+    language: card.language || null,
+    type: "link",
+    author_name: name,
+    author_url: authorUrl ?? "",
+    provider_name: card.siteName,
+    provider_url: new URL(card.url).origin,
+    html: "",
+    width: picture?.width ?? 0,
+    height: picture?.height ?? 0,
+    image: picture === undefined ? null : urlOf(picture.key, addresses),
+    image_description: picture?.description ?? "",
+    embed_url: "",
+    blurhash: picture?.blurhash || null,
+    published_at: card.publishedAt || null,
+    authors: name === "" && authorUrl === undefined ? [] : [{ name, url: authorUrl ?? "", account }]
+  }
+}
+
+/** The card of another site's page. CardStates.ts adds its creator's account. */
+export const ofPage = (card: Card, addresses: Addresses): object => {
+  const { creator, creatorId } = card
+  return entityOf(
+    card,
+    addresses,
+    creatorId === undefined ? undefined : AccountJson.profileUrl(addresses.publicUrl, creator),
+    null
+  )
+}
+
+const avatarOf = ({ avatar, avatarDescription: description }: AccountRow): Card["picture"] =>
+  avatar === null
+    ? undefined
+    : { key: Media.stillKeyOf(avatar, "avatar"), width: 400, height: 400, blurhash: "", description }
+
+const pictureOf = ({ media: [first], sensitive, spoiler }: Post, author: AccountRow): Card["picture"] => {
+  if (first === undefined || sensitive || spoiler !== "" || author.sensitized === true) return avatarOf(author)
+  const { blurhash, description, extension, small, stem } = first
+  return { key: Media.keyOf(stem, "small", extension), ...small, blurhash, description: description ?? "" }
+}
+
+/** The card of a profile of this server, or of one of its posts. A content warning stands for the post's text. */
+export const ofOwn = (
+  author: AccountRow,
+  post: Post | undefined,
+  settings: Addresses & { readonly title: string }
+): object => {
+  const profile = AccountJson.profileUrl(settings.publicUrl, author.username)
+  const authorName = lineOf(author.displayName, lengthsMax.name) || author.username
+  const picture = post === undefined ? avatarOf(author) : pictureOf(post, author)
+  const card: Shown = {
+    url: post === undefined ? profile : `${profile}/${post.id}`,
+    title: `${authorName} (@${author.username})`,
+    description: lineOf(post === undefined ? author.note : post.spoiler || post.text, lengthsMax.description),
+    siteName: settings.title,
+    authorName,
+    language: post?.language ?? "",
+    publishedAt: "",
+    ...picture && { picture }
+  }
+  return entityOf(card, settings, profile, AccountJson.entity(author, settings))
+}

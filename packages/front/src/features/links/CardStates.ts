@@ -1,0 +1,89 @@
+/**
+ * Adds to the viewer states the cards that show a post or an account of this server. Nothing of these is stored or
+ * cached with the linking post, so they pass the rules for each viewer, and follow edits, deletions and suspensions.
+ */
+import type { LocalNo } from "@rookery/domain/ids/Ids"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { Effect } from "effect"
+import * as LoadingCache from "../../cache/LoadingCache.ts"
+import type { Hydrated, Hydration } from "../../read/Hydration.ts"
+import * as Rules from "../../read/Rules.ts"
+import { emptyState } from "../../read/ViewerState.ts"
+import type { ViewerStates } from "../../read/ViewerStates.ts"
+import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import type { FrontSettings } from "../../Settings.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as CardJson from "./CardJson.ts"
+
+interface Needs extends Rules.Relations {
+  readonly accounts: AccountStore["Service"]
+  readonly hydration: Hydration
+  readonly settings: FrontSettings
+}
+
+const makeNumbers = ({ accounts }: Needs) =>
+  LoadingCache.make<string, LocalNo>({
+    bytesMax: 1024 * 1024,
+    sizeOf: () => 100,
+    millis: 60_000,
+    missingMillis: () => 10_000,
+    batchMax: 10,
+    loadsMax: 2,
+    load: (names) =>
+      Effect.map(
+        Effect.forEach(names, (name) => accounts.byUsername(name)),
+        (rows) => new Map(rows.flatMap((row, i) => row === undefined ? [] : [[names[i]!, row.no] as const]))
+      )
+  })
+
+/** Replaces the `null` under a key of a head. Texts cannot contain the match: their quotation marks are escaped. */
+const withValue = (head: string, key: string, bytes: string): string =>
+  head.replace(`"${key}":null`, () => `"${key}":${bytes}`)
+
+const withCard = (head: string, card: object): string =>
+  withValue(head, "card", Buffer.from(JSON.stringify(card)).toString("latin1"))
+
+const isPlain = (item: Hydrated): boolean => (item.inner ?? item).rendered.liveCard === undefined
+
+export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerStates> =>
+  Effect.map(makeNumbers(needs), (numbers) => {
+    const { hydration, settings } = needs
+
+    const personNamed = Effect.fnUntraced(function*(viewer: Account | undefined, username: string) {
+      const [no] = yield* numbers.all([username.toLowerCase()])
+      const [person] = no === undefined ? [] : yield* hydration.accounts([no])
+      if (person === undefined || person.row.disabledAt !== null || person.row.limited === true) return undefined
+      return (yield* Rules.peopleFor(needs, viewer, [person.row], Rules.isListed)).length > 0 ? person : undefined
+    })
+
+    /** Returns undefined if the shared head is right for this viewer. */
+    const headOf = Effect.fnUntraced(
+      function*(viewer: Account | undefined, { rendered: { head, liveCard } }: Hydrated) {
+        if (liveCard === undefined || (liveCard.kind !== "creator" && settings.linkPreviews !== true)) return undefined
+        if (liveCard.kind === "post") {
+          const [item] = yield* Rules.visible(needs, viewer, yield* hydration.posts([liveCard.id]), "offered")
+          const shown = item?.inner ?? item
+          return shown && withCard(head, CardJson.ofOwn(shown.author.row, shown.rendered.post, settings))
+        }
+        const person = yield* personNamed(viewer, liveCard.username)
+        if (liveCard.kind === "profile") {
+          return person && withCard(head, CardJson.ofOwn(person.row, undefined, settings))
+        }
+        return person?.row.id === liveCard.id ? withValue(head, "account", person.json) : undefined
+      }
+    )
+
+    const of: ViewerStates["of"] = (viewer, items) =>
+      items.every(isPlain) || WithoutDatabase.isActive() ? others.of(viewer, items) : Effect.gen(function*() {
+        const states = new Map(yield* others.of(viewer, items))
+        const posts = items.filter((item) => !isPlain(item)).map((item) => item.inner ?? item)
+        // All at once, so that they share their queries.
+        const heads = yield* Effect.forEach(posts, (post) => headOf(viewer, post), { concurrency: "unbounded" })
+        posts.forEach(({ rendered: { id } }, i) => {
+          const head = heads[i]
+          if (head !== undefined) states.set(id, { ...(states.get(id) ?? emptyState), head })
+        })
+        return states
+      })
+    return { ...others, of }
+  })

@@ -1,0 +1,86 @@
+/** Gives the posts in the queue their cards. The job of a front that dies goes to another one when its claim ends. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Card, Preview } from "@rookery/domain/links/Card"
+import * as Links from "@rookery/domain/links/Links"
+import * as Parts from "@rookery/domain/posts/Parts"
+import type { Post } from "@rookery/domain/posts/Post"
+import type { LinkJob, LinkStore } from "@rookery/store/links/LinkStore"
+import type { PostStore } from "@rookery/store/posts/PostStore"
+import { Effect, Queue, type Scope } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as PostChanges from "../posts/PostChanges.ts"
+import type { PageFetcher } from "./PageFetcher.ts"
+
+export interface Needs extends Pick<Deps, "accounts" | "calls" | "hydration" | "overload" | "settings"> {
+  readonly fetchPage: PageFetcher
+  readonly links: LinkStore["Service"]
+  readonly posts: PostStore["Service"]
+}
+
+/** Each is by another author, so slow links delay only the posts of whoever chose them. */
+const atOnce = 8
+const attemptsMax = 4
+/** In milliseconds. A claim outlasts the time limits of a page and its picture. */
+const claimMillis = 120_000
+const pollMillis = 1_000
+const busyMillis = 2_000
+/** The pause after the first failed attempt. Each later one is five times as long. */
+const retryMillis = 60_000
+
+const cardOf = Effect.fnUntraced(function*({ accounts, links }: Needs, link: string, preview: Preview) {
+  const creator = preview.creator === "" ? undefined : yield* accounts.byUsername(preview.creator)
+  const isAllowed = creator !== undefined &&
+    Links.isAttributable(preview.url, yield* links.attributionDomains(creator.id))
+  return { ...preview, link, ...isAllowed && { creatorId: creator.id } } satisfies Card
+})
+
+const save = Effect.fnUntraced(function*(needs: Needs, { id, parts, version }: Post, card: Card | null) {
+  if (card === null && Parts.read(parts).card === undefined) return
+  const patch = yield* Effect.orDie(Effect.fromResult(Parts.patchOf({ card })))
+  yield* needs.calls.setParts(id, { parts: patch, basedOn: version })
+  PostChanges.edited(needs, id)
+})
+
+const attempt = Effect.fnUntraced(function*(needs: Needs, job: LinkJob) {
+  const { fetchPage, links, posts, settings } = needs
+  const [post] = job.attempts > attemptsMax ? [] : yield* posts.byIds([job.postId])
+  const link = post && Links.linkOf(post, new URL(settings.publicUrl).host)
+  if (post === undefined || Links.cardOf(post, link) !== undefined) return yield* links.finish(job)
+  const url = link?.kind === "page" ? link.url : undefined
+  const page = url === undefined ? "none" : yield* fetchPage(url)
+  if (page === "busy") return yield* links.postpone(job, busyMillis, false)
+  yield* save(needs, post, typeof page === "string" ? null : yield* cardOf(needs, url!, page))
+  const isRepeated = page === "failed" && job.attempts < attemptsMax
+  yield* isRepeated ? links.postpone(job, retryMillis * 5 ** (job.attempts - 1), true) : links.finish(job)
+})
+
+/** A post that was changed or deleted meanwhile is no failure: the next attempt reads it again. */
+const work = (needs: Needs, job: LinkJob): Effect.Effect<void> =>
+  attempt(needs, job).pipe(
+    Effect.catchIf(
+      (error) => error._tag === "ApiError" && error.status < 500,
+      () => needs.links.postpone(job, 0, true)
+    ),
+    Effect.onInterrupt(() => Effect.ignore(Effect.timeout(needs.links.postpone(job, 0, false), "2 seconds"))),
+    Effect.catch((error) => Effect.logWarning("making a link preview failed; trying again", error)),
+    Effect.catchDefect((defect) => Effect.logWarning("making a link preview failed; trying again", defect))
+  )
+
+/** Works until the scope closes, except while the front is overloaded. */
+export const start = (needs: Needs): Effect.Effect<void, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const authors = new Set<AccountId>()
+    const ended = yield* Queue.dropping<true>(1)
+    const idle = Effect.timeoutOption(Queue.take(ended), pollMillis)
+    const next = Effect.gen(function*() {
+      const hasRoom = authors.size < atOnce && !needs.overload.isSaving()
+      const job = hasRoom ? yield* needs.links.claim([...authors], claimMillis) : undefined
+      if (job === undefined) return void (yield* idle)
+      authors.add(job.author)
+      const end = Effect.sync(() => authors.delete(job.author) && Queue.offerUnsafe(ended, true))
+      yield* Effect.forkChild(Effect.ensuring(work(needs, job), end))
+    })
+    const pause = (error: unknown) =>
+      Effect.andThen(Effect.logWarning("looking for links failed; trying again", error), Effect.sleep(10 * pollMillis))
+    yield* Effect.forkScoped(Effect.forever(Effect.catch(next, pause)))
+  })

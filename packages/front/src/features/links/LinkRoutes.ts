@@ -1,0 +1,100 @@
+/** Trending links, their review, and the timeline of a link. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Links from "@rookery/domain/links/Links"
+import type { LinkTrendStore, SharedLink } from "@rookery/store/links/LinkTrendStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { TrendReviewStore } from "@rookery/store/trends/TrendReviewStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as LinkHeader from "../../http/LinkHeader.ts"
+import { extra, open, optional, type Route, route } from "../../http/Route.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import { isPromoted } from "../../read/Rules.ts"
+import { historyOf } from "../hashtags/TagJson.ts"
+import { addressOf, found, viewerOf } from "../RouteSteps.ts"
+import { type Reviewed, reviewRoutes } from "../trends/TrendReviewRoutes.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
+  readonly linkTrends: LinkTrendStore["Service"]
+  readonly reviews: TrendReviewStore["Service"]
+  /** Cached for a moment. */
+  readonly trendingLinks: Effect.Effect<ReadonlyArray<SharedLink>, StoreError>
+}
+
+const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
+
+const decodeTimeline = Input.decoder(Schema.Struct({ ...Input.Paging, url: Input.maybe(Input.shortText(8_192)) }))
+
+/** The URL of the card that the post shows. It may have been edited since its link was counted. */
+const urlOf = ({ settings }: Needs, { rendered: { post } }: Hydrated): string | undefined =>
+  Links.cardOf(post, Links.linkOf(post, new URL(settings.publicUrl).host))?.url
+
+/** Takes the card of each link from one of its posts, as a visitor sees it. Leaves out links without such a post. */
+const entitiesOf = Effect.fnUntraced(function*(deps: Needs, links: ReadonlyArray<SharedLink>) {
+  const visible = yield* deps.reader.visible(undefined, links.flatMap(({ posts }) => posts), "offered")
+  const shown = links.flatMap((link) => {
+    const item = visible.find((one) => link.posts.includes(one.rendered.id) && urlOf(deps, one) !== undefined)
+    return item === undefined ? [] : [{ link, item }]
+  })
+  const bytes = yield* deps.reader.present(undefined, shown.map(({ item }) => item))
+  const statuses: ReadonlyArray<{ readonly card: { readonly url: string } }> = JSON.parse(bytes.toString("utf8"))
+  return shown.map(({ link: { days, id } }, i) => ({ id, entity: { ...statuses[i]!.card, history: historyOf(days) } }))
+})
+
+const trending = (deps: Needs) =>
+  route("GET", "/api/v1/trends/links", open, (request) =>
+    Effect.gen(function*() {
+      const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
+      const page = yield* entitiesOf(deps, (yield* deps.trendingLinks).slice(offset, offset + limit))
+      return EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(page.map(({ entity }) => entity)))
+    }))
+
+const timeline = (deps: Needs) =>
+  route("GET", "/api/v1/timelines/link", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const input = yield* decodeTimeline(request.fields)
+      const parsed = URL.parse(input.url ?? "")
+      const url = parsed === null ? undefined : Links.normalised(parsed)
+      if (url === undefined) return Answer.json([])
+      const viewer = viewerOf(request)
+      const { cursors, items } = yield* deps.reader.readPage({
+        viewer,
+        context: "offered",
+        skeleton: (query) => deps.linkTrends.page(url, query),
+        belongs: (item) => isPromoted(item) && urlOf(deps, item) === url
+      }, Input.pageBounds(input))
+      const headers = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
+      return Answer.bytes(yield* deps.reader.present(viewer, items), headers)
+    }))
+
+const reviewedLinks = (deps: Needs): Reviewed<string> => ({
+  kind: "link",
+  path: "links",
+  candidates: deps.linkTrends.candidates,
+  keyOf: (id) => found(Snowflake.parse(id)?.toString()),
+  show: Effect.fnUntraced(function*(ids) {
+    const shown = yield* entitiesOf(deps, yield* deps.linkTrends.describe(ids))
+    return shown.map(({ entity, id }) => ({ key: id, entity: { id, ...entity }, about: { subject: entity.url } }))
+  })
+})
+
+/** A publisher's id is its host name. So the staff can decide about one before its first link. */
+const reviewedPublishers = ({ linkTrends }: Needs): Reviewed<string> => ({
+  kind: "publisher",
+  path: "links/publishers",
+  candidates: linkTrends.publishers,
+  keyOf: (id) =>
+    found(id.length <= 253 && id.includes(".") && URL.parse(`http://${id}`)?.hostname === id ? id : undefined),
+  show: (hosts) =>
+    Effect.succeed(hosts.map((host) => ({ key: host, entity: { id: host, domain: host }, about: { subject: host } })))
+})
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  extra(trending(deps)),
+  timeline(deps),
+  ...reviewRoutes(deps, reviewedLinks(deps)),
+  ...reviewRoutes(deps, reviewedPublishers(deps))
+]

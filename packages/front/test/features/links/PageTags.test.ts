@@ -1,0 +1,70 @@
+import { assert, it } from "@effect/vitest"
+import * as Links from "@rookery/domain/links/Links"
+import * as PageTags from "../../../src/features/links/PageTags.ts"
+
+const read = (page: string | Buffer, type = "text/html") =>
+  PageTags.read(Buffer.from(page), type, new URL("https://site.example/news/a"), "rookery.example")
+
+it("prefers Open Graph, and reads plain HTML too", async () => {
+  const plain = `<html lang=de-AT><body><svg><title>Icon</title></svg><TITLE>\n A &amp;  b\u202e\u0007 </TITLE>
+    <script>"<meta property='og:title' content='script'>"</script><!-- <meta property=og:title content=comment> -->
+    <meta NAME=Description content="Plain"><meta name="fediverse:creator" content="@ann@other.example">`
+  assert.deepInclude(await read(plain), {
+    title: "A & b",
+    description: "Plain",
+    language: "de",
+    creator: "",
+    picture: undefined
+  })
+  const graph =
+    `<base href="/static/"><meta property="og:title" content=" "><meta property="og:title" content="&lt;Graph&gt;">
+    <meta property="og:image" content="p.png?a=1&amp;b=2"><meta property="og:image" content="second.png">
+    <meta property="og:image:alt" content="A rook"><meta property="og:description" content="${"😀".repeat(400)}">
+    <meta property="article:published_time" content="2026-01-02T03:00:00+01:00">
+    <meta name="fediverse:creator" content="ann@Rookery.example">`
+  assert.deepInclude(await read(graph + plain), {
+    title: "<Graph>",
+    description: `${"😀".repeat(249)}…`,
+    creator: "ann",
+    publishedAt: "2026-01-02T02:00:00.000Z",
+    picture: { url: "https://site.example/static/p.png?a=1&b=2", description: "A rook" }
+  })
+  assert.isUndefined(await read("<p>No title"))
+  assert.isUndefined(await read(`${"<b>".repeat(300_000)}<title>Too deep</title>`))
+})
+
+it("reads the encoding that the page declares, wherever it does", async () => {
+  const page = (before: string, hex: string) =>
+    Buffer.concat([Buffer.from(`${before}<title>`), Buffer.from(hex, "hex"), Buffer.from("</title>")])
+  const cases: ReadonlyArray<readonly [string, Buffer, string?]> = [
+    ["日本", page("<meta charset=utf-8>", "93fa967b"), 'text/html; charset="Shift_JIS"'],
+    ["中文", page("<meta charset='gb2312'>", "d6d0cec4"), "text/html; charset=unknown"],
+    ["Мир", page('<meta http-equiv=Content-Type content="text/html; charset=windows-1251">', "cce8f0")],
+    ["한", page('<?xml version="1.0" encoding="EUC-KR"?>', "c7d1")],
+    ["€ é", page("<meta charset=iso-8859-1>", "8020e9")],
+    ["é", Buffer.from("\ufeff<title>é</title>", "utf16le"), "text/html; charset=utf-8"],
+    ["é", page("<meta charset=utf-16>", "c3a9")],
+    ["é", page("", "c3a9")],
+    ["é", page("", "e9")]
+  ]
+  const titles = await Promise.all(cases.map(async ([, bytes, type]) => (await read(bytes, type))?.title))
+  assert.deepStrictEqual(titles, cases.map(([title]) => title))
+})
+
+it("previews the first link that can have a preview, without its tracking parameters", () => {
+  const linkOf = (text: string) => Links.linkOf({ text, media: [] }, "rookery.example")
+  assert.deepStrictEqual(
+    linkOf("#a https://rookery.example/tags/a (HTTPS://Site.example:443/a?utm_source=x&b=%20#c) https://b.example"),
+    { kind: "page", url: "https://site.example/a?b=%20" }
+  )
+  assert.deepStrictEqual(linkOf("https://rookery.example/users/ann/statuses/12"), { kind: "post", id: 12n })
+  assert.deepStrictEqual(linkOf("https://rookery.example/@ann."), { kind: "profile", username: "ann" })
+  assert.isUndefined(linkOf(`https://site.example/${"a".repeat(3_000)}`))
+  const hosts = ["bücher.example", "blog.bücher.example", "xbücher.example", "bücher.example.other.example"]
+  assert.deepStrictEqual(hosts.map((host) => Links.isAttributable(`https://${host}/`, ["bücher.example"])), [
+    true,
+    true,
+    false,
+    false
+  ])
+})

@@ -1,0 +1,76 @@
+/** Jobs and cached pages of link previews in Postgres. Triggers add the jobs (migration 0065). */
+import type { Preview } from "@rookery/domain/links/Card"
+import { Effect } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
+import { int8s, operation } from "../db/Statement.ts"
+import { purposes } from "../media/MediaRows.ts"
+import type { LinkJob, LinkStore } from "./LinkStore.ts"
+
+/** Deletes expired pages, and jobs that were not done in a day, as happens while previews are turned off. */
+export const sweepLinks = (sql: SqlClient.SqlClient, limit: number): Effect.Effect<number, SqlError.SqlError> =>
+  Effect.map(
+    sql`
+      WITH jobs AS (
+        DELETE FROM link_jobs WHERE post_id = ANY(ARRAY(
+          SELECT post_id FROM link_jobs WHERE queued_at < now() - interval '1 day' LIMIT ${limit} FOR UPDATE SKIP LOCKED
+        )) RETURNING 1
+      ), pages AS (
+        DELETE FROM link_pages WHERE link = ANY(ARRAY(
+          SELECT link FROM link_pages WHERE expires_at < now() LIMIT ${limit} FOR UPDATE SKIP LOCKED
+        )) RETURNING 1
+      ) SELECT * FROM jobs UNION ALL SELECT * FROM pages`,
+    (rows) => rows.length
+  )
+
+export const make = Effect.map(SqlClient.SqlClient, (sql): LinkStore["Service"] => {
+  const after = (millis: number) => sql`now() + ${millis}::int * interval '1 millisecond'`
+  const is = ({ postId, version }: LinkJob) => sql`post_id = ${postId} AND version = ${version}`
+  const write = (name: string, statement: Effect.Effect<unknown, SqlError.SqlError>) =>
+    operation(`LinkStore.${name}`, Effect.asVoid(statement))
+
+  return {
+    claim: (except, millis) =>
+      sql<LinkJob>`
+        UPDATE link_jobs SET due_at = ${after(millis)}, attempts = attempts + 1 WHERE post_id = (
+          SELECT post_id FROM link_jobs WHERE due_at <= now() AND author <> ALL(${int8s(except)})
+          ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED
+        ) RETURNING post_id AS "postId", author, version, attempts`
+        .pipe(Effect.map(([job]) => job), (claim) => operation("LinkStore.claim", claim)),
+    postpone: (job, millis, isAttempt) =>
+      write(
+        "postpone",
+        sql`UPDATE link_jobs SET due_at = ${after(millis)}, attempts = attempts - ${isAttempt ? 0 : 1}::int
+          WHERE ${is(job)}`
+      ),
+    finish: (job) => write("finish", sql`DELETE FROM link_jobs WHERE ${is(job)}`),
+    cached: (url) =>
+      sql<{ preview: Preview | null; isFailed: boolean }>`
+        SELECT preview, is_failed AS "isFailed" FROM link_pages WHERE link = link_id(${url}) AND expires_at > now()`
+        .pipe(
+          Effect.map(([row]) => row && (row.preview ?? (row.isFailed ? "failed" as const : "none" as const))),
+          (read) => operation("LinkStore.cached", read)
+        ),
+    cache: (url, page, millis) =>
+      write(
+        "cache",
+        sql`
+          INSERT INTO link_pages VALUES (link_id(${url}),
+            ${typeof page === "string" ? null : JSON.stringify(page)}::text::jsonb, ${page === "failed"}, ${
+              after(millis)
+            })
+          ON CONFLICT (link) DO UPDATE
+            SET preview = excluded.preview, is_failed = excluded.is_failed, expires_at = excluded.expires_at`
+      ),
+    reservePicture: (id, key) =>
+      write(
+        "reservePicture",
+        sql`INSERT INTO media (id, account, purpose, objects, expires_at)
+          VALUES (${id}, 0, ${purposes.card}::smallint, ARRAY[${key}::text], now() + interval '2 days')`
+      ),
+    attributionDomains: (account) =>
+      sql<{ domains: ReadonlyArray<string> }>`SELECT domains FROM attributions WHERE account = ${account}`.pipe(
+        Effect.map(([row]) => row?.domains ?? []),
+        (read) => operation("LinkStore.attributionDomains", read)
+      )
+  }
+})

@@ -1,0 +1,17 @@
+/** The public posts that share one link. */
+import type { ReactNode } from "react"
+import { PageHeader } from "../parts/PageHeader.tsx"
+import { Empty } from "../parts/States.tsx"
+import type { PageProps } from "../Routes.ts"
+import { Timeline } from "../timelines/Timeline.tsx"
+import { useWords } from "../words/Words.ts"
+
+export default function LinkPage({ query }: PageProps): ReactNode {
+  const words = useWords()
+  return (
+    <>
+      <PageHeader title={words.sharedLinks} hasBack />
+      <Timeline name={{ kind: "link", url: query.get("url") ?? "" }} empty={<Empty title={words.publicEmpty} />} />
+    </>
+  )
+}
