@@ -14,24 +14,27 @@ interface Person {
 export interface Filled {
   readonly ada: Person
   readonly bob: Person
+  /** Has done nothing. */
+  readonly mallory: Person
   /** A post with a picture, an edit, a reply, a like and a repost. */
   readonly post: string
   readonly picturePath: string
 }
 
-const callOn = (url: string) => async (token: string | undefined, method: string, path: string, body?: object) => {
-  const response = await fetch(url + path, {
-    method,
-    headers: {
-      ...token === undefined ? {} : { authorization: `Bearer ${token}` },
-      ...body && { "content-type": "application/json" }
-    },
-    ...body && { body: JSON.stringify(body) }
-  })
-  const text = await response.text()
-  assert.strictEqual(response.status, 200, `${method} ${path}: ${text}`)
-  return JSON.parse(text)
-}
+export const callOn =
+  (url: string) => async (token: string | undefined, method: string, path: string, body?: object) => {
+    const response = await fetch(url + path, {
+      method,
+      headers: {
+        ...token === undefined ? {} : { authorization: `Bearer ${token}` },
+        ...body && { "content-type": "application/json" }
+      },
+      ...body && { body: JSON.stringify(body) }
+    })
+    const text = await response.text()
+    assert.strictEqual(response.status, 200, `${method} ${path}: ${text}`)
+    return JSON.parse(text)
+  }
 
 const search = `/api/v2/search?type=statuses&q=${encodeURIComponent("中秋")}`
 
@@ -93,18 +96,19 @@ export const fill = (url: string) =>
       })
       assert.lengthOf(await call(ada.token, "GET", "/api/v1/notifications"), 4)
     }, { timeout: 60_000, interval: 200 })
-    return { ada, bob, post, picturePath: new URL(picture.url).pathname }
+    return { ada, bob, mallory: await signUp("mallory"), post, picturePath: new URL(picture.url).pathname }
   })
 
 /**
- * Fields that depend on the version. Default pictures and descriptions of roles are not stored. The first release did
- * not store `indexable` either, and counted private posts in `statuses_count`.
+ * Fields that depend on the version. Default pictures, descriptions of roles and the default of who may quote are not
+ * stored. The first release did not store `indexable` either, and counted private posts in `statuses_count`.
  */
 const derived = new Set([
   "avatar",
   "avatar_static",
   "header",
   "header_static",
+  "quote_approval",
   "role",
   "roles",
   "indexable",

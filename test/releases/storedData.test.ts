@@ -10,6 +10,7 @@ import { ask, startOne } from "../cluster/One.ts"
 import { checkoutOf, hasCommit } from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"
 import { fill, type Filled, read } from "./Community.ts"
+import { moderate, type Moderated, readAndUnsuspend } from "./Moderated.ts"
 import { type Release, releases } from "./Releases.ts"
 import { onDatabase, schemaFile, schemaText } from "./SchemaText.ts"
 
@@ -34,21 +35,25 @@ const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string
   const server = yield* start(release.start)
   yield* server.says(/is running at/, 120_000)
   const filled = yield* fill(url)
+  const rookery = Effect.fnUntraced(function*(...args: ReadonlyArray<string>) {
+    const ended = yield* (yield* start("cluster/src/rookery.ts", ...args)).ended
+    succeeds(ended)
+    return ended.stdout
+  })
+  const moderated = yield* moderate(url, filled, rookery)
   const shown = yield* read(url, filled)
-  succeeds(
-    yield* release.hasBackup
-      ? (yield* start("cluster/src/rookery.ts", "backup", backup)).ended
-      : Program.run("rookery", ["backup", backup], { DATA_DIR: dataDir })
-  )
+  if (release.hasBackup) yield* rookery("backup", backup)
+  else succeeds(yield* Program.run("rookery", ["backup", backup], { DATA_DIR: dataDir }))
   server.kill("SIGTERM")
   succeeds(yield* server.ended)
-  return { filled, shown }
+  return { filled, moderated, shown }
 }, Effect.scoped)
 
 /** Starts today's server, and returns what it shows of the data, its schema, and the status of a new post. */
 const open = Effect.fnUntraced(function*(
   settings: Readonly<Record<string, string>> & { readonly DATA_DIR: string },
-  filled: Filled
+  filled: Filled,
+  moderated: Moderated
 ) {
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
@@ -57,9 +62,10 @@ const open = Effect.fnUntraced(function*(
   const shown = yield* read(url, filled)
   const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(schemaText)
   const { status } = yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "still here" })
+  const moderation = yield* readAndUnsuspend(url, filled, moderated)
   one.kill("SIGTERM")
   yield* one.ended
-  return { shown, schema, status }
+  return { shown, schema, status, moderation }
 }, Effect.scoped)
 
 describe.each(releases)("what $commit stored", (release) => {
@@ -72,15 +78,42 @@ describe.each(releases)("what $commit stored", (release) => {
         }
         const [dataDir, other] = [yield* Program.folder, yield* Program.folder]
         const backup = join(other, "backup")
-        const { filled, shown } = yield* runRelease(release, dataDir, backup)
+        const { filled, moderated, shown } = yield* runRelease(release, dataDir, backup)
+        const [account, mallory] = [{ id: filled.bob.id }, { id: filled.mallory.id }]
+        const moderation = {
+          staff: [{ username: "grace", role: { name: "Admin" } }],
+          suspended: [{ ...mallory, suspended: true }],
+          open: [{
+            id: moderated.open,
+            action_taken: false,
+            category: "other",
+            comment: "Those are crows",
+            account,
+            target_account: { id: filled.ada.id },
+            statuses: [{ id: filled.post, content: expect.stringContaining("Two rooks") }]
+          }],
+          resolved: [{
+            id: moderated.resolved,
+            action_taken: true,
+            category: "spam",
+            comment: "Sells feathers",
+            account,
+            target_account: mallory
+          }],
+          log: [
+            { report_id: moderated.resolved, reason: "suspended" },
+            { action: "suspend", account_id: mallory.id, reason: "spam" }
+          ],
+          mayRead: { before: false, after: true }
+        }
         // Today's answers may have more fields.
-        const whole = { shown, schema: readFileSync(schemaFile, "utf8"), status: 200 }
-        expect(yield* open({ DATA_DIR: dataDir }, filled)).toMatchObject(whole)
+        const whole = { shown, schema: readFileSync(schemaFile, "utf8"), status: 200, moderation }
+        expect(yield* open({ DATA_DIR: dataDir }, filled, moderated)).toMatchObject(whole)
 
         const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
         const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
         succeeds(yield* Program.run("rookery", ["restore", backup], restored))
-        expect(yield* open(restored, filled)).toMatchObject(whole)
+        expect(yield* open(restored, filled, moderated)).toMatchObject(whole)
       }))),
     300_000
   )
