@@ -43,6 +43,7 @@ import * as StreamingFeature from "./streaming/StreamingFeature.ts"
 import * as TimelineFeature from "./timelines/TimelineFeature.ts"
 import * as TransferFeature from "./transfer/TransferFeature.ts"
 import * as TrendFeature from "./trends/TrendFeature.ts"
+import * as VideoFeature from "./video/VideoFeature.ts"
 
 /** What only a few features need to know of the front that runs them. */
 export interface Host {
@@ -74,7 +75,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const auth = yield* AuthFeature.make({ ...deps, ...mail.shared }, hasWebApp)
     const server = yield* InstanceFeature.make({ ...deps, ...auth.shared, instance }, hasWebApp)
     const signUp = yield* SignUpFeature.make({ ...deps, ...auth.shared }, hasWebApp)
-    const media = yield* MediaFeature.make(deps)
+    const video = yield* VideoFeature.make(deps)
+    const media = yield* MediaFeature.make({ ...deps, ...video.shared })
     const search = yield* SearchFeature.make(deps)
     const lists = yield* ListFeature.make(deps)
     const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
@@ -86,6 +88,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       auth,
       server,
       signUp,
+      video,
       media,
       search,
       lists,

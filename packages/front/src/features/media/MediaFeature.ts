@@ -2,12 +2,11 @@
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/media/MediaStore"
-import type { ConversionStore } from "@rookery/store/video/ConversionStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
-import * as VideoFeature from "../video/VideoFeature.ts"
+import type * as VideoFeature from "../video/VideoFeature.ts"
 import * as MediaAccess from "./MediaAccess.ts"
 import * as MediaFileRoutes from "./MediaFileRoutes.ts"
 import * as MediaRoutes from "./MediaRoutes.ts"
@@ -18,16 +17,16 @@ export interface Shared {
   readonly clipUpload: ClipUpload
 }
 
-type Stores = AttachmentStore | ConversionStore | IdSource | MediaStore
+type Stores = AttachmentStore | IdSource | MediaStore
 
 export const make = (
-  deps: Deps
+  deps: Deps & VideoFeature.Shared
 ): Effect.Effect<Feature & { readonly shared: Shared }, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects: yield* MediaStore }
     const mediaUpload = MediaUpload.make(stores, deps.settings.limits)
     const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
-    const shared = { mediaUpload, clipUpload: yield* VideoFeature.make(deps.settings, mediaUpload) }
+    const shared = { mediaUpload, clipUpload: deps.makeClipUpload(mediaUpload) }
     const needs = { ...deps, ...stores, ...shared, mediaAccess }
     return { routes: [...MediaRoutes.routes(needs), ...MediaFileRoutes.routes(needs)], shared }
   })

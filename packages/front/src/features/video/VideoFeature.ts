@@ -3,7 +3,8 @@ import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import { ConversionStore } from "@rookery/store/video/ConversionStore"
 import { Effect, type Scope } from "effect"
-import type { FrontSettings } from "../../Settings.ts"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
 import type { MediaUpload } from "../media/MediaUpload.ts"
 import * as ClipUpload from "./ClipUpload.ts"
 import * as ConversionWorker from "./ConversionWorker.ts"
@@ -12,10 +13,16 @@ import * as Remux from "./Remux.ts"
 import * as VideoSettings from "./VideoSettings.ts"
 import * as WorkFolder from "./WorkFolder.ts"
 
+export interface Shared {
+  /** Previews of clips are processed like other pictures. */
+  readonly makeClipUpload: (mediaUpload: MediaUpload) => ClipUpload.ClipUpload
+}
+
+type Stores = AttachmentStore | ConversionStore | MediaStore
+
 export const make = (
-  settings: FrontSettings,
-  mediaUpload: MediaUpload
-): Effect.Effect<ClipUpload.ClipUpload, never, AttachmentStore | ConversionStore | MediaStore | Scope.Scope> =>
+  { settings }: Pick<Deps, "settings">
+): Effect.Effect<Feature & { readonly shared: Shared }, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const video = VideoSettings.of(settings)
     const bytesMax = settings.limits.videoBytesMax
@@ -28,5 +35,6 @@ export const make = (
     }
     if (bytesMax > 0) yield* WorkFolder.maintain(video.folder)
     const onAdded = bytesMax > 0 ? yield* ConversionWorker.start(needs) : () => {}
-    return ClipUpload.make({ ...needs, mediaUpload, onAdded }, bytesMax)
+    const makeClipUpload = (mediaUpload: MediaUpload) => ClipUpload.make({ ...needs, mediaUpload, onAdded }, bytesMax)
+    return { shared: { makeClipUpload } }
   })
