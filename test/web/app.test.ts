@@ -1,7 +1,9 @@
 /** Tests the web app in a real browser, as people use it. No page may log an error or lose a request. */
 import { assert, describe, it } from "@effect/vitest"
-import type { Locator, WebSocketRoute } from "playwright-core"
+import { createECDH, randomBytes } from "node:crypto"
+import type { Locator, Response, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
+import { logIn } from "./Browser.ts"
 import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
@@ -230,6 +232,75 @@ describe("a link", () => {
       await page.evaluate<string>("performance.getEntriesByType('resource').map(({ name }) => name).join()"),
       "evil"
     )
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+})
+
+const pushKeys = {
+  p256dh: createECDH("prime256v1").generateKeys("base64url"),
+  auth: randomBytes(16).toString("base64url")
+}
+
+/** There is no push service here, so the page gets a made-up subscription. Nothing is sent to its endpoint. */
+const withoutPushService = `{
+  let made = null
+  const device = { endpoint: "https://push.test/1", keys: ${JSON.stringify(pushKeys)} }
+  PushManager.prototype.getSubscription = async () => made
+  PushManager.prototype.subscribe = async (options) => made = { ...device, options, toJSON: () => device }
+}`
+
+describe("push notifications", () => {
+  it("are chosen in the settings, shown by the service worker, and open the post as their account", async () => {
+    const id = await write("lena", "Pushed to a phone")
+    const { close, page, problems } = await visitAs(site(), "sam", "/about", { permissions: ["notifications"] })
+    await page.addInitScript(withoutPushService)
+    await page.goto("/log-in?next=/settings/notifications")
+    await logIn(page, "omar")
+    const saved = async (method: string, change: Promise<unknown>) => {
+      const isSaving = (response: Response) =>
+        response.url().includes("/push/") && response.request().method() === method
+      const [response] = await Promise.all([page.waitForResponse(isSaving), change])
+      return await response.json() as { readonly alerts: object }
+    }
+    const main = page.getByLabel("Notify me on this device")
+    assert.include(await saved("POST", main.check()), { endpoint: "https://push.test/1", standard: true })
+    const { alerts } = await saved("PUT", page.getByLabel("Likes", { exact: true }).uncheck())
+    assert.include(alerts, { favourite: false, follow_request: true, "admin.sign_up": true })
+    assert.deepStrictEqual(await seriousProblems(page), [])
+    assert.deepStrictEqual(await saved("DELETE", main.uncheck()), {})
+
+    const tools = await page.context().newCDPSession(page)
+    const registrationId = new Promise<string>((resolve) =>
+      tools.on(
+        "ServiceWorker.workerRegistrationUpdated",
+        ({ registrations: [one] }) => one && resolve(one.registrationId)
+      )
+    )
+    await tools.send("ServiceWorker.enable")
+    const sam = site().seeded.people.get("sam")!.id
+    const data = JSON.stringify({
+      notification_id: 1,
+      preferred_locale: "en",
+      icon: "/icon-192.png",
+      title: "Lena posted",
+      body: "Pushed",
+      account_id: sam,
+      path: `/@lena/${id}`
+    })
+    await tools.send("ServiceWorker.deliverPushMessage", {
+      origin: site().url,
+      registrationId: await registrationId,
+      data
+    })
+    const worker = page.context().serviceWorkers()[0]!
+    const shown = "registration.getNotifications().then((all) => all.map(({ title, body }) => title + ': ' + body))"
+    await soon(async () => assert.deepStrictEqual(await worker.evaluate(shown), ["Lena posted: Pushed"]))
+    // DevTools cannot tap a notification.
+    await worker.evaluate(`registration.getNotifications().then(([notification]) =>
+      dispatchEvent(new NotificationEvent("notificationclick", { notification })))`)
+    await page.locator(".post-main", { hasText: "Pushed to a phone" }).waitFor()
+    assert.include(await page.evaluate<string>("Object.values(localStorage).join()"), `"current":"${sam}"`)
     assert.deepStrictEqual(problems, [])
     await close()
   })

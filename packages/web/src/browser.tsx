@@ -35,6 +35,7 @@ import { keepCopies } from "./offline/Copies.ts"
 import { OfflineNote } from "./offline/OfflineNote.tsx"
 import { Dialogs } from "./parts/Dialogs.tsx"
 import { Messages, say } from "./parts/Messages.tsx"
+import { handleTaps } from "./push/Taps.ts"
 import { findRoute, loadPage } from "./Routes.ts"
 import { Shell } from "./shell/Shell.tsx"
 import { useLive } from "./streaming/useLive.ts"
@@ -147,6 +148,7 @@ const App = ({ locale }: { readonly locale: Locale }): ReactNode => {
 }
 
 const start = async (): Promise<void> => {
+  handleTaps()
   // TanStack Query assumes a network at the start, and would not notice its return.
   onlineManager.setOnline(navigator.onLine)
   const match = findRoute(location.pathname)

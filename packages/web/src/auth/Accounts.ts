@@ -82,7 +82,10 @@ export const updateProfile = (
 /** Whether this browser still has that log-in. */
 export const isSignedIn = ({ token }: SignedIn): boolean => current().accounts.some((one) => one.token === token)
 
-export const switchTo = (id: string): void => write({ ...current(), current: id })
+/** Ignores an account that has logged out, such as that of an old push notification. */
+export const switchTo = (id: string): void => {
+  if (current().accounts.some((one) => one.id === id)) write({ ...current(), current: id })
+}
 
 /** Forgets an account and what it has read. If it was in use, the first of the others follows. */
 export const remove = (id: string): void => {

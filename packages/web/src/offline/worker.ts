@@ -3,6 +3,7 @@
  * The service worker. It keeps the app's files, and the last answers of the API. Without a network, the app then
  * starts, and shows what was loaded. It answers from the network whenever it can.
  */
+import { handlePush } from "../push/PushEvents.ts"
 
 const worker = globalThis as unknown as ServiceWorkerGlobalScope
 
@@ -116,3 +117,5 @@ worker.addEventListener("fetch", (event) => {
   const answer = answerTo(event)
   if (answer !== undefined) event.respondWith(answer)
 })
+
+handlePush(worker, isOfApp)

@@ -34,11 +34,11 @@ export const titles: Readonly<Record<string, Readonly<Record<NotificationKind, s
   },
   es: {
     favourite: "A % le gustó tu publicación",
-    reblog: "% compartió tu publicación",
+    reblog: "% republicó tu publicación",
     follow: "% empezó a seguirte",
     follow_request: "% solicitó seguirte",
     mention: "% te mencionó",
-    update: "% editó una publicación que compartiste",
+    update: "% editó una publicación que republicaste",
     status: "% publicó algo",
     poll: "Una encuesta ha terminado",
     "admin.report": "Nueva denuncia",

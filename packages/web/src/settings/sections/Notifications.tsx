@@ -1,4 +1,4 @@
-/** Which notifications from people whom one may not know appear. */
+/** Which notifications from people whom one may not know appear, and which are pushed to this device. */
 import { policyActions } from "@rookery/domain/notifications/Notification"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
@@ -8,6 +8,7 @@ import { notificationPolicyQuery } from "../../api/NotificationQueries.ts"
 import { saveQuery } from "../../api/Saving.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
+import { PushSettings } from "../../push/PushSettings.tsx"
 import { useWords } from "../../words/Words.ts"
 
 const senders = ["forNotFollowing", "forNotFollowers", "forNewAccounts", "forPrivateMentions"] as const
@@ -39,5 +40,11 @@ const Choices = ({ policy }: { readonly policy: mastodon.v2.NotificationPolicy }
 }
 
 export default function NotificationsSection(): ReactNode {
-  return <Loaded query={useQuery(notificationPolicyQuery(useApi()))}>{(policy) => <Choices policy={policy} />}</Loaded>
+  const query = useQuery(notificationPolicyQuery(useApi()))
+  return (
+    <>
+      <Loaded query={query}>{(policy) => <Choices policy={policy} />}</Loaded>
+      <PushSettings />
+    </>
+  )
 }

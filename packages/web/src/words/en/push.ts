@@ -1,2 +1,26 @@
 /** Texts about push notifications. */
-export const push = {}
+export const push = {
+  title: "Push notifications",
+  here: "Notify me on this device",
+  hint: "Also while the app is closed.",
+  blocked: "Notifications from this site are blocked. Allow them in your browser’s settings.",
+  unsupported:
+    "This browser cannot get push notifications from this site. On an iPhone or iPad, add it to the Home Screen first.",
+  failed: "Push notifications could not be turned on",
+  from: "From",
+  senders: {
+    all: "Everyone",
+    followed: "People you follow",
+    follower: "Your followers"
+  },
+  topics: {
+    mentions: "Mentions and quotes",
+    likes: "Likes",
+    reposts: "Reposts",
+    follows: "New followers and follow requests",
+    posts: "New posts that you asked to be notified of",
+    polls: "Polls that have ended",
+    edits: "Edits of posts you reposted or quoted",
+    staff: "Reports and sign-ups"
+  }
+}

@@ -1,2 +1,26 @@
 /** Texts about push notifications. */
-export const push = {}
+export const push = {
+  title: "Notificaciones push",
+  here: "Avisarme en este dispositivo",
+  hint: "También con la aplicación cerrada.",
+  blocked: "Las notificaciones de este sitio están bloqueadas. Permítelas en los ajustes del navegador.",
+  unsupported:
+    "Este navegador no puede recibir notificaciones push de este sitio. En un iPhone o iPad, añádelo antes a la pantalla de inicio.",
+  failed: "No se pudieron activar las notificaciones push",
+  from: "De",
+  senders: {
+    all: "Todo el mundo",
+    followed: "Personas que sigues",
+    follower: "Tus seguidores"
+  },
+  topics: {
+    mentions: "Menciones y citas",
+    likes: "Me gusta",
+    reposts: "Republicaciones",
+    follows: "Nuevos seguidores y solicitudes",
+    posts: "Publicaciones nuevas de las que pediste aviso",
+    polls: "Encuestas terminadas",
+    edits: "Ediciones de publicaciones que republicaste o citaste",
+    staff: "Denuncias y registros"
+  }
+}

@@ -1,2 +1,25 @@
 /** Texts about push notifications. */
-export const push = {}
+export const push = {
+  title: "推送通知",
+  here: "在此设备上通知我",
+  hint: "应用关闭时也会通知。",
+  blocked: "此网站的通知已被屏蔽。请在浏览器设置中允许。",
+  unsupported: "此浏览器无法接收此网站的推送通知。在 iPhone 或 iPad 上，请先将其添加到主屏幕。",
+  failed: "无法开启推送通知",
+  from: "来自",
+  senders: {
+    all: "所有人",
+    followed: "你关注的人",
+    follower: "你的关注者"
+  },
+  topics: {
+    mentions: "提及和引用",
+    likes: "赞",
+    reposts: "转发",
+    follows: "新的关注者和关注请求",
+    posts: "你订阅的新帖子",
+    polls: "已结束的投票",
+    edits: "你转发或引用的帖子被编辑",
+    staff: "举报和注册"
+  }
+}

@@ -1,0 +1,51 @@
+/// <reference lib="webworker" />
+/** The service worker's part in Web Push: it shows messages, and opens what they are about. */
+
+/** The fields of a message that the app uses (docs/push.md). */
+interface Message {
+  readonly notification_id: number
+  readonly preferred_locale: string
+  readonly title: string
+  readonly body: string
+  readonly icon: string
+  readonly account_id: string
+  readonly path: string
+}
+
+/** What the worker sends to the app after a tap. */
+export type Tapped = Pick<Message, "account_id" | "path">
+
+/** A message may arrive twice. The tag makes the second one replace the first. */
+const show = (worker: ServiceWorkerGlobalScope, message: Message): Promise<void> => {
+  const { account_id, body, icon, notification_id, path, preferred_locale: lang, title } = message
+  const data: Tapped = { account_id, path }
+  return worker.registration.showNotification(title, {
+    body,
+    icon,
+    lang,
+    data,
+    tag: `${account_id} ${notification_id}`
+  })
+}
+
+const open = async (
+  worker: ServiceWorkerGlobalScope,
+  tapped: Tapped,
+  isOfApp: (url: URL) => boolean
+): Promise<void> => {
+  const windows = await worker.clients.matchAll({ type: "window" })
+  const running = windows.find(({ url }) => isOfApp(new URL(url)))
+  const app = running ?? await worker.clients.openWindow(tapped.path)
+  app?.postMessage(tapped, [])
+  await running?.focus()
+}
+
+export const handlePush = (worker: ServiceWorkerGlobalScope, isOfApp: (url: URL) => boolean): void => {
+  worker.addEventListener("push", (event) => {
+    if (event.data !== null) event.waitUntil(show(worker, event.data.json() as Message))
+  })
+  worker.addEventListener("notificationclick", (event) => {
+    event.notification.close()
+    event.waitUntil(open(worker, event.notification.data as Tapped, isOfApp))
+  })
+}

@@ -1,0 +1,67 @@
+/** This browser's push subscription for one account. All accounts in a browser share its endpoint. */
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { Policy } from "@rookery/domain/push/WebPush"
+
+export interface Choices {
+  readonly alerts: Readonly<Partial<Record<NotificationKind, boolean>>>
+  readonly policy: Policy
+}
+
+/** Safari on iOS has no push until the app is on the home screen. */
+export const isSupported = (): boolean => "PushManager" in window && "Notification" in window
+
+/** masto would rewrite the names of alerts. Returns null if there is no subscription. */
+const call = async <T>(token: string, method: string, body?: object): Promise<T | null> => {
+  const answer = await fetch("/api/v1/push/subscription", {
+    method,
+    headers: {
+      authorization: `Bearer ${token}`,
+      "accept-language": document.documentElement.lang,
+      "content-type": "application/json"
+    },
+    ...(body === undefined ? {} : { body: JSON.stringify(body) })
+  })
+  if (answer.status === 404) return null
+  if (!answer.ok) throw new Error(`${method} of the push subscription: ${answer.status}`)
+  return await answer.json() as T
+}
+
+/** Null if this browser gets no messages for the account, also if it has dropped the endpoint that the server has. */
+export const read = async (token: string): Promise<Choices | null> => {
+  if (Notification.permission !== "granted") return null
+  const device = await (await navigator.serviceWorker.getRegistration())?.pushManager.getSubscription()
+  if (!device) return null
+  const saved = await call<Choices & { readonly endpoint: string }>(token, "GET")
+  return saved?.endpoint === device.endpoint ? saved : null
+}
+
+const bytesOf = (base64url: string): Uint8Array<ArrayBuffer> =>
+  Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (character) => character.charCodeAt(0))
+
+const deviceFor = async (serverKey: string): Promise<PushSubscription> => {
+  // `ready` alone would wait for ever where the worker cannot start.
+  await navigator.serviceWorker.register("/worker.js")
+  const { pushManager } = await navigator.serviceWorker.ready
+  const key = bytesOf(serverKey)
+  const known = await pushManager.getSubscription()
+  // A browser refuses a second key while it has a subscription.
+  if (known !== null && new Uint8Array(known.options.applicationServerKey ?? []).join() !== key.join()) {
+    await known.unsubscribe()
+  }
+  return pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key })
+}
+
+/** Asks for permission, so call it right after a click. Returns null without the permission. */
+export const turnOn = async (
+  token: string,
+  serverKey: () => Promise<string>,
+  data: Choices
+): Promise<Choices | null> => {
+  if (await Notification.requestPermission() !== "granted") return null
+  const { endpoint, keys } = (await deviceFor(await serverKey())).toJSON()
+  return call(token, "POST", { subscription: { endpoint, keys, standard: true, with_token: false }, data })
+}
+
+export const change = (token: string, data: Choices): Promise<Choices | null> => call(token, "PUT", { data })
+
+export const turnOff = (token: string): Promise<null> => call(token, "DELETE").then(() => null)
