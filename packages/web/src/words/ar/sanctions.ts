@@ -1,25 +1,8 @@
 /** Texts about roles, sanctions and appeals. */
+import { texts } from "@rookery/domain/sanctions/words/ar"
+
 export const sanctions = {
-  kinds: {
-    none: { title: "تحذير", effect: "يعمل الحساب كالمعتاد." },
-    sensitive: { title: "وُسمت الوسائط بأنها حساسة", effect: "تُخفى صور الحساب ومقاطعه خلف تحذير." },
-    silence: {
-      title: "الحساب مقيَّد",
-      effect: "لا يرى منشورات الحساب في الخطوط الزمنية والمحادثات والبحث إلا متابعوه. وتحتاج متابعاته الجديدة إلى موافقة."
-    },
-    disable: { title: "الحساب مجمَّد", effect: "لا يمكن استخدام الحساب. ويبقى ملفه ومنشوراته ظاهرة." },
-    suspend: { title: "الحساب معلَّق", effect: "لا يمكن استخدام الحساب، وملفه ومنشوراته مخفية." }
-  },
-  appeals: { pending: "الطعن في انتظار القرار", approved: "قُبل الطعن", rejected: "رُفض الطعن" },
-  title: "حالة الحساب",
-  none: "لا توجد تحذيرات أو عقوبات",
-  until: (time: string) => `حتى ${time}`,
-  forGood: "بلا تاريخ انتهاء",
-  ended: "انتهت",
-  lifted: "رُفعت",
-  rules: "القواعد المعنية:",
-  appealLabel: "لماذا ينبغي رفع هذا الإجراء؟ يمكنك الطعن مرة واحدة.",
-  appeal: "إرسال الطعن",
+  ...texts,
   hint: "التحذيرات والعقوبات والطعون",
   post: (number: string) => `المنشور ${number}`,
   report: "البلاغ",
