@@ -212,6 +212,7 @@ describe("the staff", () => {
     await sam.close()
 
     await page.goto("/moderation?show=appeals")
+    await page.locator(".menu .badge[aria-label$='Appeals (1)']").waitFor()
     await page.getByText("They are free").waitFor()
     await page.getByRole("button", { name: "Approve appeal" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Approve appeal" }).click()

@@ -13,6 +13,7 @@ import { sanctions } from "../words/en/sanctions.ts"
 import { appealsQuery, type Sanction } from "./Queries.ts"
 import { SanctionCard } from "./SanctionCard.tsx"
 import { useOwnRole } from "./useOwnRole.ts"
+import { usePendingAppeals } from "./usePendingAppeals.ts"
 
 /** The buttons for a pending appeal. */
 export const Decision = ({ sanction: { appeal, id, targetAccount } }: { readonly sanction: Sanction }): ReactNode => {
@@ -46,10 +47,4 @@ export const Appeals = (): ReactNode => {
   )
 }
 
-/** The label of the tab, with the number of appeals on its first page. */
-export const AppealsLabel = (): ReactNode => {
-  const texts = useTexts("sanctions", sanctions)
-  const first = useInfiniteQuery(appealsQuery(useAdmin())).data?.pages[0]
-  const count = first?.items.length ?? 0
-  return count === 0 ? texts.appealsTab : `${texts.appealsTab} (${count}${count < 20 ? "" : "+"})`
-}
+export const AppealsLabel = (): ReactNode => usePendingAppeals().label
