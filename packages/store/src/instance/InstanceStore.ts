@@ -1,5 +1,4 @@
 /** Who runs the server, and what it says about itself: roles, the owner's settings, and set-up links. */
-import type { Role } from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings, Name } from "@rookery/domain/instance/InstanceSettings"
 import type { Options } from "@rookery/domain/instance/Options"
@@ -37,10 +36,6 @@ export class InstanceStore extends Context.Service<InstanceStore, {
   readonly adoptSettings: (settings: SavedSettings) => Effect.Effect<void, StoreError>
   /** Whether an account of this datacenter is an owner. */
   readonly hasOwner: Effect.Effect<boolean, StoreError>
-  /**
-   * Changes nothing for unknown accounts and those of other datacenters. A new owner ends all set-up links for good.
-   */
-  readonly setRole: (account: AccountId, role: Role) => Effect.Effect<void, StoreError>
   /** Returns false and adds nothing if there is an owner. Earlier links stay valid, since each front prints its own. */
   readonly addSetupLink: (keyHash: string, validMillis: number) => Effect.Effect<boolean, StoreError>
   readonly isSetupLink: (keyHash: string) => Effect.Effect<boolean, StoreError>

@@ -1,5 +1,4 @@
-/** Roles, the owner's settings and set-up links in Postgres. */
-import type * as Roles from "@rookery/domain/accounts/Roles"
+/** The owner's settings and set-up links in Postgres. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { InstanceSettings } from "@rookery/domain/instance/InstanceSettings"
 import type { Options } from "@rookery/domain/instance/Options"
@@ -92,12 +91,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
 
   const hasOwner = Effect.map(sql`SELECT 1 FROM accounts WHERE role = 'owner' LIMIT 1`, isFound)
 
-  const setRole = Effect.fnUntraced(function*(account: AccountId, wanted: Roles.Role) {
-    const isOwn = isFound(yield* sql`SELECT 1 FROM accounts WHERE id = ${account} AND NOT remote`)
-    if (isOwn) yield* RoleWrites.setRole(sql, account, wanted, { by: null, reason: "" })
-    return isOwn
-  })
-
   const addSetupLink = Effect.fnUntraced(function*(keyHash: string, validMillis: number) {
     if (yield* hasOwner) return false
     yield* sql`DELETE FROM setup_links WHERE expires_at <= clock_timestamp()`
@@ -120,7 +113,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
     owner: AccountId,
     change: Partial<InstanceSettings>
   ) {
-    if (!(yield* isSetupLink(keyHash)) || !(yield* setRole(owner, "owner"))) return false
+    const isOwn = isFound(yield* sql`SELECT 1 FROM accounts WHERE id = ${owner} AND NOT remote`)
+    if (!isOwn || !(yield* isSetupLink(keyHash))) return false
+    yield* RoleWrites.setRole(sql, owner, "owner", { by: null, reason: "" })
     yield* saveSettings(change)
     return true
   })
@@ -134,7 +129,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): InstanceStore["Servic
     tablePositions: operation("InstanceStore.tablePositions", tablePositions),
     adoptSettings: (other) => operation("InstanceStore.adoptSettings", adoptSettings(other)),
     hasOwner: operation("InstanceStore.hasOwner", hasOwner),
-    setRole: (account, role) => inTurn("InstanceStore.setRole", Effect.asVoid(setRole(account, role))),
     addSetupLink: (keyHash, validMillis) => inTurn("InstanceStore.addSetupLink", addSetupLink(keyHash, validMillis)),
     isSetupLink: (keyHash) => operation("InstanceStore.isSetupLink", isSetupLink(keyHash)),
     isDoctorKey: (key) => operation("InstanceStore.isDoctorKey", DoctorKey.isHeld(sql, key)),

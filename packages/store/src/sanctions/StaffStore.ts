@@ -45,7 +45,7 @@ export class StaffStore extends Context.Service<StaffStore, {
   readonly details: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyArray<AccountDetails>, StoreError>
   /** Newest first. */
   readonly find: (filter: AccountFilter, query: CursorQuery) => Effect.Effect<ReadonlyArray<AccountId>, StoreError>
-  /** For an operator at the terminal, who may also dismiss the last owner. */
+  /** For an operator at the terminal, who may also dismiss the last owner. A new owner ends all set-up links. */
   readonly setRole: (account: AccountId, role: Role) => Effect.Effect<void, StoreError>
   /** Changes and logs the role of an account of any datacenter. It keeps the last owner. */
   readonly changeRole: (

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Role } from "@rookery/domain/accounts/Roles"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { defaults as defaultOptions } from "@rookery/domain/instance/Options"
-import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Front from "../../../src/Front.ts"
@@ -36,7 +36,7 @@ const accounts = Effect.flatMap(
 )
 
 const setRole = (id: string, role: Role) =>
-  Effect.flatMap(InstanceStore, (store) => store.setRole(AccountId.make(BigInt(id)), role))
+  Effect.flatMap(StaffStore, (store) => store.setRole(AccountId.make(BigInt(id)), role))
 
 const withRole = Effect.fnUntraced(function*(client: Client, name: string, role: Role) {
   const person = yield* client.signUp(name)

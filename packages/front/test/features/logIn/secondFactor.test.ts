@@ -3,6 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
 import { formOf, makeBrowser } from "@rookery/testkit/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -196,13 +197,13 @@ it.live("takes a passkey as the second factor, and alone if it has checked who h
 it.live("closes the staff's routes to staff without a required second factor, and lets admins reset lower roles", () =>
   withFront((client) =>
     Effect.gen(function*() {
-      const instance = yield* InstanceStore
+      const staff = yield* StaffStore
       const [olga, adam, mona] = yield* Effect.forEach(
         ["owner", "admin", "moderator"] as const,
         (role) =>
           Effect.gen(function*() {
             const person = yield* client.signUp(`an_${role}_here`)
-            yield* instance.setRole(idOf(person), role)
+            yield* staff.setRole(idOf(person), role)
             return { id: person.id, token: yield* tokenFor(person, "read write admin:read admin:write") }
           })
       )

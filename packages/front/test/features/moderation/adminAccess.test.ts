@@ -1,7 +1,7 @@
 /** Calls every route of the staff with every role and scope. */
 import { assert, it } from "@effect/vitest"
 import * as Roles from "@rookery/domain/accounts/Roles"
-import { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import { StaffStore } from "@rookery/store/sanctions/StaffStore"
 import { Effect } from "effect"
 import * as Scopes from "../../../src/features/auth/Scopes.ts"
 import type { Route } from "../../../src/http/Route.ts"
@@ -134,7 +134,7 @@ it.live("each route needs its role and its scope", () =>
       const wrong: Array<string> = []
       for (const role of Roles.all) {
         const person = yield* client.signUp(`the_${role}_one`)
-        yield* (yield* InstanceStore).setRole(BigInt(person.id), role)
+        yield* (yield* StaffStore).setRole(BigInt(person.id), role)
         const tokens = new Map<string, string>()
         const tokenWith = Effect.fnUntraced(function*(scopes: string) {
           if (!tokens.has(scopes)) tokens.set(scopes, yield* Moderators.tokenFor(person, scopes))
