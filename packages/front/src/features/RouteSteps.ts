@@ -1,5 +1,6 @@
 /** Steps that several routes share. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
@@ -9,6 +10,7 @@ import type { Deps } from "../Deps.ts"
 import * as Answer from "../http/Answer.ts"
 import { type ApiError, notFound } from "../http/Errors.ts"
 import * as Input from "../http/input/Input.ts"
+import * as LinkHeader from "../http/LinkHeader.ts"
 import type { Request } from "../http/Route.ts"
 import type { Hydrated } from "../read/Hydration.ts"
 import * as Rules from "../read/Rules.ts"
@@ -20,6 +22,10 @@ import type { SearchAndTrends } from "./search/SearchAndTrends.ts"
 /** Returns a value that was looked up; 404 if there is none. */
 export const found = <A>(value: A | undefined): Effect.Effect<A, ApiError> =>
   value === undefined ? Effect.fail(notFound()) : Effect.succeed(value)
+
+/** Returns an id among the parameters of the path; 404 if it is invalid. */
+export const idIn = (request: Request, place = 0): Effect.Effect<bigint, ApiError> =>
+  found(Snowflake.parse(request.params[place]!))
 
 export const viewerOf = (request: Request): Account | undefined => request.identity?.account
 
@@ -135,6 +141,14 @@ export const tagList = (
 /** The absolute URL of a request, for `Link` headers. */
 export const addressOf = (deps: Pick<Deps, "settings">, request: Request): string =>
   deps.settings.publicUrl + request.path
+
+/** The `Link` header for a page that is sorted by the ids of its rows. */
+export const linkOf = (deps: Pick<Deps, "settings">, request: Request, rows: ReadonlyArray<{ readonly id: bigint }>) =>
+  LinkHeader.ofPage(
+    addressOf(deps, request),
+    request.rawQuery,
+    LinkHeader.cursorsOf(rows.map(({ id }) => ({ cursor: id })))
+  )
 
 /** @public The released name of `AccountChanges.access`. */
 export { access as announceChange } from "./accounts/AccountChanges.ts"

@@ -4,12 +4,13 @@ import type { AnnouncementDraft, AnnouncementStore } from "@rookery/store/commun
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
+import { refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import { found, idIn } from "../RouteSteps.ts"
 import * as AnnouncementJson from "./AnnouncementJson.ts"
 import type { Community } from "./Community.ts"
-import { found, idIn, refuse, requiredText } from "./CommunityInput.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly announcements: AnnouncementStore["Service"]

@@ -6,10 +6,11 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import { core, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import { found, idIn } from "../RouteSteps.ts"
 import * as AnnouncementJson from "./AnnouncementJson.ts"
 import type { Community } from "./Community.ts"
-import { found, idIn, refuse } from "./CommunityInput.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly announcements: AnnouncementStore["Service"]

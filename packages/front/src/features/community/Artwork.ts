@@ -3,9 +3,9 @@ import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import * as FairQueue from "../../admission/FairQueue.ts"
 import type { ApiError } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import { type Request, type Route, withFiles } from "../../http/Route.ts"
 import type { NotAPicture } from "../media/pictures/Picture.ts"
-import { refuse } from "./CommunityInput.ts"
 
 const field = "image"
 

@@ -1,7 +1,7 @@
 /** Converts the Markdown of a document to HTML. HTML in it stays text, and it can neither run nor load anything. */
 import { Effect } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
-import { refuse } from "./CommunityInput.ts"
+import { refuse } from "../../http/input/Checks.ts"
 
 /** The parser's time grows with the square of these signs in one paragraph, and of the nesting of lists and quotes. */
 const signsPerParagraphMax = 500

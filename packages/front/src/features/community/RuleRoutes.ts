@@ -4,11 +4,12 @@ import type { RuleStore } from "@rookery/store/community/RuleStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
+import { optionalText, refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import { core, open, type Route, route } from "../../http/Route.ts"
 import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import { found, idIn } from "../RouteSteps.ts"
 import type { Community } from "./Community.ts"
-import { found, idIn, optionalText, refuse, requiredText } from "./CommunityInput.ts"
 import * as Rules from "./Rules.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {

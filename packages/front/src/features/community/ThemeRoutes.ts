@@ -9,9 +9,9 @@ import type { Account } from "../auth/Identity.ts"
 import * as Picture from "../media/pictures/Picture.ts"
 import { actOf, forRole } from "../moderation/AdminAccess.ts"
 import * as PageStyle from "../pages/PageStyle.ts"
+import { found } from "../RouteSteps.ts"
 import { type Encode, newKey, withImage } from "./Artwork.ts"
 import type { Community } from "./Community.ts"
-import { found } from "./CommunityInput.ts"
 import * as Theme from "./Theme.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {

@@ -13,9 +13,8 @@ import type { Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
-import { anyAccount, found } from "../RouteSteps.ts"
+import { anyAccount, found, linkOf } from "../RouteSteps.ts"
 import { actOf, moderating, notAllowed, reasonField, requireRank } from "./AdminAccess.ts"
-import { linkOf } from "./AdminReportRoutes.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "reader" | "settings" | "tokens"> {
   readonly moderation: ModerationStore["Service"]

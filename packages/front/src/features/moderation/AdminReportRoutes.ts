@@ -6,12 +6,11 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as LinkHeader from "../../http/LinkHeader.ts"
-import type { Request, Route, RouteDoc } from "../../http/Route.ts"
+import type { Route, RouteDoc } from "../../http/Route.ts"
 import * as ReportAccess from "../reports/ReportAccess.ts"
 import { type Change, changes } from "../reports/ReportActions.ts"
 import * as ReportJson from "../reports/ReportJson.ts"
-import { addressOf } from "../RouteSteps.ts"
+import { linkOf } from "../RouteSteps.ts"
 import { moderating, reasonField } from "./AdminAccess.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
@@ -20,13 +19,8 @@ interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settin
 
 const decodeFilter = Input.decoder(Schema.Struct({ account_id: Input.MaybeId, ...Input.Paging }))
 
-/** The `Link` header for a page that is sorted by the ids of its rows. */
-export const linkOf = (deps: Pick<Deps, "settings">, request: Request, rows: ReadonlyArray<{ readonly id: bigint }>) =>
-  LinkHeader.ofPage(
-    addressOf(deps, request),
-    request.rawQuery,
-    LinkHeader.cursorsOf(rows.map(({ id }) => ({ cursor: id })))
-  )
+/** @public The released place of `linkOf`. */
+export { linkOf }
 
 const answer =
   "A `Report` with `account` (who made it), `target_account` and `assigned_account`, each null if there is none; `automatic` (made by a keyword rule), `rules`, `resolved_by`, `may_act`; `statuses` as they were reported, each with `earlier_versions` and `since_report` (`edited`, `deleted` or null); and `evidence`: `{account, days, erased_at}`, or null if nothing is kept"

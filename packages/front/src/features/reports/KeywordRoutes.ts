@@ -6,10 +6,11 @@ import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
+import { refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
-import { idIn, refuse, requiredText } from "../community/CommunityInput.ts"
 import { actOf, moderating } from "../moderation/AdminAccess.ts"
+import { idIn } from "../RouteSteps.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly keywords: KeywordStore["Service"]

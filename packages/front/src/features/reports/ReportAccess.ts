@@ -10,7 +10,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { notAllowed } from "../moderation/AdminAccess.ts"
-import { pathId } from "../notifications/NotificationRoutes.ts"
+import { idIn } from "../RouteSteps.ts"
 
 export interface Needs extends Pick<Deps, "accounts"> {
   readonly moderation: ReportStore
@@ -41,10 +41,10 @@ export const allChangeable = (
 
 /** Returns the report that the path names. */
 export const readable = (deps: Needs, request: Request, me: Account): Result<Report> =>
-  Effect.flatMap(pathId(request.params[0]!), (id) => Effect.map(allReadable(deps, me, [id]), ([one]) => one!))
+  Effect.flatMap(idIn(request), (id) => Effect.map(allReadable(deps, me, [id]), ([one]) => one!))
 
 export const changeable = (deps: Needs, request: Request, me: Account, role: Roles.Role): Result<Report> =>
-  Effect.flatMap(pathId(request.params[0]!), (id) => Effect.map(allChangeable(deps, me, role, [id]), ([one]) => one!))
+  Effect.flatMap(idIn(request), (id) => Effect.map(allChangeable(deps, me, role, [id]), ([one]) => one!))
 
 const decodeFilter = Input.decoder(Schema.Struct({
   account_id: Input.MaybeId,

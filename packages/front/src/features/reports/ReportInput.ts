@@ -4,9 +4,9 @@ import { citedRulesMax } from "@rookery/domain/reports/Reports"
 import type { Classification } from "@rookery/store/reports/ReportStore"
 import { Effect, Schema } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { FrontSettings } from "../../Settings.ts"
-import { refuse } from "../community/CommunityInput.ts"
 import * as Rules from "../community/Rules.ts"
 
 export const fields = {

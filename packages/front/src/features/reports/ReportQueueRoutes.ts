@@ -5,13 +5,13 @@ import type { Note } from "@rookery/store/reports/ReportStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
+import { refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
-import { refuse, requiredText } from "../community/CommunityInput.ts"
 import { actOf, moderating, reasonField } from "../moderation/AdminAccess.ts"
 import { changeRoute } from "../moderation/AdminReportRoutes.ts"
-import { pathId } from "../notifications/NotificationRoutes.ts"
+import { idIn } from "../RouteSteps.ts"
 import * as ReportAccess from "./ReportAccess.ts"
 import { changes } from "./ReportActions.ts"
 import * as ReportJson from "./ReportJson.ts"
@@ -84,7 +84,7 @@ const removeNote = (deps: Needs) =>
   }, (request, me, role) =>
     Effect.gen(function*() {
       const report = yield* ReportAccess.changeable(deps, request, me, role)
-      const isRemoved = yield* deps.moderation.removeReportNote(report, me.id, yield* pathId(request.params[1]!))
+      const isRemoved = yield* deps.moderation.removeReportNote(report, me.id, yield* idIn(request, 1))
       return isRemoved ? Answer.json({}) : yield* Effect.fail(notFound())
     }))
 

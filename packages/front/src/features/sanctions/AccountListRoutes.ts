@@ -9,7 +9,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import { staffRoute } from "../moderation/AdminAccess.ts"
-import { linkOf } from "../moderation/AdminReportRoutes.ts"
+import { linkOf } from "../RouteSteps.ts"
 import * as AdminAccountJson from "./AdminAccountJson.ts"
 
 type Needs = AdminAccountJson.Needs

@@ -9,14 +9,13 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { evenLockedOut } from "../../http/Authorize.ts"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import { refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { actOf, moderating, notAllowed, reasonField } from "../moderation/AdminAccess.ts"
-import { linkOf } from "../moderation/AdminReportRoutes.ts"
-import { anyAccount, found } from "../RouteSteps.ts"
-import * as SanctionInput from "./SanctionInput.ts"
+import { anyAccount, found, linkOf } from "../RouteSteps.ts"
 import * as SanctionJson from "./SanctionJson.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> {
@@ -68,11 +67,9 @@ export const appeal = (
   Effect.gen(function*() {
     const sanction = yield* sanctionOf(deps, id)
     if (sanction.account !== account) return yield* Effect.fail(notFound())
-    const text = yield* SanctionInput.textOf(typed)
-    if (text === "") return yield* Effect.fail(invalid("Validation failed: Text can't be blank"))
+    const text = yield* requiredText("Text", typed, Sanctions.textMax)
     if (sanction.appeal?.text === text || (yield* deps.sanctions.appeal(sanction.id, text))) return
-    const problem = sanction.isActive ? "A sanction can be appealed only once" : "This sanction has ended"
-    return yield* Effect.fail(invalid(`Validation failed: ${problem}`))
+    return yield* refuse(sanction.isActive ? "A sanction can be appealed only once" : "This sanction has ended")
   })
 
 const forPeople = (deps: Needs): ReadonlyArray<Route> => [
@@ -118,7 +115,7 @@ const decide = (deps: Needs, verb: "approve" | "reject") =>
       const isApproved = verb === "approve"
       const isRepeat = appeal?.state === (isApproved ? "approved" : "rejected")
       if (!isRepeat && !(yield* deps.sanctions.decide(id, isApproved, yield* actOf(request, me)))) {
-        return yield* Effect.fail(invalid("Validation failed: This sanction has no pending appeal"))
+        return yield* refuse("This sanction has no pending appeal")
       }
       yield* AccountChanges.access(deps, row)
       return yield* current(deps, request.params[0]!, SanctionJson.forStaff)

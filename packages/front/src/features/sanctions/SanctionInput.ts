@@ -1,14 +1,14 @@
-/** Reads and checks a sanction that the staff wants to impose, and the text of an appeal. */
+/** Reads and checks a sanction that the staff wants to impose. */
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { reportedPostsMax } from "@rookery/domain/moderation/Moderation"
 import * as Sanctions from "@rookery/domain/sanctions/Sanctions"
-import * as TextLength from "@rookery/domain/text/TextLength"
 import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
 import type { NewSanction } from "@rookery/store/sanctions/SanctionStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, invalid } from "../../http/Errors.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { optionalText, refuse } from "../../http/input/Checks.ts"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import { found } from "../RouteSteps.ts"
@@ -27,13 +27,6 @@ const decode = Input.decoder(Schema.Struct({
   status_ids: Schema.optionalKey(Input.listOf(Input.Id, reportedPostsMax)),
   rule_ids: Schema.optionalKey(Input.listOf(Input.Id, Sanctions.rulesMax))
 }))
-
-const refuse = (problem: string) => Effect.fail(invalid(`Validation failed: ${problem}`))
-
-export const textOf = (text: string): Effect.Effect<string, ApiError> =>
-  TextLength.fits(text.trim(), Sanctions.textMax)
-    ? Effect.succeed(text.trim())
-    : refuse(`Text is too long (maximum is ${Sanctions.textMax} characters)`)
 
 /** `reported` are the posts of the report, which may be deleted by now. */
 const postsOf = (deps: Needs, account: AccountId, ids: ReadonlyArray<bigint>, reported: ReadonlyArray<bigint>) =>
@@ -73,7 +66,7 @@ export const read = (
     return {
       account,
       kind: input.type ?? "none",
-      text: yield* textOf(input.text ?? ""),
+      text: yield* optionalText("Text", input.text ?? "", Sanctions.textMax),
       report: reportId ?? null,
       posts: yield* postsOf(deps, account, Input.asList<bigint>(input.status_ids ?? reported), reported),
       rules: yield* rulesOf(deps, Input.asList<bigint>(input.rule_ids ?? report?.rules)),

@@ -8,11 +8,12 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { isAmong } from "../../http/ClientAddress.ts"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
+import { type ApiError, notFound } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request, Route } from "../../http/Route.ts"
 import { actOf, staffRoute } from "../moderation/AdminAccess.ts"
-import { found } from "../RouteSteps.ts"
+import { found, idIn } from "../RouteSteps.ts"
 import { networkIn } from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
 import type { Joining } from "./Joining.ts"
@@ -46,10 +47,10 @@ const routesOf = <Block extends { readonly id: bigint }>(deps: Needs, kind: Kind
         if (scope === "write") yield* afterChange
         return Answer.json(render(result))
       }))
-  const read: Handle<Block> = (request) => Effect.flatMap(Effect.flatMap(Lists.idIn(request), blocks.byId), found)
+  const read: Handle<Block> = (request) => Effect.flatMap(Effect.flatMap(idIn(request), blocks.byId), found)
   const remove: Handle<boolean> = (request, audit) =>
     Effect.filterOrFail(
-      Effect.flatMap(Lists.idIn(request), (id) => blocks.remove(id, audit)),
+      Effect.flatMap(idIn(request), (id) => blocks.remove(id, audit)),
       Boolean,
       () => notFound()
     )
@@ -69,8 +70,6 @@ const routesOf = <Block extends { readonly id: bigint }>(deps: Needs, kind: Kind
     ...test ? [json("POST", "/test", "read", test, (matches) => matches.map(entityOf))] : []
   ]
 }
-
-const refuse = (problem: string) => Effect.fail(invalid(`Validation failed: ${problem}`))
 
 const Typed = Input.maybe(Input.shortText(320))
 
@@ -169,7 +168,7 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
     create: save,
     update: (request, audit) =>
       Effect.gen(function*() {
-        return yield* save(request, audit, yield* found(yield* ipBlocks.byId(yield* Lists.idIn(request))))
+        return yield* save(request, audit, yield* found(yield* ipBlocks.byId(yield* idIn(request))))
       }),
     afterChange: inMemory.reload
   }

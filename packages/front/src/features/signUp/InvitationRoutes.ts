@@ -13,9 +13,9 @@ import { optionsOf } from "../../Settings.ts"
 import { signUpPath } from "../auth/AccountPages.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import type { Account } from "../auth/Identity.ts"
-import { checkSecondFactor, moderating, notAllowed } from "../moderation/AdminAccess.ts"
+import { checkSecondFactor, moderating, requireRank } from "../moderation/AdminAccess.ts"
 import { wantsPage } from "../pages/Html.ts"
-import { anyAccount, found } from "../RouteSteps.ts"
+import { anyAccount, found, idIn } from "../RouteSteps.ts"
 import * as Joining from "./Joining.ts"
 import * as Lists from "./Lists.ts"
 
@@ -100,11 +100,11 @@ const list = (deps: Needs, request: Request, maker: Account | undefined) =>
 const revoke = (deps: Needs, request: Request, me: Account, role: Roles.Role, mayRevokeOthers: boolean) =>
   Effect.gen(function*() {
     const { invitations } = deps.joining.store
-    const load = Effect.flatMap(Effect.flatMap(Lists.idIn(request), invitations.byId), found)
+    const load = Effect.flatMap(Effect.flatMap(idIn(request), invitations.byId), found)
     const { account, id } = yield* load
     if (account !== me.id) {
       if (!mayRevokeOthers) return yield* Effect.fail(notFound())
-      if (!Roles.isAtLeast(role, Roles.of(yield* anyAccount(deps, account)))) return yield* Effect.fail(notAllowed)
+      yield* requireRank(deps, role, account)
     }
     yield* invitations.revoke(id, auditOf(me, role))
     return Answer.json(entityOf(deps, yield* load))

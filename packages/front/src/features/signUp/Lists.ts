@@ -1,5 +1,4 @@
 /** Steps that the lists of invitations, applications and blocks share. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { CursorQuery } from "@rookery/store/relations/FollowStore"
 import type { StoreError } from "@rookery/store/StoreError"
@@ -8,28 +7,23 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import * as LinkHeader from "../../http/LinkHeader.ts"
 import type { Request } from "../../http/Route.ts"
-import { found } from "../RouteSteps.ts"
+import { linkOf } from "../RouteSteps.ts"
 
 const decodePaging = Input.decoder(Schema.Struct(Input.Paging))
 
 const [pageDefault, pageMax] = [100, 200]
 
 export const pageAnswer = <Row extends { readonly id: bigint }>(
-  { settings }: Pick<Deps, "settings">,
+  deps: Pick<Deps, "settings">,
   request: Request,
   read: (query: CursorQuery) => Effect.Effect<ReadonlyArray<Row>, StoreError>,
   entityOf: (row: Row) => object
 ): Effect.Effect<Answer.Answer, ApiError | StoreError> =>
   Effect.gen(function*() {
     const rows = yield* read(Input.cursorQuery(yield* decodePaging(request.fields), pageDefault, pageMax))
-    const cursors = LinkHeader.cursorsOf(rows.map(({ id }) => ({ cursor: id })))
-    const link = LinkHeader.ofPage(settings.publicUrl + request.path, request.rawQuery, cursors)
-    return { ...Answer.json(rows.map(entityOf)), link }
+    return { ...Answer.json(rows.map(entityOf)), link: linkOf(deps, request, rows) }
   })
-
-export const idIn = ({ params }: Request): Effect.Effect<bigint, ApiError> => found(Snowflake.parse(params[0]!))
 
 /** A whole number. Null and the empty text stand for "no limit". */
 export const Limit = Input.maybe(Schema.Union([Schema.Literal(""), Input.WholeNumber]))

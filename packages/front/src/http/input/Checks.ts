@@ -1,9 +1,7 @@
-/** Checks that the community's routes share. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+/** Checks of input that fail with 422, in Mastodon's words. */
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { Effect } from "effect"
-import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
-import type { Request } from "../../http/Route.ts"
+import { type ApiError, invalid } from "../Errors.ts"
 
 export const refuse = (problem: string): Effect.Effect<never, ApiError> =>
   Effect.fail(invalid(`Validation failed: ${problem}`))
@@ -16,9 +14,3 @@ export const optionalText = (field: string, text: string, max: number): Effect.E
 
 export const requiredText = (field: string, text: string, max: number): Effect.Effect<string, ApiError> =>
   text.trim() === "" ? refuse(`${field} can't be blank`) : optionalText(field, text, max)
-
-export const found = <A>(value: A | undefined): Effect.Effect<A, ApiError> =>
-  value === undefined ? Effect.fail(notFound()) : Effect.succeed(value)
-
-/** Returns the id at the start of the path's parameters. */
-export const idIn = (request: Request): Effect.Effect<bigint, ApiError> => found(Snowflake.parse(request.params[0]!))
