@@ -10,6 +10,7 @@ import { sweepEngagements } from "../forYou/EngagementStorePostgres.ts"
 import { sweepLists } from "../forYou/ForYouStorePostgres.ts"
 import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
+import { sweepLinks } from "../links/LinkStorePostgres.ts"
 import { sweepPending } from "../logIn/PendingLoginsPostgres.ts"
 import { sweepMails } from "../mail/MailStorePostgres.ts"
 import { sweepLeftovers } from "../moderation/Leftovers.ts"
@@ -187,6 +188,7 @@ export const sweep = (
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))
   yield* drain(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))
+  yield* drain(operation("sweep.links", sweepLinks(sql, rowsPerStep)))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
   return { changes, keys, reposts, expired, mutes, notifications }

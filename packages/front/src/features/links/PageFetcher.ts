@@ -105,15 +105,13 @@ export const make = ({ attachments, links, mediaUpload, objects, settings }: Nee
     return page
   })
 
-  return (url) =>
-    Effect.suspend((): ReturnType<PageFetcher> => {
-      if (underWay.has(url)) return Effect.succeed("busy")
-      underWay.add(url)
-      return links.cached(url).pipe(
-        Effect.flatMap((page): ReturnType<PageFetcher> =>
-          page === undefined ? fetchAndCache(url) : Effect.succeed(page)
-        ),
-        Effect.ensuring(Effect.sync(() => underWay.delete(url)))
-      )
-    })
+  const cachedOr = (otherwise: PageFetcher): PageFetcher => (url) =>
+    Effect.flatMap(links.cached(url), (page) => page === undefined ? otherwise(url) : Effect.succeed(page))
+
+  return cachedOr((url) => {
+    if (underWay.has(url)) return Effect.succeed("busy")
+    underWay.add(url)
+    // Another fetch may have ended while the cache was read.
+    return Effect.ensuring(cachedOr(fetchAndCache)(url), Effect.sync(() => underWay.delete(url)))
+  })
 }

@@ -1,4 +1,7 @@
 import { assert, it } from "@effect/vitest"
+import * as Media from "@rookery/domain/media/Media"
+import { isPictureStored } from "@rookery/store/backup/Dump"
+import { sweep } from "@rookery/store/db/Sweep"
 import { sweepMedia } from "@rookery/store/media/MediaSweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -87,6 +90,7 @@ it.live("fetches a page once, streams its card, follows edits, and keeps its pic
         image: null
       })
       assert.strictEqual(yield* pictureAfterDays, 200)
+      assert.isTrue(yield* isPictureStored(Media.idOf(card.image.split("/media/")[1])), "backups include it")
       yield* client.ok("DELETE", `/api/v1/statuses/${second.id}`, { token: bob.token })
       assert.strictEqual(yield* pictureAfterDays, 404)
 
@@ -98,6 +102,8 @@ it.live("fetches a page once, streams its card, follows edits, and keeps its pic
       )
       site.state.isDown = false
       yield* sql`UPDATE link_pages SET expires_at = now()`
+      yield* sweep({ notificationDays: 30 })
+      assert.lengthOf(yield* sql`SELECT 1 FROM link_pages`, 0)
       yield* sql`UPDATE link_jobs SET due_at = now()`
       yield* jobsDone(sql)
       assert.isNull(yield* cardOf(client, missing.id))

@@ -72,7 +72,7 @@ BEGIN
   UPDATE media SET expires_at = now() + interval '2 days'
   WHERE id = dropped AND expires_at IS NULL AND NOT EXISTS (SELECT FROM card_pictures WHERE picture = dropped);
   DELETE FROM post_links WHERE post_id = NEW.id;
-  INSERT INTO post_links SELECT NEW.id, NEW.author, link_id(card ->> 'url'), host
+  INSERT INTO post_links SELECT NEW.id, NEW.author, link_id(card ->> 'url'), rtrim(host, '.')
   FROM substring(card ->> 'url' FROM '://([^/:]+)') AS host WHERE host IS NOT NULL AND NEW.visibility = 0;
   RETURN NULL;
 END $$`,
