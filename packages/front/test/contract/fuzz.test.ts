@@ -36,7 +36,8 @@ const requestOf = (
 }
 
 /** Only browsers use these, so they always answer with pages. */
-const pagesOnly = /^\/(?:forgot-password|reset-password|setup)/
+const pagesOnly =
+  /^\/(?:confirm-email|forgot-password|log-in\/(?:continue|passkey|sso)|reset-password|setup|sign-up\/status)/
 
 /** Whether the answer is a page for a browser. */
 const isPage = ({ headers, path }: Sent, { type }: Got): boolean =>

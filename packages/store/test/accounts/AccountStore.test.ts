@@ -36,7 +36,8 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
         username: "Ann",
         email: "ann@example.org",
         passwordHash: "$argon2id$x",
-        disabledAt: null
+        disabledAt: null,
+        waitsFor: null
       }
       assert.deepStrictEqual(yield* accounts.credentials("ann"), credentials)
       assert.deepStrictEqual(yield* accounts.credentials("ann@example.ORG"), credentials)

@@ -55,6 +55,11 @@ export const make = (client: Client) =>
       yield* mona.suspend(sam)
       yield* mona.unsuspend(sam)
     }
+    for (let i = 0; i < 5; i++) {
+      yield* act(mona, `admin/accounts/${sam.id}/action`, { type: "none", text: `warning ${i}` })
+      const [{ id }] = yield* client.ok("GET", "/api/x/sanctions", { token: sam.token })
+      yield* client.ok("POST", `/api/x/sanctions/${id}/appeal`, { token: sam.token, json: { text: "It was not me" } })
+    }
     for (let hour = 0; hour < 5; hour++) {
       yield* act(mona, "statuses", { status: "a walk", scheduled_at: `2040-01-01T0${hour}:00:00Z` })
     }
@@ -96,6 +101,9 @@ export const make = (client: Client) =>
       "GET /api/v1/timelines/public": monas("/api/v1/timelines/public"),
       "GET /api/v1/timelines/tag/{hashtag}": monas("/api/v1/timelines/tag/walk"),
       "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
+      "GET /api/x/admin/accounts/:id/sanctions": monas(`/api/x/admin/accounts/${sam.id}/sanctions`),
+      "GET /api/x/admin/appeals": monas("/api/x/admin/appeals"),
+      "GET /api/x/sanctions": sams("/api/x/sanctions"),
       "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
       "GET /api/x/admin/log": monas("/api/x/admin/log")

@@ -48,13 +48,13 @@ const makeGate = () => {
 }
 
 describe("tokens", () => {
-  it.live("of people are marked as used when the last mark is more than a day old", () =>
+  it.live("of people are marked as used when the last mark is from before today, in UTC", () =>
     Effect.gen(function*() {
-      const now = Date.now()
       const { marked, store } = makeStore([
         token("new", 1n, null),
-        token("old", 2n, now - 90_000_000),
-        token("today", 3n, now - 80_000_000),
+        token("old", 2n, new Date().setUTCHours(0, 0, 0, 0) - 1),
+        // Ahead of now, in case midnight passes during the test.
+        token("today", 3n, Date.now() + 60_000),
         token("program", null, null)
       ])
       const tokens = yield* Tokens.make(store, 100, 60_000)

@@ -104,8 +104,8 @@ describe("redirect URIs", () => {
         for (const uri of bad) {
           const page = yield* browser.visit(ask("older", uri))
           assert.deepStrictEqual(
-            [page.status, page.location, page.text.includes("href")],
-            [400, null, false],
+            [page.status, page.location, page.text.match(/href[^>]*/g)],
+            [400, null, ['href="/theme.css"']],
             JSON.stringify(uri)
           )
         }

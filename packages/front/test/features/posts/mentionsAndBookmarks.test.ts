@@ -44,8 +44,12 @@ describe("posts", () => {
           acct: "Ann"
         }])
         assert.deepStrictEqual(post.tags, [{ name: "tea", url: "https://rookery.example/tags/tea" }])
-        // Only the author sees which app sent the post.
-        assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/statuses/${post.id}`), { ...post, application: null })
+        // Only the author sees which app sent the post. A visitor cannot quote it.
+        assert.deepStrictEqual(yield* client.ok("GET", `/api/v1/statuses/${post.id}`), {
+          ...post,
+          application: null,
+          quote_approval: { ...post.quote_approval, current_user: "denied" }
+        })
         const edited = yield* client.ok("PUT", `/api/v1/statuses/${post.id}`, {
           token: bob.token,
           json: { status: "now @carl@rookery.example and #Coffee" }
