@@ -7,6 +7,7 @@ import type { IncomingHttpHeaders } from "node:http"
 import { buffer } from "node:stream/consumers"
 import type { Level } from "../../../src/admission/Levels.ts"
 import * as ServerKeys from "../../../src/features/push/ServerKeys.ts"
+import { withDatacenters } from "../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
 import { outgoing, startSite } from "../../fixtures/LoopbackSite.ts"
 import { decrypt, keysOf, makeDevice, signerOf } from "../../fixtures/PushDevice.ts"
@@ -294,3 +295,32 @@ it.live("messages are retried within bounds, gone subscriptions end, and older k
         assert.strictEqual((yield* subscription).status, afterwards)
       }
     }), { settings }))
+
+it.live("datacenters agree on a key, and push what happened in another one", () =>
+  withDatacenters(({ all }) =>
+    Effect.gen(function*() {
+      const [east, west] = [all[0]!, all[1]!]
+      const keys = Effect.forEach(all, ({ client }) => Effect.map(client.register(), (app) => app.vapid_key))
+      yield* eventually(keys, (announced) => new Set(announced).size === 1)
+      const [ann, bob, cat] = [
+        yield* join(west.client, "ann"),
+        yield* join(east.client, "bob"),
+        yield* join(east.client, "cat")
+      ]
+      yield* west.addRemoteAccount(bob, "bob")
+      yield* west.addRemoteAccount(cat, "cat")
+      yield* west.sql`UPDATE accounts SET role = 'moderator' WHERE id = ${BigInt(ann.id)}`
+      const service = yield* Effect.provideService(startService(west.client), SqlClient.SqlClient, west.sql)
+      yield* service.subscribe(ann, "ann", "admin.report")
+      const report = yield* east.client.ok("POST", "/api/v1/reports", {
+        token: bob.token,
+        json: { account_id: cat.id }
+      })
+      const [message] = yield* eventually(service.drained, (arrived) => arrived.length > 0)
+      assert.include(message!.payload, {
+        access_token: ann.token,
+        body: "@cat",
+        path: `/moderation/reports/${report.id}`
+      })
+      assert.strictEqual(`${signerOf(message!.headers).key}=`, (yield* keys)[0])
+    }), settings))
