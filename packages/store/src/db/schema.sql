@@ -108,6 +108,8 @@ CREATE INDEX accounts_suspended ON accounts USING btree (id DESC) WHERE disabled
 CREATE INDEX accounts_unnamed ON accounts USING btree (id) WHERE remote AND NOT gone AND "left"(username_key, 1) = '#'::text;
 CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
 CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
+CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
+CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
@@ -179,6 +181,13 @@ CREATE INDEX appeals_by_state ON appeals USING btree (state, sanction);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON appeals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
 CREATE TRIGGER appeal_decided AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state <> 'pending'::text) EXECUTE FUNCTION appeal_decided();
 
+CREATE TABLE attributions (
+  account bigint NOT NULL,
+  domains jsonb NOT NULL
+);
+ALTER TABLE attributions ADD CONSTRAINT attributions_pkey PRIMARY KEY (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON attributions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+
 CREATE TABLE authors (
   account bigint NOT NULL,
   no integer NOT NULL,
@@ -229,6 +238,12 @@ CREATE TABLE canonical_email_blocks (
 ALTER TABLE canonical_email_blocks ADD CONSTRAINT canonical_email_blocks_pkey PRIMARY KEY (id);
 CREATE INDEX canonical_email_blocks_hash ON canonical_email_blocks USING btree (hash);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON canonical_email_blocks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
+CREATE TABLE card_pictures (
+  picture bigint NOT NULL,
+  post_id bigint NOT NULL
+);
+ALTER TABLE card_pictures ADD CONSTRAINT card_pictures_pkey PRIMARY KEY (picture, post_id);
 
 CREATE TABLE cluster_settings (
   name text NOT NULL,
@@ -618,6 +633,26 @@ CREATE INDEX likes_of_post ON likes USING btree (post_id, id DESC) INCLUDE (acco
 CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION engagement_liked();
 CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();
 
+CREATE TABLE link_jobs (
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  version integer NOT NULL,
+  attempts integer DEFAULT 0 NOT NULL,
+  queued_at timestamp with time zone DEFAULT now() NOT NULL,
+  due_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE link_jobs ADD CONSTRAINT link_jobs_pkey PRIMARY KEY (post_id);
+CREATE INDEX link_jobs_due ON link_jobs USING btree (due_at);
+
+CREATE TABLE link_pages (
+  link bigint NOT NULL,
+  preview jsonb,
+  is_failed boolean NOT NULL,
+  expires_at timestamp with time zone NOT NULL
+);
+ALTER TABLE link_pages ADD CONSTRAINT link_pages_pkey PRIMARY KEY (link);
+CREATE INDEX link_pages_expiring ON link_pages USING btree (expires_at);
+
 CREATE TABLE list_members (
   list bigint NOT NULL,
   account bigint NOT NULL,
@@ -865,6 +900,7 @@ ALTER TABLE oauth_tokens ADD CONSTRAINT oauth_tokens_pkey PRIMARY KEY (token_has
 CREATE INDEX oauth_tokens_account ON oauth_tokens USING btree (account) WHERE account IS NOT NULL;
 CREATE INDEX oauth_tokens_code ON oauth_tokens USING btree (code_hash) WHERE code_hash IS NOT NULL;
 CREATE INDEX oauth_tokens_created ON oauth_tokens USING brin (created_at);
+CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
 
 CREATE TABLE outbox (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -879,6 +915,7 @@ CREATE TABLE outbox (
 ) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
 ALTER TABLE outbox ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
 CREATE INDEX outbox_notices ON outbox USING btree (id) WHERE kind = 5;
+CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
 
 CREATE TABLE past_changes (
   id bigint NOT NULL
@@ -1017,6 +1054,16 @@ CREATE TABLE post_edits (
 );
 ALTER TABLE post_edits ADD CONSTRAINT post_edits_pkey PRIMARY KEY (post_id, version);
 
+CREATE TABLE post_links (
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  link bigint NOT NULL,
+  host text NOT NULL
+);
+ALTER TABLE post_links ADD CONSTRAINT post_links_pkey PRIMARY KEY (post_id);
+CREATE INDEX post_links_of_link ON post_links USING btree (link, post_id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post_id');
+
 CREATE TABLE post_mentions (
   account bigint NOT NULL,
   post_id bigint NOT NULL
@@ -1096,8 +1143,11 @@ CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NUL
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
+CREATE TRIGGER card_changed AFTER UPDATE OF parts, deleted_at ON posts FOR EACH ROW WHEN ((old.parts -> 'card'::text) IS DISTINCT FROM (new.parts -> 'card'::text) OR (old.parts -> 'card'::text) IS NOT NULL AND old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION card_changed();
 CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility <= 1 AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
 CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility <= 1 AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION engagement_posted();
+CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND new.visibility < 3 AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND new.visibility < 3) EXECUTE FUNCTION link_queued();
 CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
 CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
@@ -1124,6 +1174,38 @@ CREATE TABLE private_recount (
   done_to bigint NOT NULL,
   end_id bigint NOT NULL
 );
+
+CREATE TABLE push_messages (
+  subscription bigint NOT NULL,
+  kind smallint NOT NULL,
+  notification bigint NOT NULL,
+  account bigint NOT NULL,
+  attempts integer DEFAULT 0 NOT NULL,
+  due_at timestamp with time zone DEFAULT now() NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=5000);
+ALTER TABLE push_messages ADD CONSTRAINT push_messages_pkey PRIMARY KEY (subscription, kind, notification);
+CREATE INDEX push_messages_due ON push_messages USING btree (due_at);
+
+CREATE TABLE push_subscriptions (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  token_hash text NOT NULL,
+  account bigint NOT NULL,
+  endpoint text NOT NULL,
+  p256dh text NOT NULL,
+  auth text NOT NULL,
+  standard boolean NOT NULL,
+  server_key text NOT NULL,
+  alerts smallint[] NOT NULL,
+  policy text NOT NULL,
+  language text NOT NULL,
+  sealed_token text,
+  renewed_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_pkey PRIMARY KEY (id);
+ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_token_hash_fkey FOREIGN KEY (token_hash) REFERENCES oauth_tokens(token_hash) ON DELETE CASCADE;
+ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_token_hash_key UNIQUE (token_hash);
+CREATE INDEX push_subscriptions_of_account ON push_subscriptions USING btree (account);
 
 CREATE TABLE quote_counts (
   post_id bigint NOT NULL,
@@ -1464,6 +1546,13 @@ CREATE TABLE trend_reviews (
 ALTER TABLE trend_reviews ADD CONSTRAINT trend_reviews_pkey PRIMARY KEY (kind, key);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON trend_reviews DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'key');
 
+CREATE TABLE trending_links (
+  link bigint NOT NULL,
+  host text NOT NULL,
+  score double precision NOT NULL
+);
+ALTER TABLE trending_links ADD CONSTRAINT trending_links_pkey PRIMARY KEY (link);
+
 CREATE TABLE trending_posts (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1535,6 +1624,46 @@ AS $function$
      PERFORM mail_sanction(NEW.sanction);
      RETURN NULL;
    END $function$;
+
+CREATE FUNCTION attribution_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  DELETE FROM attributions WHERE account = OLD.id;
+  INSERT INTO attributions SELECT NEW.id, to_jsonb(NEW.attribution_domains) WHERE NEW.attribution_domains <> '{}';
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION card_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  card jsonb := CASE WHEN NEW.deleted_at IS NULL THEN NEW.parts -> 'card' END;
+  dropped bigint := substring(OLD.parts -> 'card' #>> '{picture,key}' FROM '/([0-9]+)-')::bigint;
+  added bigint := substring(card #>> '{picture,key}' FROM '/([0-9]+)-')::bigint;
+BEGIN
+  PERFORM FROM media WHERE id IN (dropped, added) ORDER BY id FOR UPDATE;
+  DELETE FROM card_pictures WHERE picture = dropped AND post_id = NEW.id;
+  INSERT INTO card_pictures SELECT added, NEW.id WHERE added IS NOT NULL ON CONFLICT DO NOTHING;
+  UPDATE media SET expires_at = NULL WHERE id = added AND state = 1 AND expires_at IS NOT NULL;
+  UPDATE media SET expires_at = now() + interval '2 days'
+  WHERE id = dropped AND expires_at IS NULL AND NOT EXISTS (SELECT FROM card_pictures WHERE picture = dropped);
+  DELETE FROM post_links WHERE post_id = NEW.id;
+  INSERT INTO post_links SELECT NEW.id, NEW.author, link_id(card ->> 'url'), rtrim(host, '.')
+  FROM substring(card ->> 'url' FROM '://([^/:]+)') AS host WHERE host IS NOT NULL AND NEW.visibility = 0;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION end_push_subscription()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  DELETE FROM push_subscriptions WHERE token_hash = NEW.token_hash;
+  RETURN NULL;
+END $function$;
 
 CREATE FUNCTION engagement_liked()
  RETURNS trigger
@@ -2131,6 +2260,13 @@ AS $function$
   SELECT CASE WHEN (r).answer_version = (r).version THEN (r).verdict ELSE 0 END::smallint
 $function$;
 
+CREATE FUNCTION has_second_factor(who bigint)
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+   SELECT EXISTS (SELECT FROM login_methods WHERE account = who AND kind IN ('totp', 'passkey')) $function$;
+
 CREATE FUNCTION hears(hearer bigint, other bigint)
  RETURNS boolean
  LANGUAGE plpgsql
@@ -2190,6 +2326,23 @@ BEGIN
   RETURN coalesce((SELECT limited_accounts FROM notification_policies WHERE account = hearer), 1);
 END $function$;
 
+CREATE FUNCTION link_id(url text)
+ RETURNS bigint
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+  SELECT ('x' || substr(encode(sha256(convert_to(url, 'UTF8')), 'hex'), 1, 15))::bit(60)::bigint $function$;
+
+CREATE FUNCTION link_queued()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO link_jobs (post_id, author, version) VALUES (NEW.id, NEW.author, NEW.version)
+  ON CONFLICT (post_id) DO UPDATE SET version = NEW.version, attempts = 0, queued_at = now(), due_at = now();
+  RETURN NULL;
+END $function$;
+
 CREATE FUNCTION mail_sanction(sanction bigint)
  RETURNS void
  LANGUAGE sql
@@ -2234,6 +2387,14 @@ BEGIN
     ) AS parts (w)
   ));
 END $function$;
+
+CREATE FUNCTION needs_second_factor(who bigint)
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+   SELECT EXISTS (SELECT FROM server_options WHERE name = 'staff_second_factor' AND value = 'true')
+     AND EXISTS (SELECT FROM accounts WHERE id = who AND (admin OR role IS NOT NULL)) $function$;
 
 CREATE FUNCTION notice_verdict(hearer bigint, other bigint, what smallint, private boolean)
  RETURNS smallint
@@ -2414,6 +2575,31 @@ BEGIN
     INSERT INTO private_mentions (account, author, post_id)
     SELECT DISTINCT (m->>'id')::bigint, NEW.author, NEW.id FROM jsonb_array_elements(NEW.mentions) m ON CONFLICT DO NOTHING;
   END IF;
+  RETURN NULL;
+END $function$;
+
+CREATE FUNCTION queue_push_messages()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM push_subscriptions WHERE account = NEW.owner) THEN RETURN NULL; END IF;
+  INSERT INTO push_messages (subscription, kind, notification, account)
+  SELECT w.subscription, w.kind, w.id, NEW.owner FROM (
+    SELECT s.id AS subscription, n.kind, n.id, row_number() OVER (PARTITION BY s.id, n.kind ORDER BY n.id) AS place
+    FROM notifications n JOIN push_subscriptions s ON s.account = n.account AND n.kind = ANY (s.alerts)
+    WHERE n.account = NEW.owner AND n.id = ANY (ARRAY(SELECT jsonb_array_elements_text(NEW.payload->'ids')::bigint))
+      AND CASE s.policy
+        WHEN 'all' THEN true
+        WHEN 'followed' THEN EXISTS (
+          SELECT FROM follows f WHERE f.follower = n.account AND f.followee = n.from_account AND f.active)
+        WHEN 'follower' THEN EXISTS (
+          SELECT FROM follows f WHERE f.follower = n.from_account AND f.followee = n.account AND f.active)
+      END
+  ) w
+  WHERE w.place + (SELECT count(*) FROM push_messages m WHERE m.subscription = w.subscription AND m.kind = w.kind)
+    <= 50
+  ON CONFLICT DO NOTHING;
   RETURN NULL;
 END $function$;
 
@@ -2674,6 +2860,7 @@ CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject b
 AS $function$
    BEGIN
      RETURN what = 10 OR (EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
+       AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
        AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
        AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
    END $function$;
@@ -2698,9 +2885,10 @@ CREATE FUNCTION sign_up_completed()
 AS $function$
   BEGIN
     UPDATE accounts SET disabled_at = NULL
-    WHERE id = NEW.account AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = NEW.account);
-    IF FOUND THEN
-      UPDATE authors SET disabled = false WHERE account = NEW.account;
+    WHERE id = NEW.account AND NOT remote AND NOT EXISTS (SELECT FROM account_removals WHERE account = NEW.account)
+      AND NOT EXISTS (SELECT FROM restrictions WHERE account = NEW.account AND suspended_at IS NOT NULL);
+    IF FOUND THEN UPDATE authors SET disabled = false WHERE account = NEW.account; END IF;
+    IF NOT is_remote(NEW.account) THEN
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       VALUES (NEW.account, 7, jsonb_build_object('accounts', jsonb_build_array(NEW.account::text)), clock_timestamp());
     END IF;
