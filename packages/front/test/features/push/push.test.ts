@@ -1,6 +1,7 @@
 /** Web Push, from the subscription to the decrypted message at a push service on loopback. */
 import { assert, it } from "@effect/vitest"
 import * as WebPush from "@rookery/domain/push/WebPush"
+import { PushStore } from "@rookery/store/push/PushStore"
 import { Effect, Queue, Redacted, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import type { IncomingHttpHeaders } from "node:http"
@@ -232,6 +233,8 @@ it.live("an overloaded front sends nothing, and afterwards only what people woul
         yield* post(bob, "@ann shown")
         yield* ok("PATCH", "/api/v2/notifications/policy", { token: ann.token, json: { for_not_following: "filter" } })
         yield* post(fan, "@ann held back")
+        // This wakes the worker.
+        yield* subscribe(ann, "ann", "mention favourite")
         yield* ok("DELETE", `/api/v1/statuses/${deleted.id}`, { token: bob.token })
         yield* asAnn(`v1/accounts/${blocked.id}/block`)
         yield* asAnn(`v1/accounts/${muted.id}/mute`)
@@ -249,6 +252,9 @@ it.live("an overloaded front sends nothing, and afterwards only what people woul
           (yield* waiting).map(({ attempts }) => attempts),
           Array.from({ length: 7 + 50 }, () => 0)
         )
+        // Another front takes its share of each account, and dies.
+        const claimed = yield* (yield* PushStore).claim({ count: 64, perAccount: 4, exceptAccounts: [], seconds: 0 })
+        assert.sameMembers(claimed.map(({ account }) => String(account)), [ann.id, ann.id, ann.id, ann.id, gone.id])
         yield* setLevel("normal")
         assert.deepStrictEqual((yield* drained).map(({ payload }) => payload["body"]), ["@ann shown"])
       }), { settings, levelsByHand: Stream.fromQueue(levels) })))
