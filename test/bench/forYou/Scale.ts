@@ -23,7 +23,7 @@ const connections = 32
 const homeRate = 1_000
 const likeRate = 300
 
-/** Likes are measured in turns with the timeline on and off, so that a drift affects both alike. */
+/** Likes are measured in turns with and without the trigger that logs them, so that a drift affects both alike. */
 const likeTurns = [true, false, false, true, true, false]
 
 interface Target {
@@ -164,9 +164,7 @@ export const measure = Effect.fnUntraced(
         const likes = { on: [] as Array<Load>, off: [] as Array<Load> }
         yield* like()
         for (const isOn of likeTurns) {
-          yield* sql`
-            INSERT INTO server_options VALUES ('for_you', to_jsonb(${isOn}::boolean))
-            ON CONFLICT (name) DO UPDATE SET value = excluded.value`
+          yield* sql.unsafe(`ALTER TABLE likes ${isOn ? "ENABLE" : "DISABLE"} TRIGGER engagement_liked`)
           likes[isOn ? "on" : "off"].push(yield* like())
         }
         return { size, rate, searches, firstPages, loadSeconds, inMemory, home, likes } satisfies Scaled

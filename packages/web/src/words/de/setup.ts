@@ -18,7 +18,7 @@ export const setup = {
   },
   server: {
     title: "Server",
-    hint: "Name, Beschreibung und Kontaktadresse",
+    hint: "Name, Beschreibung, Kontaktadresse und wer mitlesen darf",
     name: "Name des Servers",
     description: "Beschreibung",
     descriptionHint: "Ein oder zwei Sätze. Besucher und Apps sehen sie.",

@@ -18,7 +18,7 @@ export const setup = {
   },
   server: {
     title: "Server",
-    hint: "Its name, description and contact address",
+    hint: "Its name, description and contact address, and who may read it",
     name: "Name of the server",
     description: "Description",
     descriptionHint: "One or two sentences. Visitors and apps see them.",

@@ -18,7 +18,7 @@ export const setup = {
   },
   server: {
     title: "Servidor",
-    hint: "Su nombre, descripción y dirección de contacto",
+    hint: "Nombre, descripción, contacto y quién puede leerlo",
     name: "Nombre del servidor",
     description: "Descripción",
     descriptionHint: "Una o dos frases. Las ven los visitantes y las aplicaciones.",

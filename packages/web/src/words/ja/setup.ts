@@ -17,7 +17,7 @@ export const setup = {
   },
   server: {
     title: "サーバー",
-    hint: "名前、説明、連絡先",
+    hint: "名前、説明、連絡先、閲覧できる人",
     name: "サーバーの名前",
     description: "説明",
     descriptionHint: "1〜2文で書いてください。訪問者やアプリに表示されます。",

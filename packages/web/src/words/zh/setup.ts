@@ -17,7 +17,7 @@ export const setup = {
   },
   server: {
     title: "服务器",
-    hint: "名称、简介和联系地址",
+    hint: "名称、简介、联系地址和谁可以查看",
     name: "服务器名称",
     description: "简介",
     descriptionHint: "一两句话即可，访客和应用都能看到。",
