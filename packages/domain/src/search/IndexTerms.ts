@@ -11,6 +11,10 @@ export const tag = (key: string): string => `#${key}`
 export const mention = (name: string): string => `@${name.toLowerCase()}`
 export const link = ":link"
 export const media = ":media"
+export const video = ":video"
+export const audio = ":audio"
+/** All attachments are clips. Pictures have no term of their own, since rows from before clips would lack it. */
+export const onlyClips = ":clips"
 export const reply = ":reply"
 export const sensitive = ":sensitive"
 /** Marks rows whose words follow the present rules. Others are indexed again (migration 0054). */

@@ -21,6 +21,8 @@ export type Condition =
     /** The form of the term before migration 0042, if it differs. */
     readonly earlier?: string
     readonly outdated?: string
+    /** A post with this term does not meet the condition. */
+    readonly unless?: string
     readonly isNot: boolean
   }
 
@@ -49,7 +51,8 @@ const flags: Readonly<Record<string, string>> = {
   "has:link": IndexTerms.link,
   "has:embed": IndexTerms.link,
   "has:media": IndexTerms.media,
-  "has:image": IndexTerms.media,
+  "has:video": IndexTerms.video,
+  "has:audio": IndexTerms.audio,
   "is:reply": IndexTerms.reply,
   "is:sensitive": IndexTerms.sensitive
 }
@@ -89,7 +92,9 @@ const operator = (name: string, value: string, isNot: boolean): Term | undefined
   // With an `@`, `me` is a username like any other.
   if (name === "from") return { kind: "from", name: value.toLowerCase() === "me" ? undefined : nameOf(value), isNot }
   if (name === "language") return { kind: "term", term: IndexTerms.language(value), isNot }
-  const indexTerm = flags[`${name}:${value.toLowerCase()}`]
+  const flag = `${name}:${value.toLowerCase()}`
+  if (flag === "has:image") return { kind: "term", term: IndexTerms.media, unless: IndexTerms.onlyClips, isNot }
+  const indexTerm = flags[flag]
   return indexTerm === undefined ? undefined : { kind: "term", term: indexTerm, isNot }
 }
 

@@ -2,6 +2,7 @@
  * Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each
  * search.
  */
+import type { Media } from "@rookery/domain/media/Media"
 import * as IndexTerms from "@rookery/domain/search/IndexTerms"
 import type { Condition } from "@rookery/domain/search/SearchQuery"
 import * as SearchText from "@rookery/domain/search/SearchText"
@@ -23,6 +24,7 @@ export interface SearchedPost {
   readonly language: string | null
   readonly isReply: boolean
   readonly hasMedia: boolean
+  readonly media?: ReadonlyArray<Pick<Media, "clip">> | null
   readonly mentioned: ReadonlyArray<string>
   /** Normalised. */
   readonly tags: ReadonlyArray<string>
@@ -48,6 +50,11 @@ const quoted = (word: string): string => `'${storable(word).replaceAll("\\", "\\
 /** Returns the language, and also the language without its region. */
 const languagesOf = (code: string | null): ReadonlyArray<string> => code === null ? [] : [code, code.split("-", 1)[0]!]
 
+const clipTermsOf = (media: ReadonlyArray<Pick<Media, "clip">>): ReadonlyArray<string> => {
+  const kinds = media.flatMap(({ clip }) => clip ? [clip.type === "audio" ? IndexTerms.audio : IndexTerms.video] : [])
+  return kinds.length > 0 && kinds.length === media.length ? [...kinds, IndexTerms.onlyClips] : kinds
+}
+
 const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
   IndexTerms.current,
   ...IndexTerms.timesOf(post.id),
@@ -57,6 +64,7 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
   ...languagesOf(post.language).map(IndexTerms.language),
   ...(TextTokens.parse(post.text).some((part) => part.kind === "link") ? [IndexTerms.link] : []),
   ...(post.hasMedia ? [IndexTerms.media] : []),
+  ...clipTermsOf(post.media ?? []),
   ...(post.isReply ? [IndexTerms.reply] : []),
   ...(post.sensitive ? [IndexTerms.sensitive] : [])
 ]
@@ -112,7 +120,8 @@ const markedLanguages = Alphabets.markedLanguages.map(IndexTerms.language)
 
 const matching = (one: Condition): string => {
   if (one.kind === "term") {
-    return orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
+    const term = orUnless(either(one.term, one.earlier), one.outdated && quoted(one.outdated), [IndexTerms.current])
+    return one.unless === undefined ? term : `(${term}) & !${quoted(one.unless)}`
   }
   const present = orUnless(phrase(one.words), phrase(one.words, Letters.letterForm), markedLanguages)
   return orUnless(present, one.outdated && phrase(one.outdated), [IndexTerms.current])

@@ -12,7 +12,8 @@ import sharp from "sharp"
 import { problems } from "../../fixtures/Contract.ts"
 import { withDatacenters } from "../../fixtures/DatacentersFixture.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
-import { fetched } from "../../fixtures/Pictures.ts"
+import { added, fetched } from "../../fixtures/Pictures.ts"
+import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
 import { unzip } from "../../fixtures/Unzip.ts"
 
 const limit = 240_000
@@ -237,6 +238,15 @@ describe("a server without ffmpeg", () => {
           const nameOf = (address: string) => `pictures/${address.split("/").at(-1)}`
           assert.deepStrictEqual(files.get(nameOf(video.url)), bytes)
           assert.isTrue(files.has(nameOf(sounds[0].url)))
+
+          const song = yield* client.post(ann, "Listen", { media_ids: [sounds[0].id] })
+          const still = yield* client.post(ann, "See", { media_ids: [(yield* added(client, ann)).id] })
+          yield* SearchAndTrends.index
+          const kinds = { "has:video": [post], "has:audio": [song], "has:image": [still], "-has:image": [song, post] }
+          for (const [query, posts] of Object.entries(kinds)) {
+            const { statuses } = yield* client.ok("GET", `/api/v2/search?type=statuses&q=has:media+${query}`, { token })
+            assert.deepStrictEqual(statuses.map((one: { id: string }) => one.id), posts.map((one) => one.id), query)
+          }
         }), { settings: { video: { niceness: 0 } } }),
     limit
   )
