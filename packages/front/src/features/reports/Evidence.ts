@@ -1,6 +1,7 @@
 /**
  * Copies of reported content, as the API showed it. So they include whatever a post can have, also that of another
- * datacenter. URLs of files are stored as the keys of their objects.
+ * datacenter. URLs of files are stored as the keys of their objects. What a post shows of another post or profile is
+ * not copied: nobody has reported that, and its author may still delete it.
  */
 import * as Media from "@rookery/domain/media/Media"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -27,6 +28,9 @@ export type Profile = ReturnType<typeof AccountJson.whole>
 export interface Status {
   readonly id: string
   readonly edited_at: string | null
+  readonly quote?: object | null
+  /** In a copy: the post that it quoted, unless that was revoked. */
+  readonly quoted_id?: string | undefined
 }
 
 /** An edit may come between reading a post and reporting it. */
@@ -45,7 +49,20 @@ const changeFiles = (entity: Entity, change: (url: string) => string, fields = f
   }
   const listed = (field: string): ReadonlyArray<Entity> => [entity[field] ?? []].flat() as Array<Entity>
   for (const attachment of listed("media_attachments")) changeFiles(attachment, change, attachmentFields)
+  for (const card of listed("card")) changeFiles(card, change, ["image"])
   for (const inner of [...listed("earlier_versions"), ...listed("reblog")]) changeFiles(inner, change)
+}
+
+/** Leaves out the quoted post, and the card of a post or a profile of this server. The text has that card's link. */
+const withoutOthers = (status: Entity, { inner, rendered }: Hydrated): Entity => {
+  if (inner !== undefined) return { ...status, reblog: withoutOthers(status["reblog"] as Entity, inner) }
+  const { isQuoteRevoked, liveCard, quoteOf } = rendered
+  if (quoteOf === null) {
+    return liveCard === undefined || liveCard.kind === "creator" ? status : { ...status, card: null }
+  }
+  return isQuoteRevoked
+    ? status
+    : { ...status, quote: { state: "unauthorized", quoted_status: null }, quoted_id: String(quoteOf) }
 }
 
 const earlierVersions = (deps: Needs, post: Post) =>
@@ -93,7 +110,10 @@ export const capture = (
     }
     const statuses = yield* Effect.forEach(posts, (item) =>
       Effect.gen(function*() {
-        const status: Entity = JSON.parse((yield* deps.reader.presentOne(undefined, item)).toString("utf8"))
+        const status = withoutOthers(
+          JSON.parse((yield* deps.reader.presentOne(undefined, item)).toString("utf8")),
+          item
+        )
         const earlier_versions = yield* earlierVersions(deps, item.rendered.post)
         return [item.rendered.id, stored({ ...status, account: undefined, earlier_versions })] as const
       }), { concurrency: 8 })

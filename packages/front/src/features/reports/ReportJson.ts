@@ -7,6 +7,7 @@ import type { Report, ReportStore } from "@rookery/store/reports/ReportStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import { optionsOf } from "../../Settings.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Rules from "../community/Rules.ts"
@@ -65,10 +66,9 @@ export const byIds = (
     }))
   })
 
-/** The posts as they are now, without visibility rules. */
-const currentStatuses = (deps: Needs, reports: ReadonlyArray<Report>) =>
+/** The posts as they are now, by id. */
+const statusesOf = (deps: Needs, items: ReadonlyArray<Hydrated | undefined>) =>
   Effect.gen(function*() {
-    const items = yield* deps.hydration.posts([...new Set(reports.flatMap((report) => report.posts))])
     const present = yield* deps.reader.present(undefined, items.filter((item) => item !== undefined))
     const statuses: ReadonlyArray<Evidence.Status> = JSON.parse(present.toString("utf8"))
     return new Map(statuses.map((status) => [BigInt(status.id), status]))
@@ -79,15 +79,29 @@ const changeOf = (deps: Needs, kept: Evidence.Status, now: Evidence.Status | und
   return deps.hydration.isUnavailable(BigInt(kept.id)) ? null : "deleted"
 }
 
+type Statuses = ReadonlyMap<bigint, Evidence.Status>
+
+/** A copy gets its quoted post as a visitor sees it now, also if the quoting post is deleted. */
+const withQuote = ({ quoted_id, ...kept }: Evidence.Status, now: Evidence.Status | undefined, quoted: Statuses) => {
+  if (now !== undefined) return { ...kept, quote: now.quote }
+  const quoted_status = quoted_id === undefined ? undefined : quoted.get(BigInt(quoted_id))
+  return quoted_status === undefined ? kept : { ...kept, quote: { state: "accepted", quoted_status } }
+}
+
 /** The fields that all admin routes share. Posts are the kept copies, where there are some. */
 export const withContent = Effect.fnUntraced(function*(deps: Needs, reports: ReadonlyArray<Report>) {
   const days = optionsOf(deps.settings).report_evidence_days
   const unexpired = reports.filter(({ resolvedAt }) => (erasedAt(resolvedAt, days) ?? Infinity) > Date.now())
   const evidence = yield* deps.moderation.evidenceOf(unexpired.map(({ id }) => id))
-  const current = yield* currentStatuses(deps, reports)
+  const copies = new Map([...evidence].map(([id, stored]) => [id, Evidence.show(deps.settings, id, stored)]))
+  // No visibility rules apply to the reported posts themselves.
+  const reported = yield* deps.hydration.posts([...new Set(reports.flatMap((report) => report.posts))])
+  const current = yield* statusesOf(deps, reported)
+  const quotedIds = [...copies.values()].flatMap((copy) => [...copy?.statuses.values() ?? []])
+    .flatMap(({ quoted_id }) => quoted_id === undefined ? [] : [BigInt(quoted_id)])
+  const quoted = yield* statusesOf(deps, yield* deps.reader.visible(undefined, quotedIds, "named"))
   return reports.map((report) => {
-    const stored = evidence.get(report.id)
-    const shown = stored && Evidence.show(deps.settings, report.id, stored)
+    const shown = copies.get(report.id)
     return {
       ...entity(report),
       updated_at: timeOf(report.updatedAt),
@@ -97,7 +111,7 @@ export const withContent = Effect.fnUntraced(function*(deps: Needs, reports: Rea
         const kept = shown?.statuses.get(id)
         return kept === undefined
           ? current.get(id) ?? []
-          : { ...kept, since_report: changeOf(deps, kept, current.get(id)) }
+          : { ...withQuote(kept, current.get(id), quoted), since_report: changeOf(deps, kept, current.get(id)) }
       }),
       evidence: shown === undefined
         ? null

@@ -209,6 +209,24 @@ it.live("reported content outlives edits and deletions for moderators only, unti
     })
   ))
 
+it.live("a report does not keep the post that a reported post quotes", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const mona = as(client, yield* staffIn(client, yield* SqlClient.SqlClient, "mona", "moderator"))
+      const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
+      const original = yield* client.post(ann, "second thoughts")
+      const quote = yield* client.post(bob, "how silly", { quoted_status_id: original.id })
+      const { id } = yield* as(client, ann).ok("POST", "v1/reports", { account_id: bob.id, status_ids: [quote.id] })
+      const read = Effect.map(mona.get(`x/admin/reports/${id}`), ({ statuses }) => statuses[0])
+      assert.strictEqual((yield* read).quote.quoted_status.id, original.id)
+      yield* as(client, bob).ok("DELETE", `v1/statuses/${quote.id}`)
+      assert.strictEqual((yield* read).quote.quoted_status.id, original.id)
+      yield* as(client, ann).ok("DELETE", `v1/statuses/${original.id}`)
+      const kept = JSON.stringify(yield* read)
+      assert.deepStrictEqual([kept.includes("how silly"), kept.includes("second thoughts")], [true, false])
+    })
+  ))
+
 it.live("keyword rules flag new and edited posts once, but no direct ones, and only so many", () =>
   withFront((client) =>
     Effect.gen(function*() {
