@@ -23,6 +23,8 @@ export class LinkTrendStore extends Context.Service<LinkTrendStore, {
   /** The hosts of these links, then all others with a decision. */
   readonly publishers: Effect.Effect<ReadonlyArray<Candidate<string>>, StoreError>
   readonly describe: (ids: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<SharedLink>, StoreError>
+  /** Whether a public post has a card with this URL. */
+  readonly isShared: (url: string) => Effect.Effect<boolean, StoreError>
   /** Public posts of discoverable accounts whose card has this URL, newest first. */
   readonly page: (url: string, query: PageQuery & WithShownTo) => Effect.Effect<ReadonlyArray<PostId>, StoreError>
 }>()("rookery/store/LinkTrendStore") {}

@@ -102,6 +102,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): LinkTrendStore["Servi
         ) known GROUP BY host ORDER BY max(score) DESC, host`
     ),
     describe: (ids) => heavyRead(sql, "LinkTrendStore.describe", describe(ids)),
+    isShared: (url) =>
+      sql`SELECT 1 FROM post_links WHERE link = (SELECT link_id(${url})) LIMIT 1`
+        .pipe(Effect.map((rows) => rows.length > 0), (read) => operation("LinkTrendStore.isShared", read)),
     page: (url, query) => {
       const [{ above, below }, isUpwards] = [boundsOf(query), query.minId > 0n]
       return sql<{ id: PostId }>`

@@ -3,6 +3,7 @@
  * browser starts with their results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
  */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
+import { MastoHttpError } from "masto"
 import type { Api, Post } from "./Api.ts"
 import { type Cursor, type Page, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
@@ -23,6 +24,11 @@ export const home = { kind: "home" } as const
 /** Posts in a full page. The app looks through home and saved posts, so their pages are as large as the API allows. */
 export const pageSizeOf = ({ kind }: Pick<TimelineName, "kind">): number =>
   kind === "home" || kind === "bookmarks" || kind === "favourites" ? 40 : 20
+
+const emptyIfMissing = (error: unknown): Page<Post> => {
+  if (error instanceof MastoHttpError && error.statusCode === 404) return { items: [], next: undefined }
+  throw error
+}
 
 /** Reads one page. Without a cursor, it has the newest posts. */
 export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | undefined): Promise<Page<Post>> => {
@@ -48,7 +54,7 @@ export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | unde
     case "tag":
       return readPage(timelines.tag.$select(encodeURIComponent(name.tag)).list.$raw, cursor)
     case "link":
-      return readPage((params) => timelines.link.list.$raw({ url: name.url, ...params }), cursor)
+      return readPage((params) => timelines.link.list.$raw({ url: name.url, ...params }), cursor).catch(emptyIfMissing)
     case "list":
       return readPage(timelines.list.$select(name.id).list.$raw, cursor)
     case "account": {

@@ -8,6 +8,7 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { extra, open, optional, type Route, route } from "../../http/Route.ts"
@@ -66,6 +67,7 @@ const timeline = (deps: Needs) =>
         skeleton: (query) => deps.linkTrends.page(url, query),
         belongs: (item) => isPromoted(item) && urlOf(deps, item) === url
       }, Input.pageBounds(input))
+      if (items.length === 0 && !(yield* deps.linkTrends.isShared(url))) return yield* Effect.fail(notFound())
       const headers = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
       return Answer.bytes(yield* deps.reader.present(viewer, items), headers)
     }))

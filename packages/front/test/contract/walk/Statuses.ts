@@ -26,6 +26,13 @@ const quoted = (fixture: WalkFixture, id: string) =>
     path: { id, quoting_status_id: quoting }
   }))
 
+/** This test fetches no pages, so the link is known, but no post shows its card. */
+const sharedLink = ({ author, post, sql }: WalkFixture) =>
+  sql`INSERT INTO post_links VALUES (${BigInt(post)}, ${
+    BigInt(author.id)
+  }, link_id('https://example.org/'), 'example.org')
+    ON CONFLICT DO NOTHING`.pipe(Effect.as({ query: "url=https://example.org" }), Effect.orDie)
+
 const talking = (fixture: WalkFixture, me: Person) => Effect.map(conversation(fixture, me), (id) => ({ path: { id } }))
 
 /** Creates a scheduled post of the caller. */
@@ -80,7 +87,7 @@ export const rows: Rows = {
   "GET /api/v1/favourites": listAfter("favourite"),
   "GET /api/v1/timelines/public": open(),
   "GET /api/v1/timelines/tag/{hashtag}": open(() => ({ path: { hashtag: "walk" } })),
-  "GET /api/v1/timelines/link": open(() => ({ query: "url=https://example.org" })),
+  "GET /api/v1/timelines/link": open(sharedLink),
   "GET /api/v1/tags/{name}": open(theTag),
   "POST /api/v1/tags/{name}/follow": personal(theTag),
   "POST /api/v1/tags/{name}/unfollow": personal(theTag),

@@ -90,9 +90,16 @@ it.live("fetches a page once, streams its card, follows edits, and keeps its pic
         image: null
       })
       assert.strictEqual(yield* pictureAfterDays, 200)
+      const mona = yield* client.signUpWith("mona", "read write admin:read")
+      yield* sql`UPDATE accounts SET role = 'moderator' WHERE id = ${BigInt(mona.id)}`
+      yield* client.ok("POST", `/api/v1/accounts/${bob.id}/follow`, { token: ann.token })
+      const json = { account_id: bob.id, status_ids: [second.id] }
+      const report = yield* client.ok("POST", "/api/v1/reports", { token: ann.token, json })
       assert.isTrue(yield* isPictureStored(Media.idOf(card.image.split("/media/")[1])), "backups include it")
       yield* client.ok("DELETE", `/api/v1/statuses/${second.id}`, { token: bob.token })
       assert.strictEqual(yield* pictureAfterDays, 404)
+      const { statuses: [kept] } = yield* client.ok("GET", `/api/v1/admin/reports/${report.id}`, { token: mona.token })
+      assert.strictEqual((yield* Pictures.fetched(client, kept.card.image)).status, 200, "a report keeps it")
 
       const missing = yield* client.post(ann, site.url("/missing"))
       const flaky = yield* client.post(ann, site.url("/flaky"))
@@ -172,6 +179,8 @@ it.live("lets shared links trend after their review, lists their posts, and cred
           (posts) => posts.map(({ id }) => id)
         )
       assert.deepStrictEqual([yield* timeline(""), yield* timeline(`max_id=${ids[1]}`)], [ids.toReversed(), [ids[0]]])
+      assert.isEmpty(yield* timeline(`max_id=${ids[0]}`))
+      assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/link?url=http://site.test/new")).status, 404)
 
       const root = "/api/v1/admin/trends/links"
       const decide = (path: string) => client.ok("POST", `${root}/${path}`, { token: mona.token })
