@@ -127,6 +127,8 @@ const beforeMove = Effect.gen(function*() {
     filters: ", 1, '[]'",
     conversation_mutes: ", 1",
     announcement_dismissals: ", 1",
+    for_you_controls: ", 20, '{de}'",
+    for_you_less: ", 1, 2, '{birds}'",
     notification_policies: "",
     presence_hidden: ""
   }

@@ -288,17 +288,22 @@ describe("push notifications", () => {
       account_id: sam,
       path: `/@lena/${id}`
     })
+    const worker = page.context().serviceWorkers()[0]!
+    // Chromium's headless shell shows no notifications, so the test collects them.
+    await worker.evaluate(`globalThis.shown = []
+      registration.showNotification = async (title, options) => void shown.push({ title, ...options, close() {} })
+      undefined`)
     await tools.send("ServiceWorker.deliverPushMessage", {
       origin: site().url,
       registrationId: await registrationId,
       data
     })
-    const worker = page.context().serviceWorkers()[0]!
-    const shown = "registration.getNotifications().then((all) => all.map(({ title, body }) => title + ': ' + body))"
+    const shown = "shown.map(({ title, body }) => title + ': ' + body)"
     await soon(async () => assert.deepStrictEqual(await worker.evaluate(shown), ["Lena posted: Pushed"]))
     // DevTools cannot tap a notification.
-    await worker.evaluate(`registration.getNotifications().then(([notification]) =>
-      dispatchEvent(new NotificationEvent("notificationclick", { notification })))`)
+    await worker.evaluate(
+      `dispatchEvent(Object.assign(new Event("notificationclick"), { notification: shown[0], waitUntil() {} }))`
+    )
     await page.locator(".post-main", { hasText: "Pushed to a phone" }).waitFor()
     assert.include(await page.evaluate<string>("Object.values(localStorage).join()"), `"current":"${sam}"`)
     assert.deepStrictEqual(problems, [])

@@ -93,7 +93,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   const withRetries = <A, E>(
     what: string,
     attempt: Effect.Effect<A, E>
-  ): Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "Unavailable" }>> =>
+  ): Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "StoreError" | "Unavailable" }>> =>
     failOnRemoteInterrupt(attempt).pipe(
       Effect.timeout(options.attemptMillis),
       Effect.tapError((error) => Effect.sync(() => retries.set(tagOf(error), (retries.get(tagOf(error)) ?? 0) + 1))),
@@ -104,7 +104,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
         )
       }),
       Effect.mapError((error) => retryable.has(tagOf(error)) ? new RetriesExhausted({ what, cause: error }) : error)
-    ) as Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "Unavailable" }>>
+    ) as Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "StoreError" | "Unavailable" }>>
 
   const publish = (by: AccountId, requestKey: string, draft: PostDraft) =>
     withRetries(`publish of ${by}`, author(String(by)).Publish({ requestKey, draft }))

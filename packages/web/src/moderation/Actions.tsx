@@ -7,8 +7,6 @@ import { limitedTo } from "../LimitedTo.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import { focusAtOnce } from "../parts/Focus.ts"
 import { say } from "../parts/Messages.tsx"
-import { useTexts } from "../words/Areas.ts"
-import { sanctions } from "../words/en/sanctions.ts"
 import { useWords } from "../words/Words.ts"
 
 /** The request: a route below `/api/x/admin`, or a function that sends another one. */

@@ -19,11 +19,10 @@ const Text = ({ group: { count, kind, report }, who }: Omit<StaffRowProps, "chil
   const texts = useTexts("reports", reports)
   if (kind === "admin.sign_up") return <Sentence text={(names) => texts.signedUp(names, count)}>{who}</Sentence>
   if (report === undefined) return <a href="/settings/sanctions">{texts.warned}</a>
+  const name = <bdi className="name">{nameOf(report.targetAccount)}</bdi>
   return (
     <a href={`/moderation/reports/${report.id}`}>
-      <Sentence text={texts.newReport}>
-        <bdi className="name">{nameOf(report.targetAccount)}</bdi>
-      </Sentence>
+      <Sentence text={texts.newReport}>{name}</Sentence>
     </a>
   )
 }
