@@ -123,7 +123,8 @@ export const measure = Effect.fnUntraced(
         const readHome = () =>
           run(target, homeRate * Math.min(1, rate / 100), seconds / 2, () => ["GET", "/api/v1/timelines/home"])
         yield* say("reading home")
-        yield* readHome()
+        // V8 compiles for about half a minute.
+        for (let round = 0; round < 3; round++) yield* readHome()
         const homeOff = yield* readHome()
 
         yield* say("loading the engagement")

@@ -91,15 +91,14 @@ export const make = (log: EngagementLog, { weights }: Score.Settings): Candidate
 
   const followeesEngaged = (followees: ArrayLike<number>): void => {
     const each = Math.min(bounds.ofFollowee, Math.floor(bounds.ofFollowees / followees.length))
-    for (let i = 0; i < followees.length; i++) {
-      const { kind, left, length, other } = log.ofAccount(followees[i]!, each)
+    log.ofAccounts(followees, each, (followee, { kind, left, length, other }) => {
       for (let at = 0; at < length; at++) {
         const row = tally.rowOf(other[at]!)
         tally.followees[row]! += kind[at]! * left[at]!
-        tally.followee[row] = followees[i]!
+        tally.followee[row] = followee
         tally.kind[row] = kind[at]!
       }
-    }
+    })
   }
 
   /** A post that few people engaged with says more about a taste than one that everybody likes. */
@@ -117,26 +116,27 @@ export const make = (log: EngagementLog, { weights }: Score.Settings): Candidate
   /** Similarity is the cube of the cosine, so that the few most similar people lead. Returns its sum. */
   const similarLikes = (people: ReadonlyArray<number>): number => {
     let sum = 0
-    for (const person of people) {
-      const { isEstablished, left, length, other } = log.ofAccount(person, bounds.ofPerson)
-      if (length === 0) continue
+    log.ofAccounts(people, bounds.ofPerson, (person, { isEstablished, left, length, other }) => {
+      if (length === 0) return
       const similarity = (overlaps.get(person) / Math.sqrt(length)) ** 3
       sum += similarity
       for (let at = 0; at < length; at++) {
         if (isEstablished[at] === 1) tally.similar[tally.rowOf(other[at]!)]! += similarity * left[at]!
       }
-    }
+    })
     return sum
   }
 
   /** The score of each row, as far as this runner knows it. */
   const estimates = (similarity: number): Float64Array => {
     const scores = new Float64Array(tally.size())
+    // In a loop of their own, these reads wait for memory at the same time.
+    for (let row = 0; row < scores.length; row++) scores[row] = posts.countOf(tally.slot[row]!)
     for (let row = 0; row < scores.length; row++) {
       const slot = tally.slot[row]!
       let score = weights.similar_likes * Math.sqrt(tally.similar[row]! / (similarity + priorSimilarity))
       if (tally.followee[row] !== 0) score += weights.followees_engaged * Score.damped(tally.followees[row]!)
-      if (posts.countOf(slot) >= Score.popularMin) score += weights.popular * Score.damped(posts.popularityOf(slot))
+      if (scores[row]! >= Score.popularMin) score += weights.popular * Score.damped(posts.popularityOf(slot))
       scores[row] = score
     }
     return scores

@@ -45,6 +45,8 @@ export interface EngagementLog {
   readonly advance: (minute: number) => void
   /** Reads an account's newest `max` engagements. Those that were taken back count for `max`. */
   readonly ofAccount: (account: number, max: number) => Read
+  /** Like `ofAccount` for each of them in order, but much faster. */
+  readonly ofAccounts: (accounts: ArrayLike<number>, max: number, use: (account: number, read: Read) => void) => void
   readonly ofPost: (slot: number, max: number) => Read
   readonly size: () => number
   readonly bytes: () => number
@@ -72,6 +74,9 @@ const windowMinutes = engagementMillis / 60_000
 
 /** How far back an account's engagements are searched for one that is taken back, or repeated. */
 const searchMax = 1_000
+
+/** Accounts whose entries are fetched together. Their memory pages must fit into the processor's TLB. */
+const together = 16
 
 const minuteAt = (words: Uint32Array, at: number): number =>
   (words[at + 2]! >>> linkBits) | ((words[at + 3]! >>> linkBits) << 6)
@@ -197,6 +202,31 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     return read
   }
 
+  const starts = new Int32Array(together)
+  const positions = new Int32Array(together)
+  /**
+   * Brings the entries into the processor's cache. Each step of one walk waits for memory, but the steps of different
+   * accounts wait at the same time.
+   */
+  const prefetch = (count: number, max: number): void => {
+    positions.set(starts)
+    for (let step = 0; step < max; step++) {
+      for (let i = 0; i < count; i++) {
+        const position = positions[i]!
+        if (position !== -1) positions[i] = follow(position, chunks[position >>> chunkBits]![offsetOf(position) + 2]!)
+      }
+    }
+  }
+
+  const ofAccounts: EngagementLog["ofAccounts"] = (accounts, max, use) => {
+    for (let first = 0; first < accounts.length; first += together) {
+      const count = Math.min(together, accounts.length - first)
+      for (let i = 0; i < count; i++) starts[i] = newestOf.get(accounts[first + i]!, 0)
+      prefetch(count, max)
+      for (let i = 0; i < count; i++) use(accounts[first + i]!, walk(starts[i]!, max, true))
+    }
+  }
+
   return {
     posts,
     add,
@@ -206,6 +236,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     },
     advance,
     ofAccount: (account, max) => walk(newestOf.get(account, 0), max, true),
+    ofAccounts,
     ofPost: (slot, max) => walk(posts.newestOf(slot), max, false),
     size: () => size,
     bytes

@@ -70,8 +70,9 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   if (item.inner !== undefined) return "repost"
   if (reader.now - Snowflake.millisOf(rendered.id) > postAgeMillisMax) return "too_old"
   if (reader.showLess.some(({ postId }) => postId === rendered.id)) return "show_less"
-  const { language, sensitive, spoiler } = rendered.post
-  if (!Controls.wantsLanguage(reader.controls, language)) return "language"
+  // Reading `rendered.post` unpacks it, so it is read only where it matters.
+  const hasLanguages = reader.controls.languages.length > 0
+  if (hasLanguages && !Controls.wantsLanguage(reader.controls, rendered.post.language)) return "language"
   if (ViewerContext.isInExclusiveList(reader.bits.get(row.no) ?? 0)) return "exclusive_list"
   if (reader.follows(row.id)) return rendered.visibility === "direct" ? "not_offered" : undefined
   const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true ||
@@ -79,6 +80,7 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   if (rendered.visibility !== "public" || !row.discoverable || isModerated) return "not_offered"
   if (!isStranger(reader, item)) return undefined
   if (reader.controls.strangers === 0) return "strangers_off"
+  const { sensitive, spoiler } = rendered.post
   return sensitive || spoiler !== "" ? "not_offered" : undefined
 }
 
