@@ -375,7 +375,7 @@ export const de: Required<Words> = {
       title: "Konto löschen",
       open: "Konto löschen",
       meaning:
-        "Dein Profil verschwindet sofort. Deine Beiträge, Bilder und Nachrichten, wem du folgst und was dir gefällt, werden innerhalb von Minuten für immer gelöscht. Lade vorher deine Daten herunter, wenn du sie behalten willst.",
+        "Dein Profil verschwindet sofort. Deine Beiträge, Bilder und Nachrichten, wem du folgst und was dir gefällt, werden innerhalb von Minuten für immer gelöscht. Wurde etwas gemeldet, behält die Moderation davon eine Zeit lang eine Kopie. Lade vorher deine Daten herunter, wenn du sie behalten willst.",
       name: (name: string) => `Danach kann niemand mehr den Namen ${name} bekommen, auch du nicht.`,
       confirm: "Für immer löschen",
       cancel: "Konto behalten",

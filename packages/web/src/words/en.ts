@@ -361,7 +361,7 @@ export const en = {
       title: "Delete account",
       open: "Delete account",
       meaning:
-        "Your profile disappears immediately. Your posts, pictures, follows, likes and messages are permanently deleted within minutes. Download your data first if you want to keep it.",
+        "Your profile disappears immediately. Your posts, pictures, follows, likes and messages are permanently deleted within minutes. If something was reported, moderators keep a copy of it for a time. Download your data first if you want to keep it.",
       name: (name: string) => `No one, including you, will be able to use the name ${name} again.`,
       confirm: "Delete permanently",
       cancel: "Keep my account",

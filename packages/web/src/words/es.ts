@@ -375,7 +375,7 @@ export const es: Required<Words> = {
       title: "Eliminar cuenta",
       open: "Eliminar cuenta",
       meaning:
-        "Tu perfil desaparece al momento. Tus publicaciones, imágenes y mensajes, a quién sigues y lo que te gusta se eliminan para siempre en unos minutos. Descarga antes tus datos si quieres conservarlos.",
+        "Tu perfil desaparece al momento. Tus publicaciones, imágenes y mensajes, a quién sigues y lo que te gusta se eliminan para siempre en unos minutos. Si algo fue denunciado, la moderación guarda una copia durante un tiempo. Descarga antes tus datos si quieres conservarlos.",
       name: (name: string) => `Después, nadie más podrá tener el nombre ${name}, y tú tampoco.`,
       confirm: "Eliminar para siempre",
       cancel: "Conservar mi cuenta",
