@@ -168,22 +168,16 @@ export const make = Effect.fnUntraced(function*(options: Options) {
         return entries.flatMap((entry) => byId.get(entry.id) ?? [])
           .filter((post) => post.repostOf === null || existing.has(post.repostOf))
       })
-    ) as Effect.Effect<ReadonlyArray<Post>, RetriesExhausted>
+    )
 
   const reader = yield* HomeReader.make(skeleton)
 
   /** Reads one page as a front does. */
   const home = (person: Person, query: PageQuery): Effect.Effect<ReadonlyArray<Post>, RetriesExhausted> =>
-    withRetries(`home of ${person.id}`, reader.home(person, query)) as Effect.Effect<
-      ReadonlyArray<Post>,
-      RetriesExhausted
-    >
+    withRetries(`home of ${person.id}`, reader.home(person, query))
 
   const list = (owner: Person, id: bigint, query: PageQuery): Effect.Effect<ReadonlyArray<Post>, RetriesExhausted> =>
-    withRetries(`list of ${owner.id}`, reader.list(owner, id, query)) as Effect.Effect<
-      ReadonlyArray<Post>,
-      RetriesExhausted
-    >
+    withRetries(`list of ${owner.id}`, reader.list(owner, id, query))
 
   /** Adds an account to a list, or removes it. */
   const setListed = (
