@@ -3,8 +3,8 @@ import { LongestFirst } from "./test/setup/LongestFirst.ts"
 
 const shared = {
   pool: "forks",
-  // For two cores: about half of the files are waiting at any time.
-  maxWorkers: 4,
+  // For two cores: one of three files is usually waiting. More workers only make timings noisy.
+  maxWorkers: 3,
   testTimeout: 60_000,
   hookTimeout: 60_000,
   teardownTimeout: 30_000,
