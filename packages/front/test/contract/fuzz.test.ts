@@ -36,13 +36,25 @@ const requestOf = (
 }
 
 /** Only browsers use these, so they always answer with pages. */
-const pagesOnly =
-  /^\/(?:confirm-email|forgot-password|log-in\/(?:continue|passkey|sso)|reset-password|setup|sign-up\/status)/
+const pagesOnly = [
+  "/account-status",
+  "/confirm-email",
+  "/forgot-password",
+  "/log-in/continue",
+  "/log-in/passkey",
+  "/log-in/sso",
+  "/privacy-policy",
+  "/reset-password",
+  "/setup",
+  "/sign-up/status",
+  "/terms-of-service"
+]
 
 /** Whether the answer is a page for a browser. */
 const isPage = ({ headers, path }: Sent, { type }: Got): boolean =>
   type.startsWith("text/html") &&
-  (pagesOnly.test(path) || (path.startsWith("/oauth/authorize") && headers["accept"] === "text/html"))
+  (pagesOnly.some((page) => path.startsWith(page)) ||
+    (path.startsWith("/oauth/authorize") && headers["accept"] === "text/html"))
 
 const mayRedirect = ({ path }: Sent, { status }: Got): boolean =>
   status === 304 || path.toLowerCase().startsWith("/oauth/authorize")

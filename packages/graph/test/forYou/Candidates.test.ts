@@ -63,7 +63,12 @@ describe("the search of recent engagement", () => {
       followees: range(2, Candidates.bounds.followees),
       seeds: range(1, Candidates.bounds.seeds).map(BigInt)
     }
-    find({ ...log, ofAccount: counting(log.ofAccount), ofPost: counting(log.ofPost) }, question)
+    const ofAccounts: typeof log.ofAccounts = (accounts, max, use) =>
+      log.ofAccounts(accounts, max, (account, found) => {
+        read += found.length
+        use(account, found)
+      })
+    find({ ...log, ofAccounts, ofAccount: counting(log.ofAccount), ofPost: counting(log.ofPost) }, question)
     assert.strictEqual(read, 15_000)
   })
 
