@@ -54,10 +54,7 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
   readonly sweepMillis: number
   /** How often changed windows are written to the snapshot store. */
   readonly snapshotMillis: number
-  /**
-   * How long a delivery queue waits between two messages, to form batches. It delays a post by this time at most. An
-   * idle queue waits an eighth of it.
-   */
+  /** The longest time that a delivery may wait for others to share its message. An idle queue waits for no timer. */
   readonly lingerMillis: number
   /** Timeout of one message to another actor. */
   readonly messageTimeoutMillis: number

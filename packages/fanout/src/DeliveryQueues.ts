@@ -58,10 +58,7 @@ export interface DeliveryQueuesOptions {
   readonly send: SendBatch
   readonly deliverLocally?: DeliverLocally
   readonly prefetch?: PrefetchWindows
-  /**
-   * How long a queue waits for more records between two messages, in milliseconds. It does not wait if the next message
-   * is full.
-   */
+  /** The longest time that a record may wait for others, in milliseconds. An idle queue waits for no timer. */
   readonly lingerMillis: number
   /** Most bytes that may wait in one queue. Above it, `offer` refuses records. */
   readonly queueBytesMax: number
@@ -86,11 +83,8 @@ export interface DeliveryQueues {
   readonly waiting: () => number
 }
 
-/** A message of this size is sent without waiting for more records, since the cost per message is then small. */
-const fullBytes = 32 * 1024
-
-/** A queue that was idle waits only `lingerMillis / idleDivisor`, so that a single post arrives quickly. */
-const idleDivisor = 8
+/** Lets the other posts of the same group commit join the message. */
+const endOfTurn = Effect.callback<void>((resume) => void setImmediate(resume, Effect.void))
 
 /** Returns the batch for a new record of this size: the last one, or a new one if the last would become too large. */
 const batchFor = (queue: DeliveryQueue, bytes: number): Batch => {
@@ -132,21 +126,12 @@ export const make = (options: DeliveryQueuesOptions): DeliveryQueues => {
       })
     })
 
-  /**
-   * Waits for more records. Without this pause, each post would get its own message if the shard answers within
-   * microseconds.
-   */
-  const linger = (queue: DeliveryQueue, millis: number): Effect.Effect<void> =>
-    Effect.suspend(() => queue.waitingBytes >= fullBytes ? Effect.void : Effect.sleep(millis))
-
-  /** Sends all waiting batches. The first pause is short: just enough for the other posts of the same group commit. */
   const drain = (shard: number, queue: DeliveryQueue): Effect.Effect<void> =>
-    linger(queue, options.lingerMillis / idleDivisor).pipe(
-      Effect.andThen(Effect.whileLoop({
-        while: () => queue.waiting.length > 0,
-        body: () => Effect.andThen(sendNext(shard, queue), linger(queue, options.lingerMillis)),
-        step: () => {}
-      })),
+    Effect.whileLoop({
+      while: () => queue.waiting.length > 0,
+      body: () => Effect.andThen(endOfTurn, sendNext(shard, queue)),
+      step: () => {}
+    }).pipe(
       Effect.ensuring(Effect.sync(() => {
         queue.busy = false
       }))

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
 import { Deferred, Effect } from "effect"
-import { TestClock } from "effect/testing"
+import { setImmediate } from "node:timers/promises"
 import * as DeliveryQueues from "../src/DeliveryQueues.ts"
 import * as Fanout from "../src/Fanout.ts"
 import * as FollowerSet from "../src/FollowerSet.ts"
@@ -59,8 +59,10 @@ const makeQueues = Effect.fnUntraced(function*(
   return { queues, sent }
 })
 
-/** Waits until the queues' pause is over, and runs all fibers that can run. */
-const letFibersRun = TestClock.adjust("1 millis")
+/** Lets a few turns of the event loop pass. The test clock stands still, so no timer fires. */
+const letFibersRun = Effect.promise(async () => {
+  for (let turn = 0; turn < 3; turn++) await setImmediate()
+})
 
 describe("DeliveryQueues", () => {
   it.effect("have one message in flight to each shard, and send the posts that arrived meanwhile in the next one", () =>
@@ -125,39 +127,6 @@ describe("DeliveryQueues", () => {
       assert.deepStrictEqual(results, [false, false])
       yield* letFibersRun
       assert.deepStrictEqual(sent[0]!.posts, [1, 2, 3])
-    }))
-
-  it.effect("wait for more posts before every message, even if the shard answers at once", () =>
-    Effect.gen(function*() {
-      const { queues, sent } = yield* makeQueues()
-      push(queues, 1, 1)
-      yield* letFibersRun
-      push(queues, 1, 2)
-      sent[0]!.answer(true)
-      yield* TestClock.adjust(0)
-      assert.strictEqual(sent.length, 1)
-      push(queues, 1, 3)
-      yield* letFibersRun
-      assert.deepStrictEqual(sent[1]!.posts, [2, 3])
-    }))
-
-  it.effect("wait only an eighth as long after an idle time, so that a single post arrives quickly", () =>
-    Effect.gen(function*() {
-      const { queues, sent } = yield* makeQueues(1_000_000, 80)
-      const sendNext = (post: number, millis: number) =>
-        Effect.gen(function*() {
-          push(queues, 1, post)
-          yield* TestClock.adjust(millis - 1)
-          const before = sent.length
-          yield* TestClock.adjust(1)
-          assert.deepStrictEqual([before, sent.at(-1)?.posts], [post - 1, [post]])
-          sent.at(-1)!.answer(true)
-          yield* TestClock.adjust(0)
-        })
-      yield* sendNext(1, 10)
-      yield* sendNext(2, 80)
-      yield* TestClock.adjust(100)
-      yield* sendNext(3, 10)
     }))
 
   it.effect("start a new message at the size limit", () =>

@@ -1,10 +1,10 @@
 /**
  * Writes pushed posts directly into the windows of shards on this runner. This needs no message, no queue and no fiber.
- * Only live events wait, so that they can be sent in batches.
+ * Live events wait until the end of the event loop's turn, so that the posts of one group commit share a chunk.
  */
 import type { PrefetchWindows } from "@rookery/fanout/DeliveryQueues"
 import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/DeliveryBatch"
-import { Effect } from "effect"
+import type { Effect } from "effect"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
 import * as Prefetch from "../timelines/memory/Prefetch.ts"
@@ -16,15 +16,13 @@ import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
  */
 const readersMax = 64
 
-/** After a quiet time, the first event waits `lingerMillis` divided by this. */
-const idleDivisor = 8
-
 export interface LocalDeliveriesOptions {
   readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>
   readonly guard: Pick<PauseGuard, "trusted">
-  /** How long live events wait to form a batch, in milliseconds. */
-  readonly lingerMillis: number
-  readonly runFork: (effect: Effect.Effect<void>) => void
+  /** @deprecated Ignored: live events wait for no timer. */
+  readonly lingerMillis?: number
+  /** @deprecated Ignored. */
+  readonly runFork?: (effect: Effect.Effect<void>) => void
 }
 
 /**
@@ -45,9 +43,8 @@ export const prefetch = (shards: LocalDeliveriesOptions["shards"]): PrefetchWind
 
 type Mutable<A> = { -readonly [K in keyof A]: A[K] }
 
-export const make = ({ guard, lingerMillis, runFork, shards }: LocalDeliveriesOptions): Deliver => {
+export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
   const unflushed = new Set<ShardWindows.ShardWindows>()
-  let busy = false
   const view: Mutable<RecordView> = {
     kind: kinds.push,
     lo: 0,
@@ -59,27 +56,14 @@ export const make = ({ guard, lingerMillis, runFork, shards }: LocalDeliveriesOp
     to: 0
   }
 
-  const flush = Effect.sync(() => {
+  const flush = (): void => {
     for (const shard of unflushed) SessionTable.flush(shard.sessions)
     unflushed.clear()
-  })
-
-  const drain = Effect.sleep(lingerMillis / idleDivisor).pipe(
-    Effect.andThen(Effect.whileLoop({
-      while: () => unflushed.size > 0,
-      body: () => Effect.andThen(flush, Effect.sleep(lingerMillis)),
-      step: () => {}
-    })),
-    Effect.ensuring(Effect.sync(() => {
-      busy = false
-    }))
-  )
+  }
 
   const flushLater = (shard: ShardWindows.ShardWindows): void => {
+    if (unflushed.size === 0) setImmediate(flush)
     unflushed.add(shard)
-    if (busy) return
-    busy = true
-    runFork(drain)
   }
 
   return (shardNo, header, numbers, from, to) => {

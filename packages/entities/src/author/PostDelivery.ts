@@ -57,7 +57,7 @@ export const make = (
       followerCache: yield* FollowerCache.make(followerCacheBytesMax),
       deliveryQueues: DeliveryQueues.make({
         send,
-        deliverLocally: LocalDeliveries.make({ shards, guard, lingerMillis, runFork: runUntraced }),
+        deliverLocally: LocalDeliveries.make({ shards, guard }),
         prefetch: LocalDeliveries.prefetch(shards),
         lingerMillis,
         queueBytesMax,

@@ -3,7 +3,7 @@ import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
 import { kinds } from "@rookery/protocol/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect, Queue } from "effect"
-import { TestClock } from "effect/testing"
+import { setImmediate } from "node:timers/promises"
 import * as LocalDeliveries from "../../src/author/LocalDeliveries.ts"
 import * as SessionTable from "../../src/streaming/SessionTable.ts"
 import * as ResidentWindow from "../../src/timelines/memory/ResidentWindow.ts"
@@ -12,7 +12,7 @@ import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 
 const author = 5
 const header = { kind: kinds.push, lo: 100, hi: 0, authorNo: author, epoch: 1 }
-const lingerMillis = 16
+const endOfTurn = Effect.promise(() => setImmediate())
 
 const pulled = PulledAuthors.make({
   feedCacheEntriesMax: 8,
@@ -22,7 +22,7 @@ const pulled = PulledAuthors.make({
 })
 
 /** Shard 1 with the readers 10 and 11, and a function that delivers posts to it. */
-const makeLocal = Effect.fnUntraced(function*(trusted = true) {
+const makeLocal = (trusted = true) => {
   const shard = ShardWindows.make(1, pulled)
   const addReader = (no: number) => {
     const resident = ResidentWindow.make(no, BigInt(no), 8, 0)
@@ -37,15 +37,9 @@ const makeLocal = Effect.fnUntraced(function*(trusted = true) {
     return resident
   }
   const readers = [addReader(10), addReader(11)] as const
-  const runFork = Effect.runForkWith(yield* Effect.context<never>())
-  const deliver = LocalDeliveries.make({
-    shards: new Map([[1, shard]]),
-    guard: { trusted: () => trusted },
-    lingerMillis,
-    runFork: (effect) => void runFork(effect)
-  })
+  const deliver = LocalDeliveries.make({ shards: new Map([[1, shard]]), guard: { trusted: () => trusted } })
   return { shard, readers, deliver }
-})
+}
 
 const posts = ({ window }: ResidentWindow.ResidentWindow) =>
   Array.from({ length: window.length }, (_, rank) => TimelineWindow.loAt(window, rank))
@@ -53,45 +47,42 @@ const posts = ({ window }: ResidentWindow.ResidentWindow) =>
 const numbers = Uint32Array.of(10, 11, 12)
 
 describe("LocalDeliveries", () => {
-  it.effect("writes to the given readers' windows immediately", () =>
-    Effect.gen(function*() {
-      const { deliver, readers } = yield* makeLocal()
-      assert.isTrue(deliver(1, header, numbers, 1, 3))
-      assert.deepStrictEqual(readers.map(posts), [[], [100]])
-    }))
+  it("writes to the given readers' windows immediately", () => {
+    const { deliver, readers } = makeLocal()
+    assert.isTrue(deliver(1, header, numbers, 1, 3))
+    assert.deepStrictEqual(readers.map(posts), [[], [100]])
+  })
 
-  it.effect("refuses changes, large records, and shards that are on another runner or have uncertain locks", () =>
-    Effect.gen(function*() {
-      const { deliver, readers } = yield* makeLocal()
-      const untrusted = yield* makeLocal(false)
-      const many = Uint32Array.from({ length: 65 }, (_, i) => 10 + i)
-      assert.isFalse(deliver(1, { ...header, kind: kinds.remove }, numbers, 0, 0))
-      assert.isFalse(deliver(1, header, many, 0, many.length))
-      assert.isFalse(deliver(2, header, numbers, 0, 3))
-      assert.isFalse(untrusted.deliver(1, header, numbers, 0, 3))
-      assert.deepStrictEqual([...readers, ...untrusted.readers].map(posts), [[], [], [], []])
-    }))
+  it("refuses changes, large records, and shards that are on another runner or have uncertain locks", () => {
+    const { deliver, readers } = makeLocal()
+    const untrusted = makeLocal(false)
+    const many = Uint32Array.from({ length: 65 }, (_, i) => 10 + i)
+    assert.isFalse(deliver(1, { ...header, kind: kinds.remove }, numbers, 0, 0))
+    assert.isFalse(deliver(1, header, many, 0, many.length))
+    assert.isFalse(deliver(2, header, numbers, 0, 3))
+    assert.isFalse(untrusted.deliver(1, header, numbers, 0, 3))
+    assert.deepStrictEqual([...readers, ...untrusted.readers].map(posts), [[], [], [], []])
+  })
 
-  it.effect("prefetches only readers that get no message, and writes nothing", () =>
-    Effect.gen(function*() {
-      const { readers, shard } = yield* makeLocal()
-      const looked: Array<number> = []
-      class Watched extends Map<number, ResidentWindow.ResidentWindow> {
-        override get(no: number) {
-          looked.push(no)
-          return super.get(no)
-        }
+  it("prefetches only readers that get no message, and writes nothing", () => {
+    const { readers, shard } = makeLocal()
+    const looked: Array<number> = []
+    class Watched extends Map<number, ResidentWindow.ResidentWindow> {
+      override get(no: number) {
+        looked.push(no)
+        return super.get(no)
       }
-      const many = Uint32Array.from({ length: 80 }, (_, i) => 10 + i)
-      const prefetch = LocalDeliveries.prefetch(new Map([[1, { ...shard, byNo: new Watched(shard.byNo) }]]))
-      prefetch(author, many, [1, 0, 2, 2, 2, 4, 1, 4, 80, 1, 79, 80])
-      assert.deepStrictEqual(looked, [10, 11, 89])
-      assert.deepStrictEqual(readers.map(posts), [[], []])
-    }))
+    }
+    const many = Uint32Array.from({ length: 80 }, (_, i) => 10 + i)
+    const prefetch = LocalDeliveries.prefetch(new Map([[1, { ...shard, byNo: new Watched(shard.byNo) }]]))
+    prefetch(author, many, [1, 0, 2, 2, 2, 4, 1, 4, 80, 1, 79, 80])
+    assert.deepStrictEqual(looked, [10, 11, 89])
+    assert.deepStrictEqual(readers.map(posts), [[], []])
+  })
 
-  it.effect("batches live events during the pause, which is shorter after a quiet time", () =>
+  it.effect("sends the live events of one turn together, without a timer", () =>
     Effect.gen(function*() {
-      const { deliver, shard } = yield* makeLocal()
+      const { deliver, shard } = makeLocal()
       const feed = yield* SessionTable.open(shard.sessions, "front")
       SessionTable.connect(shard.sessions, 10, "front")
       const received = Effect.map(
@@ -103,13 +94,12 @@ describe("LocalDeliveries", () => {
       push(100)
       push(101)
       assert.deepStrictEqual(yield* received, [])
-      yield* TestClock.adjust(lingerMillis / 8)
+      yield* endOfTurn
       assert.deepStrictEqual(yield* received, [[[100, [10]], [101, [10]]]])
       push(102)
-      yield* TestClock.adjust(lingerMillis - 1)
       push(103)
       assert.deepStrictEqual(yield* received, [])
-      yield* TestClock.adjust(1)
+      yield* endOfTurn
       assert.deepStrictEqual(yield* received, [[[102, [10]], [103, [10]]]])
     }))
 })
