@@ -239,6 +239,10 @@ const fanout = {
     fallback: 100_000,
     doc: "Maximum number of home timelines in the memory of one runner. Each takes about 12 kB"
   }),
+  deliveryLingerMillis: integer("DELIVERY_LINGER_MILLIS", 0, 2_000, {
+    fallback: 500,
+    doc: "Longest time that a busy runner holds deliveries back to send fewer messages. An idle runner never waits"
+  }),
   graphMegabytesMax: integer("GRAPH_MEGABYTES_MAX", 2, 8_000, {
     fallback: 256,
     doc: "Memory limit of each runner's follow graph cache, in MB. A follow takes about 10 bytes"

@@ -4,9 +4,13 @@ import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
 import * as RedisServer from "@rookery/cluster/servers/RedisServer"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect } from "effect"
 import { join } from "node:path"
+import { until } from "../bench/cluster/Metrics.ts"
 import { tokenOf } from "../bench/load/Tokens.ts"
 import * as Balancer from "../faults/Balancer.ts"
 import * as Traffic from "../faults/Traffic.ts"
@@ -53,6 +57,14 @@ const forYou = ({ url }: LocalCluster.Member) =>
     await response.arrayBuffer()
     return `${response.status} ${response.headers.get("x-rookery-degraded") ?? "personal"}`
   })
+
+/** Waits until every post so far has reached all shards. A runner that another cannot deliver to would prevent that. */
+const fanoutsFinish = (postgresUrl: string) =>
+  Effect.gen(function*() {
+    const now = Snowflake.make(Date.now(), 0, 0)
+    const isDone = Effect.map((yield* OutboxStore).backlog, ({ lowestFanout = now }) => lowestFanout >= now)
+    yield* until("fan-out between the versions", 30, 100, isDone)
+  }).pipe(Effect.provide(TestCluster.stores(postgresUrl, "test")))
 
 describe("a cluster of the previous version", () => {
   it.live("is upgraded under load, and clients see no error", ({ skip }) =>
@@ -106,6 +118,7 @@ describe("a cluster of the previous version", () => {
       assert.strictEqual(yield* forYou(newFront), "200 popular")
       yield* next.startRunner({ env: { HANDOVER_MILLIS: "1000" } })
       yield* use(oldFront, newFront)
+      yield* fanoutsFinish(postgresUrl)
       yield* oldRunner.stop
       yield* use(oldFront, newFront)
       const isPersonal = (answer: string) => answer === "200 personal"

@@ -111,6 +111,7 @@ export const entities = (configuration: Configuration): Entities.Settings => ({
   ...Entities.defaults,
   threshold: { promoteAt: configuration.fanoutPushThreshold, demoteShare: configuration.fanoutDemoteShare },
   residentTimelinesMax: configuration.residentTimelinesMax,
+  lingerMillis: configuration.deliveryLingerMillis,
   graphBytesMax: configuration.graphMegabytesMax * 1_048_576,
   forYou: forYou(configuration),
   engagementBytesMax: configuration.forYouMegabytesMax * 1_048_576,

@@ -34,7 +34,7 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
     const clients = yield* ActorClients.make
     const runtime = yield* Runtime.make(settings)
     const timelines = yield* TimelineMemory.make(runtime)
-    const delivery = yield* PostDelivery.make(settings, clients, timelines)
+    const delivery = yield* PostDelivery.make(runtime, clients, timelines)
     const runner: Runner = {
       ...runtime,
       ...clients,

@@ -54,7 +54,10 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
   readonly sweepMillis: number
   /** How often changed windows are written to the snapshot store. */
   readonly snapshotMillis: number
-  /** The longest time that a delivery may wait for others to share its message. An idle queue waits for no timer. */
+  /**
+   * The longest time that a delivery to another runner may wait for others to share its message. It waits only while
+   * this runner exceeds its budget of messages, and never with 0.
+   */
   readonly lingerMillis: number
   /** Timeout of one message to another actor. */
   readonly messageTimeoutMillis: number
@@ -87,7 +90,7 @@ export const defaults: Required<Settings> = {
   retryMillisMax: 4_000,
   sweepMillis: 1_000,
   snapshotMillis: 30_000,
-  lingerMillis: 20,
+  lingerMillis: 500,
   messageTimeoutMillis: 5_000,
   queueBytesMax: 8 * 1024 * 1024,
   fanoutsMax: 20_000

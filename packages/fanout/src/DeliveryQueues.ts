@@ -1,18 +1,18 @@
 /**
- * Sends posts from fan-out to the timeline shards, through one queue for each shard. At most one message of a queue is
- * in flight. Posts that arrive meanwhile go together in the next message. So a slow shard gets fewer and larger
- * messages. All authors of a runner share the queues.
+ * Sends posts from fan-out to the timeline shards, through one queue for each shard. All authors of a runner share the
+ * queues. At the end of the event loop's turn, the queues of the shards on one runner leave in one message. Posts that
+ * arrive while it is in flight share the next one, so a slow runner gets fewer and larger messages.
  */
-import { batchRecords, deliveryBatches, deliveryFailures } from "@rookery/observe/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/DeliveryBatch"
-import * as WordCodec from "@rookery/protocol/WordCodec"
 import { Effect } from "effect"
+import * as MessageBudget from "./MessageBudget.ts"
+import * as RunnerMessages from "./RunnerMessages.ts"
+import * as ShardQueue from "./ShardQueue.ts"
 
-/**
- * Sends one batch to one shard, and ends when the shard has processed it. Needs its own timeout. The queues report only
- * that it failed, not why.
- */
-export type SendBatch<E = unknown> = (shard: number, batch: Uint8Array) => Effect.Effect<void, E>
+/** @public Release `cfd37728` exports it from here. */
+export type { SendBatch } from "./RunnerMessages.ts"
+/** @public Release `cfd37728` exports it from here. */
+export type { OnResult } from "./ShardQueue.ts"
 
 /**
  * Delivers a record directly to a shard in this process. Returns false if the record needs a message instead. Must
@@ -35,34 +35,15 @@ export type Parts = ReadonlyArray<number>
  */
 export type PrefetchWindows = (authorNo: number, numbers: Uint32Array, parts: Parts) => void
 
-/**
- * Called once for each record of a shard: with true if the shard has it, or with false if the caller must try again
- * later.
- */
-export type OnResult = (shard: number, delivered: boolean) => void
-
-/** A waiting message. Records are encoded as soon as they arrive, so no record needs an object. */
-interface Batch {
-  readonly out: WordCodec.WordWriter
-  readonly onResults: Array<OnResult>
-}
-
-interface DeliveryQueue {
-  /** Oldest first. New records go into the last one. */
-  readonly waiting: Array<Batch>
-  waitingBytes: number
-  busy: boolean
-}
-
-export interface DeliveryQueuesOptions {
-  readonly send: SendBatch
+export interface DeliveryQueuesOptions extends RunnerMessages.Options {
   readonly deliverLocally?: DeliverLocally
   readonly prefetch?: PrefetchWindows
-  /** The longest time that a record may wait for others, in milliseconds. An idle queue waits for no timer. */
+  /** The longest time that a message waits for the budget of messages, in milliseconds. */
   readonly lingerMillis: number
   /** Most bytes that may wait in one queue. Above it, `offer` refuses records. */
   readonly queueBytesMax: number
-  readonly runFork: (effect: Effect.Effect<void>) => void
+  /** A monotonic clock, in milliseconds. */
+  readonly now?: () => number
 }
 
 export interface DeliveryQueues {
@@ -76,89 +57,83 @@ export interface DeliveryQueues {
     numbers: Uint32Array,
     from: number,
     to: number,
-    onResult: OnResult
+    onResult: ShardQueue.OnResult
   ) => void
   readonly prefetch: PrefetchWindows
   /** The number of records that wait in all queues. */
   readonly waiting: () => number
 }
 
-/** Lets the other posts of the same group commit join the message. */
-const endOfTurn = Effect.callback<void>((resume) => void setImmediate(resume, Effect.void))
-
-/** Returns the batch for a new record of this size: the last one, or a new one if the last would become too large. */
-const batchFor = (queue: DeliveryQueue, bytes: number): Batch => {
-  const last = queue.waiting.at(-1)
-  if (last !== undefined && last.out.length * 4 + bytes <= DeliveryBatch.batchBytesMax) return last
-  const batch: Batch = { out: WordCodec.writer(bytes / 4), onResults: [] }
-  queue.waiting.push(batch)
-  return batch
+/** Queues that have records and no batch in flight. They are sent together. */
+interface Round {
+  readonly ready: Set<ShardQueue.ShardQueue>
+  readonly budget: MessageBudget.MessageBudget
+  isScheduled: boolean
 }
 
 export const make = (options: DeliveryQueuesOptions): DeliveryQueues => {
-  const queues = new Map<number, DeliveryQueue>()
+  const { deliverLocally = () => false, isLocal = () => false, now = () => performance.now() } = options
+  const queues = new Map<number, ShardQueue.ShardQueue>()
+  const makeRound = (waitMillisMax: number): Round => ({
+    ready: new Set(),
+    budget: MessageBudget.make(waitMillisMax, now),
+    isScheduled: false
+  })
+  const local = makeRound(0)
+  const remote = makeRound(options.lingerMillis)
 
-  const queueOf = (shard: number): DeliveryQueue => {
-    let queue = queues.get(shard)
-    if (queue === undefined) {
-      queue = { waiting: [], waitingBytes: 0, busy: false }
-      queues.set(shard, queue)
+  const sendRound = (round: Round): void => {
+    round.isScheduled = false
+    round.budget.spend(sendReady(round.ready))
+  }
+
+  /** Waits at least for the end of the turn, so that the posts of one group commit share their messages. */
+  const schedule = (round: Round): void => {
+    if (round.isScheduled || round.ready.size === 0) return
+    round.isScheduled = true
+    const waitMillis = round.budget.waitMillis()
+    if (waitMillis === 0) setImmediate(sendRound, round)
+    else options.runFork(Effect.map(Effect.sleep(waitMillis), () => sendRound(round)))
+  }
+
+  const markReady = (queue: ShardQueue.ShardQueue): void => {
+    const round = isLocal(queue.shard) ? local : remote
+    round.ready.add(queue)
+    schedule(round)
+  }
+
+  const sendReady = RunnerMessages.make(options, now, (answered) => {
+    for (const queue of answered) {
+      // An `onResult` may have offered a record, which made the queue ready already.
+      const isKnown = queue.isInFlight || local.ready.has(queue) || remote.ready.has(queue)
+      if (queue.batches.length > 0 && !isKnown) markReady(queue)
     }
+    schedule(local)
+    schedule(remote)
+  })
+
+  const addQueue = (shard: number): ShardQueue.ShardQueue => {
+    const queue = ShardQueue.make(shard)
+    queues.set(shard, queue)
     return queue
   }
 
-  const reportResults = (shard: number, batch: Batch, delivered: boolean) =>
-    Effect.sync(() => {
-      if (!delivered) deliveryFailures.value += batch.onResults.length
-      for (const onResult of batch.onResults) onResult(shard, delivered)
-    })
-
-  const sendNext = (shard: number, queue: DeliveryQueue): Effect.Effect<void> =>
-    Effect.suspend(() => {
-      const batch = queue.waiting.shift()!
-      const bytes = WordCodec.bytes(batch.out)
-      queue.waitingBytes -= bytes.byteLength
-      deliveryBatches.value++
-      batchRecords.observe(batch.onResults.length)
-      return Effect.matchCauseEffect(options.send(shard, bytes), {
-        onFailure: () => reportResults(shard, batch, false),
-        onSuccess: () => reportResults(shard, batch, true)
-      })
-    })
-
-  const drain = (shard: number, queue: DeliveryQueue): Effect.Effect<void> =>
-    Effect.whileLoop({
-      while: () => queue.waiting.length > 0,
-      body: () => Effect.andThen(endOfTurn, sendNext(shard, queue)),
-      step: () => {}
-    }).pipe(
-      Effect.ensuring(Effect.sync(() => {
-        queue.busy = false
-      }))
-    )
-
-  const { deliverLocally = () => false, prefetch = () => {} } = options
-
   const offer: DeliveryQueues["offer"] = (shard, header, numbers, from, to, onResult) => {
-    const queue = queueOf(shard)
+    const queue = queues.get(shard) ?? addQueue(shard)
+    const isEmpty = queue.batches.length === 0
     // If records are waiting, queue this one too: it must not overtake them.
-    if (!queue.busy && deliverLocally(shard, header, numbers, from, to)) return onResult(shard, true)
-    const bytes = DeliveryBatch.bytesOf(to - from)
-    if (queue.waitingBytes + bytes > options.queueBytesMax && queue.waiting.length > 0) return onResult(shard, false)
-    const batch = batchFor(queue, bytes)
-    DeliveryBatch.append(batch.out, header, numbers, from, to)
-    batch.onResults.push(onResult)
-    queue.waitingBytes += bytes
-    if (queue.busy) return
-    queue.busy = true
-    options.runFork(drain(shard, queue))
+    if (isEmpty && deliverLocally(shard, header, numbers, from, to)) return onResult(shard, true)
+    const { waitingBytes } = queue
+    if (waitingBytes > 0 && waitingBytes + DeliveryBatch.bytesOf(to - from) > options.queueBytesMax) {
+      return onResult(shard, false)
+    }
+    ShardQueue.append(queue, header, numbers, from, to, onResult)
+    if (isEmpty) markReady(queue)
   }
 
-  const waiting = () => {
-    let records = 0
-    for (const queue of queues.values()) for (const batch of queue.waiting) records += batch.onResults.length
-    return records
+  return {
+    offer,
+    prefetch: options.prefetch ?? (() => {}),
+    waiting: () => [...queues.values()].reduce((sum, queue) => sum + ShardQueue.waitingRecords(queue), 0)
   }
-
-  return { offer, prefetch, waiting }
 }

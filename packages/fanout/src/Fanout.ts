@@ -5,9 +5,10 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
-import { Deferred, Effect } from "effect"
+import { Effect } from "effect"
 import type { DeliveryQueues, Parts } from "./DeliveryQueues.ts"
 import * as ShardBitmap from "./ShardBitmap.ts"
+import type { OnResult } from "./ShardQueue.ts"
 
 type Visit = (shard: number, numbers: Uint32Array, from: number, to: number) => void
 
@@ -33,19 +34,16 @@ export class FanoutIncomplete {
   readonly _tag = "FanoutIncomplete"
 }
 
-const kindsOf: Record<FanoutJob["how"], ReadonlyArray<Kind>> = {
-  push: [kinds.push],
-  pull: [kinds.refresh],
-  both: [kinds.push, kinds.refresh],
-  remove: [kinds.remove],
-  edit: [kinds.edit]
+/** The mode `both` sends a refresh after its push. */
+const firstKindOf: Record<FanoutJob["how"], Kind> = {
+  push: kinds.push,
+  pull: kinds.refresh,
+  both: kinds.push,
+  remove: kinds.remove,
+  edit: kinds.edit
 }
 
-const headersOf = (job: FanoutJob): ReadonlyArray<RecordHeader> => {
-  const { authorNo, epoch, postId } = job
-  const [hi, lo] = [Snowflake.high(postId), Snowflake.low(postId)]
-  return kindsOf[job.how].map((kind) => ({ kind, lo, hi, authorNo, epoch }))
-}
+const nobody = new Uint32Array(0)
 
 /** The number of readers in a group. Their windows are prefetched together. */
 const groupReaders = 448
@@ -53,7 +51,7 @@ const groupReaders = 448
 /** Visits the shards in groups. `look` gets each group before its first shard is visited. */
 const inGroups = (recipients: Recipients, look: (numbers: Uint32Array, parts: Parts) => void, visit: Visit): void => {
   const parts: Array<number> = []
-  let numbers: Uint32Array = new Uint32Array(0)
+  let numbers: Uint32Array = nobody
   let readers = 0
   const close = () => {
     if (parts.length === 0) return
@@ -71,37 +69,44 @@ const inGroups = (recipients: Recipients, look: (numbers: Uint32Array, parts: Pa
   close()
 }
 
+/** Combines the results of two records for one shard. The shard has the post if it accepted both. */
+const afterBoth = (onResult: OnResult): OnResult => {
+  let first: boolean | undefined
+  return (shard, delivered) => {
+    if (first === undefined) first = delivered
+    else onResult(shard, first && delivered)
+  }
+}
+
+/**
+ * Delivers the post, and calls `done` when every shard has answered: with false if one did not accept the post. If all
+ * shards are in this process, that is usually before `start` returns.
+ */
+export const start = (queues: DeliveryQueues, job: FanoutJob, done: (isComplete: boolean) => void): void => {
+  const { authorNo, epoch, how, postId, progress } = job
+  const kind = firstKindOf[how]
+  const header: RecordHeader = { kind, lo: Snowflake.low(postId), hi: Snowflake.high(postId), authorNo, epoch }
+  let open = 1
+  let isComplete = true
+  const onResult: OnResult = (shard, delivered) => {
+    if (delivered) ShardBitmap.add(progress, shard)
+    else isComplete = false
+    if (--open === 0) done(isComplete)
+  }
+  const look = (numbers: Uint32Array, parts: Parts) => kind === kinds.push && queues.prefetch(authorNo, numbers, parts)
+  inGroups(job.recipients, look, (shard, numbers, from, to) => {
+    if (ShardBitmap.has(progress, shard)) return
+    open++
+    if (how !== "both") return queues.offer(shard, header, numbers, from, how === "pull" ? from : to, onResult)
+    const onEither = afterBoth(onResult)
+    queues.offer(shard, header, numbers, from, to, onEither)
+    queues.offer(shard, { ...header, kind: kinds.refresh }, numbers, from, from, onEither)
+  })
+  if (--open === 0) done(isComplete)
+}
+
 /** Delivers the post. Ends when every shard has answered, and fails if one did not accept the post. */
 export const run = (queues: DeliveryQueues, job: FanoutJob): Effect.Effect<void, FanoutIncomplete> =>
-  Effect.suspend(() => {
-    const done = Deferred.makeUnsafe<void, FanoutIncomplete>()
-    const headers = headersOf(job)
-    const failed = ShardBitmap.make(job.progress.length * 8 - 1)
-    // The number of unanswered records for each shard. A shard has the post if it accepted all of its records.
-    const unanswered = new Uint8Array(job.progress.length * 8)
-    let open = 1
-    let complete = true
-    const close = () => {
-      if (--open > 0) return
-      Deferred.doneUnsafe(done, complete ? Effect.void : Effect.fail(new FanoutIncomplete()))
-    }
-    const onResult = (shard: number, delivered: boolean) => {
-      if (!delivered) ShardBitmap.add(failed, shard)
-      if (--unanswered[shard]! > 0) return
-      if (ShardBitmap.has(failed, shard)) complete = false
-      else ShardBitmap.add(job.progress, shard)
-      close()
-    }
-    const isPushed = headers.some(({ kind }) => kind === kinds.push)
-    const look = (numbers: Uint32Array, parts: Parts) => isPushed && queues.prefetch(job.authorNo, numbers, parts)
-    inGroups(job.recipients, look, (shard, numbers, from, to) => {
-      if (ShardBitmap.has(job.progress, shard)) return
-      open++
-      unanswered[shard] = headers.length
-      for (const header of headers) {
-        queues.offer(shard, header, numbers, from, header.kind === kinds.refresh ? from : to, onResult)
-      }
-    })
-    close()
-    return Deferred.await(done)
-  })
+  Effect.callback((resume) =>
+    start(queues, job, (isComplete) => resume(isComplete ? Effect.void : Effect.fail(new FanoutIncomplete())))
+  )

@@ -216,4 +216,17 @@ describe("Fanout", () => {
       assert.deepStrictEqual(sent[0]!.posts, [5, 5])
       yield* Fanout.run(queues, jobOf("push", []))
     }))
+
+  it.effect("counts a shard as reached in the mode `both` only if it has accepted both records", () =>
+    Effect.gen(function*() {
+      // There is room for the push, but not for the refresh.
+      const { queues, sent } = yield* makeQueues(DeliveryBatch.bytesOf(1))
+      const job = jobOf("both", [3])
+      const results: Array<boolean> = []
+      Fanout.start(queues, job, (isComplete) => results.push(isComplete))
+      yield* letFibersRun
+      sent[0]!.answer(true)
+      yield* letFibersRun
+      assert.deepStrictEqual([results, ShardBitmap.has(job.progress, 3)], [[false], false])
+    }))
 })

@@ -1,6 +1,6 @@
 /** Finds the cluster shard of an account, and the entity id of the TimelineShard actor on each shard. */
 import { Effect } from "effect"
-import { EntityId, Sharding, ShardingConfig } from "effect/cluster"
+import { EntityId, ShardId, Sharding, ShardingConfig } from "effect/cluster"
 
 /** All actors are in this shard group, so actors with the same id are on the same shard. */
 export const group = "default"
@@ -10,6 +10,8 @@ export interface ShardDirectory {
   /** 1…`shardCount`. */
   readonly shardOf: (entityId: string) => number
   readonly timelineShardId: (shard: number) => string
+  /** Whether this process has the lock of the shard, as far as it knows. */
+  readonly holdsLock: (shard: number) => boolean
 }
 
 const searchMax = 100_000
@@ -31,6 +33,12 @@ export const make: Effect.Effect<ShardDirectory, never, Sharding.Sharding | Shar
     if (ids.size < shardsPerGroup) {
       return yield* Effect.die(new Error(`no entity id found for some of ${shardsPerGroup} shards`))
     }
-    return { shardCount: shardsPerGroup, shardOf, timelineShardId: (shard) => ids.get(shard)! }
+    const shardIds = new Map([...ids.keys()].map((shard) => [shard, ShardId.make(group, shard)]))
+    return {
+      shardCount: shardsPerGroup,
+      shardOf,
+      timelineShardId: (shard) => ids.get(shard)!,
+      holdsLock: (shard) => shardIds.has(shard) && sharding.hasShardId(shardIds.get(shard)!)
+    }
   }
 )

@@ -2,7 +2,7 @@
  * Messages of the TimelineShard actor. It holds the home timelines (windows) of all people on one cluster shard, and
  * never ends while the shard is here. `ShardDirectory` finds its entity id, which must hash to the shard.
  *
- * Frequent messages are binary: `DeliveryBatch`, `PageBatch` and `EventBatch`.
+ * Frequent messages are binary: `DeliveryBatch`, `RunnerBatch`, `PageBatch` and `EventBatch`.
  */
 import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Schema } from "effect"
@@ -15,6 +15,16 @@ import { Unavailable } from "./Errors.ts"
  * Puts the posts of a `DeliveryBatch` into the windows, and then returns. Calls may be repeated or arrive out of order.
  */
 export const Deliver = Rpc.make("Deliver", { payload: { batch: Schema.Uint8Array }, error: Unavailable })
+
+/**
+ * Like `Deliver`, for any shards of the same runner. `batches` is a `RunnerBatch`, and `statuses` has the result for each
+ * shard. `runner` identifies the running process. Release `cfd37728` does not know this message.
+ */
+export const DeliverToRunner = Rpc.make("DeliverToRunner", {
+  payload: { batches: Schema.Uint8Array },
+  success: Schema.Struct({ runner: Schema.Int, statuses: Schema.Uint8Array }),
+  error: Unavailable
+})
 
 /** Reads pages of home timelines. Request and answer are a `PageBatch`. */
 export const Read = Rpc.make("Read", {
@@ -129,6 +139,7 @@ export const PublicTimelinePages = Rpc.make("PublicTimelinePages", {
 
 export const TimelineShard = Entity.make("TimelineShard", [
   Deliver,
+  DeliverToRunner,
   Read,
   ReadMemory,
   ApplyModes,

@@ -35,7 +35,8 @@ export type Deliver = (shard: number, header: RecordHeader, numbers: Uint32Array
 export const prefetch = (shards: LocalDeliveriesOptions["shards"]): PrefetchWindows => (authorNo, numbers, parts) => {
   for (let i = 0; i < parts.length; i += 3) {
     const shard = shards.get(parts[i]!)
-    const [from, to] = [parts[i + 1]!, parts[i + 2]!]
+    const from = parts[i + 1]!
+    const to = parts[i + 2]!
     if (shard !== undefined && to - from <= readersMax) Prefetch.add(shard.byNo, authorNo, numbers, from, to)
   }
   Prefetch.run()

@@ -4,15 +4,14 @@ import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as DeliveryQueues from "@rookery/fanout/DeliveryQueues"
 import * as Batcher from "@rookery/protocol/Batcher"
-import type { CallError } from "@rookery/protocol/Errors"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import { type Cause, Effect, FiberSet } from "effect"
+import { Effect, FiberSet } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
-import type { Settings } from "../Settings.ts"
-import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import type { Runtime } from "../Runtime.ts"
 import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PublicTimelineDelivery from "../timelines/PublicTimelineDelivery.ts"
+import * as DeliveryTransport from "./DeliveryTransport.ts"
 import * as FollowerCache from "./FollowerCache.ts"
 import * as LocalDeliveries from "./LocalDeliveries.ts"
 
@@ -34,7 +33,7 @@ const readPosts = (posts: PostStore["Service"]) => (ids: ReadonlyArray<PostId>) 
   })
 
 export const make = (
-  { followerCacheBytesMax, lingerMillis, messageTimeoutMillis, queueBytesMax }: Settings,
+  { settings: { followerCacheBytesMax, lingerMillis, messageTimeoutMillis, queueBytesMax }, token }: Runtime,
   { actors, directory }: ActorClients,
   { guard, shards }: Pick<TimelineMemory, "guard" | "shards">
 ) =>
@@ -42,21 +41,11 @@ export const make = (
     // Delivery queues serve all authors for as long as posts come, so they must not join the trace of the first.
     const runUntraced = yield* FiberSet.makeRuntime<never, void, never>()
 
-    /** Sends a batch to one shard: directly if the shard is on this runner, otherwise as a message. */
-    const send = (shardNo: number, batch: Uint8Array) =>
-      Effect.suspend((): Effect.Effect<void, CallError | Cause.UnknownError> => {
-        const shard = shards.get(shardNo)
-        if (shard !== undefined && guard.trusted()) return Effect.try(() => ShardWindows.deliverBatch(shard, batch))
-        return actors.timelineShard(directory.timelineShardId(shardNo)).Deliver({ batch }).pipe(
-          Effect.timeout(messageTimeoutMillis)
-        )
-      })
-
     const reads = yield* Batcher.make({ batchMax: readMax, send: readPosts(yield* PostStore) })
     return {
       followerCache: yield* FollowerCache.make(followerCacheBytesMax),
       deliveryQueues: DeliveryQueues.make({
-        send,
+        ...DeliveryTransport.make({ actors, directory, guard, shards, token }, messageTimeoutMillis),
         deliverLocally: LocalDeliveries.make({ shards, guard }),
         prefetch: LocalDeliveries.prefetch(shards),
         lingerMillis,

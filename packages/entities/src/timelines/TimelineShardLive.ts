@@ -17,6 +17,7 @@ import { orUnavailable } from "../Unavailability.ts"
 import * as ShardWindows from "./memory/ShardWindows.ts"
 import type { TimelineMemory } from "./memory/TimelineMemory.ts"
 import * as PublicTimelineCache from "./PublicTimelineCache.ts"
+import * as RunnerDeliveries from "./RunnerDeliveries.ts"
 import * as TimelineReads from "./TimelineReads.ts"
 
 type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
@@ -61,6 +62,8 @@ export const TimelineShardLive = (runner: Needs) =>
 
       const whenTrusted = onlyIf(runner.guard.trusted, untrusted)
       const whenReadable = onlyIf(runner.guard.mayRead, unreadable)
+      const delivering = <A>(deliver: () => A) =>
+        whenTrusted(Effect.try({ try: deliver, catch: (cause) => new Unavailable({ reason: String(cause) }) }))
 
       const options: PublicTimelineCache.CacheOptions = {
         page: publicTimelineStore.page,
@@ -84,13 +87,9 @@ export const TimelineShardLive = (runner: Needs) =>
         )
 
       return TimelineShard.of({
-        Deliver: ({ payload }) =>
-          whenTrusted(
-            Effect.try({
-              try: () => ShardWindows.deliverBatch(shard, payload.batch),
-              catch: (cause) => new Unavailable({ reason: String(cause) })
-            })
-          ),
+        Deliver: ({ payload }) => delivering(() => ShardWindows.deliverBatch(shard, payload.batch)),
+        DeliverToRunner: ({ payload }) =>
+          delivering(() => ({ runner: runner.token, statuses: RunnerDeliveries.receive(runner, payload.batches) })),
         Read: ({ payload }) =>
           whenReadable(
             Effect.suspend(() =>

@@ -7,11 +7,11 @@ import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import * as PageBatch from "@rookery/protocol/PageBatch"
+import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
 import { Effect, type Scope } from "effect"
 import type { ActorCalls } from "../ActorCalls.ts"
 import type { Account } from "../features/auth/Identity.ts"
 import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
-import * as RunnerRoutes from "./RunnerRoutes.ts"
 
 /**
  * Maximum concurrent messages to one runner. One is enough, because these reads never wait there; later reads share the

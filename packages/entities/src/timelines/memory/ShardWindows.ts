@@ -252,6 +252,16 @@ export const deliverBatch = (shard: ShardWindows, batch: Uint8Array): void => {
   SessionTable.flush(shard.sessions)
 }
 
+/** Adds the readers of a small batch to the group that `Prefetch.run` loads. */
+export const addToPrefetch = (shard: ShardWindows, batch: Uint8Array): void =>
+  DeliveryBatch.decode(batch, (record) => lookAhead(shard, record))
+
+/** Like {@link deliverBatch}, after {@link addToPrefetch}. */
+export const deliverPrefetched = (shard: ShardWindows, batch: Uint8Array): void => {
+  DeliveryBatch.decode(batch, (record) => take(shard, record))
+  SessionTable.flush(shard.sessions)
+}
+
 /** Applies one record from this process. */
 export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   take(shard, record)

@@ -1,10 +1,11 @@
 /**
- * Remembers which timeline shards are on the same runner, so that reads of several shards can share a message. Runners
- * report it with every answer. The information may be old; a runner says so when it does not hold a shard.
+ * Remembers which timeline shards are on the same runner, so that reads or deliveries for several shards can share a
+ * message. Runners report it with every answer. The information may be old; a runner says so when it does not hold a
+ * shard.
  */
 
 export interface RunnerRoutes {
-  /** The route of a shard. Reads of shards with the same route may share a message. */
+  /** The route of a shard. Shards with the same route may share a message. */
   readonly of: (shard: number) => number
   /** The shard that receives the messages of a route; undefined if the route has none any more. */
   readonly addressOf: (route: number) => number | undefined
@@ -52,7 +53,7 @@ export const make = (): RunnerRoutes => {
       put(shard, runner)
       for (const other of held) put(other, runner)
       for (const other of notHeld) forget(other)
-      if (!entryShards.has(runner)) entryShards.set(runner, shard)
+      if (!entryShards.has(runner) && runnerOf.has(shard)) entryShards.set(runner, shard)
     }
   }
 }

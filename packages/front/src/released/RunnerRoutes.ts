@@ -1,0 +1,6 @@
+/** `RunnerRoutes` for programs that were written against a release. The front does not use it. */
+
+/** @public */
+export { make } from "@rookery/protocol/RunnerRoutes"
+/** @public */
+export type { RunnerRoutes } from "@rookery/protocol/RunnerRoutes"
