@@ -9,6 +9,7 @@ import { compare } from "./compare/Compare.ts"
 import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
 import { failover } from "./failover/Failover.ts"
 import { fanout } from "./fanout/Fanout.ts"
+import { runners } from "./fanout/Runners.ts"
 import { feed } from "./feed/Feed.ts"
 import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
@@ -40,6 +41,7 @@ import { web } from "./web/Web.ts"
 
 const benches: ReadonlyArray<Bench> = [
   fanout,
+  runners,
   largeAuthor,
   feed,
   memory,

@@ -77,6 +77,10 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
 
   const describe = (of: bigint) => Effect.timeout(author(String(of)).Describe(), readLimit)
 
+  /** Sends a `RunnerBatch` to the runner of a shard. */
+  const deliver = (shardNo: number, batches: Uint8Array) =>
+    Effect.timeout(shard(directory.timelineShardId(shardNo)).DeliverToRunner({ batches }), writeLimit)
+
   /** Reads the newest entries of several readers on one shard. */
   const readShard = (shardNo: number, readers: ReadonlyArray<Reader>, limit: number, maxId?: bigint) => {
     const requests = readers.map(({ id, no }) => ({
@@ -130,7 +134,7 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   const readOne = (reader: Reader, limit: number): Effect.Effect<ReadonlyArray<Entry>, unknown> =>
     Effect.map(readShard(directory.shardOf(String(reader.id)), [reader], limit), (answers) => answers[0]!.entries)
 
-  return { describe, directory, makeResident, publish, readOne, setLike, setOverride }
+  return { deliver, describe, directory, makeResident, publish, readOne, setLike, setOverride }
 })
 
 const residentBatch = 64

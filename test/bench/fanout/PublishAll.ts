@@ -17,6 +17,8 @@ export interface PublishOptions {
   readonly inFlight: number
   readonly seconds: number
   readonly seed: number
+  /** How often the runners' metrics are read after the last publish, which costs them CPU time. 20 ms by default. */
+  readonly pollMillis?: number
 }
 
 export interface PublishFigure {
@@ -35,8 +37,7 @@ export interface PublishFigure {
 
 /** Limit for deliveries that are still running after the last publish. */
 const drainSecondsMax = 120
-const pollMillis = 20
-const textOf = (i: number): string => `post ${i} `.padEnd(140, "the quick brown fox jumps over the lazy dog ")
+export const textOf = (i: number): string => `post ${i} `.padEnd(140, "the quick brown fox jumps over the lazy dog ")
 
 const publish = (options: PublishOptions, seconds: number, run: string) =>
   Effect.gen(function*() {
@@ -68,7 +69,7 @@ const publish = (options: PublishOptions, seconds: number, run: string) =>
 export const publishAll =
   (options: PublishOptions) => (seconds: number, run: string): Effect.Effect<PublishFigure, unknown> =>
     Effect.gen(function*() {
-      const { runners } = options
+      const { pollMillis = 20, runners } = options
       const deliveries = Metrics.total(runners, "rookery_deliveries_total")
       const batches = Metrics.total(runners, "rookery_delivery_batches_total")
       const [deliveredBefore, batchesBefore] = yield* Effect.all([deliveries, batches])
