@@ -22,9 +22,12 @@ const migrateWith = (checkout: string, url: string) =>
       code === 0 ? Effect.void : Effect.fail(new Error(`${checkout} could not migrate:\n${output.trimEnd()}`))
   )
 
-/** Starts a database that lasts until the scope closes. It has the schema of `checkout`, by default of this one. */
-export const postgresFor = Effect.fnUntraced(function*(checkout?: string) {
-  const folder = yield* temporaryFolder
+/**
+ * Starts a database that lasts until the scope closes. It has the schema of `checkout`, by default of this one. Its
+ * files are deleted at the end, unless they are in `keptFolder`.
+ */
+export const postgresFor = Effect.fnUntraced(function*(checkout?: string, keptFolder?: string) {
+  const folder = keptFolder ?? (yield* temporaryFolder)
   const server = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres") })
   if (checkout === undefined) yield* Effect.provide(migrate, Client.operatorLayer(settingsOf(server.url)))
   else yield* migrateWith(checkout, server.url)

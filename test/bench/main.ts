@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url"
 import { archive } from "./archive/Archive.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
+import { clients } from "./clients/Clients.ts"
 import { compare } from "./compare/Compare.ts"
 import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
 import { failover } from "./failover/Failover.ts"
@@ -44,6 +45,7 @@ const benches: ReadonlyArray<Bench> = [
   runners,
   largeAuthor,
   feed,
+  clients,
   memory,
   redis,
   lists,

@@ -10,6 +10,8 @@ export interface Command {
   /** The TypeScript file of the program. */
   readonly program: string
   readonly args: ReadonlyArray<string>
+  /** Default: those of this process. */
+  readonly v8Flags?: ReadonlyArray<string> | undefined
   /** Added to this process's environment. `undefined` removes a variable. */
   readonly env: Readonly<Record<string, string | undefined>>
   /** Receives every line that the member writes. */
@@ -69,7 +71,7 @@ interface Launched extends MemberProcess {
 }
 
 const launch = (command: Command): Launched => {
-  const { args, file } = underParent(process.execPath, [...v8Flags, command.program, ...command.args])
+  const { args, file } = underParent(process.execPath, [...command.v8Flags ?? v8Flags, command.program, ...command.args])
   const child = spawn(file, args, {
     env: definedOf({ ...process.env, ...command.env }),
     stdio: ["ignore", "pipe", "pipe", "ipc"],

@@ -9,9 +9,11 @@ import * as FanoutMode from "@rookery/domain/timelines/FanoutMode"
 import * as Client from "@rookery/store/db/Client"
 import { int8s, texts } from "@rookery/store/db/Statement"
 import * as Import from "@rookery/store/graph/BulkImport"
+import type { StoreError } from "@rookery/store/StoreError"
 import type { FollowGraph } from "@rookery/testkit/GraphGenerator"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, Hash, Redacted } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
 import { hash } from "node:crypto"
 
 export interface LoadedGraph {
@@ -20,7 +22,16 @@ export interface LoadedGraph {
   readonly nos: Uint32Array
 }
 
+/** Inserts old posts, oldest first. `authors` has the index of each post's author. */
+export type OldPosts = (
+  posts: ReadonlyArray<Import.ImportPost>,
+  authors: ReadonlyArray<number>,
+  loaded: LoadedGraph
+) => Effect.Effect<unknown, StoreError | SqlError.SqlError, SqlClient.SqlClient>
+
 export interface LoadOptions {
+  /** By default, old posts are plain text without interactions. */
+  readonly oldPosts?: OldPosts | undefined
   /** Number of old posts for the account with this index. */
   readonly postsPerAccount: (index: number) => number
   /** Access token for the account with this index. Undefined for none. */
@@ -96,15 +107,18 @@ const insertPosts = ({ ids, nos }: LoadedGraph, options: LoadOptions) => {
   }
   const start = Date.now() - historyMillis
   const step = (historyMillis - hourMillis) / Math.max(1, authors.length)
+  const insert: OldPosts = options.oldPosts ?? Import.importPosts
   return chunked(authors.length, (from, to) =>
-    Import.importPosts(
+    insert(
       range(from, to).map((i) => ({
         id: idAt(start + Math.floor(i * step), i) as PostId,
         author: ids[authors[i]!] as AccountId,
         authorNo: nos[authors[i]!] as LocalNo,
         text: options.text?.(random) ??
           `old post ${i} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
-      }))
+      })),
+      authors.slice(from, to),
+      { ids, nos }
     ))
 }
 
@@ -129,7 +143,8 @@ const setFanoutModes = (sql: PgClient.PgClient) =>
     yield* sql`
       UPDATE authors SET mode = ${FanoutMode.modes.indexOf("pull")}::int, heading = 1
       WHERE followers >= ${FanoutMode.defaultThreshold.promoteAt}::int`
-    for (const table of ["accounts", "authors", "readers", "follows", "posts", "oauth_tokens"]) {
+    const interactions = ["likes", "reposts", "post_counts"]
+    for (const table of ["accounts", "authors", "readers", "follows", "posts", "oauth_tokens", ...interactions]) {
       yield* sql.unsafe(`VACUUM (ANALYZE) ${table}`)
     }
   })

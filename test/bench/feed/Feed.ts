@@ -8,8 +8,10 @@ import * as Member from "../cluster/Member.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
 import { runLoad } from "../load/Child.ts"
 import type { LoadPlan } from "../load/Plan.ts"
+import { tokenOf } from "../load/Tokens.ts"
 import { profiled } from "../memory/Probing.ts"
 import { costReport, measureCost } from "./Cost.ts"
+import { realisticPosts } from "./RealisticPosts.ts"
 import { feedReport } from "./Report.ts"
 import { runStep, type Step, steps } from "./Steps.ts"
 
@@ -29,6 +31,8 @@ const full = {
   half: 30
 }
 export const mixed: LoadPlan["mix"] = { home: 0.6, user: 0.3, post: 0.1, list: 0 }
+/** The same proportions, and a like for each post. */
+const mixedWithLikes: LoadPlan["mix"] = { home: 0.54, user: 0.27, post: 0.09, list: 0, like: 0.1 }
 const writesOnly: LoadPlan["mix"] = { home: 0, user: 0, post: 1, list: 0 }
 const mixedRates = [500, 1_000, 1_500, 2_000, 2_500, 3_000, 3_500, 4_000, 5_000, 6_000, 8_000]
 const writeRates = [250, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000]
@@ -52,17 +56,28 @@ const fixedWarm = 30
 /** All rate limits count every request. Only the limits of the address are raised, since all requests come from one. */
 const limitsOn = { RATE_LIMITS: "address=1000000/300", RATE_LIMIT_EXEMPT: "192.0.2.1", TRUSTED_PROXIES: "127.0.0.1" }
 
-const tokenOf = (index: number): string => `bench-token-${index}`.padEnd(43, "x")
-
 const measureAlone = (postgresUrl: string, accounts: ReadonlyArray<bigint>, { seconds, seed }: BenchOptions) =>
   Effect.andThen(
     BenchCluster.say("measuring the lateral join alone"),
     measureLateral({ postgresUrl, accounts, seconds, seed })
   )
 
+/** Whether posts have likes, and some are reposts, replies, pictures and polls. */
+export const isRealistic = ({ more }: BenchOptions, otherwise: "plain" | "realistic"): boolean => {
+  const content = more.get("content") ?? otherwise
+  if (content === "plain" || content === "realistic") return content === "realistic"
+  throw new RangeError(`--content must be plain or realistic, not "${content}"`)
+}
+
+interface Preparation {
+  readonly withBaseline: boolean
+  readonly isRealistic?: boolean
+  readonly runnerEnv?: Readonly<Record<string, string>>
+}
+
 /** Starts a cluster with people, follows and old posts, and with every home timeline in memory. */
 export const prepare = Effect.fnUntraced(
-  function*(options: BenchOptions, withBaseline: boolean, runnerEnv: Readonly<Record<string, string>> = {}) {
+  function*(options: BenchOptions, { isRealistic = false, runnerEnv = {}, withBaseline }: Preparation) {
     const accounts = whole(options, "accounts", Math.round(full.accounts * options.scale))
     const { followsMax, followsMin } = full
     const graph = GraphGenerator.socialGraph({ accounts, followsMin, followsMax, seed: options.seed })
@@ -74,6 +89,7 @@ export const prepare = Effect.fnUntraced(
     )
     const loaded = yield* loadGraph(cluster.postgresUrl, graph, {
       postsPerAccount: () => full.history,
+      oldPosts: isRealistic ? realisticPosts(graph, options.seed) : undefined,
       token: tokenOf,
       seed: options.seed
     })
@@ -92,6 +108,8 @@ export const prepare = Effect.fnUntraced(
     const target = {
       port: Number(new URL(fronts[0]!.url).port),
       people,
+      isRealistic,
+      mix: isRealistic ? mixedWithLikes : mixed,
       connections: whole(options, "connections", full.connections),
       seconds: options.seconds
     }
@@ -115,6 +133,7 @@ const ratesOf = (options: BenchOptions, name: string, otherwise: ReadonlyArray<n
 export interface FeedResult {
   readonly accounts: number
   readonly pulled: number
+  readonly mix: LoadPlan["mix"]
   /** Not part of the goals: caches are still empty and code is not compiled yet. */
   readonly warmUp: Step
   readonly mixed: ReadonlyArray<Step>
@@ -125,7 +144,8 @@ export interface FeedResult {
 }
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
-  const { accounts, bed, cluster, lateral, pulled, target } = yield* prepare(options, true)
+  const { accounts, bed, cluster, lateral, pulled, target } = yield* prepare(options, {
+ withBaseline: true, isRealistic: isRealistic(options, "realistic") })
   let { seed } = options
   // Each step has another seed. With the same requests in the same order, everything would already be cached.
   const step = (mix: LoadPlan["mix"], seconds = options.seconds, warmSeconds?: number) => (rate: number) =>
@@ -133,21 +153,21 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const seen = <A, E, R>(name: string, effect: Effect.Effect<A, E, R>) =>
     profiled(bed.members.map(({ pid }) => pid), cluster.probeFolder, name, options.out, effect)
   yield* BenchCluster.say("warming up")
-  const warmUp = yield* step(mixed, whole(options, "warm", full.warm))(warmRate)
-  const mixedSteps = yield* steps(ratesOf(options, "rates", mixedRates), step(mixed))
+  const warmUp = yield* step(target.mix, whole(options, "warm", full.warm))(warmRate)
+  const mixedSteps = yield* steps(ratesOf(options, "rates", mixedRates), step(target.mix))
   const best = Math.max(...mixedSteps.map(({ result }) => result.goodPerSecond))
-  if (options.isProfiled) yield* seen("feed-saturated", step(mixed)(best))
-  const halfStep = step(mixed, whole(options, "half", full.half), settleSeconds)(best / 2)
+  if (options.isProfiled) yield* seen("feed-saturated", step(target.mix)(best))
+  const halfStep = step(target.mix, whole(options, "half", full.half), settleSeconds)(best / 2)
   const half = yield* options.isProfiled ? seen("feed-half", halfStep) : halfStep
   const writes = yield* steps(ratesOf(options, "write-rates", writeRates), step(writesOnly))
-  return { accounts, half, lateral, mixed: mixedSteps, pulled, warmUp, writes } satisfies FeedResult
+  return { accounts, half, lateral, mix: target.mix, mixed: mixedSteps, pulled, warmUp, writes } satisfies FeedResult
 })
 
 /** Measures only the CPU time of a request, without the baseline and the goals. */
 const measureAtRate = Effect.fnUntraced(function*(options: BenchOptions) {
   const rate = whole(options, "rate", 0)
-  const { bed, cluster, target } = yield* prepare(options, false)
-  const plan = { ...target, rate, mix: mixed, warmSeconds: 0 }
+  const { bed, cluster, target } = yield* prepare(options, { withBaseline: false, isRealistic: isRealistic(options, "plain") })
+  const plan = { ...target, rate, warmSeconds: 0 }
   yield* BenchCluster.say("warming up")
   yield* runLoad({ ...plan, seconds: whole(options, "warm", fixedWarm), seed: options.seed + 1 })
   const cost = measureCost(bed, { ...plan, seed: options.seed })
@@ -158,10 +178,11 @@ const measureAtRate = Effect.fnUntraced(function*(options: BenchOptions) {
 
 export const feed: Bench = {
   name: "feed",
-  about: "60 % home, 30 % user timeline, 10 % posts over HTTP, compared with the lateral join",
+  about: "home and user timelines, posts and likes over HTTP, compared with the lateral join",
   options: {
     accounts: `accounts (${full.accounts} × scale)`,
     rate: "only measure the CPU time of a request, at this many requests/s",
+    content: "realistic, or plain: only text, and no likes (realistic; plain with --rate)",
     limits: "on or off: rate limits (off)",
     rates: `requests/s to try, in order (${mixedRates.join(",")})`,
     "write-rates": `posts/s to try, in order (${writeRates.join(",")})`,

@@ -7,7 +7,7 @@ import type { Kind } from "../load/Plan.ts"
 import type { FeedResult } from "./Feed.ts"
 import { keepsUp, type Step } from "./Steps.ts"
 
-const kinds = ["home", "user", "post"] as const satisfies ReadonlyArray<Kind>
+const kinds = ["home", "user", "post", "like"] as const satisfies ReadonlyArray<Kind>
 
 const homeGoal = 2_000
 const p99Goal = 50
@@ -20,7 +20,8 @@ const badOf = (step: Step): number => kinds.reduce((sum, kind) => sum + step.res
 
 const coldOf = ({ cold }: Step): ReadonlyArray<number> => [cold.windows, cold.renderings, cold.followers]
 
-const homePerSecond = (step: Step): number => step.result.goodPerSecond * 0.6
+const homePerSecond = ({ result }: Step): number =>
+  result.goodPerSecond * result.kinds.home.good / kinds.reduce((sum, kind) => sum + result.kinds[kind].good, 0)
 
 const mixedTable = (title: string, steps: ReadonlyArray<Step>): Table => ({
   title,
@@ -34,6 +35,8 @@ const mixedTable = (title: string, steps: ReadonlyArray<Step>): Table => ({
     "user p99",
     "post p50",
     "post p99",
+    "like p50",
+    "like p99",
     "failed",
     "unsent",
     "cold/s: windows",
@@ -116,10 +119,12 @@ export const feedReport = (result: FeedResult): Report => {
   const saturated = result.mixed.some((step) => !keepsUp(step))
   const faults = [...result.mixed, result.half, ...result.writes].flatMap((step) => step.result.faults)
   const about = `${format(result.accounts)} accounts, ${result.pulled} authors past the threshold`
+  const sent = kinds.filter((kind) => (result.mix[kind] ?? 0) > 0)
+  const mix = sent.map((kind) => `${Math.round(100 * result.mix[kind]!)} % ${kind}`).join(", ")
   return {
     tables: [
       mixedTable("Warming up, not part of the goals", [result.warmUp]),
-      mixedTable(`60 % home, 30 % user timeline, 10 % posts; ${about}; times in ms`, result.mixed),
+      mixedTable(`${mix}; ${about}; times in ms`, result.mixed),
       ...(saturated ? [] : [{ title: "The last rate did not saturate the server", columns: [], rows: [] }]),
       mixedTable("At half of saturation", [result.half]),
       writeTable(result.writes),
@@ -129,7 +134,7 @@ export const feedReport = (result: FeedResult): Report => {
         : [{ title: "Wrong answers", columns: ["what"], rows: faults.map((fault) => [fault]) }])
     ],
     charts: [
-      latencyChart("mixed", "60 % home, 30 % user timeline, 10 % posts", result.mixed, kinds),
+      latencyChart("mixed", mix, result.mixed, sent),
       latencyChart("writes", "Posts only", result.writes, ["post"])
     ],
     goals: goalsOf(result),

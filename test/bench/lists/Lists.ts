@@ -77,7 +77,7 @@ const report = (steps: ReadonlyArray<Step>, lists: number, members: number): Rep
 })
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
-  const { bed, cluster, target } = yield* prepare(options, false)
+  const { bed, cluster, target } = yield* prepare(options, { withBaseline: false })
   const count = Math.min(target.people.length, whole(options, "lists", full.lists))
   const members = Math.min(target.people.length, whole(options, "members", membersMax))
   yield* say(`making ${count} lists of ${members} people`)

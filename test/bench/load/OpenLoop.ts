@@ -7,13 +7,11 @@ import * as Seeded from "@rookery/testkit/Seeded"
 import * as Histogram from "../harness/Histogram.ts"
 import * as HttpConnection from "./HttpConnection.ts"
 import { type Kind, type KindResult, kinds, type LoadPlan, type LoadResult } from "./Plan.ts"
-import { faultOf, makeRequests } from "./Requests.ts"
+import { faultOf, makeRequests, type Request } from "./Requests.ts"
 
-interface Due {
-  readonly kind: Kind
+interface Due extends Request {
   /** Planned time of sending, in milliseconds of `performance.now()`. */
   readonly at: number
-  readonly bytes: Buffer
 }
 
 /** Maximum length of the queue, in seconds of the planned rate. Further requests count as unsent. */
@@ -61,7 +59,7 @@ const makeRun = (plan: LoadPlan): Run => {
     start,
     measureFrom,
     end: measureFrom + plan.seconds * 1000,
-    tallies: { home: newTally(), user: newTally(), post: newTally(), list: newTally() },
+    tallies: { home: newTally(), user: newTally(), post: newTally(), list: newTally(), like: newTally() },
     statuses: {},
     faults: new Set(),
     idle: Array.from({ length: plan.connections }, () => HttpConnection.open(plan.port)),
@@ -84,7 +82,10 @@ const recordAnswer = (run: Run, due: Due, answer: HttpConnection.HttpAnswer | un
   const now = performance.now()
   const status = answer?.status ?? 0
   const isGood = status >= 200 && status < 300
-  if (isGood) look(run, due.kind, answer!.body)
+  if (isGood) {
+    look(run, due.kind, answer!.body)
+    due.onAnswer?.(answer!.body)
+  }
   if (isGood && now >= run.measureFrom && now < run.end) run.goodInTime++
   if (due.at < run.measureFrom) return
   run.statuses[status] = (run.statuses[status] ?? 0) + 1

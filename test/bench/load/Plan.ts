@@ -1,7 +1,7 @@
 /** Plan and result of the load generator. Both are plain data, since it runs in a separate process. */
 import type { Summary } from "../harness/Histogram.ts"
 
-export const kinds = ["home", "user", "post", "list"] as const
+export const kinds = ["home", "user", "post", "list", "like"] as const
 export type Kind = (typeof kinds)[number]
 
 export interface Person {
@@ -21,7 +21,9 @@ export interface LoadPlan {
   /** Needed only if the mix reads lists. */
   readonly lists?: ReadonlyArray<OwnedList>
   /** Share of each kind of request. The sum is 1. */
-  readonly mix: Readonly<Record<Kind, number>>
+  readonly mix: Readonly<Record<Exclude<Kind, "like">, number>> & { readonly like?: number }
+  /** Whether some of the new posts are reposts, replies and polls. */
+  readonly isRealistic?: boolean
   /** Requests per second, at random times (Poisson) that do not depend on the server. */
   readonly rate: number
   /** Only requests that are planned after this time count. */

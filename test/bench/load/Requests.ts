@@ -6,47 +6,79 @@ import type { Kind, LoadPlan } from "./Plan.ts"
 const pageLength = 20
 const textBytes = 140
 
+/** Kinds of new posts in a realistic workload. Pictures are left out: encoding one takes as long as a thousand posts. */
+const postShares = { text: 0.74, repost: 0.1, reply: 0.15, poll: 0.01 }
+/** Likes, reposts and replies go to one of this many newest posts. */
+const targetsMax = 64
+
+export interface Request {
+  readonly kind: Kind
+  readonly bytes: Buffer
+  /** Gets the body of a successful answer. */
+  readonly onAnswer?: (body: Buffer) => void
+}
+
+type Workload = Pick<LoadPlan, "isRealistic" | "lists" | "mix" | "people" | "port" | "seed">
+
+/** Returns the id of the status in a body, or of the first one in a page. Statuses begin with it. */
+export const firstIdIn = (body: Buffer): string => /"id":"(\d+)"/.exec(body.toString("latin1", 0, 40))![1]!
+
+export const homeOf = (port: number, token: string): Request => ({
+  kind: "home",
+  bytes: HttpConnection.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, `127.0.0.1:${port}`, token)
+})
+
 /** Returns a function that makes one random request after the other. All people are equally likely, and all lists. */
-export const makeRequests = (plan: LoadPlan, random: Seeded): () => { readonly kind: Kind; readonly bytes: Buffer } => {
+export const makeRequests = (plan: Workload, random: Seeded): () => Request => {
   const host = `127.0.0.1:${plan.port}`
-  let posts = 0
+  const mix = { ...plan.mix, like: plan.mix.like ?? 0 }
+  const targets: Array<string> = []
+  let [posts, answered] = [0, 0]
+
+  const page = (kind: Kind, path: string, token: string): Request => ({
+    kind,
+    bytes: HttpConnection.request("GET", `/api/v1/${path}?limit=${pageLength}`, host, token)
+  })
+  const act = (kind: Kind, action: string, token: string): Request => ({
+    kind,
+    bytes: HttpConnection.request("POST", `/api/v1/statuses/${random.pick(targets)}/${action}`, host, token, "{}")
+  })
+  const publish = (token: string, more?: object): Request => {
+    const status = `${plan.seed} ${posts++} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
+    return {
+      kind: "post",
+      bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, JSON.stringify({ status, ...more })),
+      onAnswer: (body) => targets[answered++ % targetsMax] = firstIdIn(body)
+    }
+  }
+  const post = (token: string): Request => {
+    switch (plan.isRealistic === true && targets.length > 0 ? random.weighted(postShares) : "text") {
+      case "text":
+        return publish(token)
+      case "repost":
+        return act("post", "reblog", token)
+      case "reply":
+        return publish(token, { in_reply_to_id: random.pick(targets) })
+      case "poll":
+        return publish(token, { poll: { options: ["yes", "no"], expires_in: 86_400 } })
+    }
+  }
   return () => {
-    const kind = random.weighted(plan.mix)
+    const kind = random.weighted(mix)
     const { token } = random.pick(plan.people)
     switch (kind) {
       case "home":
-        return { kind, bytes: HttpConnection.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, host, token) }
-      case "user": {
-        const { accountId } = random.pick(plan.people)
-        return {
-          kind,
-          bytes: HttpConnection.request(
-            "GET",
-            `/api/v1/accounts/${accountId}/statuses?limit=${pageLength}`,
-            host,
-            token
-          )
-        }
-      }
+        return homeOf(plan.port, token)
+      case "user":
+        return page(kind, `accounts/${random.pick(plan.people).accountId}/statuses`, token)
       case "list": {
         const list = random.pick(plan.lists!)
-        return {
-          kind,
-          bytes: HttpConnection.request(
-            "GET",
-            `/api/v1/timelines/list/${list.id}?limit=${pageLength}`,
-            host,
-            list.token
-          )
-        }
+        return page(kind, `timelines/list/${list.id}`, list.token)
       }
-      case "post": {
-        const status = `${plan.seed} ${posts++} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
-        return {
-          kind,
-          bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, JSON.stringify({ status }))
-        }
-      }
+      case "post":
+        return post(token)
+      case "like":
+        return targets.length === 0 ? post(token) : act(kind, "favourite", token)
     }
   }
 }
@@ -56,7 +88,7 @@ export const faultOf = (kind: Kind, body: Buffer): string | undefined => {
   const text = body.toString()
   try {
     const value: unknown = JSON.parse(text)
-    if (kind === "post") return isStatus(value) ? undefined : `post: not a status: ${text.slice(0, 200)}`
+    if (kind === "post" || kind === "like") return isStatus(value) ? undefined : `${kind}: not a status: ${text.slice(0, 200)}`
     if (!Array.isArray(value) || !value.every(isStatus)) return `${kind}: not a page: ${text.slice(0, 200)}`
     if (value.length !== pageLength) return `${kind}: ${value.length} statuses instead of ${pageLength}`
     const ids = value.map((status) => BigInt(status.id))

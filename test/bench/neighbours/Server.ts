@@ -2,6 +2,7 @@
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as MemberProcess from "@rookery/cluster/local/MemberProcess"
 import { Effect } from "effect"
+import { execFileSync } from "node:child_process"
 import { appendFileSync } from "node:fs"
 import { join, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -42,6 +43,14 @@ export interface Server {
 export const otherCheckout = ({ more }: BenchOptions): string | undefined =>
   more.has("checkout") ? resolve(more.get("checkout")!) : undefined
 
+/** Returns the V8 flags with which a checkout starts its programs. A program that it starts prints them and ends. */
+const v8FlagsOf = (checkout: string): ReadonlyArray<string> => {
+  const print = "if (process.env.ROOKERY_V8_FLAGS) { console.log(process.env.ROOKERY_V8_FLAGS); process.exit() }"
+  const env = { PATH: process.env["PATH"], NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(print)}` }
+  return execFileSync(process.execPath, [join(checkout, "scripts/bootstrap.mjs"), "rookery"], { env, encoding: "utf8" })
+    .trim().split(" ")
+}
+
 /** Starts the program of `checkout` with these settings. It stops when the scope closes. */
 export const launch = (
   { dataDir, port, postgresUrl }: { readonly postgresUrl: string; readonly dataDir: string; readonly port: number },
@@ -53,6 +62,7 @@ export const launch = (
     name: "server",
     program: join(checkout, "cluster/src/singleProcess.ts"),
     args: [],
+    v8Flags: checkout === own ? undefined : v8FlagsOf(checkout),
     env: {
       ...settings,
       DATABASE_URL: postgresUrl,

@@ -64,7 +64,7 @@ const run = Effect.fnUntraced(function*(options: BenchOptions) {
   const collector = yield* startCollector("bench")
   const traces = { OTEL_EXPORTER_OTLP_ENDPOINT: collector.url, OTEL_EXPORTER_OTLP_HEADERS: "authorization=bench" }
   const more = new Map([["accounts", String(Math.round(full.accounts * options.scale))]])
-  const { cluster, target } = yield* prepare({ ...options, more }, false, traces)
+  const { cluster, target } = yield* prepare({ ...options, more }, { withBaseline: false, runnerEnv: traces })
   const runners = cluster.members().filter(({ kind }) => kind === "runner")
   yield* Effect.forEach(cluster.members().filter(({ kind }) => kind === "front"), ({ stop }) => stop)
   const variants = yield* Effect.all(

@@ -1,0 +1,101 @@
+/** Makes the tables and charts of `clients`. Each figure is the median of a checkout's runs. */
+import type { Goal, Report } from "../harness/Bench.ts"
+import type { Chart } from "../harness/Svg.ts"
+import { format, type Table } from "../harness/Table.ts"
+import type { Phase, Run } from "./Run.ts"
+
+/** The runs of one checkout. */
+export interface Runs {
+  readonly name: string
+  readonly runs: ReadonlyArray<Run>
+}
+
+/** Throughput may be this much below that of fewer connections, since runs vary as much. */
+const noise = 0.1
+
+const median = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number => {
+  const sorted = items.map(of).sort((a, b) => a - b)
+  return (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2
+}
+
+/** Returns the same step of all runs, for each number of connections. */
+const stepsOf = ({ runs }: Runs): Array<Array<Phase>> => runs[0]!.reads.map((_, i) => runs.map((run) => run.reads[i]!))
+
+const queriesOf = ({ operations }: Phase): number => Object.values(operations).reduce((sum, count) => sum + count, 0)
+
+const phaseTable = (all: Runs): Table => {
+  const row = (name: string, phases: ReadonlyArray<Phase>) => [
+    name,
+    phases[0]!.connections,
+    median(phases, (phase) => phase.perSecond),
+    median(phases, (phase) => phase.latency.p50),
+    median(phases, (phase) => phase.latency.p99),
+    median(phases, (phase) => phase.micros["server"]!),
+    median(phases, (phase) => phase.micros["postgres"]!),
+    median(phases, (phase) => 100 * queriesOf(phase)),
+    median(phases, (phase) => Math.round(phase.residentBytes / 1e6))
+  ]
+  return {
+    title: `${all.name}: times in ms, CPU time of a request in µs`,
+    columns: ["", "connections", "requests/s", "p50", "p99", "server", "Postgres", "queries in 100 requests", "MB"],
+    rows: [
+      row("first reads", all.runs.map((run) => run.firstReads)),
+      ...stepsOf(all).map((phases) => row("reads", phases)),
+      row("posts", all.runs.map((run) => run.posts))
+    ]
+  }
+}
+
+const idleTable = (all: ReadonlyArray<Runs>): Table => ({
+  title: "A post on an idle server, in ms",
+  columns: ["", "acknowledged", "readable by a follower"],
+  rows: all.map(({ name, runs }) => [
+    name,
+    median(runs, (run) => run.idle.acknowledged),
+    median(runs, (run) => run.idle.readable)
+  ])
+})
+
+const pointsOf = (runs: Runs, of: (phase: Phase) => number) =>
+  stepsOf(runs).map((phases) => [phases[0]!.connections, median(phases, of)] as const)
+
+const chartsOf = (all: ReadonlyArray<Runs>): Array<Chart> => {
+  const x = { label: "connections", isLog: true }
+  return [{
+    name: "throughput",
+    title: "Home timeline reads",
+    x,
+    y: { label: "reads/s" },
+    series: all.map((runs) => ({ label: runs.name, points: pointsOf(runs, (phase) => phase.perSecond) }))
+  }, {
+    name: "latency",
+    title: "Latency of home timeline reads",
+    x,
+    y: { label: "ms", isLog: true },
+    series: all.flatMap((runs) =>
+      (["p50", "p99"] as const).map((at) => ({
+        label: `${runs.name}, ${at}`,
+        points: pointsOf(runs, (phase) => phase.latency[at])
+      }))
+    )
+  }]
+}
+
+const neverFalls = (runs: Runs): Goal => {
+  const rates = pointsOf(runs, (phase) => phase.perSecond).map(([, rate]) => rate)
+  const fall = Math.max(...rates.map((rate, i) => 1 - rate / Math.max(...rates.slice(0, i + 1))))
+  return {
+    what: "largest fall of throughput as connections are added",
+    goal: `≤ ${100 * noise} %`,
+    measured: `${format(100 * fall)} %`,
+    isMet: fall <= noise
+  }
+}
+
+/** `all` begins with this checkout. */
+export const clientsReport = (all: ReadonlyArray<Runs>): Report => ({
+  tables: [...all.map(phaseTable), idleTable(all)],
+  charts: chartsOf(all),
+  goals: [neverFalls(all[0]!)],
+  data: all
+})
