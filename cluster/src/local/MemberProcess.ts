@@ -71,7 +71,11 @@ interface Launched extends MemberProcess {
 }
 
 const launch = (command: Command): Launched => {
-  const { args, file } = underParent(process.execPath, [...command.v8Flags ?? v8Flags, command.program, ...command.args])
+  const { args, file } = underParent(process.execPath, [
+    ...command.v8Flags ?? v8Flags,
+    command.program,
+    ...command.args
+  ])
   const child = spawn(file, args, {
     env: definedOf({ ...process.env, ...command.env }),
     stdio: ["ignore", "pipe", "pipe", "ipc"],

@@ -74,7 +74,9 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
     const [operationsBefore, cpuBefore] = [yield* operations, yield* processCpu(watched)]
     const load = ClosedLoop.run({ ...loop, port })
     const file = `${name.replaceAll(" ", "-")}-${loop.connections}`
-    const result = yield* options.isProfiled ? Probing.profiled([server.pid], probeFolder, file, options.out, load) : load
+    const result = yield* options.isProfiled
+      ? Probing.profiled([server.pid], probeFolder, file, options.out, load)
+      : load
     const micros = microsOf(cpuBefore, yield* processCpu(watched), result.answers)
     const { latency: { p50, p99 }, perSecond } = result
     yield* say(`${name}, ${loop.connections} at once: ${format(perSecond)}/s, ${format(p50)} ms, p99 ${format(p99)} ms`)
@@ -83,7 +85,10 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
       connections: loop.connections,
       micros,
       operations: Object.fromEntries(
-        Array.from(yield* operations, ([one, count]) => [one, (count - (operationsBefore.get(one) ?? 0)) / result.answers])
+        Array.from(
+          yield* operations,
+          ([one, count]) => [one, (count - (operationsBefore.get(one) ?? 0)) / result.answers]
+        )
       ),
       residentBytes: yield* memoryOf(server.pid)
     } satisfies Phase

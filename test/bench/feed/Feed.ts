@@ -145,7 +145,9 @@ export interface FeedResult {
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const { accounts, bed, cluster, lateral, pulled, target } = yield* prepare(options, {
- withBaseline: true, isRealistic: isRealistic(options, "realistic") })
+    withBaseline: true,
+    isRealistic: isRealistic(options, "realistic")
+  })
   let { seed } = options
   // Each step has another seed. With the same requests in the same order, everything would already be cached.
   const step = (mix: LoadPlan["mix"], seconds = options.seconds, warmSeconds?: number) => (rate: number) =>
@@ -166,7 +168,10 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
 /** Measures only the CPU time of a request, without the baseline and the goals. */
 const measureAtRate = Effect.fnUntraced(function*(options: BenchOptions) {
   const rate = whole(options, "rate", 0)
-  const { bed, cluster, target } = yield* prepare(options, { withBaseline: false, isRealistic: isRealistic(options, "plain") })
+  const { bed, cluster, target } = yield* prepare(options, {
+    withBaseline: false,
+    isRealistic: isRealistic(options, "plain")
+  })
   const plan = { ...target, rate, warmSeconds: 0 }
   yield* BenchCluster.say("warming up")
   yield* runLoad({ ...plan, seconds: whole(options, "warm", fixedWarm), seed: options.seed + 1 })

@@ -4,7 +4,7 @@
  */
 import { bools, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import type { ImportPost } from "@rookery/store/graph/BulkImport"
-import { type FollowGraph, followerCounts } from "@rookery/testkit/GraphGenerator"
+import { followerCounts, type FollowGraph } from "@rookery/testkit/GraphGenerator"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -38,7 +38,11 @@ const reversed = (graph: FollowGraph): FollowGraph => {
   return { accounts: graph.accounts, starts, followees }
 }
 
-const neighbourOf = ({ followees, starts }: FollowGraph, account: number, random: Seeded.Seeded): number | undefined => {
+const neighbourOf = (
+  { followees, starts }: FollowGraph,
+  account: number,
+  random: Seeded.Seeded
+): number | undefined => {
   const count = starts[account + 1]! - starts[account]!
   return count === 0 ? undefined : followees[starts[account]! + random.int(count)]
 }

@@ -29,7 +29,9 @@ export interface ClosedResult {
 const sampleEvery = 256
 
 /** Fails on the first answer that is not what its request asked for. */
-export const run = ({ connections, next, port, seconds, warmSeconds }: ClosedPlan): Effect.Effect<ClosedResult, Error> =>
+export const run = (
+  { connections, next, port, seconds, warmSeconds }: ClosedPlan
+): Effect.Effect<ClosedResult, Error> =>
   Effect.suspend(() => {
     const latency = Histogram.make()
     const from = performance.now() + warmSeconds * 1_000

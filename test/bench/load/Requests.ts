@@ -88,7 +88,9 @@ export const faultOf = (kind: Kind, body: Buffer): string | undefined => {
   const text = body.toString()
   try {
     const value: unknown = JSON.parse(text)
-    if (kind === "post" || kind === "like") return isStatus(value) ? undefined : `${kind}: not a status: ${text.slice(0, 200)}`
+    if (kind === "post" || kind === "like") {
+      return isStatus(value) ? undefined : `${kind}: not a status: ${text.slice(0, 200)}`
+    }
     if (!Array.isArray(value) || !value.every(isStatus)) return `${kind}: not a page: ${text.slice(0, 200)}`
     if (value.length !== pageLength) return `${kind}: ${value.length} statuses instead of ${pageLength}`
     const ids = value.map((status) => BigInt(status.id))

@@ -46,11 +46,6 @@ const rowsMax = 256
 /** Follower sets in one query, and parallel queries. With two queries, a large set does not delay all others. */
 const setsMax = 16
 const queriesMax = 2
-/**
- * How long the first request of a query waits for others, in milliseconds. Nobody notices, since the post is
- * acknowledged by then.
- */
-const waitMillis = 4
 
 /** Memory for the objects around a set, in bytes. */
 const objectBytes = 600
@@ -74,7 +69,7 @@ export const make = (bytesMax: number) =>
         const byAuthor = new Map(found.map((set) => [set.author, set]))
         return accounts.map((account) => byAuthor.get(account))
       })
-    const sets = yield* Batcher.make({ batchMax: setsMax, inFlightMax: queriesMax, waitMillis, send: loadSets })
+    const sets = yield* Batcher.make({ batchMax: setsMax, inFlightMax: queriesMax, send: loadSets })
     let generation = 0
 
     const put = (author: AccountId, cached: CachedFollowers): void =>

@@ -17,9 +17,6 @@ import * as AuthorState from "./AuthorState.ts"
 /** Maximum posts in one transaction. */
 const groupMax = 256
 
-/** How long the first post of a group waits for others, in milliseconds. */
-const waitMillis = 4
-
 /** How often a commit is retried with a reloaded row, after another owner has written. */
 const staleMax = 5
 
@@ -114,7 +111,7 @@ export const make = (claimMillis: number, hooks: PublishHooks) =>
         return results
       })
 
-    const group = yield* Batcher.make({ batchMax: groupMax, waitMillis, send: write })
+    const group = yield* Batcher.make({ batchMax: groupMax, send: write })
 
     const commit: Publishing["commit"] = (state, requestKey, draft) => {
       const attempt = Effect.suspend(() =>

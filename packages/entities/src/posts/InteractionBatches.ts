@@ -17,9 +17,6 @@ import type { Replication } from "../Replication.ts"
 /** Maximum changes in one transaction. */
 const batchMax = 512
 
-/** How long the first change of a batch waits for others, in milliseconds. */
-const waitMillis = 2
-
 export interface Committed<R> {
   readonly result: R
   /** The post with its new counts. Undefined if it does not exist any more. */
@@ -47,7 +44,7 @@ const makeBatches = <A extends { readonly postId: PostId }, R, E>(
         yield* Invalidations.postsChanged(bus, ids)
         return changes.map(({ postId }, i) => ({ result: results[i]!, post: byId.get(postId) }))
       })
-    return yield* Batcher.makeKeyed({ batchMax, waitMillis, send })
+    return yield* Batcher.makeKeyed({ batchMax, send })
   })
 
 export interface InteractionBatches {

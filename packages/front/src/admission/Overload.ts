@@ -31,7 +31,7 @@ export interface Overload {
 
 /**
  * Time between two measurements in milliseconds. A timer that is late was delayed by the same work as the requests that
- * arrived meanwhile. Requests that wait for their batch (RequestBatcher.ts) do not delay it.
+ * arrived meanwhile.
  */
 const measureMillis = 20
 /** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */

@@ -7,7 +7,6 @@ import * as ActiveRequests from "../admission/ActiveRequests.ts"
 import * as ClientQueues from "../admission/ClientQueues.ts"
 import type { Overload } from "../admission/Overload.ts"
 import type { Peer, Peers } from "../admission/Peers.ts"
-import * as RequestBatcher from "../admission/RequestBatcher.ts"
 import * as RestartedReads from "../admission/RestartedReads.ts"
 import * as Throttle from "../admission/Throttle.ts"
 import type { Identity } from "../features/auth/Identity.ts"
@@ -98,7 +97,6 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const log = Failures.makeLog(run)
   /** Queued reads do not count as load. Otherwise one client could make the front refuse others. */
   const running = (): number => active.slotsUsed() - ClientQueues.waiting()
-  const startInBatch = RequestBatcher.make(() => RequestBatcher.intervalMillis(running()))
 
   /** Runs the route's handler. `body` is undefined if there is none, or if it contains files. */
   const answer = (
@@ -219,17 +217,15 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       if (isFirst) metrics.record(route.pattern, status, performance.now() - entry.since)
     }
     entry.onTimeout = () => end(Exit.fail(request.complete ? timedOut() : requestTooSlow))
-    const begin = (body: Buffer | undefined) =>
-      startInBatch(() => {
-        if (!active.isOpen(entry)) return
-        const attempt = (onExit: typeof end) => {
-          if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
-          const interrupt = run(RequestLog.within(request, answer(routed, entry, counted, body)), { onExit })
-          if (active.isOpen(entry)) entry.interrupt = interrupt
-        }
-        if (request.method === "GET" && isRead(route)) RestartedReads.run(entry, attempt, end)
-        else attempt(end)
-      })
+    const begin = (body: Buffer | undefined): void => {
+      const attempt = (onExit: typeof end) => {
+        if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
+        const interrupt = run(RequestLog.within(request, answer(routed, entry, counted, body)), { onExit })
+        if (active.isOpen(entry)) entry.interrupt = interrupt
+      }
+      if (request.method === "GET" && isRead(route)) RestartedReads.run(entry, attempt, end)
+      else attempt(end)
+    }
     // With files, `answer` reads the body, and takes a slot when it has arrived.
     if (hasFiles) return begin(undefined)
     const arrived = (body: Buffer | undefined) =>

@@ -1,8 +1,6 @@
 /**
- * Starts requests in batches while the front is busy. Requests that run together share messages, system calls and
- * processor caches, so each of them costs less. A request waits until enough time has passed since the last batch. On a
- * quiet front it starts at once. Network cards delay interrupts for the same reason (Mogul and Ramakrishnan,
- * Eliminating Receive Livelock, 1997).
+ * `http/RequestBatcher` for programs that were written against a release. It starts work in batches, some milliseconds
+ * apart. The front does not use it (docs/decisions/0010).
  */
 import * as Metrics from "@rookery/observe/Metrics"
 
