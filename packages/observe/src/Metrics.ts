@@ -179,7 +179,7 @@ export const httpActive = gauge(
 )
 export const httpWaiting = gauge(
   "rookery_http_requests_waiting",
-  "Active HTTP requests that wait for the start of their batch"
+  "Always 0, since requests start at once. See rookery_http_reads_queued"
 )
 export const httpQueued = gauge(
   "rookery_http_reads_queued",

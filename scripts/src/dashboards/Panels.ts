@@ -33,7 +33,7 @@ const cluster: Dashboard = {
       ["Overload: 1 saving, 2 reduced, 3 core", "short", { "highest level": "max(rookery_overload_level)" }],
       ["Requests without an answer", "short", {
         all: "sum(rookery_http_requests_active)",
-        "not started": "sum(rookery_http_requests_waiting)"
+        "not started": "sum(rookery_http_reads_queued)"
       }],
       ["Open streams", "short", { streams: "sum(rookery_streams)", people: "sum(rookery_sessions)" }],
       ["Streams closed by fronts", "ops", { "{{reason}}": rate("rookery_streams_dropped_total", "reason") }]
