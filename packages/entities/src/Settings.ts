@@ -9,8 +9,8 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
   /** Maximum entries of a window, and of an author feed cache. */
   readonly windowEntriesMax: number
   /**
-   * Entries that a window loads for its first read. A page of 20 also needs the 40 entries below it, to hide repeated
-   * reposts.
+   * Entries that a window loads for its first read. A page of 40 also needs the 40 entries below it, to hide repeated
+   * reposts, and some more for hidden posts.
    */
   readonly firstLoadEntries: number
   /** Maximum posts of one author that a window load reads. */
@@ -73,7 +73,7 @@ export const defaults: Required<Settings> = {
   engagementMaxAgeMillis: 500,
   threshold: FanoutMode.defaultThreshold,
   windowEntriesMax: Limits.windowEntriesMax,
-  firstLoadEntries: 64,
+  firstLoadEntries: 96,
   loadPostsPerAuthorMax: Limits.loadPostsPerAuthorMax,
   residentTimelinesMax: 200_000,
   awayMillis: 3_600_000,

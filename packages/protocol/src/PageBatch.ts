@@ -66,9 +66,8 @@ export const decodeRequests = (bytes: Uint8Array): Array<PageRequest> => {
 }
 
 export const encodeAnswers = (answers: ReadonlyArray<PageAnswer>): Uint8Array => {
-  const out = WordCodec.writer(answers.length * 64)
+  const out = WordCodec.writer(answers.reduce((words, { entries }) => words + 2 + entries.length * 3, 0))
   for (const answer of answers) {
-    WordCodec.reserve(out, 2 + answer.entries.length * 3)
     WordCodec.put(out, answer.status)
     WordCodec.put(out, answer.entries.length)
     for (const entry of answer.entries) {

@@ -1,6 +1,7 @@
 /**
  * Reads and writes messages of little-endian 32-bit words. Frequent messages use them, since they are fast to decode.
  */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 
 /** A growable array of words. */
 export interface WordWriter {
@@ -25,8 +26,8 @@ export const put = (out: WordWriter, word: number): void => {
 }
 
 export const putId = (out: WordWriter, id: bigint): void => {
-  put(out, Number(id & 0xffff_ffffn))
-  put(out, Number(id >> 32n))
+  put(out, Snowflake.low(id))
+  put(out, Snowflake.high(id))
 }
 
 /** Returns the bytes written so far. They share memory with the writer. */
@@ -44,4 +45,4 @@ export const words = (data: Uint8Array): Uint32Array => {
     : new Uint32Array(new Uint8Array(data).buffer)
 }
 
-export const idAt = (data: Uint32Array, at: number): bigint => (BigInt(data[at + 1]!) << 32n) | BigInt(data[at]!)
+export const idAt = (data: Uint32Array, at: number): bigint => Snowflake.fromWords(data[at + 1]!, data[at]!)

@@ -42,7 +42,7 @@ export const parse = (text: string): bigint | undefined => {
 }
 
 /**
- * A shared buffer to split ids: writes a `bigint`, reads two words. Shifts and masks would allocate another `bigint`
+ * A shared buffer to split and join ids, as a `bigint` and as two words. Shifts and masks would allocate another `bigint`
  * each time.
  */
 const written = new BigUint64Array(1)
@@ -64,4 +64,8 @@ export const low = (id: bigint): number => {
   return words[lowAt]!
 }
 
-export const fromWords = (hi: number, lo: number): bigint => (BigInt(hi) << 32n) | BigInt(lo)
+export const fromWords = (hi: number, lo: number): bigint => {
+  words[highAt] = hi
+  words[lowAt] = lo
+  return written[0]!
+}

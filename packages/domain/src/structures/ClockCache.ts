@@ -12,6 +12,8 @@ export interface ClockCache<K, V> {
    * the cache changes.
    */
   readonly find: (key: K, now: number) => number
+  /** `find` for many keys. It is faster, since the processor waits for the memory of several keys at once. */
+  readonly findAll: (keys: ReadonlyArray<K>, now: number) => Array<number>
   readonly valueAt: (slot: number) => V
   readonly untilAt: (slot: number) => number
   /** Adds or replaces a value. `until` is its expiry in milliseconds, on the same clock as `now` of `find`. */
@@ -74,12 +76,18 @@ export const make = <K, V>(
     if (slot !== -1) remove(slot)
   }
 
+  const use = (slot: number, now: number): number => {
+    if (slot === -1 || until[slot]! <= now) return -1
+    state[slot] = states.used
+    return slot
+  }
+
   return {
-    find: (key, now) => {
-      const slot = slots.get(key)
-      if (slot === -1 || until[slot]! <= now) return -1
-      state[slot] = states.used
-      return slot
+    find: (key, now) => use(slots.get(key), now),
+    findAll: (keys, now) => {
+      const found = keys.map((key) => slots.get(key))
+      for (let i = 0; i < found.length; i++) found[i] = use(found[i]!, now)
+      return found
     },
     valueAt: (slot) => values[slot]!,
     untilAt: (slot) => until[slot]!,

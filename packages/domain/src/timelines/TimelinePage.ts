@@ -3,6 +3,7 @@
  * and hashtags that they follow. Memory is only complete from the highest floor of these sources up; older entries come
  * from the database.
  */
+import * as Snowflake from "../ids/Snowflake.ts"
 import * as TimelineWindow from "./TimelineWindow.ts"
 
 /** Bounds of a page, all exclusive. A missing bound is 0n (`sinceId`, `minId`) or undefined (`maxId`). */
@@ -31,7 +32,7 @@ export interface MemoryPage {
 const wordsOf = (id: bigint): readonly [hi: number, lo: number] => [Number(id >> 32n), Number(id & 0xffff_ffffn)]
 
 const idAt = (window: TimelineWindow.TimelineWindow, rank: number): bigint =>
-  (BigInt(TimelineWindow.hiAt(window, rank)) << 32n) | BigInt(TimelineWindow.loAt(window, rank))
+  Snowflake.fromWords(TimelineWindow.hiAt(window, rank), TimelineWindow.loAt(window, rank))
 
 export const highestFloor = (sources: ReadonlyArray<TimelineWindow.TimelineWindow>): bigint => {
   let hi = 0

@@ -45,16 +45,13 @@ export const withoutRepeats = <A>(
   count: number,
   entryOf: (item: A) => TimelineEntry
 ): Array<A> => {
-  /** Index of the newest entry so far for each post. */
-  const nearest = new Map<bigint, number>()
-  const kept: Array<A> = []
-  for (let i = entries.length - 1; i >= 0; i--) {
-    const { id, repostOf } = entryOf(entries[i]!)
-    const post = repostOf ?? id
-    const older = nearest.get(post)
-    const isRepeat = repostOf !== null && older !== undefined && older - i <= repostDistance
-    if (i < count && !isRepeat) kept.push(entries[i]!)
-    nearest.set(post, i)
-  }
-  return kept.reverse()
+  const posts = entries.map((item) => {
+    const { id, repostOf } = entryOf(item)
+    return repostOf ?? id
+  })
+  // Few entries are reposts, so a search for each costs less than a map of all.
+  return entries.slice(0, count).filter((item, i) => {
+    const older = entryOf(item).repostOf === null ? -1 : posts.indexOf(posts[i]!, i + 1)
+    return older === -1 || older - i > repostDistance
+  })
 }

@@ -94,16 +94,9 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
       if (millis <= 0) entries.delete(key)
       else put(key, value, performance.now() + millis)
     }
-    /**
-     * Returns the slot of an entry that is neither expired nor stale, else -1. Entries of absent keys expire too soon
-     * to become stale.
-     */
-    const find = (key: K, now: number): number => {
-      const slot = entries.find(key, now)
-      return slot !== -1 && entries.valueAt(slot) !== undefined && revalidation.isStale(entries.untilAt(slot), now)
-        ? -1
-        : slot
-    }
+    /** Entries of absent keys expire too soon to become stale. */
+    const isStale = (slot: number, now: number): boolean =>
+      revalidation.isStale(entries.untilAt(slot), now) && entries.valueAt(slot) !== undefined
     const finishLoads = (
       batch: ReadonlyArray<PendingLoad<K, V>>,
       exit: Exit.Exit<ReadonlyMap<K, V>, StoreError>
@@ -187,9 +180,10 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
           const now = performance.now() - WithoutDatabase.graceMillis()
           const values: Array<V | undefined> = new Array(keys.length)
           let missing: Array<number> | undefined
+          const slots = entries.findAll(keys, now)
           for (let i = 0; i < keys.length; i++) {
-            const slot = find(keys[i]!, now)
-            if (slot === -1) (missing ??= []).push(i)
+            const slot = slots[i]!
+            if (slot === -1 || isStale(slot, now)) (missing ??= []).push(i)
             else values[i] = entries.valueAt(slot)
             if (values[i] !== undefined) refreshAhead?.(keys[i]!, entries.untilAt(slot), now)
           }

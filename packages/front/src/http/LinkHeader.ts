@@ -33,6 +33,8 @@ export const cursorsOf = (rows: ReadonlyArray<{ readonly cursor: bigint }>) => {
 }
 
 const withoutPaging = (query: string): string => {
+  // Most first pages.
+  if (/^limit=\d{1,3}$/.test(query)) return `${query}&`
   // Copying is faster than `delete`, which takes quadratic time with many equal fields.
   const fields = new URLSearchParams()
   for (const [name, value] of new URLSearchParams(query)) if (!dropped.includes(name)) fields.append(name, value)

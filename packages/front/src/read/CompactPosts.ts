@@ -13,14 +13,20 @@ import * as PostBytes from "./PostBytes.ts"
 class CompactPost implements StatusJson.RenderedPost {
   /** The packed post, followed by the head from `headAt` on. */
   readonly bytes: string
-  readonly headAt: number
+  /**
+   * `headAt` in the upper half, and the flags of the packed post in the lower. With these and the author, the rules need
+   * not read the string of most posts, which would be another cache miss.
+   */
+  readonly word: number
+  readonly authorNo: LocalNo
   /** The id as two signed 32-bit words. V8 stores these in the object itself. */
   readonly hi: number
   readonly lo: number
 
   constructor(id: bigint, bytes: string, headAt: number) {
     this.bytes = bytes
-    this.headAt = headAt
+    this.word = (headAt << 16) | PostBytes.flagsIn(bytes)
+    this.authorNo = PostBytes.authorNoIn(bytes)
     this.hi = Snowflake.high(id) | 0
     this.lo = Snowflake.low(id) | 0
   }
@@ -28,17 +34,17 @@ class CompactPost implements StatusJson.RenderedPost {
   get id(): PostId {
     return Snowflake.fromWords(this.hi, this.lo >>> 0) as PostId
   }
-  get authorNo(): LocalNo {
-    return PostBytes.authorNoIn(this.bytes)
+  get headAt(): number {
+    return this.word >>> 16
   }
   get visibility(): Visibility {
-    return PostBytes.visibilityIn(this.bytes)
+    return PostBytes.visibilityOf(this.word)
   }
   get repostOf(): PostId | null {
-    return PostBytes.repostOfIn(this.bytes)
+    return PostBytes.isRepost(this.word) ? PostBytes.repostOfIn(this.bytes) : null
   }
   get replyToAuthor(): AccountId | null {
-    return PostBytes.replyToAuthorIn(this.bytes)
+    return PostBytes.isReply(this.word) ? PostBytes.replyToAuthorIn(this.bytes) : null
   }
   get mentioned(): ReadonlyArray<AccountId> {
     return PostBytes.mentionedIn(this.bytes)
@@ -110,7 +116,7 @@ const joined = (packed: Buffer, head: string): string => {
 }
 
 /** Overhead of a compact post: the object and the string's header. */
-const objectBytes = 80
+const objectBytes = 88
 /** Overhead of a post that is not packed: its objects. */
 const unpackedBytes = 600
 

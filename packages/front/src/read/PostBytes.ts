@@ -42,8 +42,8 @@ const separator = 0
 
 const none: ReadonlyArray<never> = []
 
-/** Larger posts are not packed. Ordinary posts never reach this size. */
-const bytesMax = 64 * 1024
+/** Larger posts are not packed. Ordinary posts never reach this size. A length fits into 16 bits. */
+const bytesMax = 0xffff
 const scratch = Buffer.alloc(bytesMax)
 const scratchView = new DataView(scratch.buffer, scratch.byteOffset, bytesMax)
 
@@ -185,14 +185,17 @@ const wordAt = (packed: string, at: number): number =>
   packed.charCodeAt(at) | (packed.charCodeAt(at + 1) << 8) | (packed.charCodeAt(at + 2) << 16) |
   (packed.charCodeAt(at + 3) << 24)
 
-const flagsIn = (packed: string): number => packed.charCodeAt(0) | (packed.charCodeAt(1) << 8)
+export const flagsIn = (packed: string): number => packed.charCodeAt(0) | (packed.charCodeAt(1) << 8)
 
 export const authorNoIn = (packed: string): LocalNo => (wordAt(packed, authorNoAt) >>> 0) as LocalNo
-export const visibilityIn = (packed: string): Visibility => visibilities[(flagsIn(packed) >> visibilityShift) & 3]!
+export const visibilityOf = (flags: number): Visibility => visibilities[(flags >> visibilityShift) & 3]!
+export const isRepost = (flags: number): boolean => (flags & bits.repostOf) !== 0
+export const isReply = (flags: number): boolean => (flags & bits.replyToAuthor) !== 0
+export const visibilityIn = (packed: string): Visibility => visibilityOf(flagsIn(packed))
 export const isPinnedIn = (packed: string): boolean => (flagsIn(packed) & bits.pinned) !== 0
 export const hasInteractionsIn = (packed: string): boolean => (flagsIn(packed) & bits.hasInteractions) !== 0
 export const hasPartsIn = (packed: string): boolean => (flagsIn(packed) & bits.parts) !== 0
-export const isRepostIn = (packed: string): boolean => (flagsIn(packed) & bits.repostOf) !== 0
+export const isRepostIn = (packed: string): boolean => isRepost(flagsIn(packed))
 
 const idAt = (packed: string, at: number): bigint =>
   Snowflake.fromWords(wordAt(packed, at + 4), wordAt(packed, at) >>> 0)

@@ -97,18 +97,20 @@ export interface Page {
 }
 
 /**
- * Number of reads for one page that do not name the viewer. They usually come from memory and fill small gaps. In later
- * reads the database leaves out hidden posts, however many there are.
+ * Number of large refills of one page that do not name the viewer. They usually come from memory. In later ones the
+ * database leaves out hidden posts, however many there are.
  */
-const plainReadsMax = 2
+const plainRefillsMax = 1
 
 export const make = (hydration: Hydration, viewerStates: ViewerStates, relations: Rules.Relations): Reader => {
   const withQuotes = QuoteStates.addTo(viewerStates, hydration, relations)
 
   /** Steps one to three. */
-  const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, round: number) {
+  const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number) {
     const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
-    const ids = yield* skeleton(round < plainReadsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } })
+    const ids = yield* skeleton(
+      refills <= plainRefillsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } }
+    )
     const posts = yield* hydration.posts(ids)
     const shown = yield* Rules.visible(relations, viewer, posts, context, usualContexts[context], readsRepliesTo)
     return {
@@ -125,7 +127,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     Effect.map(withQuotes.of(viewer, items), (own) => Presentation.list(items, own, viewer === undefined))
 
   const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery) =>
-    Refill.untilFull({ query, read: (part, round) => readOnce(timeline, part, round), expectsSmallGaps: false })
+    Refill.untilFull({ query, read: (part, refills) => readOnce(timeline, part, refills) })
 
   const hideRepeats = <E>(timeline: Timeline<E>, items: ReadonlyArray<Hydrated>) =>
     RepeatedReposts.hide(
@@ -148,8 +150,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
 
   const readPage: Reader["readPage"] = (timeline, query) => {
     const filled = isOwnTimeline(timeline.context)
-      // Usually one or two entries are missing. They were read before, to look for repeats.
-      ? Refill.untilFull({ query, read: (part) => readWithoutRepeats(timeline, part), expectsSmallGaps: true })
+      ? Refill.untilFull({ query, read: (part) => readWithoutRepeats(timeline, part) })
       : fillVisible(timeline, query)
     return Effect.map(filled, (found) => pageOf(found, query))
   }

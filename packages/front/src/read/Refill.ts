@@ -3,9 +3,11 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { Hydrated } from "./Hydration.ts"
 
-/** Maximum number of extra reads to fill one page, and the number of ids in each. */
+/** Maximum number of large reads to fill one page, and the number of ids in each. */
 const refillsMax = 16
 const refillLimit = 100
+/** If the first read leaves at most this many gaps, a small read comes first. Every id that is read is hydrated. */
+const smallGapsMax = 8
 
 /** What one read has found. */
 export interface Part {
@@ -28,30 +30,31 @@ export interface Filled {
 
 export interface Job<E> {
   readonly query: PageQuery
-  /** `round` is 0 for the first read. */
-  readonly read: (query: PageQuery, round: number) => Effect.Effect<Part, E>
-  /** Whether the second read asks only for the missing number of entries. All other refills ask for many. */
-  readonly expectsSmallGaps: boolean
+  /** `refills` is the number of large refills, including this read. */
+  readonly read: (query: PageQuery, refills: number) => Effect.Effect<Part, E>
 }
 
 /** Reads until the page is full, the timeline ends, or the number of reads reaches its limit. */
 export const untilFull = Effect.fnUntraced(
-  function*<E>({ expectsSmallGaps, query, read }: Job<E>): Effect.fn.Return<Filled, E> {
+  function*<E>({ query, read }: Job<E>): Effect.fn.Return<Filled, E> {
     // With `minId`, a page begins at its oldest entry and grows towards newer ones.
     const isUpwards = query.minId > 0n
     let items: ReadonlyArray<Hydrated> = []
     let next = query
+    let refills = 0
     for (let round = 0;; round++) {
-      const part = yield* read(next, round)
+      const part = yield* read(next, refills)
       items = round === 0 ? part.items : isUpwards ? [...part.items, ...items] : [...items, ...part.items]
       const missing = query.limit - items.length
       if (missing <= 0) return { items: withoutSurplus(items, query), stoppedAt: undefined }
 
       const edge = isUpwards ? part.newest : part.oldest
       if (part.isLast || edge === undefined) return { items, stoppedAt: part.stoppedAt }
-      if (round >= refillsMax) return { items, stoppedAt: edge }
+      if (refills >= refillsMax) return { items, stoppedAt: edge }
 
-      const limit = expectsSmallGaps && round === 0 ? missing : refillLimit
+      const isSmall = round === 0 && missing <= smallGapsMax
+      if (!isSmall) refills++
+      const limit = isSmall ? 2 * missing + 2 : refillLimit
       next = isUpwards ? { ...query, minId: edge, limit } : { ...query, maxId: edge, limit }
     }
   }

@@ -94,24 +94,38 @@ const hasSource = ({ blocksAndMutes, readsRepliesTo, viewer }: Viewpoint, item: 
   blocksAndMutes.tags === undefined || item.author.row.id === viewer?.id || readsRepliesTo(item.author.row.id) ||
   isInFollowedTag(blocksAndMutes, item)
 
-const viewedPostOf = (viewpoint: Viewpoint, item: Hydrated): VisibilityRules.ViewedPost => {
-  const { blocksAndMutes, readsRepliesTo, viewer } = viewpoint
-  const { author: { row }, rendered } = item
-  return {
-    visibility: rendered.visibility,
-    disabled: row.disabledAt !== null,
-    limited: row.limited === true,
-    // Few decisions need the language, and a cached post must be unpacked for it.
-    get language() {
-      return rendered.post.language
-    },
-    mentioned: viewer !== undefined && isMentioned(viewer, item),
-    relationship: relationshipTo(viewpoint, row),
-    mentionsHidden: mentionsHidden(blocksAndMutes, item),
-    unwantedReply: viewer !== undefined && isUnwantedReply(viewer, item, readsRepliesTo),
-    get inFollowedTag() {
-      return isInFollowedTag(blocksAndMutes, item)
-    }
+/** A class, since an object literal would make new functions for its getters each time. */
+class ViewedPost implements VisibilityRules.ViewedPost {
+  readonly visibility: VisibilityRules.ViewedPost["visibility"]
+  readonly disabled: boolean
+  readonly limited: boolean
+  readonly mentioned: boolean
+  readonly relationship: VisibilityRules.Relationship
+  readonly mentionsHidden: boolean
+  readonly unwantedReply: boolean
+  private readonly bits: ViewerContext.Bits
+  private readonly item: Hydrated
+
+  constructor(viewpoint: Viewpoint, item: Hydrated) {
+    const { blocksAndMutes, readsRepliesTo, viewer } = viewpoint
+    const { author: { row }, rendered } = item
+    this.visibility = rendered.visibility
+    this.disabled = row.disabledAt !== null
+    this.limited = row.limited === true
+    this.mentioned = viewer !== undefined && isMentioned(viewer, item)
+    this.relationship = relationshipTo(viewpoint, row)
+    this.mentionsHidden = mentionsHidden(blocksAndMutes, item)
+    this.unwantedReply = viewer !== undefined && isUnwantedReply(viewer, item, readsRepliesTo)
+    this.bits = blocksAndMutes
+    this.item = item
+  }
+
+  /** Few decisions need the language, and a cached post must be unpacked for it. */
+  get language(): string | null {
+    return this.item.rendered.post.language
+  }
+  get inFollowedTag(): boolean {
+    return isInFollowedTag(this.bits, this.item)
   }
 }
 
@@ -133,8 +147,8 @@ export const hiddenBy = (
 ): VisibilityRules.HidingRule | undefined =>
   VisibilityRules.hiddenBy(
     context,
-    viewedPostOf(viewpoint, item),
-    item.inner === undefined ? undefined : viewedPostOf(viewpoint, item.inner)
+    new ViewedPost(viewpoint, item),
+    item.inner === undefined ? undefined : new ViewedPost(viewpoint, item.inner)
   )
 
 /** Whether this viewer may see the post in this context. Every path uses this function. */

@@ -4,6 +4,7 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
 import type { Hydrated, Hydration } from "../../src/read/Hydration.ts"
+import * as ReadAhead from "../../src/read/ReadAhead.ts"
 import * as Reader from "../../src/read/Reader.ts"
 import type { Relations } from "../../src/read/Rules.ts"
 
@@ -12,7 +13,7 @@ const idsMax = 700
 
 /** A timeline of `1n…`, in which some posts are missing. The values of `reposts` are the reposted posts. */
 const makeTimeline = (random: Seeded.Seeded) => {
-  const share = random.pick([0, 0.02, 0.3, 1])
+  const share = random.pick([0, 0.02, 0.3, 0.9, 1])
   const ids = Array.from({ length: random.int(idsMax) }, (_, n) => BigInt(n + 1))
   const repostShare = random.pick([0, 0.1, 0.9])
   const reposts = new Map(
@@ -66,7 +67,8 @@ describe("a page", () => {
         const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {} as Relations)
         const query = queryOf(random)
         const context = random.pick(["offered", "home"] as const)
-        const page = yield* reader.page(undefined, query, (part) => Effect.succeed(plain(ids, part)), context)
+        const skeleton = (part: PageQuery) => Effect.succeed(plain(ids, part))
+        const page = yield* reader.page(undefined, query, run % 2 === 0 ? skeleton : ReadAhead.of(skeleton), context)
         const visible = ids.filter((id) => there.has(id))
         const expected = plain(context === "home" ? withoutRepeats(visible, reposts) : visible, query)
         const where = `seed ${seed}, run ${run}, ${context}: ${
@@ -84,6 +86,33 @@ describe("a page", () => {
           where
         )
       }
+    }))
+
+  it.effect("with reposts and a few hidden posts takes one read of ids, and hydrates few more than it must", () =>
+    Effect.gen(function*() {
+      const ids = Array.from({ length: 500 }, (_, n) => BigInt(n + 1))
+      let [reads, hydrations] = [0, 0]
+      const itemOf = (id: bigint) =>
+        id % 13n === 0n ? undefined : hydrated(id, id % 10n === 0n ? id + 1_000n : undefined)
+      const hydration = {
+        posts: (requested: ReadonlyArray<bigint>) => {
+          hydrations += requested.length
+          return Effect.succeed(requested.map(itemOf))
+        }
+      } as unknown as Hydration
+      const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, {} as Relations)
+      const skeleton = ReadAhead.of((part) => {
+        reads++
+        return Effect.succeed(plain(ids, part))
+      })
+      const page = yield* reader.page(
+        undefined,
+        { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 },
+        skeleton,
+        "home"
+      )
+      assert.deepStrictEqual([page.items.length, reads], [20, 1])
+      assert.isBelow(hydrations, 80)
     }))
 
   it.effect("says where to continue if too many posts are hidden to fill it", () =>

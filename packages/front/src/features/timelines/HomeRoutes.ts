@@ -6,6 +6,7 @@ import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import { core, documented, personal, type Route } from "../../http/Route.ts"
+import * as ReadAhead from "../../read/ReadAhead.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import { addressOf } from "../RouteSteps.ts"
 import type { HomeCheck } from "./HomeCheck.ts"
@@ -26,7 +27,7 @@ const home = (deps: Needs) =>
     Effect.gen(function*() {
       const bounds = Input.pageBounds(yield* decodePage(request.fields))
       const page = yield* deps.reader.readPage(
-        { viewer: me, context: "home", skeleton: HomeTimeline.idsOf(deps, me) },
+        { viewer: me, context: "home", skeleton: ReadAhead.of(HomeTimeline.idsOf(deps, me)) },
         bounds
       )
       const bytes = yield* deps.reader.present(me, page.items)

@@ -1,0 +1,29 @@
+/**
+ * Reads more ids than a page needs. Most pages go on reading: to fill gaps, and to look for repeated reposts. A message
+ * to a runner costs more than hundreds of ids in it.
+ */
+import { repostDistance } from "@rookery/domain/timelines/TimelineRules"
+import { Effect } from "effect"
+import type { SkeletonRead } from "./Reader.ts"
+
+/** The entries that decide about repeats, and some for hidden posts. `firstLoadEntries` of runners allows for them. */
+export const idsAhead = repostDistance + 12
+
+/** Returns a skeleton for one request. It answers later reads from the ids of the first one, if they are enough. */
+export const of = <E>(skeleton: SkeletonRead<E>): SkeletonRead<E> => {
+  let first: { readonly ids: ReadonlyArray<bigint>; readonly sinceId: bigint; readonly isAll: boolean } | undefined
+  return (query) => {
+    const { limit, maxId, minId, shownTo, sinceId } = query
+    if (minId > 0n || shownTo !== undefined) return skeleton(query)
+    if (first === undefined) {
+      return Effect.map(skeleton({ ...query, limit: limit + idsAhead }), (ids) => {
+        first = { ids, sinceId, isAll: ids.length < limit + idsAhead }
+        return ids.slice(0, limit)
+      })
+    }
+    const from = maxId === undefined ? 0 : first.ids.indexOf(maxId) + 1
+    const isKnown = from > 0 && sinceId <= first.sinceId &&
+      (from + limit <= first.ids.length || (first.isAll && sinceId === first.sinceId))
+    return isKnown ? Effect.succeed(first.ids.slice(from, from + limit)) : skeleton(query)
+  }
+}
