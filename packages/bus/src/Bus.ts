@@ -14,6 +14,15 @@ export type Delivery =
   | { readonly _tag: "Message"; readonly subject: string; readonly data: Uint8Array }
   | { readonly _tag: "MaybeLost"; readonly reason: string }
 
+export interface SubscribeOptions {
+  readonly bufferMax?: number
+  /**
+   * Gets each delivery as it arrives, instead of the stream. So it has them all when a later `ping` ends. It must not
+   * throw.
+   */
+  readonly onDelivery?: (delivery: Delivery) => void
+}
+
 export class Bus extends Context.Service<Bus, {
   /**
    * Sends to every current subscriber of `subject`, also in this process. Never waits for subscribers. Fails if the bus
@@ -26,8 +35,8 @@ export class Bus extends Context.Service<Bus, {
    */
   readonly subscribe: (
     subject: string,
-    options?: { readonly bufferMax?: number }
+    options?: SubscribeOptions
   ) => Effect.Effect<Stream.Stream<Delivery>, BusError, Scope.Scope>
-  /** Fails while the bus is unreachable. */
+  /** Makes a round trip behind all earlier messages. Fails while the bus is unreachable. */
   readonly ping: Effect.Effect<void, BusError>
 }>()("rookery/bus/Bus") {}

@@ -20,10 +20,15 @@ export type LossReason = "reconnect" | "gap" | "full" | "broken"
 
 const received = busMessages.at("in")
 
-export const make = (bufferMax: number): Effect.Effect<Inbox, never, Scope.Scope> =>
+/** With `onDelivery`, nothing is queued. */
+export const make = (
+  bufferMax: number,
+  onDelivery?: (delivery: Delivery) => void
+): Effect.Effect<Inbox, never, Scope.Scope> =>
   Effect.gen(function*() {
     const queue = yield* Queue.unbounded<Delivery, Cause.Done>()
     yield* Effect.addFinalizer(() => Queue.end(queue))
+    const deliver = onDelivery ?? ((delivery: Delivery) => void Queue.offerUnsafe(queue, delivery))
 
     /**
      * Reports a loss. It clears the queue first, since the subscriber drops its state on `MaybeLost` and needs no
@@ -32,12 +37,12 @@ export const make = (bufferMax: number): Effect.Effect<Inbox, never, Scope.Scope
     const maybeLost = (reason: LossReason) => {
       busMaybeLost.at(reason).value++
       while (Queue.sizeUnsafe(queue) > 0) Queue.takeUnsafe(queue)
-      Queue.offerUnsafe(queue, { _tag: "MaybeLost", reason })
+      deliver({ _tag: "MaybeLost", reason })
     }
     const message = (subject: string, data: Uint8Array) => {
       received.value++
       if (Queue.sizeUnsafe(queue) >= bufferMax) maybeLost("full")
-      Queue.offerUnsafe(queue, { _tag: "Message", subject, data })
+      deliver({ _tag: "Message", subject, data })
     }
     return { message, maybeLost, deliveries: Stream.fromQueue(queue) }
   })

@@ -1,7 +1,7 @@
 /** A bus within one process. Messages are lost only if a subscriber is too slow. */
 import { busMessages } from "@rookery/observe/Metrics"
 import { Effect, Layer } from "effect"
-import { Bus } from "../Bus.ts"
+import { Bus, type SubscribeOptions } from "../Bus.ts"
 import * as Inbox from "../Inbox.ts"
 import * as Subject from "../Subject.ts"
 
@@ -16,7 +16,7 @@ export const layer: Layer.Layer<Bus> = Layer.sync(Bus, () => {
       Subject.check(subject, data),
       Effect.sync(() => {
         sent.value++
-        for (const inbox of inboxes.get(subject) ?? []) inbox.message(subject, data.slice())
+        for (const inbox of inboxes.get(subject) ?? []) inbox.message(subject, new Uint8Array(data))
       })
     )
 
@@ -32,10 +32,10 @@ export const layer: Layer.Layer<Bus> = Layer.sync(Bus, () => {
       if (members?.size === 0) inboxes.delete(subject)
     })
 
-  const subscribe = (subject: string, options?: { readonly bufferMax?: number }) =>
+  const subscribe = (subject: string, options?: SubscribeOptions) =>
     Effect.gen(function*() {
       yield* Subject.checkSubject(subject)
-      const inbox = yield* Inbox.make(options?.bufferMax ?? Inbox.bufferMaxDefault)
+      const inbox = yield* Inbox.make(options?.bufferMax ?? Inbox.bufferMaxDefault, options?.onDelivery)
       yield* Effect.acquireRelease(join(subject, inbox), () => leave(subject, inbox))
       return inbox.deliveries
     })

@@ -8,7 +8,7 @@ import { busMessages } from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import { Effect, Layer, Schedule, type Scope, Stream } from "effect"
 import { randomBytes } from "node:crypto"
-import { Bus, BusError } from "../Bus.ts"
+import { Bus, BusError, type SubscribeOptions } from "../Bus.ts"
 import * as Inbox from "../Inbox.ts"
 import * as Subject from "../Subject.ts"
 import * as Connection from "./Connection.ts"
@@ -93,10 +93,10 @@ const receiver = (subject: string, inbox: Inbox.Inbox) => {
   }
 }
 
-const makeSubscribe = (state: State, prefix: string) => (subject: string, options?: { readonly bufferMax?: number }) =>
+const makeSubscribe = (state: State, prefix: string) => (subject: string, options?: SubscribeOptions) =>
   Effect.gen(function*() {
     yield* Subject.checkSubject(subject)
-    const inbox = yield* Inbox.make(options?.bufferMax ?? Inbox.bufferMaxDefault)
+    const inbox = yield* Inbox.make(options?.bufferMax ?? Inbox.bufferMaxDefault, options?.onDelivery)
     const join = Effect.try({
       try: () => {
         const subscription = state.connection.subscribe(`${prefix}.${subject}`, { callback: receiver(subject, inbox) })

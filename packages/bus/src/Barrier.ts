@@ -1,0 +1,57 @@
+/**
+ * Lets a process wait for a round trip to the bus. After it, the bus has this process's earlier messages, and this
+ * process has all that the bus had before. So if a writer passes a barrier before it answers, and a reader before it
+ * trusts its cache, the reader has seen the writer's invalidation.
+ */
+import { Effect, Exit } from "effect"
+import type { Bus } from "./Bus.ts"
+
+/** Returns false if the bus is unreachable or slow. Callers that arrive together share a round trip. */
+export type Barrier = Effect.Effect<boolean>
+
+/** Longest wait for one round trip, in milliseconds. After a slower one, nobody waits until the bus answers again. */
+export const waitMillisMax = 250
+
+type Caller = (result: Effect.Effect<boolean>) => void
+
+const passed = Effect.succeed(true)
+const failed = Effect.succeed(false)
+
+export const make = ({ ping }: Pick<Bus["Service"], "ping">): Barrier => {
+  // A bus within one process has delivered a message when `publish` ends.
+  if (ping === Effect.void) return passed
+  /** Callers of the next round trip. One that is in flight began too early for them. */
+  let waiting: Array<Caller> = []
+  let isInFlight = false
+  let isAnswering = true
+
+  const start = (): void => {
+    const callers = waiting
+    waiting = []
+    const release = (all: Array<Caller>, result: Effect.Effect<boolean>): void => {
+      for (const resume of all.splice(0)) resume(result)
+    }
+    const timer = setTimeout(() => {
+      isAnswering = false
+      release(callers, failed)
+      release(waiting, failed)
+    }, waitMillisMax)
+    Effect.runFork(ping).addObserver((exit) => {
+      clearTimeout(timer)
+      isAnswering = Exit.isSuccess(exit)
+      isInFlight = false
+      release(callers, isAnswering ? passed : failed)
+      if (waiting.length > 0) schedule()
+    })
+  }
+  const schedule = (): void => {
+    if (isInFlight) return
+    isInFlight = true
+    setImmediate(start)
+  }
+  return Effect.callback((resume) => {
+    schedule()
+    if (isAnswering) waiting.push(resume)
+    else resume(failed)
+  })
+}
