@@ -73,8 +73,49 @@ interface Rules {
   readonly hasQuotes: boolean
 }
 
+/** The CTE `reposted`, with a trailing comma. */
+const reposted = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
+    reposted AS MATERIALIZED (
+      SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
+      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
+        AND NOT EXISTS (SELECT FROM reposts r WHERE r.account = c.author AND r.post_id = p.id)
+      ORDER BY p.id FOR SHARE OF p
+    ),`
+
+/** Adds replies and reposts to `accepted`. */
+const acceptedWithTarget = (sql: SqlClient.SqlClient, rules: Rules): Statement.Fragment => sql`
+      UNION ALL
+      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
+      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayReply)}
+        AND c.ord NOT IN (SELECT ord FROM lacking)
+      UNION ALL
+      SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
+      JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord`
+
+/** CTEs after `accepted`, with a trailing comma. */
+const countTargets = `
+    wrapping AS (
+      INSERT INTO reposts (account, post_id, wrapper) SELECT author, wrapped, id FROM accepted WHERE wrapped IS NOT NULL
+    ), counted AS (
+      INSERT INTO post_counts AS n (post_id, reposts, replies)
+      SELECT coalesce(wrapped, answered) AS target, count(wrapped), count(answered) FROM accepted
+      WHERE named IS NOT NULL GROUP BY target ORDER BY target
+      ON CONFLICT (post_id) DO UPDATE SET reposts = n.reposts + excluded.reposts, replies = n.replies + excluded.replies
+    ),`
+
+const refersToOthers = ({ draft }: PublishRow): boolean =>
+  draft.replyTo !== null || draft.repostOf !== null || (draft.mentions?.length ?? 0) > 0
+
+const isDirect = ({ draft }: PublishRow): boolean => draft.visibility === "direct"
+
+/**
+ * Postgres sets up every part of a statement each time, also those that get no rows. For a single post that takes
+ * longer than the work. So the statement has only the parts that its batch needs.
+ */
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules: Rules) => {
   const columns = columnsOf(rows)
+  const nothing = sql.literal("")
+  const hasOthers = rows.some(refersToOthers)
   return sql<PublishedRow>`
     WITH input AS MATERIALIZED (
       SELECT * FROM unnest(${columns.ids}, ${columns.authors}, ${columns.versions}, ${columns.keys},
@@ -92,22 +133,10 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
         row_number() OVER (PARTITION BY i.author, i.key ORDER BY i.ord) AS use
       FROM fence JOIN input i ON i.author = fence.account
       WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = i.author AND k.key = i.key)
-    ), ${lockMedia(sql, rows)}, reposted AS MATERIALIZED (
-      SELECT c.ord, c.author, p.id FROM candidate c ${rules.original}
-      WHERE c.repost_of IS NOT NULL AND c.use = 1 AND ${sql.literal(rules.mayRepost)}
-        AND NOT EXISTS (SELECT FROM reposts r WHERE r.account = c.author AND r.post_id = p.id)
-      ORDER BY p.id FOR SHARE OF p
-    ), accepted AS MATERIALIZED (
+    ), ${lockMedia(sql, rows)}, ${hasOthers ? reposted(sql, rules) : nothing} accepted AS MATERIALIZED (
       SELECT c.*, NULL::bigint AS answered, NULL::bigint AS answered_author, NULL::bigint AS wrapped, NULL::bigint AS thread
       FROM candidate c WHERE c.named IS NULL AND c.use = 1 AND c.ord NOT IN (SELECT ord FROM lacking)
-      UNION ALL
-      SELECT c.*, p.id, p.author, NULL, coalesce(p.conversation, p.id) FROM candidate c ${rules.parent}
-      WHERE c.reply_to IS NOT NULL AND c.use = 1 AND ${
-        sql.literal(rules.mayReply)
-      } AND c.ord NOT IN (SELECT ord FROM lacking)
-      UNION ALL
-      SELECT c.*, NULL, NULL, r.id, NULL FROM candidate c
-      JOIN (SELECT min(ord) AS ord, id FROM reposted GROUP BY author, id) r ON r.ord = c.ord
+      ${hasOthers ? acceptedWithTarget(sql, rules) : nothing}
     ), ${insertMentionsAndTags(sql, rows)}, ${attachMedia(sql, rows)} ${insertPolls(sql, rows)} ${
       rules.hasQuotes ? insertQuotes(sql) : sql``
     } posted AS (
@@ -118,20 +147,16 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
       FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id LEFT JOIN media_of m ON m.ord = accepted.ord
     ), keyed AS (
       INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
-    ), wrapping AS (
-      INSERT INTO reposts (account, post_id, wrapper) SELECT author, wrapped, id FROM accepted WHERE wrapped IS NOT NULL
-    ), counted AS (
-      INSERT INTO post_counts AS n (post_id, reposts, replies)
-      SELECT coalesce(wrapped, answered) AS target, count(wrapped), count(answered) FROM accepted
-      WHERE named IS NOT NULL GROUP BY target ORDER BY target
-      ON CONFLICT (post_id) DO UPDATE SET reposts = n.reposts + excluded.reposts, replies = n.replies + excluded.replies
-    ), bumped AS (
+    ), ${hasOthers ? sql.literal(countTargets) : nothing} bumped AS (
       UPDATE authors SET version = authors.version + 1, statuses = statuses + made.posts,
         last_status_at = CASE WHEN made.open THEN now() ELSE last_status_at END
       FROM (SELECT author, count(*) AS posts, bool_or(visibility <= 1) AS open FROM accepted GROUP BY author) made
       WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
-    ), ${insertConversations(sql)}, ${
-      insertNotifications(sql, sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}`)
+    ), ${rows.some(isDirect) ? sql`${insertConversations(sql)},` : nothing} ${
+      insertNotifications(
+        sql,
+        hasOthers ? sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}` : notifySubscribers(sql)
+      )
     }, told AS (
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
       SELECT author, ${taskKinds.Fanout}, id,
