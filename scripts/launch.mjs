@@ -10,15 +10,14 @@ import { join } from "node:path"
 
 /** V8 flags of every program. */
 const V8_FLAGS = [
-  // Size in MB of each half of the young generation (default: 16). Each collection copies the objects of running
-  // requests, so fewer collections copy less.
-  "--max-semi-space-size=64",
+  // Size in MB of each half of the young generation. A larger one takes three times its growth in memory, and is no
+  // faster (docs/decisions/0096).
+  "--max-semi-space-size=16",
   // No object starts in the old generation, since it would keep alive everything that it refers to
   // (docs/decisions/0096).
   "--no-allocation-site-pretenuring",
-  // The old generation may grow to four times its live size before a collection. V8 sometimes chose twice, and users
-  // wait during each one.
-  "--heap-growing-percent=300",
+  // The old generation may grow to twice its live size before a collection. V8's own choice goes up to four times.
+  "--heap-growing-percent=100",
   // Memory outside the heap counts towards the same limit, not towards a separate one of 64 MB (docs/decisions/0096).
   "--external-memory-accounted-in-global-limit",
   // V8 sometimes takes a loaded process for idle. It must not shrink the young generation to 1 MB then

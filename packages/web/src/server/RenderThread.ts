@@ -43,7 +43,7 @@ export const make = (workerData: ThreadData, millisMax = 30_000): RenderPage => 
   let cause: unknown
 
   const start = (): Worker => {
-    // The programs start with a large value of this flag, and V8 prefers it to `resourceLimits`. A thread reads it
+    // The programs start with a larger value of this flag, and V8 prefers it to `resourceLimits`. A thread reads it
     // once, when it starts.
     setFlagsFromString(`${semiSpaceFlag}${semiSpaceMax}`)
     const started = new Worker(new URL("./threadMain.ts", import.meta.url), {
