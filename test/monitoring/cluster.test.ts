@@ -54,11 +54,12 @@ describe("a watched cluster", () => {
           body: new URLSearchParams({ status: secretText })
         })
         const home = yield* traced("/api/v1/timelines/home")
+        // The post goes to its author's actor if the front does not know its runner yet.
         yield* awaitPath(
           post,
-          /^rookery-front: POST \/api\/v1\/statuses > message > rookery-runner: Author\.Publish > batch .*> postgresql$/m
+          /^rookery-front: POST \/api\/v1\/statuses > (message > rookery-runner: Author\.Publish|batch > rookery-runner: Publisher\.PublishAll) > batch .*> postgresql$/m
         )
-        yield* awaitPath(post, /Author\.Publish > fan-out$/m)
+        yield* awaitPath(post, /\.Publish(All)? > fan-out$/m)
         yield* awaitPath(
           home,
           /^rookery-front: GET \/api\/v1\/timelines\/home > batch .*> rookery-runner: TimelineShard\.Read.*> postgresql$/m

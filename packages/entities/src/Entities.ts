@@ -6,9 +6,12 @@ import { Effect, Layer } from "effect"
 import * as AccountRemovals from "./accounts/AccountRemovals.ts"
 import { AuthorLive } from "./author/AuthorLive.ts"
 import * as Modes from "./author/Modes.ts"
+import type { RunningAuthors } from "./author/NewPosts.ts"
+import { PublisherLive } from "./author/PublisherLive.ts"
 import * as Publishing from "./author/Publishing.ts"
 import * as BulkImports from "./graph/BulkImports.ts"
 import * as FollowedTags from "./hashtags/FollowedTags.ts"
+import * as Invalidations from "./Invalidations.ts"
 import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
 import * as OutboxSweeper from "./outbox/OutboxSweeper.ts"
 import * as PollEndings from "./polls/PollEndings.ts"
@@ -40,7 +43,7 @@ export const layer = <R = never>(
       const publishing = yield* Publishing.make(runner.settings.claimMillis, {
         onCommit: () => replication.committed(),
         onNotified: () => NotificationDelivery.wake(runner),
-        onPosted: runner.authorsPosted
+        onPosted: (posts) => Invalidations.published(runner, posts)
       })
       const interactions = yield* InteractionBatches.make(replication, () => NotificationDelivery.wake(runner))
       yield* Modes.keepFresh(runner)
@@ -61,13 +64,15 @@ export const layer = <R = never>(
         OutboxSweeper.wake(runner)
       }
       const replicationActors = yield* replication.start({ wake, publicTimelines: runner.publicTimelines })
+      const runningAuthors: RunningAuthors = new Map()
       return Layer.mergeAll(
         replicationActors,
         TimelineShardLive(runner),
         UserTimelineLive(runner),
         RelationshipsLive(runner.graph),
         RecommendationsLive({ ...runner, settings: { ...defaults, ...settings } }),
-        AuthorLive(runner, publishing),
+        AuthorLive(runner, publishing, runningAuthors),
+        PublisherLive(runner, publishing, runningAuthors),
         PostOwnerLive(runner, interactions),
         SessionLive(runner)
       )

@@ -1,22 +1,35 @@
 /** Sends cache invalidations to the fronts. A failed send is only logged, since cached copies expire by themselves. */
+import * as Barrier from "@rookery/bus/Barrier"
 import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { Post } from "@rookery/domain/posts/Post"
+import { parentsOf, type Post } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import * as BusMessages from "@rookery/protocol/BusMessages"
-import { Effect, Schema } from "effect"
+import { Effect } from "effect"
 
-const encode = Schema.encodeSync(Schema.fromJsonString(BusMessages.Invalidation))
-const encodeStreamEvent = Schema.encodeSync(Schema.fromJsonString(BusMessages.PublicTimelineEvent))
-const utf8 = new TextEncoder()
+/** The messages are plain JSON, and their types are checked already. Their schemas would take several times as long. */
+const encode = (message: BusMessages.Invalidation | BusMessages.PublicTimelineEvent): Uint8Array =>
+  Buffer.from(JSON.stringify(message))
 
 export const send = (bus: Bus["Service"], message: BusMessages.Invalidation): Effect.Effect<void> =>
-  Effect.suspend(() => bus.publish(BusMessages.invalidationSubject, utf8.encode(encode(message)))).pipe(
+  Effect.suspend(() => bus.publish(BusMessages.invalidationSubject, encode(message))).pipe(
     Effect.catch((error) => Effect.logWarning("a cache invalidation could not be sent", error))
   )
 
 export const postsChanged = (bus: Bus["Service"], ids: ReadonlyArray<PostId>): Effect.Effect<void> =>
-  send(bus, { _tag: "PostChanged", postIds: ids.map(String) })
+  send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: [] })
+
+/**
+ * Announces that the accounts `by` have changed their likes, reposts or votes of these posts. Ends when the bus has the
+ * message, so that an answer to them cannot overtake it.
+ */
+export type Interacted = (ids: ReadonlyArray<PostId>, by: ReadonlyArray<AccountId>) => Effect.Effect<void>
+
+export const makeInteracted = (bus: Bus["Service"]): Interacted => {
+  const barrier = Effect.asVoid(Barrier.make(bus))
+  return (ids, by) =>
+    Effect.andThen(send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: by.map(String) }), barrier)
+}
 
 /** Announces an edit or a deletion. `parents` are posts whose counters changed with it. */
 export const postEvent = (
@@ -25,7 +38,13 @@ export const postEvent = (
   { author, id }: NewPost,
   parents: ReadonlyArray<PostId> = []
 ): Effect.Effect<void> =>
-  send(bus, { _tag: "PostChanged", postIds: [id, ...parents].map(String), event: { kind, accountId: String(author) } })
+  send(bus, {
+    _tag: "PostChanged",
+    postIds: [id, ...parents].map(String),
+    // It may have been a repost.
+    by: parents.length === 0 ? [] : [String(author)],
+    event: { kind, accountId: String(author) }
+  })
 
 export type NewPost = Pick<Post, "id" | "author">
 
@@ -42,6 +61,7 @@ export const imported = (bus: Bus["Service"]): Effect.Effect<void> => send(bus, 
 export interface PostInvalidations {
   /** Tells the fronts that these posts changed. */
   readonly postsChanged: (ids: ReadonlyArray<PostId>) => Effect.Effect<void>
+  readonly interacted: Interacted
   /** Tells the fronts about an edit or a deletion, and that the counters of `parents` changed with it. */
   readonly postEvent: (kind: "edit" | "delete", post: NewPost, parents?: ReadonlyArray<PostId>) => Effect.Effect<void>
   /** Tells the fronts about new posts. */
@@ -52,10 +72,22 @@ export interface PostInvalidations {
 
 export const make = (bus: Bus["Service"]): PostInvalidations => ({
   postsChanged: (ids) => postsChanged(bus, ids),
+  interacted: makeInteracted(bus),
   postEvent: (kind, post, parents) => postEvent(bus, kind, post, parents),
   authorsPosted: (posts) => authorsPosted(bus, posts),
   imported: imported(bus)
 })
+
+/** Announces new posts, and that the counters of the posts that they repost or reply to have changed. */
+export const published = (to: PostInvalidations, posts: ReadonlyArray<Post>): Effect.Effect<void> => {
+  const parents = [...new Set(posts.flatMap(parentsOf))]
+  const reposters = posts.filter((post) => post.repostOf !== null).map((post) => post.author)
+  if (parents.length === 0) return to.authorsPosted(posts)
+  return Effect.andThen(
+    to.authorsPosted(posts),
+    reposters.length === 0 ? to.postsChanged(parents) : to.interacted(parents, reposters)
+  )
+}
 
 export const accountsChanged = (bus: Bus["Service"], accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
   send(bus, { _tag: "AccountChanged", accountIds: accounts.map(String) })
@@ -65,7 +97,7 @@ export const relationsChanged = (bus: Bus["Service"], accounts: ReadonlyArray<Ac
 
 /** Sends a live event to the streams of public and hashtag timelines, or of the people in a direct conversation. */
 export const sendStreamEvent = (bus: Bus["Service"], event: BusMessages.PublicTimelineEvent): Effect.Effect<void> =>
-  Effect.suspend(() => bus.publish(BusMessages.publicTimelineSubject, utf8.encode(encodeStreamEvent(event)))).pipe(
+  Effect.suspend(() => bus.publish(BusMessages.publicTimelineSubject, encode(event))).pipe(
     Effect.catch((error) => Effect.logWarning("a live event for streams could not be sent", error))
   )
 

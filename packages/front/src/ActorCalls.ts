@@ -23,6 +23,7 @@ import { trackRetries } from "@rookery/protocol/TrackRetries"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
 import { Cause, Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
+import type { PostBatches } from "./features/posts/PostBatches.ts"
 import { type ApiError, invalid, notFound, unavailable } from "./http/Errors.ts"
 import * as Failures from "./http/Failures.ts"
 
@@ -51,7 +52,7 @@ const backoff = Schedule.exponential(20).pipe(
   Schedule.jittered
 )
 
-const answerOf = (error: CallError): ApiError =>
+const answerOf = (error: CallError | Cause.TimeoutError | ApiError): ApiError =>
   error._tag === "NotFound" ? notFound() : error._tag === "Refused" ? invalid(error.reason) : unavailable()
 
 /**
@@ -76,8 +77,8 @@ const bounded =
     })
 
 /** Fails at once while Postgres is away. In the runner, the call would wait behind statements that hang. */
-const needsPostgres = <A>(call: Effect.Effect<A, ApiError>): Effect.Effect<A, ApiError> =>
-  Effect.suspend(() => {
+const needsPostgres = <A, E>(call: Effect.Effect<A, E>): Effect.Effect<A, E | ApiError> =>
+  Effect.suspend((): Effect.Effect<A, E | ApiError> => {
     if (!Outages.breakers.Postgres.isOpen()) return call
     Outages.breakers.Postgres.refuse()
     return Effect.fail(unavailable())
@@ -196,9 +197,11 @@ export interface ActorCalls {
   readonly events: (shard: number, front: string) => Stream.Stream<Uint8Array, Refusal | Unavailable>
 }
 
+/** Without `postBatches`, each post is a message of its own. */
 export const make = (
   directory: ShardDirectory,
-  limits: { readonly readMillisMax: number; readonly writeMillisMax: number }
+  limits: { readonly readMillisMax: number; readonly writeMillisMax: number },
+  postBatches: PostBatches = () => Effect.undefined
 ): Effect.Effect<ActorCalls, never, Sharding.Sharding> =>
   Effect.gen(function*() {
     const author = yield* Author.client
@@ -232,7 +235,12 @@ export const make = (
       },
       recommend: (id, request) =>
         ifActorIsUnknown(read(recommendations(shardIdOf(id)).Recommend(request)), Effect.succeed(null)),
-      publish: (id, requestKey, draft) => write(author(String(id)).Publish({ requestKey, draft })),
+      publish: (id, requestKey, draft) =>
+        Effect.matchEffect(needsPostgres(postBatches({ author: id, requestKey, draft })), {
+          onSuccess: (post) =>
+            post === undefined ? write(author(String(id)).Publish({ requestKey, draft })) : Effect.succeed(post),
+          onFailure: (error) => Effect.fail(answerOf(error))
+        }),
       edit: (id, change) => write(postOwner(String(id)).Edit(change)),
       setParts: (id, change) => write(postOwner(String(id)).SetParts(change)),
       remove: (id, by) => write(trackRetries((again) => postOwner(String(id)).Delete({ by, again }))),

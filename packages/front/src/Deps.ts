@@ -14,6 +14,7 @@ import type { Registry } from "./features/auth/Registry.ts"
 import type { Tokens } from "./features/auth/Tokens.ts"
 import type { NotificationSubjects } from "./features/notifications/NotificationSubjects.ts"
 import type { Hydration } from "./read/Hydration.ts"
+import type { Interactions } from "./read/Interactions.ts"
 import type { Reader } from "./read/Reader.ts"
 import type { RemotePosts } from "./read/RemotePosts.ts"
 import type { Skeleton } from "./read/Skeleton.ts"
@@ -37,6 +38,7 @@ export interface Deps {
   readonly hydration: Hydration
   /** Holds filters, hashtags and followees too. Released functions take it under this key, so the key stays. */
   readonly blocksAndMutes: ViewerContext
+  readonly interactions: Interactions
   readonly reader: Reader
 
   // The ports to other datacenters.

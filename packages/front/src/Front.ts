@@ -30,6 +30,7 @@ import * as SetupLink from "./features/instance/SetupLink.ts"
 import * as CardStates from "./features/links/CardStates.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
+import * as PostBatches from "./features/posts/PostBatches.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
 import * as Upload from "./http/input/Upload.ts"
@@ -41,6 +42,7 @@ import * as RequestLog from "./http/telemetry/RequestLog.ts"
 import * as RouteMetrics from "./http/telemetry/RouteMetrics.ts"
 import type { OtherDatacenters } from "./OtherDatacenters.ts"
 import * as Hydration from "./read/Hydration.ts"
+import * as Interactions from "./read/Interactions.ts"
 import * as Reader from "./read/Reader.ts"
 import * as Skeleton from "./read/Skeleton.ts"
 import * as ViewerContext from "./read/ViewerContext.ts"
@@ -62,11 +64,13 @@ const makeDeps = (
     const oauth = yield* OAuthStore
     const posts = yield* PostStore
     const directory = yield* ShardDirectory.make
-    const calls = yield* ActorCalls.make(directory, limits)
+    const calls = yield* ActorCalls.make(directory, limits, yield* PostBatches.make(directory, limits.writeMillisMax))
     const hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
     const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
+    const bus = yield* Bus
+    const interactions = yield* Interactions.make(posts, bus)
     const viewerStates = yield* CardStates.addTo(
-      yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context),
+      yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context, interactions),
       { accounts, blocksAndMutes: context, follows, hydration, settings }
     )
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
@@ -74,7 +78,7 @@ const makeDeps = (
       settings,
       overload,
       tables,
-      bus: yield* Bus,
+      bus,
       directory,
       calls,
       accounts,
@@ -84,6 +88,7 @@ const makeDeps = (
       skeleton: yield* Skeleton.make(calls),
       hydration,
       blocksAndMutes: context,
+      interactions,
       reader: Reader.make(hydration, viewerStates, { follows, blocksAndMutes: context }),
       registry,
       remotePosts,
@@ -180,7 +185,12 @@ export const serve = (
     yield* Effect.addFinalizer(() => forwarder.drain)
     // Caches come first, since streams read from them.
     yield* Invalidations.listen(deps.bus, [...features.listeners, live.listener])
-    yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, deps.hydration)
+    yield* Invalidations.revalidateWhenProcessesEnd(endedProcesses, {
+      revalidatePosts: () => {
+        deps.hydration.revalidatePosts()
+        deps.interactions.clear()
+      }
+    })
     // Streams close first. That takes seconds, and they need invalidations until then.
     yield* live.attach(server)
     yield* Effect.addFinalizer(() =>

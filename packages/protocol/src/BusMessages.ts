@@ -2,17 +2,19 @@
  * Messages between processes over the bus. Some may get lost. Then a process uses stale data until it checks its cache
  * again.
  */
-import { Effect, Option, Schema } from "effect"
+import { Effect, Option, Result, Schema } from "effect"
 import { kinds } from "./EventBatch.ts"
 import * as Tolerant from "./Tolerant.ts"
 
 /**
  * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it
- * happened to the first post, and open streams of lists must show it.
+ * happened to the first post, and open streams of lists must show it. `by` has the accounts whose likes, reposts,
+ * bookmarks or votes changed with it. Processes of older versions leave it out: then it may be anybody.
  */
 export const PostChanged = Schema.Struct({
   _tag: Schema.tag("PostChanged"),
   postIds: Schema.Array(Schema.String),
+  by: Schema.optionalKey(Schema.Array(Schema.String)),
   event: Schema.optionalKey(Schema.Struct({ kind: Schema.Literals(["edit", "delete"]), accountId: Schema.String }))
     // An event of an unknown kind is left out. The posts are stale all the same.
     .pipe(Schema.catchDecoding(() => Effect.succeedNone))
@@ -70,16 +72,19 @@ export type Invalidation = typeof Invalidation.Type
 const invalidationTags: ReadonlySet<string> = new Set(
   Invalidation.members.map(({ fields }) => fields._tag.schema.literal)
 )
-const decodeKnown = Schema.decodeUnknownEffect(Schema.fromJsonString(Invalidation))
+const decodeKnown = Schema.decodeUnknownResult(Schema.fromJsonString(Invalidation))
 const decodeTag = Schema.decodeUnknownOption(Schema.fromJsonString(Schema.Struct({ _tag: Schema.String })))
 
 /** Decodes JSON. Undefined for a kind of a later version, which is about something that this one does not cache. */
+export const parseInvalidation = (json: string): Result.Result<Invalidation | undefined, Schema.SchemaError> => {
+  const known = decodeKnown(json)
+  return Result.isFailure(known) && Option.exists(decodeTag(json), ({ _tag }) => !invalidationTags.has(_tag))
+    ? Result.succeed(undefined)
+    : known
+}
+
 export const decodeInvalidation = (json: string): Effect.Effect<Invalidation | undefined, Schema.SchemaError> =>
-  Effect.catch(
-    decodeKnown(json),
-    (error) =>
-      Option.exists(decodeTag(json), ({ _tag }) => !invalidationTags.has(_tag)) ? Effect.undefined : Effect.fail(error)
-  )
+  Effect.suspend(() => Effect.fromResult(parseInvalidation(json)))
 
 /**
  * A post was published, edited or deleted, and open streams must show it. `topics` names the public and hashtag

@@ -50,6 +50,7 @@ export const make = (
     skeleton: standIn,
     hydration: standIn,
     blocksAndMutes: standIn,
+    interactions: standIn,
     reader: standIn,
     registry: standIn,
     remotePosts: standIn,

@@ -26,9 +26,9 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   })
   const all = [
     { name: "this checkout", checkout: undefined, runs: [] as Array<Run> },
-    ...other === undefined ? [] : [{ name: basename(other), checkout: other, runs: [] }]
+    ...other === undefined ? [] : [{ name: basename(other), checkout: other, runs: [] as Array<Run> }]
   ]
-  for (let round = 0; round < whole(options, "rounds", full.rounds); round++) {
+  for (let round = 0; round < Math.max(1, whole(options, "rounds", full.rounds)); round++) {
     // The checkouts take turns in running first, so slow changes of the machine affect both.
     for (const { checkout, name, runs } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${name}`)

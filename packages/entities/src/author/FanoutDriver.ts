@@ -7,12 +7,13 @@ import * as Fanout from "@rookery/fanout/Fanout"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
 import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
 import { fanoutSeconds } from "@rookery/observe/Metrics"
+import * as Tracing from "@rookery/observe/Tracing"
 import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
 import type { CallError, NotFound } from "@rookery/protocol/Errors"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Deferred, Effect } from "effect"
+import { Deferred, Effect, Exit } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { PostInvalidations } from "../Invalidations.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
@@ -41,6 +42,9 @@ type Task = Pick<OutboxRow, "id" | "task" | "progress"> & {
   /** The result of {@link startOwnDelivery}, if the caller has started it. */
   readonly inOwnWindow?: Effect.Effect<boolean>
 }
+
+/** The `progress` of a new row. */
+export const noProgress = new Uint8Array(0)
 
 const allFollowers = (followers: FollowerSet.FollowerSet): Fanout.Recipients => (visit) =>
   FollowerSet.forEachShard(followers, visit)
@@ -90,20 +94,26 @@ const toPublicTimelines = (runner: Needs, row: Task, postId: PostId) =>
   })
 
 /**
- * Tells the fronts that the counters of the replied or reposted post changed. Only the front that took the new post
- * knows it already.
+ * Tells the fronts about the new post and the counters of its parent, if the row comes from the outbox. The runner that
+ * committed it may have died before it did so.
  */
-const invalidateParents = (runner: Needs, task: Extract<Task["task"], { readonly _tag: "Fanout" }>) => {
+const invalidate = (
+  runner: Needs,
+  { account: author }: AuthorState.AuthorState,
+  row: Task,
+  task: Extract<Task["task"], { readonly _tag: "Fanout" }>
+) => {
+  if (row.post !== undefined) return Effect.void
   const parents = parentsOf(task)
-  return parents.length === 0 ? Effect.void : runner.postsChanged(parents)
+  return Effect.andThen(
+    runner.authorsPosted([{ id: task.postId, author }]),
+    task.repostOf !== null
+      ? runner.interacted(parents, [author])
+      : parents.length > 0
+      ? runner.postsChanged(parents)
+      : Effect.void
+  )
 }
-
-/**
- * Tells the fronts about the new post, if the row comes from the outbox. The runner that committed it may have died
- * before it did so.
- */
-const invalidateAuthor = (runner: Needs, { account: author }: AuthorState.AuthorState, row: Task, id: PostId) =>
-  row.post === undefined ? runner.authorsPosted([{ id, author }]) : Effect.void
 
 /**
  * Starts to deliver a post, or a change of one, to the author's own home timeline. This timeline gets all their posts,
@@ -153,11 +163,18 @@ const ensureInOwnWindow = (runner: Needs, state: AuthorState.AuthorState, row: T
     (isThere) => isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId)
   )
 
-/** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
-const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
-  Effect.all(effects.map(Effect.exit), { concurrency: "unbounded" }).pipe(
-    Effect.flatMap((exits) => Effect.all(exits, { discard: true }))
-  )
+/**
+ * Runs the effects one after the other, also after one has failed, and then fails with the first error. Most end
+ * without waiting, so a fiber for each would cost more than it saves.
+ */
+const runAll = Effect.fnUntraced(function*(effects: ReadonlyArray<Effect.Effect<void, DriveError>>) {
+  let failed: Exit.Exit<void, DriveError> | undefined
+  for (const effect of effects) {
+    const exit = yield* Effect.exit(effect)
+    if (Exit.isFailure(exit)) failed ??= exit
+  }
+  if (failed !== undefined) yield* failed
+})
 
 /** Delivers a new post to everybody who gets it. */
 const deliverPost = (
@@ -199,10 +216,7 @@ const perform = (
   const author = state.account
   switch (row.task._tag) {
     case "Fanout":
-      return invalidateAuthor(runner, state, row, row.task.postId).pipe(
-        Effect.andThen(invalidateParents(runner, row.task)),
-        Effect.andThen(deliverPost(runner, state, row, row.task))
-      )
+      return Effect.andThen(invalidate(runner, state, row, row.task), deliverPost(runner, state, row, row.task))
     case "Removed":
       return Effect.andThen(
         runner.postEvent("delete", { id: row.task.postId, author }, parentsOf(row.task)),
@@ -260,3 +274,17 @@ export const drive = (
       }))
     )
   })
+
+/** Processes a row in the background. */
+export const driveLater = (
+  runner: Needs,
+  state: AuthorState.AuthorState,
+  authors: AuthorStore["Service"],
+  row: Task
+): void =>
+  runner.runFork(
+    Effect.catch(
+      drive(runner, state, authors, row).pipe(Tracing.span("fan-out")),
+      (error) => Effect.logDebug("a fan-out failed; the outbox will retry it", error)
+    )
+  )

@@ -113,21 +113,22 @@ export const make = (claimMillis: number, hooks: PublishHooks) =>
 
     const group = yield* Batcher.make({ batchMax: groupMax, send: write })
 
-    const commit: Publishing["commit"] = (state, requestKey, draft) => {
-      const attempt = Effect.suspend(() =>
-        group.request({ state, generation: state.source.generation(), requestKey, draft })
-      )
-      const reload = Effect.sync(() => {
-        state.row = undefined
+    const attempt = (submission: Omit<Submission, "generation">, retries: number): ReturnType<Publishing["commit"]> => {
+      const { state } = submission
+      return Effect.matchEffect(group.request({ ...submission, generation: state.source.generation() }), {
+        onSuccess: (result) => {
+          if (result._tag !== "Stale") return judge(result)
+          state.row = undefined
+          return retries > 0 ? attempt(submission, retries - 1) : judge(result)
+        },
+        onFailure: (error) => {
+          // Nobody knows whether the commit happened. So the version is unknown too.
+          state.row = undefined
+          return Effect.fail(new Unavailable({ reason: String(error) }))
+        }
       })
-      return attempt.pipe(
-        // After an error, nobody knows whether the commit happened. So the version is unknown too.
-        Effect.tapError(() => reload),
-        Effect.tap((result) => (result._tag === "Stale" ? reload : Effect.void)),
-        Effect.repeat({ while: (result) => result._tag === "Stale", times: staleMax }),
-        Effect.mapError((error) => (error instanceof NotFound ? error : new Unavailable({ reason: String(error) }))),
-        Effect.flatMap(judge)
-      )
     }
+    const commit: Publishing["commit"] = (state, requestKey, draft) =>
+      Effect.suspend(() => attempt({ state, requestKey, draft }, staleMax))
     return { commit } satisfies Publishing
   })

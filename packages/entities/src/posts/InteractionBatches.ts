@@ -4,7 +4,7 @@
  * of others.
  */
 import { Bus } from "@rookery/bus/Bus"
-import type { PostId } from "@rookery/domain/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { PollStore, type Vote, type VoteResult } from "@rookery/store/polls/PollStore"
@@ -27,12 +27,12 @@ export interface Committed<R> {
 type Committer = number | undefined
 
 /** `write` commits the changes, and returns one result for each, in order. Each datacenter has its own batches. */
-const makeBatches = <A extends { readonly postId: PostId }, R, E>(
+const makeBatches = <A extends { readonly postId: PostId; readonly account: AccountId }, R, E>(
   write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, E>
 ) =>
   Effect.gen(function*() {
     const posts = yield* PostStore
-    const bus = yield* Bus
+    const interacted = Invalidations.makeInteracted(yield* Bus)
     const send = (
       committer: Committer,
       changes: ReadonlyArray<A>
@@ -40,8 +40,8 @@ const makeBatches = <A extends { readonly postId: PostId }, R, E>(
       Effect.gen(function*() {
         const results = yield* write(committer, changes)
         const ids = [...new Set(changes.map(({ postId }) => postId))]
+        yield* interacted(ids, [...new Set(changes.map(({ account }) => account))])
         const byId = new Map((yield* posts.byIds(ids)).map((post) => [post.id, post]))
-        yield* Invalidations.postsChanged(bus, ids)
         return changes.map(({ postId }, i) => ({ result: results[i]!, post: byId.get(postId) }))
       })
     return yield* Batcher.makeKeyed({ batchMax, send })

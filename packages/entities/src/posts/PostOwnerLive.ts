@@ -23,7 +23,12 @@ import * as OutboxSweeper from "../outbox/OutboxSweeper.ts"
 import type { Runtime } from "../Runtime.ts"
 import type { InteractionBatches } from "./InteractionBatches.ts"
 
-type Needs = Runtime & ActorClients & NotificationDelivery.NotificationSignal & Pick<OutboxClaims, "outboxDue">
+type Needs =
+  & Runtime
+  & ActorClients
+  & NotificationDelivery.NotificationSignal
+  & Pick<OutboxClaims, "outboxDue">
+  & Pick<Invalidations.PostInvalidations, "interacted">
 
 const staleMax = 5
 
@@ -106,10 +111,11 @@ export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =
         kind === "edit" ? [id] : [id, ...parentsOf(post)]
 
       const afterWrite = (kind: "edit" | "delete", written: { readonly post: Post; readonly outboxId: bigint }) =>
-        Invalidations.postsChanged(bus, changedBy(kind, written.post)).pipe(
-          Effect.andThen(Invalidations.sendPostEvent(bus, kind, written.post)),
-          Effect.andThen(driveLater(written.post.author, written.outboxId))
-        )
+        runner.interacted(changedBy(kind, written.post), written.post.repostOf === null ? [] : [written.post.author])
+          .pipe(
+            Effect.andThen(Invalidations.sendPostEvent(bus, kind, written.post)),
+            Effect.andThen(driveLater(written.post.author, written.outboxId))
+          )
 
       const isSame = (post: Post, change: EditChange): boolean =>
         post.text === change.text && post.spoiler === change.spoiler && post.sensitive === change.sensitive &&

@@ -43,6 +43,7 @@ const makeRunner = (lost: () => number) => {
     now: () => 0,
     readPost: () => Effect.succeed(undefined),
     postsChanged: (ids: ReadonlyArray<bigint>) => Effect.sync(() => void invalidated.push(...ids)),
+    interacted: (ids: ReadonlyArray<bigint>) => Effect.sync(() => void invalidated.push(...ids)),
     postEvent: (_: string, post: NewPost, parents: ReadonlyArray<bigint> = []) =>
       Effect.sync(() => void invalidated.push(post.id, ...parents)),
     authorsPosted: (posts: ReadonlyArray<NewPost>) => Effect.sync(() => void posted.push(...posts)),

@@ -2,10 +2,10 @@
  * Sends and receives invalidations. What a write invalidates, and what a message drops, is in the `…Changes.ts` file of
  * each feature.
  */
-import type { Bus } from "@rookery/bus/Bus"
+import type { Bus, Delivery } from "@rookery/bus/Bus"
 import * as Logs from "@rookery/observe/Logs"
-import { decodeInvalidation, type Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
-import { Effect, Schedule, type Scope, Stream } from "effect"
+import { type Invalidation, invalidationSubject, parseInvalidation } from "@rookery/protocol/BusMessages"
+import { Effect, Result, Schedule, type Scope, Stream } from "effect"
 import type { Hydration } from "../read/Hydration.ts"
 
 /** What a feature does for each kind of message that concerns it. */
@@ -25,34 +25,41 @@ const apply = (to: Listeners, message: Invalidation): void => {
   for (const listener of to) listener[message._tag]?.(message as never)
 }
 
-const receive = (to: Listeners, data: Uint8Array) =>
-  Effect.matchEffect(decodeInvalidation(text.decode(data)), {
-    onSuccess: (message) => message === undefined ? Effect.void : Effect.sync(() => apply(to, message)),
-    onFailure: (error) => Effect.logWarning(Logs.names.busMessageBroken, error)
-  })
-
 const clear = (to: Listeners): void => {
   for (const listener of to) listener.clear()
 }
 
-const dropAll = (to: Listeners, reason: string) =>
-  Effect.sync(() => clear(to)).pipe(
-    Effect.andThen(Effect.logWarning(Logs.names.busLost)),
-    Effect.annotateLogs({ reason })
-  )
+/** Applies a delivery at once. Returns the line to log, if there is one. */
+const receive = (to: Listeners, delivery: Delivery): Effect.Effect<void> | undefined => {
+  const dropAll = (reason: string) => {
+    clear(to)
+    return Effect.annotateLogs(Effect.logWarning(Logs.names.busLost), { reason })
+  }
+  if (delivery._tag !== "Message") return dropAll(delivery.reason)
+  const parsed = parseInvalidation(text.decode(delivery.data))
+  if (Result.isFailure(parsed)) return Effect.logWarning(Logs.names.busMessageBroken, parsed.failure)
+  try {
+    if (parsed.success !== undefined) apply(to, parsed.success)
+    return undefined
+  } catch (error) {
+    return dropAll(`a message could not be applied: ${String(error)}`)
+  }
+}
 
 /**
  * Subscribes, and applies messages until the subscription breaks. Clears the caches first, since it may have missed
- * earlier messages.
+ * earlier messages. Messages are applied as they arrive, so that a `Barrier` covers them.
  */
 const listenOnce = (bus: Bus["Service"], to: Listeners) =>
   Effect.scoped(Effect.gen(function*() {
-    const deliveries = yield* bus.subscribe(invalidationSubject)
+    const run = Effect.runForkWith(yield* Effect.context<never>())
+    const onDelivery = (delivery: Delivery): void => {
+      const line = receive(to, delivery)
+      if (line !== undefined) run(line)
+    }
+    const deliveries = yield* bus.subscribe(invalidationSubject, { onDelivery })
     clear(to)
-    yield* Stream.runForEach(
-      deliveries,
-      (delivery) => delivery._tag === "Message" ? receive(to, delivery.data) : dropAll(to, delivery.reason)
-    )
+    yield* Stream.runForEach(deliveries, (delivery) => Effect.sync(() => onDelivery(delivery)))
   }))
 
 /**

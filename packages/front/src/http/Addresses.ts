@@ -14,3 +14,11 @@ export interface Addresses {
   /** Returns the custom emoji as they are now, by shortcode. Entities list the URLs of those that they use. */
   readonly customEmoji?: () => ReadonlyMap<string, CustomEmoji>
 }
+
+let known = { url: "", host: "" }
+
+/** Returns the host of the server's own URL, with its port. Every post needs it, so the last result is kept. */
+export const hostOf = (publicUrl: string): string => {
+  if (known.url !== publicUrl) known = { url: publicUrl, host: new URL(publicUrl).host }
+  return known.host
+}

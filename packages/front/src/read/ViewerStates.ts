@@ -1,7 +1,7 @@
 /**
  * Loads what viewers did with posts: likes, reposts, bookmarks, mutes and votes. Adds which of their filters match, and
- * the apps that sent their own posts. One query serves many viewers. Posts without any interactions need no query.
- * While Postgres is away, pages lack these states.
+ * the apps that sent their own posts. Most pages find their states in a cache (Interactions.ts). For the others, one
+ * query serves many viewers. While Postgres is away, pages lack these states.
  */
 import * as Filters from "@rookery/domain/filters/Filters"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
@@ -17,6 +17,7 @@ import * as PostFilters from "../features/filters/PostFilters.ts"
 import * as PollVotes from "../features/polls/PollVotes.ts"
 import * as PostApps from "../features/posts/PostApps.ts"
 import type { Hydrated } from "./Hydration.ts"
+import * as Interactions from "./Interactions.ts"
 import * as ViewerContext from "./ViewerContext.ts"
 import { emptyState, type ViewerState, type ViewerStateByPost } from "./ViewerState.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
@@ -39,13 +40,15 @@ const lookupsMax = 50
 
 const none: ViewerStateByPost = new Map()
 
+/** Without `interactions`, every post that has any needs a query. */
 export const make = (
   { oauth, polls, posts }: {
     readonly oauth: OAuthStore["Service"]
     readonly polls: PollStore["Service"]
     readonly posts: PostStore["Service"]
   },
-  viewerContext: Pick<ViewerContext.ViewerContext, "of">
+  viewerContext: Pick<ViewerContext.ViewerContext, "of">,
+  interactions?: Pick<Interactions.Interactions, "of">
 ): Effect.Effect<ViewerStates, never, Scope.Scope> =>
   Effect.gen(function*() {
     const pollVotes = yield* PollVotes.make(polls)
@@ -59,25 +62,43 @@ export const make = (
       },
       send: (parts) => load(posts, parts)
     })
+    const query = (viewer: AccountId, postIds: ReadonlyArray<PostId>): Effect.Effect<ViewerStateByPost, StoreError> => {
+      if (postIds.length === 0) return Effect.succeed(none)
+      if (postIds.length <= postsMax) return lookups.request({ viewer, postIds })
+      const parts = chunks(postIds, postsMax).map((part) => lookups.request({ viewer, postIds: part }))
+      return Effect.map(Effect.all(parts, { concurrency: 4 }), (found) => new Map(found.flatMap((own) => [...own])))
+    }
+    const statesOf = (viewer: Account, bits: ViewerContext.Bits, items: ReadonlyArray<Hydrated>) => {
+      if (WithoutDatabase.isActive()) return Effect.succeed(none)
+      const mutes = ViewerContext.mutesAnyConversation(bits, viewer)
+      const postIds = mutes ? idsOf(items) : withCounts(items)
+      // The answer to a like has one post. Loading all interactions again for it would cost more than its own query.
+      const isCached = interactions !== undefined && !mutes && items.length > 1 && postIds.length > 0
+      return Effect.flatMap(isCached ? interactions.of(viewer.id) : Effect.undefined, (known) => {
+        const found = known === undefined
+          ? query(viewer.id, postIds)
+          : Effect.map(
+            query(viewer.id, postIds.filter((id) => id < known.floor)),
+            (older) => addKnown(known, idsOf(items), older)
+          )
+        return items.some(PollVotes.hasPoll)
+          ? Effect.flatMap(found, (states) => pollVotes.addTo(states, viewer, items, mayHaveVoted(known)))
+          : found
+      })
+    }
     const of: ViewerStates["of"] = (viewer, items) => {
       if (viewer === undefined) return Effect.succeed(none)
-      const interactions = Effect.flatMap(viewerContext.of(viewer, () => [viewer.no]), (bits) => {
-        const postIds = ViewerContext.mutesAnyConversation(bits, viewer) ? idsOf(items) : withCounts(items)
-        const complete = (states: ViewerStateByPost) => addFiltered(viewer, bits, items, addPins(viewer, items, states))
-        if (postIds.length === 0 || WithoutDatabase.isActive()) return Effect.succeed(complete(none))
-        if (postIds.length <= postsMax) return Effect.map(lookups.request({ viewer: viewer.id, postIds }), complete)
-        const parts = chunks(postIds, postsMax).map((part) => lookups.request({ viewer: viewer.id, postIds: part }))
-        return Effect.map(
-          Effect.all(parts, { concurrency: 4 }),
-          (found) => complete(new Map(found.flatMap((own) => [...own])))
-        )
-      })
-      const voted = items.some(PollVotes.hasPoll)
-        ? Effect.flatMap(interactions, (found) => WithoutDatabase.orElse(pollVotes.addTo(found, viewer, items), found))
-        : interactions
+      const own = Effect.flatMap(
+        viewerContext.of(viewer, () => [viewer.no]),
+        (bits) =>
+          Effect.map(
+            statesOf(viewer, bits, items),
+            (states) => addFiltered(viewer, bits, items, addPins(viewer, items, states))
+          )
+      )
       return items.some((item) => PostApps.showsApp(viewer, item))
-        ? Effect.flatMap(voted, (found) => WithoutDatabase.orElse(postApps.addTo(found, viewer, items), found))
-        : voted
+        ? Effect.flatMap(own, (found) => WithoutDatabase.orElse(postApps.addTo(found, viewer, items), found))
+        : own
     }
     return { of }
   })
@@ -97,6 +118,32 @@ const withCounts = (items: ReadonlyArray<Hydrated>): Array<PostId> => {
   }
   return ids
 }
+
+const { actions } = Interactions
+
+/** Adds the states of those posts that `known` covers. */
+const addKnown = (
+  known: Interactions.Known,
+  postIds: ReadonlyArray<PostId>,
+  states: ViewerStateByPost
+): ViewerStateByPost => {
+  let all: Map<bigint, ViewerState> | undefined
+  for (const id of postIds) {
+    const sum = id < known.floor ? 0 : Interactions.actionsWith(known, id)
+    if (sum === 0) continue
+    all ??= new Map(states)
+    all.set(id, {
+      ...emptyState,
+      liked: (sum & actions.liked) !== 0,
+      reposted: (sum & actions.reposted) !== 0,
+      bookmarked: (sum & actions.bookmarked) !== 0
+    })
+  }
+  return all ?? states
+}
+
+const mayHaveVoted = (known: Interactions.Known | undefined) => (post: PostId): boolean =>
+  known === undefined || known.lacksVotes || (Interactions.actionsWith(known, post) & actions.voted) !== 0
 
 /** Adds `pinned` for the author's own posts. The post itself contains it. */
 const addPins = (viewer: Account, items: ReadonlyArray<Hydrated>, states: ViewerStateByPost): ViewerStateByPost => {

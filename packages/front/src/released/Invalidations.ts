@@ -32,7 +32,7 @@ export interface InvalidationTargets extends Pick<Deps, "blocksAndMutes" | "hydr
 /** @public */
 export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Effect<void, never, Scope.Scope> =>
   Invalidations.listen(bus, [
-    PostChanges.listener(to),
+    PostChanges.listener({ hydration: to.hydration }),
     AccountChanges.listener(to),
     AuthChanges.listener(to),
     RelationChanges.listener(to),

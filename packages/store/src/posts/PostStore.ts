@@ -88,6 +88,16 @@ export interface PostEdit {
 }
 
 /** What a viewer did with a post. */
+/** Each list has post ids in ascending order, as 8 big-endian bytes each. Null if it is empty. */
+export interface RecentInteractionsRow {
+  readonly viewer: AccountId
+  readonly liked: Uint8Array | null
+  readonly reposted: Uint8Array | null
+  readonly bookmarked: Uint8Array | null
+  /** Includes polls whose votes were reset. If it is full, it has any of the polls, not the newest. */
+  readonly voted: Uint8Array | null
+}
+
 export interface ViewerStateRow {
   readonly viewer: AccountId
   readonly postId: PostId
@@ -157,6 +167,11 @@ export class PostStore extends Context.Service<PostStore, {
   readonly viewerStates: (
     pairs: ReadonlyArray<{ readonly viewer: AccountId; readonly postId: PostId }>
   ) => Effect.Effect<ReadonlyArray<ViewerStateRow>, StoreError>
+  /** Returns the newest posts that each viewer did something with, at most `limit` for each kind of action. */
+  readonly recentInteractions: (
+    viewers: ReadonlyArray<AccountId>,
+    limit: number
+  ) => Effect.Effect<ReadonlyArray<RecentInteractionsRow>, StoreError>
   readonly history: (id: PostId) => Effect.Effect<ReadonlyArray<PostEdit>, StoreError>
   /** Returns the ids of the posts above, from the oldest to the direct parent. At most `limit`. */
   readonly ancestors: (id: PostId, limit: number) => Effect.Effect<ReadonlyArray<PostId>, StoreError>

@@ -13,6 +13,7 @@ import * as PostChanges from "./PostChanges.ts"
 import { publish } from "./PostPublish.ts"
 import { postsOf } from "./PostRows.ts"
 import { type InteractingAccount, NoMedia, type PostStore, type ViewerStateRow } from "./PostStore.ts"
+import * as RecentInteractions from "./RecentInteractions.ts"
 import type { ShownTo } from "./ShownTo.ts"
 import { onlyVisible } from "./ShownToSql.ts"
 
@@ -147,6 +148,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): PostStore["Service"] 
         )
       ),
     viewerStates,
+    recentInteractions: (viewers, limit) =>
+      operation("PostStore.recentInteractions", RecentInteractions.read(sql, viewers, limit)),
     history: (id) => operation("PostStore.history", history(sql, id)),
     ancestors: (id, limit) => operation("PostStore.ancestors", ancestors(id, limit)),
     descendants: (id, limit, to) => operation("PostStore.descendants", descendants(id, limit, to)),

@@ -3,7 +3,7 @@ import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { stillKeyOf } from "@rookery/domain/media/Media"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { Addresses } from "../../http/Addresses.ts"
+import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as Emoji from "../community/Emoji.ts"
 import { urlOf } from "../media/MediaJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
@@ -53,7 +53,7 @@ const blank = (row: AccountRow): AccountRow => ({
 /** The existing accounts that a profile's texts mention. These mentions become links. */
 const namesOf = ({ named }: AccountRow, publicUrl: string): TextHtml.Names => ({
   publicUrl,
-  host: new URL(publicUrl).host,
+  host: hostOf(publicUrl),
   people: new Map(named.map((username) => [username.toLowerCase(), username]))
 })
 

@@ -10,8 +10,8 @@ import { optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PopularPosts from "../posts/PopularPosts.ts"
+import * as PostChanges from "../posts/PostChanges.ts"
 import { targetOf, viewerOf } from "../RouteSteps.ts"
-import * as PollChanges from "./PollChanges.ts"
 
 type Needs = Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader">
 
@@ -42,7 +42,7 @@ const vote = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
         return yield* Effect.fail(invalid("Validation failed: The chosen vote option does not exist"))
       }
       const post = yield* deps.calls.vote(before.rendered.id, me.id, choicesSum(choices))
-      PollChanges.voted(deps, post.id)
+      PostChanges.interacted(deps, me, post.id)
       return yield* answer(deps, me, yield* deps.hydration.fromPost(post, before))
     }))
 

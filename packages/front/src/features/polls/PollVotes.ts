@@ -1,4 +1,5 @@
 /** Adds what viewers voted to their states. One query serves many viewers. Pages without polls need none. */
+import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Poll from "@rookery/domain/polls/Poll"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { PollStore, Vote } from "@rookery/store/polls/PollStore"
@@ -9,10 +10,12 @@ import { emptyState, type ViewerStateByPost } from "../../read/ViewerState.ts"
 import type { Account } from "../auth/Identity.ts"
 
 export interface PollVotes {
+  /** Looks up only the polls for which `mayHaveVoted` is true. Default: all. */
   readonly addTo: (
     states: ViewerStateByPost,
     viewer: Account,
-    items: ReadonlyArray<Hydrated>
+    items: ReadonlyArray<Hydrated>,
+    mayHaveVoted?: (post: PostId) => boolean
   ) => Effect.Effect<ViewerStateByPost, StoreError>
 }
 
@@ -52,8 +55,10 @@ export const make = (store: Pick<PollStore["Service"], "votes">): Effect.Effect<
           ? Effect.succeed(undefined)
           : lookups.request({ account: viewer.id, postId: rendered.id })
       return {
-        addTo: (states, viewer, items) => {
-          const polls = items.map((item) => item.inner ?? item).filter(({ rendered }) => rendered.poll !== undefined)
+        addTo: (states, viewer, items, mayHaveVoted = () => true) => {
+          const polls = items.map((item) => item.inner ?? item).filter(({ author, rendered }) =>
+            rendered.poll !== undefined && (author.row.id === viewer.id || mayHaveVoted(rendered.id))
+          )
           if (polls.length === 0) return Effect.succeed(states)
           return Effect.map(
             Effect.forEach(polls, (item) => choicesOf(viewer, item), { concurrency: "unbounded" }),

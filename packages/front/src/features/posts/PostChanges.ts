@@ -13,13 +13,17 @@ import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 
-type Needs = Pick<Deps, "hydration">
+/** Programs of earlier releases have no `interactions`. */
+type Needs = Pick<Deps, "hydration"> & Partial<Pick<Deps, "interactions">>
 
 /** A reply, repost or quote also changes the counters of the post that it refers to. */
-const dropAround = ({ hydration }: Needs, post: Post): void => {
+const dropAround = ({ hydration, interactions }: Needs, post: Post): void => {
   hydration.dropPost(post.id)
   if (post.replyTo !== null) hydration.dropPost(post.replyTo)
-  if (post.repostOf !== null) hydration.dropPost(post.repostOf)
+  if (post.repostOf !== null) {
+    hydration.dropPost(post.repostOf)
+    interactions?.drop(post.author)
+  }
   const quoted = Quotes.quotedBy(post)
   if (quoted !== null) hydration.dropPost(quoted)
 }
@@ -41,28 +45,39 @@ export const removed = (deps: Needs, post: Post): void => {
   deps.hydration.dropAccountNo(post.authorNo)
 }
 
-/** A like was set or taken back. */
-export const liked = (deps: Needs, id: PostId): void => deps.hydration.dropPost(id)
+/** A like was set or taken back, or a vote was cast. */
+export const interacted = (deps: Needs, me: Account, id: PostId): void => {
+  deps.hydration.dropPost(id)
+  deps.interactions?.drop(me.id)
+}
 
 /** `repost` is undefined if it was gone already. The cache may not know that yet. */
 export const repostUndone = (deps: Needs, me: Account, original: PostId, repost: PostId | undefined): void => {
   if (repost !== undefined) deps.hydration.dropPost(repost)
-  deps.hydration.dropPost(original)
+  interacted(deps, me, original)
   deps.hydration.dropAccountNo(me.no)
 }
 
 /** A bookmark or pin was set or taken back. The cached rendering says whether the post has any interactions. */
-export const saved = (deps: Pick<Deps, "bus" | "hydration">, id: PostId): Effect.Effect<void> =>
-  Effect.suspend(() => {
-    deps.hydration.dropPost(id)
-    return Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)] })
+export const saved = (deps: Needs & Pick<Deps, "bus">, me: Account, id: PostId): Effect.Effect<void> =>
+  Effect.gen(function*() {
+    interacted(deps, me, id)
+    yield* Invalidations.announce(deps, { _tag: "PostChanged", postIds: [String(id)], by: [String(me.id)] })
+    if (deps.interactions !== undefined) yield* deps.interactions.barrier
   })
 
 /** A conversation was muted or unmuted. The viewer context says whether a person mutes any. */
 export const conversationMuted = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me: Account): Effect.Effect<void> =>
   RelationChanges.viewerContext(deps, me)
 
-export const listener = ({ hydration }: Needs): Invalidations.Listener => ({
-  PostChanged: ({ postIds }) => postIds.forEach((id) => hydration.dropPost(BigInt(id))),
-  clear: () => hydration.clear()
+export const listener = ({ hydration, interactions }: Needs): Invalidations.Listener => ({
+  PostChanged: ({ by, postIds }) => {
+    for (const id of postIds) hydration.dropPost(BigInt(id))
+    if (by === undefined) interactions?.clear()
+    else for (const account of by) interactions?.drop(BigInt(account))
+  },
+  clear: () => {
+    hydration.clear()
+    interactions?.clear()
+  }
 })

@@ -30,7 +30,7 @@ const bookmark = (deps: Needs) =>
     Effect.gen(function*() {
       const target = yield* targetOf(deps, request)
       const { id } = target.rendered
-      if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* PostChanges.saved(deps, id)
+      if (yield* deps.savedPosts.setBookmark(me.id, id, true)) yield* PostChanges.saved(deps, me, id)
       return yield* changedAnswer(deps, me, target)
     }))
 
@@ -38,7 +38,7 @@ const unbookmark = (deps: Needs) =>
   personal("POST", "/api/v1/statuses/:id/unbookmark", "write:bookmarks", (request, me) =>
     Effect.gen(function*() {
       const target = yield* undoTargetOf(deps, request, me, "bookmarked")
-      if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* PostChanges.saved(deps, target.id)
+      if (yield* deps.savedPosts.setBookmark(me.id, target.id, false)) yield* PostChanges.saved(deps, me, target.id)
       return yield* undoneAnswer(deps, me, target)
     }))
 
@@ -66,7 +66,7 @@ const setPin = (deps: Needs, wanted: boolean) =>
             invalid(`Validation failed: You have already pinned the maximum number of posts (${Limits.pinsMax})`)
           )
         }
-        yield* PostChanges.saved(deps, target.id)
+        yield* PostChanges.saved(deps, me, target.id)
         return yield* changedAnswer(deps, me, before)
       })
   )

@@ -30,7 +30,7 @@ const decodeReblog = Input.decoder(Schema.Struct({
 const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean) =>
   Effect.gen(function*() {
     const post = yield* deps.calls.setLike(before.rendered.id, me.id, liked)
-    PostChanges.liked(deps, post.id)
+    PostChanges.interacted(deps, me, post.id)
     return yield* statusAnswer(
       deps,
       me,
@@ -52,7 +52,7 @@ const unfavourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
       const target = yield* undoTargetOf(deps, request, me, "liked", popularPosts.targetOf(request, me))
       if (target.item !== undefined) return yield* setLike(deps, me, target.item, false)
       yield* deps.calls.setLike(target.id, me.id, false)
-      PostChanges.liked(deps, target.id)
+      PostChanges.interacted(deps, me, target.id)
       return yield* undoneAnswer(deps, me, target)
     }))
 

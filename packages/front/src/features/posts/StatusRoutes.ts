@@ -6,6 +6,7 @@ import type { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore
 import { Effect, Schema } from "effect"
 import { createHash, randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
@@ -69,7 +70,7 @@ const create = (deps: Needs) =>
       const parentId = Input.idOf(input.in_reply_to_id)
       const parent = parentId === undefined ? undefined : yield* deps.reader.one(me, parentId)
       const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
-      const mentions = TextTokens.namesOf(text.text, new URL(deps.settings.publicUrl).host)
+      const mentions = TextTokens.namesOf(text.text, hostOf(deps.settings.publicUrl))
       yield* QuoteInput.checkMentions(quoting, mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal

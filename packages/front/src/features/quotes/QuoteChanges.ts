@@ -10,5 +10,5 @@ export const revoked = (deps: Pick<Deps, "bus" | "hydration">, quoted: PostId, q
   Effect.suspend(() => {
     const ids = [quoted, quoting]
     for (const id of ids) deps.hydration.dropPost(id)
-    return Invalidations.announce(deps, { _tag: "PostChanged", postIds: ids.map(String) })
+    return Invalidations.announce(deps, { _tag: "PostChanged", postIds: ids.map(String), by: [] })
   })

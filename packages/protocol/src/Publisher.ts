@@ -1,0 +1,33 @@
+/**
+ * Messages of the Publisher actor, which takes the new posts of many authors at once (docs/decisions/0192). Each shard
+ * has one, with the entity id of its TimelineShard, and any of them serves all shards of its runner.
+ */
+import { AccountId } from "@rookery/domain/ids/Ids"
+import { Post, PostDraft } from "@rookery/domain/posts/Post"
+import { Schema } from "effect"
+import { ClusterSchema, Entity } from "effect/cluster"
+import { Rpc } from "effect/rpc"
+import { RequestKey } from "./Author.ts"
+import { NotFound, Refused, Unavailable } from "./Errors.ts"
+
+/** Most posts in one message. */
+export const postsMax = 64
+
+export const NewPost = Schema.Struct({ author: AccountId, requestKey: RequestKey, draft: PostDraft })
+export type NewPost = typeof NewPost.Type
+
+/** The post, or what `Author.Publish` would fail with. Null if the runner does not have the author's shard. */
+export const Outcome = Schema.NullOr(Schema.Union([NotFound, Refused, Unavailable, Post]))
+export type Outcome = typeof Outcome.Type
+
+/** Does what `Author.Publish` does, for each post. The outcomes are in the order of the posts. */
+export const PublishAll = Rpc.make("PublishAll", {
+  payload: { posts: Schema.Array(NewPost).check(Schema.isMaxLength(postsMax)) },
+  success: Schema.Array(Outcome)
+})
+
+/** Returns the shards that the runner has now. */
+export const Shards = Rpc.make("Shards", { success: Schema.Array(Schema.Int) })
+
+export const Publisher = Entity.make("Publisher", [PublishAll, Shards])
+  .annotate(ClusterSchema.ClientTracingEnabled, false)

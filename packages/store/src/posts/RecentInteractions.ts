@@ -1,0 +1,21 @@
+/** Reads which of the newest posts people have liked, reposted, bookmarked and voted in. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { int8s } from "../db/Statement.ts"
+import type { RecentInteractionsRow } from "./PostStore.ts"
+
+/** `order` is empty for votes, whose index has none. */
+const postsIn = (table: string, limit: number, order = "ORDER BY post_id DESC"): string => `(
+  SELECT string_agg(int8send(post_id), '' ORDER BY post_id)
+  FROM (SELECT post_id FROM ${table} WHERE account = i.viewer ${order} LIMIT ${limit}) newest)`
+
+export const read = (
+  sql: SqlClient.SqlClient,
+  viewers: ReadonlyArray<AccountId>,
+  limit: number
+): Effect.Effect<ReadonlyArray<RecentInteractionsRow>, SqlError.SqlError> => sql<RecentInteractionsRow>`
+    SELECT i.viewer, ${sql.literal(postsIn("likes", limit))} AS liked,
+      ${sql.literal(postsIn("reposts", limit))} AS reposted, ${sql.literal(postsIn("bookmarks", limit))} AS bookmarked,
+      ${sql.literal(postsIn("poll_votes", limit, ""))} AS voted
+    FROM unnest(${int8s(viewers)}) AS i (viewer)`
