@@ -194,7 +194,7 @@ export interface ActorCalls {
   readonly connect: (account: AccountId, accountNo: LocalNo, front: string) => Effect.Effect<void, ApiError>
   readonly disconnect: (account: AccountId, accountNo: LocalNo, front: string) => Effect.Effect<void, ApiError>
   /** Live events of a shard. There is no timeout: the stream runs until the shard moves to another runner. */
-  readonly events: (shard: number, front: string) => Stream.Stream<Uint8Array, Refusal | Unavailable>
+  readonly events: (shard: number, front: string, sharedBy?: string) => Stream.Stream<Uint8Array, Refusal | Unavailable>
 }
 
 /** Without `postBatches`, each post is a message of its own. */
@@ -263,6 +263,7 @@ export const make = (
       online: (shard, people) => read(timelineShard(directory.timelineShardId(shard)).Online({ people })),
       connect: (id, accountNo, front) => read(session(String(id)).Connect({ accountNo, front })),
       disconnect: (id, accountNo, front) => read(session(String(id)).Disconnect({ accountNo, front })),
-      events: (shard, front) => timelineShard(directory.timelineShardId(shard)).Events({ front })
+      events: (shard, front, sharedBy) =>
+        timelineShard(directory.timelineShardId(shard)).Events(sharedBy === undefined ? { front } : { front, sharedBy })
     }
   })

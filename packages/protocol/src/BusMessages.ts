@@ -123,9 +123,13 @@ const ClosedStream = Schema.Struct({
 })
 export type ClosedStream = typeof ClosedStream.Type
 
+/** Most events in `sent`. A closed stream then takes 900 bytes at most, and a message may have 64 kB. */
+export const closedStreamEventsMax = 20
+export const closedStreamsPerMessage = 64
+
 /**
- * A front that stops sends `closed`. A front that continues such streams sends the people's numbers in `resumed`, so
- * that no other does it again.
+ * A front that stops sends `closed`, and runners send it for a front that died. A front that continues such streams
+ * sends the people's numbers in `resumed`, so that no other does it again.
  */
 export const StreamMoves = Schema.fromJsonString(
   Schema.Struct({ closed: Schema.Array(ClosedStream), resumed: Schema.Array(Schema.Int) })

@@ -22,17 +22,58 @@ export interface LiveEvent {
   readonly people: ReadonlyArray<number>
 }
 
-export const encode = (events: ReadonlyArray<LiveEvent>): Uint8Array => {
+/**
+ * Begins the first chunk that the feed of a shard carries for all shards of its runner. It is a record of its own kind:
+ * `kind | feed | chunksBefore | count | count × shard`.
+ */
+export interface CarrierStart {
+  /** A random number for the events of one runner to one front. */
+  readonly feed: bigint
+  /** Number of chunks that earlier carriers have sent. */
+  readonly chunksBefore: number
+  /** The shards whose events it carries now. */
+  readonly shards: ReadonlyArray<number>
+}
+
+const carrierStartKind = 5
+
+/** Adds a person to the last event if that is the same one. Otherwise adds an event, and returns true. */
+export const append = (
+  events: Array<LiveEvent>,
+  person: number,
+  kind: EventKind,
+  postId: bigint,
+  authorNo: number
+): boolean => {
+  const last = events.at(-1)
+  const isNew = last === undefined || last.postId !== postId || last.kind !== kind
+  if (isNew) events.push({ kind, postId, authorNo, people: [person] })
+  else (last.people as Array<number>).push(person)
+  return isNew
+}
+
+const putRecord = (out: WordCodec.WordWriter, kind: number, id: bigint, word: number, list: ReadonlyArray<number>) => {
+  WordCodec.reserve(out, 5 + list.length)
+  WordCodec.put(out, kind)
+  WordCodec.putId(out, id)
+  WordCodec.put(out, word)
+  WordCodec.put(out, list.length)
+  for (const item of list) WordCodec.put(out, item)
+}
+
+export const encode = (events: ReadonlyArray<LiveEvent>, start?: CarrierStart): Uint8Array => {
   const out = WordCodec.writer(events.length * 8)
-  for (const event of events) {
-    WordCodec.reserve(out, 5 + event.people.length)
-    WordCodec.put(out, event.kind)
-    WordCodec.putId(out, event.postId)
-    WordCodec.put(out, event.authorNo)
-    WordCodec.put(out, event.people.length)
-    for (const person of event.people) WordCodec.put(out, person)
-  }
+  if (start !== undefined) putRecord(out, carrierStartKind, start.feed, start.chunksBefore, start.shards)
+  for (const { authorNo, kind, people, postId } of events) putRecord(out, kind, postId, authorNo, people)
   return WordCodec.bytes(out).slice()
+}
+
+/** Returns undefined for all chunks but the first of a carrier. */
+export const carrierStartOf = (bytes: Uint8Array): CarrierStart | undefined => {
+  if (bytes[0] !== carrierStartKind) return undefined
+  const words = WordCodec.words(bytes)
+  if (words[0] !== carrierStartKind) return undefined
+  return { feed: WordCodec.idAt(words, 1), chunksBefore: words[3]!, shards: [...words.subarray(5, 5 + words[4]!)] }
 }
 
 export const decode = (bytes: Uint8Array): Array<LiveEvent> => {

@@ -104,9 +104,12 @@ export const Online = Rpc.make("Online", {
  * Streams live events (`EventBatch`) for the people connected to this front. The stream ends when the shard moves to
  * another runner; then the front subscribes again. The first chunk is empty. After it, the front must call
  * `Session.Connect` for all its people, also for those who were connected before.
+ *
+ * All streams to one runner with the same `sharedBy` send their events through one of them (decision 174). Runners of
+ * earlier versions ignore it.
  */
 export const Events = Rpc.make("Events", {
-  payload: { front: Schema.String },
+  payload: { front: Schema.String, sharedBy: Schema.optionalKey(Schema.String) },
   success: Schema.Uint8Array,
   error: Unavailable,
   stream: true

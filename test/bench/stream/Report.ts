@@ -32,6 +32,23 @@ const goal = (what: string, bytes: number, { held, rss }: Added): Goal => ({
   isMet: rss <= bytes
 })
 
+/** Most that the median latency may be of that of the plain server. */
+const latencyFactorMax = 1.5
+/** The goal applies to the highest rate up to this one, in posts/s. Above it, two cores are saturated. */
+const latencyRateMax = 10
+
+const latencyGoals = ({ bareSteps, steps }: StreamResult): ReadonlyArray<Goal> => {
+  const bare = bareSteps.findLast(({ rate }) => rate <= latencyRateMax)
+  if (bare === undefined) return []
+  const factor = (steps.find(({ rate }) => rate === bare.rate)?.late.p50 ?? Infinity) / bare.late.p50
+  return [{
+    what: `p50 at ${bare.rate} posts/s, relative to the plain ws server`,
+    goal: `≤ ${latencyFactorMax}`,
+    measured: factor.toFixed(2),
+    isMet: factor <= latencyFactorMax
+  }]
+}
+
 export const streamReport = (result: StreamResult): Report => {
   const missing = result.steps.reduce((sum, step) => sum + step.expected - step.frames, 0)
   return {
@@ -68,6 +85,7 @@ export const streamReport = (result: StreamResult): Report => {
     goals: [
       goal("memory of a socket on the front", goals.socket, result.socket),
       goal("memory of a connected person in Session", goals.person, result.person),
+      ...latencyGoals(result),
       {
         what: "every post reaches every active socket, and no socket is lost",
         goal: "0 missing, 0 lost",

@@ -7,6 +7,7 @@ import { liveEvents, sessions } from "@rookery/observe/Metrics"
 import { Unavailable } from "@rookery/protocol/Errors"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import { Cause, Effect, Queue } from "effect"
+import * as SharedFeed from "./SharedFeed.ts"
 
 /** Maximum chunks that wait in one feed. If a front falls further behind, its feed ends and it must subscribe again. */
 export const feedChunksMax = 1_024
@@ -14,6 +15,8 @@ export const feedChunksMax = 1_024
 interface Feed {
   readonly queue: Queue.Queue<Uint8Array, Unavailable>
   pending: Array<EventBatch.LiveEvent>
+  /** If set, events go there, and `queue` has only signals. Fronts of earlier versions do not share feeds. */
+  shared?: { readonly feed: SharedFeed.SharedFeed; readonly member: SharedFeed.Member }
 }
 
 /** Number of sent notifications that are remembered, so that a repeated outbox row sends nothing twice. */
@@ -59,7 +62,7 @@ export const frontCount = (table: SessionTable, person: number): number => front
 
 export const isOnline = (table: SessionTable, person: number): boolean => table.frontsOf.has(person)
 
-/** Queues a live event for one person. `flush` sends it. */
+/** Queues a live event for one person. `flush` sends it, unless the feed is shared: that sends by itself. */
 export const enqueue = (
   table: SessionTable,
   person: number,
@@ -70,10 +73,8 @@ export const enqueue = (
   for (const front of frontsAt(table, person)) {
     const feed = table.feeds.get(front)
     if (feed === undefined) continue
-    const last = feed.pending.at(-1)
-    if (last !== undefined && last.postId === postId && last.kind === kind) {
-      ;(last.people as Array<number>).push(person)
-    } else feed.pending.push({ kind, postId, authorNo, people: [person] })
+    if (feed.shared === undefined) EventBatch.append(feed.pending, person, kind, postId, authorNo)
+    else SharedFeed.add(feed.shared.feed, person, kind, postId, authorNo)
     liveEvents.value++
   }
 }
@@ -87,10 +88,24 @@ export const notify = (table: SessionTable, events: ReadonlyArray<EventBatch.Liv
   flush(table)
 }
 
-const dropFront = (table: SessionTable, front: string): void => {
+/** Returns the people who were connected through the front. */
+const dropFront = (table: SessionTable, front: string): Array<number> => {
+  const shared = table.feeds.get(front)?.shared
+  if (shared !== undefined) SharedFeed.leave(shared.feed, shared.member)
   table.feeds.delete(front)
-  for (const person of [...table.frontsOf.keys()]) disconnect(table, person, front)
+  const people = [...table.frontsOf.keys()].filter((person) => frontsAt(table, person).includes(front))
+  for (const person of people) disconnect(table, person, front)
+  return people
 }
+
+const endFeed = (table: SessionTable, front: string, reason: string): void => {
+  const feed = table.feeds.get(front)
+  if (feed === undefined) return
+  Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason })))
+  dropFront(table, front)
+}
+
+const fellBehind = "the event feed fell behind"
 
 /**
  * Sends all queued events. A full feed ends, since its front is too slow. The front reads the missed posts when it
@@ -101,37 +116,46 @@ export const flush = (table: SessionTable): void => {
     if (feed.pending.length === 0) continue
     const chunk = EventBatch.encode(feed.pending)
     feed.pending = []
-    if (Queue.offerUnsafe(feed.queue, chunk)) continue
-    Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason: "the event feed fell behind" })))
-    dropFront(table, front)
+    if (!Queue.offerUnsafe(feed.queue, chunk)) endFeed(table, front, fellBehind)
   }
 }
 
 /** Opens the feed of a front. An older feed of the same front ends. */
 export const open = (table: SessionTable, front: string): Effect.Effect<Queue.Dequeue<Uint8Array, Unavailable>> =>
-  Effect.gen(function*() {
-    const older = table.feeds.get(front)
-    if (older !== undefined) {
-      Queue.failCauseUnsafe(
-        older.queue,
-        Cause.fail(new Unavailable({ reason: "another feed of this front was opened" }))
-      )
-      dropFront(table, front)
-    }
-    const queue = yield* Queue.dropping<Uint8Array, Unavailable>(feedChunksMax)
+  Effect.map(Queue.dropping<Uint8Array, Unavailable>(feedChunksMax), (queue) => {
+    endFeed(table, front, "another feed of this front was opened")
     table.feeds.set(front, { queue, pending: [] })
     return queue
   })
 
-/** Closes the feed, unless the front has opened a newer one. */
-export const close = (table: SessionTable, front: string, queue: Queue.Dequeue<Uint8Array, Unavailable>): void => {
-  if (table.feeds.get(front)?.queue === queue) dropFront(table, front)
+const signal = new Uint8Array(0)
+
+/** Makes the feed that `open` has just returned a member of `feed`. */
+export const share = (
+  table: SessionTable,
+  front: string,
+  shard: number,
+  feed: SharedFeed.SharedFeed
+): SharedFeed.Member => {
+  const own = table.feeds.get(front)!
+  const member: SharedFeed.Member = {
+    shard,
+    wake: () => void Queue.offerUnsafe(own.queue, signal),
+    end: () => endFeed(table, front, fellBehind)
+  }
+  own.shared = { feed, member }
+  SharedFeed.join(feed, member)
+  return member
 }
+
+/** Closes the feed, unless it has ended or the front has opened a newer one. Returns the people who were connected. */
+export const close = (
+  table: SessionTable,
+  front: string,
+  queue: Queue.Dequeue<Uint8Array, Unavailable>
+): ReadonlyArray<number> => table.feeds.get(front)?.queue === queue ? dropFront(table, front) : []
 
 /** Ends all feeds, because the shard moves to another runner or may have moved. */
 export const closeAll = (table: SessionTable): void => {
-  for (const [front, feed] of [...table.feeds]) {
-    Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason: "the shard has moved" })))
-    dropFront(table, front)
-  }
+  for (const front of table.feeds.keys()) endFeed(table, front, "the shard has moved")
 }

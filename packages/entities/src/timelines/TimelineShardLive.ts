@@ -1,4 +1,5 @@
 /** Implements the `TimelineShard` actor, which gives other processes access to the windows of one shard. */
+import { Bus } from "@rookery/bus/Bus"
 import { awaitingLocks, Unavailable } from "@rookery/protocol/Errors"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as PageBatch from "@rookery/protocol/PageBatch"
@@ -7,11 +8,12 @@ import * as WordCodec from "@rookery/protocol/WordCodec"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, Stream } from "effect"
-import { Entity } from "effect/cluster"
+import { Entity, Sharding } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Modes from "../author/Modes.ts"
 import * as FollowChanges from "../relations/FollowChanges.ts"
 import type { Runtime } from "../Runtime.ts"
+import * as FrontFeeds from "../streaming/FrontFeeds.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as ShardWindows from "./memory/ShardWindows.ts"
@@ -38,9 +40,6 @@ const acquire = (runner: Needs, shardNo: number) =>
       })
   )
 
-/** The first chunk of every feed is empty. It tells the front to connect its people again. */
-const feedOpened = new Uint8Array(0)
-
 /** Maximum pages of public and hashtag timelines that one message reads in parallel. */
 const publicTimelinePagesMax = 16
 
@@ -52,10 +51,10 @@ const onlyIf =
   <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
     Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(refusal))
 
-export const TimelineShardLive = (runner: Needs) =>
+export const TimelineShardLive = (runner: Needs, openFeed = FrontFeeds.make(runner)) =>
   TimelineShard.toLayer(
     Effect.gen(function*() {
-      const { entityId } = yield* Entity.CurrentAddress
+      const { entityId, shardId } = yield* Entity.CurrentAddress
       const { homePage, newestOf } = yield* TimelineStore
       const publicTimelineStore = yield* PublicTimelineStore
       const shard = yield* acquire(runner, runner.directory.shardOf(entityId))
@@ -76,15 +75,8 @@ export const TimelineShardLive = (runner: Needs) =>
           Effect.catch((error) => Effect.as(Effect.logDebug("a public timeline could not be read", error), null))
         )
 
-      const events = (front: string) =>
-        Effect.map(
-          Effect.acquireRelease(
-            SessionTable.open(shard.sessions, front),
-            (queue) => Effect.sync(() => SessionTable.close(shard.sessions, front, queue))
-          ),
-          // When the shard moves, the cluster opens the feed again by itself. The empty chunk tells the front.
-          (queue) => Stream.concat(Stream.make(feedOpened), Stream.fromQueue(queue))
-        )
+      const [bus, sharding] = [yield* Bus, yield* Sharding.Sharding]
+      const source = { shard: shard.shard, sessions: shard.sessions, bus, isOwned: () => sharding.hasShardId(shardId) }
 
       return TimelineShard.of({
         Deliver: ({ payload }) => delivering(() => ShardWindows.deliverBatch(shard, payload.batch)),
@@ -134,7 +126,7 @@ export const TimelineShardLive = (runner: Needs) =>
           })),
         PublicTimelinePages: ({ payload }) =>
           whenReadable(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
-        Events: ({ payload }) => Stream.unwrap(whenTrusted(events(payload.front)))
+        Events: ({ payload }) => Stream.unwrap(whenTrusted(openFeed(source, payload)))
       })
     }),
     { concurrency: "unbounded", maxIdleTime: "Infinity", disableFatalDefects: true }

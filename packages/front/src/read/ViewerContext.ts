@@ -40,6 +40,8 @@ export interface ViewerContext {
     nos: () => ReadonlyArray<number>,
     ids?: () => ReadonlyArray<AccountId>
   ) => Effect.Effect<Bits, StoreError>
+  /** Returns the relations of many viewers, in order. Undefined for a viewer whose set is too large to cache. */
+  readonly ofAll: (viewers: ReadonlyArray<Account>) => Effect.Effect<ReadonlyArray<Bits | undefined>, StoreError>
   /** Returns a function that says whether the viewer follows an account. */
   readonly followees: Followees.Followees["of"]
   /** Drops a viewer's cached relations. Results of loads under way are not cached. */
@@ -155,6 +157,11 @@ export const make = ({ filters, follows, relations }: Stores): Effect.Effect<Vie
               relations.blocksAndMutesAmong(viewer.id, nos(), ids()),
               (others) => withFilters(bitsOf(others), known.others.filters)
             )),
+      ofAll: (viewers) =>
+        Effect.map(
+          cache.all(viewers.map(({ id }) => id)),
+          (all) => all.map((known = nothing) => known.whole ? known.others : undefined)
+        ),
       followees: followees.of,
       drop: (viewer) => {
         cache.invalidate(viewer as AccountId)

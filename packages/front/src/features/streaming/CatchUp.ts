@@ -1,14 +1,15 @@
 /**
  * Sends people the live events that they missed while their shard moved, or while they came from a front that stopped
- * (decision 173). When the shard knows them again, the front reads their recent events from Postgres, and sends those
+ * or died (decision 173). When the shard knows them again, the front reads their recent events from Postgres, and sends those
  * that it has not sent yet.
  */
 import * as Logs from "@rookery/observe/Logs"
-import type { ClosedStream } from "@rookery/protocol/BusMessages"
+import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/BusMessages"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { Array as Arr, Effect, Schedule, type Scope } from "effect"
+import type { EventsByShard } from "./EventQueues.ts"
 import * as People from "./People.ts"
 import * as SentEvents from "./SentEvents.ts"
 
@@ -17,6 +18,8 @@ type Events = ReadonlyArray<EventBatch.LiveEvent>
 export interface CatchUp {
   /** Sends the events of a shard's feed, without those that a catch-up has sent. */
   readonly send: (shard: number, events: Events) => Effect.Effect<void, StoreError>
+  /** Like `send`, for several shards in one dispatch. */
+  readonly sendAll: (events: EventsByShard) => Effect.Effect<void, StoreError>
   /** Notes that the feed of a shard was interrupted. */
   readonly interrupted: (shard: number) => void
   /** Continues where another front stopped. */
@@ -48,8 +51,6 @@ const stopMillisMax = 1_000
  * People in one query, and events for each of them. One query runs at a time, so that requests keep their connections.
  */
 const [peopleMax, eventsMax] = [50, 200]
-/** Most sent events of one person that the next front learns of. */
-const handedOverMax = 20
 
 /** A WebSocket may name its streams some time after it opened. */
 const listens = (person: People.Person): boolean =>
@@ -106,15 +107,23 @@ export const make = (
       })
     })
 
-    const send = (shard: number, events: Events) =>
+    const sendAll = (byShard: EventsByShard) =>
       Effect.suspend(() => {
-        const state = stateOf(shard)
-        const { isStopped, repeatsUntil, sent } = state
-        if (isStopped) return Effect.void
         const now = Date.now()
-        const fresh = now > repeatsUntil ? events : events.map((event) => withoutRepeats(sent, event))
-        for (const event of fresh) SentEvents.add(sent, event, now)
-        return dispatchCounted(fresh, [state])
+        const states: Array<ShardState> = []
+        const fresh: Array<EventBatch.LiveEvent> = []
+        for (const [shard, events] of byShard) {
+          const state = stateOf(shard)
+          const { isStopped, repeatsUntil, sent } = state
+          if (isStopped) continue
+          states.push(state)
+          for (const event of events) {
+            const own = now > repeatsUntil ? event : withoutRepeats(sent, event)
+            SentEvents.add(sent, own, now)
+            fresh.push(own)
+          }
+        }
+        return dispatchCounted(fresh, states)
       })
 
     const catchUp = Effect.fnUntraced(function*(due: ReadonlyArray<readonly [People.Person, unknown]>) {
@@ -152,12 +161,13 @@ export const make = (
     const closedStreamOf = (person: People.Person): ClosedStream => {
       const since = startOf(person, Date.now() - usualDeliveryMillisMax)
       const sent = SentEvents.ofPerson(sentTo(person), person.account.no, since - skewMillis)
-      const [, , leftOutAt = 0] = sent.at(-handedOverMax - 1) ?? []
-      return { person: person.account.no, since: Math.max(since, leftOutAt), sent: sent.slice(-handedOverMax) }
+      const [, , leftOutAt = 0] = sent.at(-closedStreamEventsMax - 1) ?? []
+      return { person: person.account.no, since: Math.max(since, leftOutAt), sent: sent.slice(-closedStreamEventsMax) }
     }
 
     return {
-      send,
+      send: (shard, events) => sendAll(new Map([[shard, events]])),
+      sendAll,
       interrupted: (shard) =>
         people.byShard.get(shard)?.forEach((person) => openGap(person, Date.now() - deliveryMillisMax)),
       resume: (person, { sent, since }) => {

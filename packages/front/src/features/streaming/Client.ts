@@ -4,12 +4,18 @@
  */
 import * as Metrics from "@rookery/observe/Metrics"
 import type { ServerResponse } from "node:http"
+import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"
 import type { Account } from "../auth/Identity.ts"
 import * as Frames from "./Frames.ts"
 
 export interface Client {
   readonly socket: WebSocket | ServerResponse
+  /**
+   * The connection under a WebSocket. Events are written to it directly, so that the header of a message is made once
+   * for all clients. Without compression, `ws` holds nothing back that they could overtake.
+   */
+  readonly connection?: Duplex | undefined
   readonly account: Account
   readonly tokenHash: string
   /** Scopes that streams need, as far as the token has them. */
@@ -51,24 +57,32 @@ const buffered = (socket: Client["socket"]): number =>
 
 const text = { binary: false } as const
 
-const write = (client: Client, bytes: Buffer | string, bufferMax: number): void => {
-  const { socket } = client
-  if (!isOpen(socket)) return
-  if (buffered(socket) > bufferMax) {
+/** Whether to write an event now. Closes the stream if the client does not read, instead of waiting. */
+const accepts = (client: Client, bufferMax: number): boolean => {
+  if (!isOpen(client.socket)) return false
+  if (buffered(client.socket) > bufferMax) {
     drop(client, closeCodes.tryAgainLater, "slow")
-    return
+    return false
   }
-  if (isWebSocket(socket)) socket.send(bytes, text)
-  else socket.write(bytes)
   Metrics.streamEvents.value++
+  return true
 }
 
-/** Sends a frame of one stream. Closes the stream if the client does not read, instead of waiting. */
-export const send = (client: Client, frame: Frames.Frame, stream: string, bufferMax: number): void =>
-  write(client, isWebSocket(client.socket) ? Frames.message(frame, stream) : Frames.serverSent(frame), bufferMax)
+/** Sends a frame of one stream. */
+export const send = (client: Client, frame: Frames.Frame, stream: string, bufferMax: number): void => {
+  if (!accepts(client, bufferMax)) return
+  const { connection, socket } = client
+  if (connection !== undefined) connection.write(Frames.wireMessage(frame, stream))
+  else if (isWebSocket(socket)) socket.send(Frames.message(frame, stream), text)
+  else socket.write(Frames.serverSent(frame))
+}
 
 /** Answers a message from the client. */
-export const answer = (client: Client, message: string, bufferMax: number): void => write(client, message, bufferMax)
+export const answer = (client: Client, message: string, bufferMax: number): void => {
+  if (!accepts(client, bufferMax)) return
+  if (isWebSocket(client.socket)) client.socket.send(message, text)
+  else client.socket.write(message)
+}
 
 /** Ends a connection that should have closed by now. */
 export const endIfClosing = (client: Client): void => {

@@ -37,31 +37,46 @@ export const deleted = (id: bigint): Frame => make("delete", String(id))
 /** Says that the person's filters changed, so that the client reads them again. It has no content. */
 export const filtersChanged: Frame = make("filters_changed", undefined)
 
-const once = (frame: Frame, key: string, text: () => string): Buffer => {
+const once = (frame: Frame, key: string, encode: () => Buffer): Buffer => {
   const known = frame.encoded.get(key)
   if (known !== undefined) return known
-  const bytes = Buffer.from(text())
+  const bytes = encode()
   frame.encoded.set(key, bytes)
   return bytes
 }
 
-/** Returns the frame as a WebSocket message for `stream`. */
-export const message = (frame: Frame, stream: string): Buffer =>
-  once(
-    frame,
-    stream,
-    () =>
-      `{"stream":${JSON.stringify(StreamNames.wireName(stream))},"event":"${frame.event}"${
-        frame.payload === undefined ? "" : `,"payload":${JSON.stringify(frame.payload)}`
-      }}`
-  )
+/** Puts the header of a whole, unmasked text message before the text (RFC 6455, section 5.2). */
+const withHeader = (text: string): Buffer => {
+  const length = Buffer.byteLength(text)
+  const headerBytes = length < 126 ? 2 : length < 65_536 ? 4 : 10
+  const bytes = Buffer.allocUnsafe(headerBytes + length)
+  bytes[0] = 0x81
+  bytes[1] = headerBytes === 2 ? length : headerBytes === 4 ? 126 : 127
+  if (headerBytes === 4) bytes.writeUInt16BE(length, 2)
+  if (headerBytes === 10) bytes.writeBigUInt64BE(BigInt(length), 2)
+  bytes.write(text, headerBytes)
+  return bytes
+}
+
+/** Returns the frame as a WebSocket message for `stream`, as it goes over the connection. */
+export const wireMessage = (frame: Frame, stream: string): Buffer =>
+  once(frame, stream, () => {
+    const payload = frame.payload === undefined ? "" : `,"payload":${JSON.stringify(frame.payload)}`
+    return withHeader(`{"stream":${JSON.stringify(StreamNames.wireName(stream))},"event":"${frame.event}"${payload}}`)
+  })
+
+/** Returns the frame as a WebSocket message for `stream`, without the header. */
+export const message = (frame: Frame, stream: string): Buffer => {
+  const bytes = wireMessage(frame, stream)
+  return bytes.subarray(bytes[1]! < 126 ? 2 : bytes[1] === 126 ? 4 : 10)
+}
 
 /**
  * Returns the frame as a server-sent event. Browsers ignore events without data, so Mastodon sends `undefined`, and so
  * do we.
  */
 export const serverSent = (frame: Frame): Buffer =>
-  once(frame, "", () => `event: ${frame.event}\ndata: ${frame.payload}\n\n`)
+  once(frame, "", () => Buffer.from(`event: ${frame.event}\ndata: ${frame.payload}\n\n`))
 
 export const heartbeat = ":thump\n"
 

@@ -1,16 +1,19 @@
 /**
  * Receives live events from every timeline shard that has people connected to this front. Each shard has one stream of
  * events, its feed. When a feed ends, the front opens it again, and reports from its own table who is connected.
- * `CatchUp` sends what they missed.
+ * `CatchUp` sends what they missed. A runner sends the events of all its shards through one of their feeds.
  */
 import * as Logs from "@rookery/observe/Logs"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
-import { Effect, FiberMap, Schedule, type Scope, Stream } from "effect"
+import { Effect, FiberMap, FiberSet, Schedule, type Scope, Stream } from "effect"
+import { randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
+import * as Carriers from "./Carriers.ts"
 import * as CatchUp from "./CatchUp.ts"
 import * as Dispatch from "./Dispatch.ts"
+import * as EventQueues from "./EventQueues.ts"
 import * as People from "./People.ts"
 import * as StreamHandover from "./StreamHandover.ts"
 
@@ -49,6 +52,16 @@ export const make = (
     const reconnects = yield* FiberMap.make<number>()
     const catchUp = yield* CatchUp.make(people, streamEvents, (events) => Dispatch.dispatch(dispatching, events))
     const { arrived, handOver } = yield* StreamHandover.make(bus, people, catchUp)
+    const enqueue = EventQueues.make({
+      people,
+      send: (events) =>
+        Effect.catchCause(catchUp.sendAll(events), (cause) => Effect.logWarning(Logs.names.streamDropped, cause)),
+      onOverflow: catchUp.interrupted,
+      run: yield* FiberSet.makeRuntime<never, void, never>()
+    })
+    const carriers = Carriers.make()
+    /** A runner may still have feeds of an earlier process with this front's name. They must not carry our events. */
+    const processId = randomUUID()
     /** Shards that have had an open feed. */
     const opened = new Set<number>()
 
@@ -81,15 +94,17 @@ export const make = (
         opened.add(shard)
         return Effect.asVoid(FiberMap.run(reconnects, shard, Effect.delay(connectMissing(shard), delay)))
       }
-      return catchUp.send(shard, EventBatch.decode(chunk)).pipe(
-        Effect.catchCause((cause) => Effect.logWarning(Logs.names.streamDropped, cause))
-      )
+      return Effect.sync(() => enqueue(EventBatch.decode(chunk)))
     }
 
     const feed = (shard: number) =>
       Effect.suspend(() => {
         startOver(shard)
-        return Stream.runForEach(calls.events(shard, frontId), (chunk) => onChunk(shard, chunk))
+        const shardsWithLoss = Carriers.watch(carriers, shard)
+        return Stream.runForEach(calls.events(shard, frontId, processId), (chunk) => {
+          shardsWithLoss(chunk).forEach(catchUp.interrupted)
+          return onChunk(shard, chunk)
+        })
       }).pipe(
         Effect.exit,
         Effect.repeat(reopening)

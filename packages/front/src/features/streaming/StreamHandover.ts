@@ -1,10 +1,16 @@
 /**
  * Lets streams of the Mastodon API continue at another front, although they have no cursor. A front that stops tells
- * the others how far each person has come. The front that the person reconnects to sends the rest (decision 173).
+ * the others how far each person has come; for one that died, the runners do. The front that the person reconnects to
+ * sends the rest (decision 173).
  */
 import type { Bus } from "@rookery/bus/Bus"
 import * as Logs from "@rookery/observe/Logs"
-import { type ClosedStream, StreamMoves, streamMovesSubject } from "@rookery/protocol/BusMessages"
+import {
+  type ClosedStream,
+  closedStreamsPerMessage,
+  StreamMoves,
+  streamMovesSubject
+} from "@rookery/protocol/BusMessages"
 import { Array as Arr, Effect, Schedule, Schema, type Scope, Stream } from "effect"
 import type { CatchUp } from "./CatchUp.ts"
 import type * as People from "./People.ts"
@@ -19,8 +25,8 @@ export interface StreamHandover {
 /** How long a client has to reconnect. */
 const waitMillis = 30_000
 const waitingMax = 100_000
-/** A closed stream takes 900 bytes at most, a number 11, and a message may have 64 kB. */
-const [closedPerMessage, resumedPerMessage] = [64, 5_000]
+/** A number takes 11 bytes at most, and a message may have 64 kB. */
+const resumedPerMessage = 5_000
 const sweepMillis = 500
 
 export const make = (
@@ -67,7 +73,9 @@ export const make = (
         : publish({ closed: [], resumed: resumed.splice(0, resumedPerMessage) })
     })
 
-    yield* Stream.unwrap(bus.subscribe(streamMovesSubject, { bufferMax: Math.ceil(waitingMax / closedPerMessage) }))
+    yield* Stream.unwrap(
+      bus.subscribe(streamMovesSubject, { bufferMax: Math.ceil(waitingMax / closedStreamsPerMessage) })
+    )
       .pipe(
         Stream.runForEach((delivery) => delivery._tag === "Message" ? receive(delivery.data) : Effect.void),
         Effect.catch(warn),
@@ -82,7 +90,7 @@ export const make = (
       },
       handOver: Effect.fnUntraced(function*(shard: number) {
         isStopping = true
-        for (const closed of Arr.chunksOf(yield* catchUp.stop(shard), closedPerMessage)) {
+        for (const closed of Arr.chunksOf(yield* catchUp.stop(shard), closedStreamsPerMessage)) {
           yield* publish({ closed, resumed: [] })
         }
       }, Effect.catch(warn))

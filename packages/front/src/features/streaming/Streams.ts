@@ -1,6 +1,7 @@
 /** All open streams of this front: adding and removing them. */
 import type { Effect } from "effect"
 import type { ServerResponse } from "node:http"
+import type { Duplex } from "node:stream"
 import type { WebSocket } from "ws"
 import { ApiError } from "../../http/Errors.ts"
 import type { FrontLimits } from "../../Settings.ts"
@@ -47,10 +48,12 @@ export const enter = (
   socket: WebSocket | ServerResponse,
   person: People.Person,
   identity: StreamRequest.Admitted["identity"],
-  wake?: () => void
+  wake?: () => void,
+  connection?: Duplex
 ): Client.Client => {
   const client: Client.Client = {
     socket,
+    connection,
     account: person.account,
     tokenHash: identity.tokenHash,
     ...StreamRequest.permissionsOf(identity),

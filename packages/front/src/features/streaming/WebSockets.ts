@@ -86,8 +86,13 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
     this.terminate()
   }
 
-  const enter = (socket: WebSocket, person: People.Person, { identity, stream }: StreamRequest.Admitted): void => {
-    const client = Streams.enter(clients, socket, person, identity)
+  const enter = (
+    socket: WebSocket,
+    connection: Duplex,
+    person: People.Person,
+    { identity, stream }: StreamRequest.Admitted
+  ): void => {
+    const client = Streams.enter(clients, socket, person, identity, undefined, connection)
     socket.on("message", onMessage)
     socket.on("ping", onPing)
     socket.on("pong", onPong)
@@ -105,7 +110,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
         : Effect.andThen(
           clients.events.connect(person),
           Effect.sync(() =>
-            server.handleUpgrade(request, socket, head, (webSocket) => enter(webSocket, person, admitted))
+            server.handleUpgrade(request, socket, head, (webSocket) => enter(webSocket, socket, person, admitted))
           )
         )
       return connected.pipe(

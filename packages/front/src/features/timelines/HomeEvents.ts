@@ -6,7 +6,9 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
+import * as ViewerContext from "../../read/ViewerContext.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as PollVotes from "../polls/PollVotes.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
 
 export interface HomeEventDeps extends Pick<Deps, "blocksAndMutes" | "reader" | "skeleton"> {
@@ -28,6 +30,33 @@ export const isInHome = (
     const isRepeat = deps.reader.isRepeat(person, item, HomeTimeline.idsOf(deps, person))
     return Effect.map(Effect.orElseSucceed(isRepeat, () => false), (repeats) => !repeats)
   })
+
+/**
+ * Says whether a person gets the post, and that they have no viewer state for it. Undefined if only `isInHome` and
+ * `ViewerStates` can tell.
+ */
+export type Decide = (person: Account, bits: ViewerContext.Bits) => boolean | undefined
+
+/** Whether the post itself gives no reason to load a viewer state, a timeline or whom somebody follows. */
+const isSameForAll = (item: Hydrated): boolean => {
+  const { author, inner, rendered } = item
+  return inner === undefined && (rendered.replyToAuthor === null || rendered.replyToAuthor === author.row.id) &&
+    !rendered.hasInteractions && !PollVotes.hasPoll(item) && rendered.liveCard === undefined &&
+    rendered.quoteOf === null && rendered.quotePolicy === "public"
+}
+
+/** Makes a function that decides for most people without a query. Undefined if the post does not allow that. */
+export const decideAtOnce = (item: Hydrated): Decide | undefined => {
+  if (!isSameForAll(item)) return undefined
+  const author = item.author.row.id
+  const follows = new Set([author])
+  const readsRepliesTo = (account: bigint): boolean => account === author
+  return (viewer, bits) =>
+    viewer.id === author || bits.tags !== undefined || bits.filters !== undefined ||
+      ViewerContext.mutesAnyConversation(bits, viewer)
+      ? undefined
+      : Rules.isShown("home", { viewer, follows, blocksAndMutes: bits, readsRepliesTo }, item)
+}
 
 /** A repost that is undone and made again within this time sends no second live event. Milliseconds. */
 const againMillis = 3_600_000

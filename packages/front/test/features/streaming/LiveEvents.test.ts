@@ -19,7 +19,7 @@ import type { Reader } from "../../../src/read/Reader.ts"
 import type { Skeleton } from "../../../src/read/Skeleton.ts"
 import type { ViewerContext } from "../../../src/read/ViewerContext.ts"
 
-const account = (n: number): Account => ({ id: AccountId.make(BigInt(n)), no: LocalNo.make(n), shard: 1 })
+const account = (n: number): Account => ({ id: AccountId.make(BigInt(n)), no: LocalNo.make(n), shard: n < 10 ? 1 : 2 })
 
 /** A socket that records what it gets. */
 const makeSocket = () => {
@@ -81,10 +81,9 @@ const makeShard = () => {
 
 const hydration = { dropPost: () => {}, posts: () => Effect.succeed([]) } as unknown as Hydration
 const bus = { subscribe: () => Effect.succeed(Stream.never) } as unknown as Deps["bus"]
-const streamEvents = { recent: () => Effect.succeed([]) } as never
 
-const make = (shard: ReturnType<typeof makeShard>, people: People.People) =>
-  LiveEvents.make({ calls: shard.calls, bus, streamEvents }, "front-1", {
+const make = (shard: ReturnType<typeof makeShard>, people: People.People, recent = () => Effect.succeed<unknown>([])) =>
+  LiveEvents.make({ calls: shard.calls, bus, streamEvents: { recent } as never }, "front-1", {
     people,
     hydration,
     reader: {} as Reader,
@@ -153,6 +152,28 @@ describe("the feeds of a front", () => {
       assert.deepStrictEqual(shard.reports, ["+1"])
       assert.isTrue(ann.person.connected)
     }))
+
+  it.effect.each([{ chunksBefore: 2, sent: 1 }, { chunksBefore: 3, sent: 2 }])(
+    "read Postgres only if a chunk was lost when another feed began to carry a runner's events",
+    ({ chunksBefore, sent }) =>
+      Effect.gen(function*() {
+        const people = People.make()
+        const shard = makeShard()
+        const [ann, bob] = [enter(people, 1), enter(people, 10)]
+        const lost = { account: bob.person.account.id, kind: EventBatch.kinds.delete, id: 8n, millis: Date.now() }
+        const events = yield* make(shard, people, () => Effect.succeed([lost]))
+        for (const { person } of [ann, bob]) yield* events.connect(person)
+        yield* TestClock.adjust(1)
+        yield* Queue.offerAll(shard.feeds[0]!, [
+          EventBatch.encode([], { feed: 5n, chunksBefore: 0, shards: [1] }),
+          deletion([10])
+        ])
+        yield* TestClock.adjust(1)
+        yield* Queue.offer(shard.feeds[1]!, EventBatch.encode([], { feed: 5n, chunksBefore, shards: [2] }))
+        yield* TestClock.adjust(1_000)
+        assert.deepStrictEqual([ann.sent.length, bob.sent.length], [0, sent])
+      })
+  )
 
   it.effect("close a socket that does not read, and end it if it does not close", () =>
     Effect.gen(function*() {
