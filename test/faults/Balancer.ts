@@ -19,12 +19,14 @@ defaults
   timeout client 60s
   timeout server 60s
   retries 3
-  option redispatch
+  option redispatch 1
+  retry-on conn-failure empty-response
 frontend clients
   bind 127.0.0.1:${port}
   default_backend fronts
 backend fronts
   balance roundrobin
+  http-request disable-l7-retry unless METH_GET
   option httpchk GET /ready
   http-check expect status 200
   default-server check inter 500ms fall 2 rise 1 weight 100 slowstart 5s

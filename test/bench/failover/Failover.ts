@@ -16,6 +16,8 @@ import { type Change, failoverReport, type Step } from "./Report.ts"
 
 const defaults = { people: 1_000, streams: 200, rate: 50, handover: 8_000 }
 const warmUpMillis = 12_000
+/** Time before each change that counts as a part of it. The change hits requests and live events that are under way. */
+const beforeMillis = 500
 /** Time after each change that counts as a part of it. */
 const afterMillis = 3_000
 /** Longer than shard locks last. */
@@ -34,15 +36,20 @@ const changeMembers = Effect.fnUntraced(
     const step = Effect.fnUntraced(function*(change: Change, effect: Effect.Effect<unknown, Error>) {
       yield* say(`${kind}: ${change}`)
       const from = performance.now()
+      yield* Effect.sleep(beforeMillis)
+      const at = performance.now()
       yield* Effect.andThen(effect, Effect.sleep(afterMillis))
-      steps.push({ kind, change, from, to: performance.now() })
+      steps.push({ kind, change, from, at, to: performance.now() })
     })
     yield* step("no change", Effect.void)
     yield* step("added", add)
     yield* step("drained", oldest().stop)
     yield* step("added", add)
     yield* step("killed", oldest().kill("SIGKILL"))
-    yield* step("frozen", Effect.andThen(oldest().kill("SIGSTOP"), Effect.sleep(frozenMillis - afterMillis)))
+    yield* step(
+      "frozen",
+      Effect.andThen(oldest().kill("SIGSTOP"), Effect.sleep(frozenMillis - afterMillis - beforeMillis))
+    )
     yield* step("continued", Effect.andThen(oldest().kill("SIGCONT"), Effect.sleep(afterMillis)))
     return steps
   }

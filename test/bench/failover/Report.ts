@@ -12,6 +12,8 @@ export interface Step {
   readonly kind: Kind
   readonly change: Change
   readonly from: number
+  /** When the change began. */
+  readonly at: number
   readonly to: number
 }
 
@@ -22,9 +24,9 @@ const pauseMillisMax = 200
 const slowestOf = (requests: ReadonlyArray<Sample>): number =>
   Math.ceil(requests.reduce((most, { millis }) => Math.max(most, millis), 0))
 
-const resultOf = (traffic: Traffic, { change, from, kind, to }: Step) => {
+const resultOf = (traffic: Traffic, { at: beganAt, change, from, kind, to }: Step) => {
   const { errors, events, lost, repeated, requests } = traffic.between(from, to)
-  const points = [...Map.groupBy(requests, ({ at }) => Math.floor((at - from) / pointMillis))]
+  const points = [...Map.groupBy(requests, ({ at }) => Math.floor(Math.max(0, at - beganAt) / pointMillis))]
     .map(([n, group]) => [n * pointMillis / 1_000, slowestOf(group)] as const)
     .sort(([a], [b]) => a - b)
   const slow = requests.filter(({ millis }) => millis >= pauseMillisMax).length
@@ -79,7 +81,11 @@ const goalsOf = (kind: Kind, results: ReadonlyArray<Result>, noticedMillis: numb
     )
   ]
   if (kind === "front") {
-    return [...common, none("live events lost while fronts are added and drained", planned.map(({ lost }) => lost))]
+    return [
+      ...common,
+      none("live events lost while fronts are added and drained", planned.map(({ lost }) => lost)),
+      none("live events lost when a front is killed", [results.find(({ change }) => change === "killed")!.lost])
+    ]
   }
   return [
     ...common,
@@ -101,7 +107,7 @@ export const failoverReport = (
   warnedAt: ReadonlyArray<number>
 ): Report => {
   const results = steps.map((step) => resultOf(traffic, step))
-  const frozenAt = steps.find(({ change }) => change === "frozen")!.from
+  const frozenAt = steps.find(({ change }) => change === "frozen")!.at
   const noticedMillis = (warnedAt.find((at) => at > frozenAt) ?? Infinity) - frozenAt
   const byKind = [...Map.groupBy(results, ({ kind }) => kind)]
   return {
