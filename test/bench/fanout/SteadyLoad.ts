@@ -32,8 +32,9 @@ const cpuDuring = Effect.fnUntraced(function*<E>({ watched }: Cluster, effect: E
   const before = yield* processCpu(watched)
   const startedAt = performance.now()
   yield* effect
-  const seconds = (performance.now() - startedAt) / 1_000
   const after = Object.entries(yield* processCpu(watched))
+  // On a busy machine, reading the CPU times takes seconds. So both ends of the time lie just after a reading.
+  const seconds = (performance.now() - startedAt) / 1_000
   return { cpu: byKind(Object.fromEntries(after.map(([name, now]) => [name, now - (before[name] ?? 0)]))), seconds }
 })
 
@@ -71,8 +72,13 @@ export const atRate = Effect.fnUntraced(function*(cluster: Cluster, rate: number
   yield* Effect.forkScoped(paced({ rate, warmSeconds: 0, seconds: Infinity, slots: 1_024, seed, begin }))
   yield* Effect.sleep(leadSeconds * 1_000)
   const before = yield* counters(cluster)
-  const [postsBefore, deliveriesBefore] = [posts, deliveries]
-  const measured = yield* cpuDuring(cluster, Effect.raceFirst(Effect.sleep(seconds * 1_000), FiberSet.join(fibers)))
+  let [postsBefore, deliveriesBefore] = [0, 0]
+  const wait = Effect.suspend(() => {
+    postsBefore = posts
+    deliveriesBefore = deliveries
+    return Effect.raceFirst(Effect.sleep(seconds * 1_000), FiberSet.join(fibers))
+  })
+  const measured = yield* cpuDuring(cluster, wait)
   isOver = true
   const isDelivered = Effect.map(counters(cluster), (now) => now.deliveries - atStart.deliveries >= deliveries)
   yield* Metrics.until(`${deliveries} deliveries`, 60, 300, isDelivered)
