@@ -6,7 +6,8 @@ import * as Quotes from "@rookery/domain/quotes/Quotes"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, invalid } from "../../http/Errors.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Account } from "../auth/Identity.ts"
 
@@ -18,8 +19,6 @@ export const parameters = {
 }
 
 type Given = Schema.Struct.Type<typeof parameters>
-
-const refuse = (reason: string) => Effect.fail(invalid(`Validation failed: ${reason}`))
 
 /** What the other fields of a new post need to know. */
 interface Quoting {
