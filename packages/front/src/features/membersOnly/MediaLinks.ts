@@ -4,17 +4,13 @@
  */
 import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
-import { createHmac } from "node:crypto"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { Fields } from "../../http/input/Fields.ts"
-import { sameHash } from "../auth/Clients.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import * as UrlSigner from "../media/UrlSigner.ts"
 
-/**
- * A URL stays the same for one period, so that apps can cache its file, and is valid for one more. That is far longer
- * than fronts cache a rendered post.
- */
-const periodSeconds = 6 * 3_600
+/** Six hours are far longer than fronts cache a rendered post. */
+const signer = UrlSigner.make(6 * 3_600, (hmac) => hmac.toString("base64url").slice(0, 22))
 
 export interface MediaLinks {
   /** Returns the query for the URL of an object. */
@@ -23,20 +19,16 @@ export interface MediaLinks {
   readonly secondsLeft: (key: string, query: Fields) => number
 }
 
-const signatureOf = (secret: string, key: string, expires: string): string =>
-  createHmac("sha256", secret).update(`${key} ${expires}`).digest("base64url").slice(0, 22)
-
 /** The first secret signs, and each is accepted. `now` returns milliseconds since 1970. */
 export const ofSecrets = (secrets: () => ReadonlyArray<string>, now: () => number = Date.now): MediaLinks => ({
   queryFor: (key) => {
-    const expires = String((Math.floor(now() / 1_000 / periodSeconds) + 2) * periodSeconds)
-    return `expires=${expires}&signature=${signatureOf(secrets()[0]!, key, expires)}`
+    const { expires, signature } = signer.sign(secrets()[0]!, `${key} `, now())
+    return `expires=${expires}&signature=${signature}`
   },
-  secondsLeft: (key, { expires, signature }) => {
-    if (typeof expires !== "string" || typeof signature !== "string") return 0
-    const isSigned = secrets().some((secret) => sameHash(signature, signatureOf(secret, key, expires)))
-    return isSigned ? Math.max(0, Number(expires) - Math.ceil(now() / 1_000)) : 0
-  }
+  secondsLeft: (key, { expires, signature }) =>
+    typeof expires === "string" && typeof signature === "string"
+      ? signer.secondsLeft(secrets(), `${key} `, { expires, signature }, now())
+      : 0
 })
 
 export const make = (store: InstanceStore["Service"], tables: WatchedTables): Effect.Effect<MediaLinks> =>

@@ -2,15 +2,16 @@
  * URLs of reported files. Browsers and apps load files without a token, so the URL is the permission: only moderators
  * get it, and it soon expires.
  */
-import { createHmac, timingSafeEqual } from "node:crypto"
 import type { Addresses } from "../../http/Addresses.ts"
+import * as UrlSigner from "../media/UrlSigner.ts"
 
 export const path = "/reported-media/:folder/:name"
 
-/** A URL stays the same for this many seconds, and is valid for one to two times as long. */
-const periodSeconds = 1_800
+/** A URL is valid for 30 to 60 minutes. */
+const signer = UrlSigner.make(1_800, (hmac) => hmac.toString("hex"))
 
-const signatureOf = (secret: string, until: string): string => createHmac("sha256", secret).update(until).digest("hex")
+/** The secret belongs to one file of one report, so the signature need not name them. */
+const prefix = ""
 
 export const urlOf = (
   { publicUrl }: Addresses,
@@ -19,11 +20,9 @@ export const urlOf = (
   secret: string,
   now = Date.now()
 ): string => {
-  const until = String((Math.floor(now / 1_000 / periodSeconds) + 2) * periodSeconds)
-  return `${publicUrl}/reported-media/${key}?report=${report}&until=${until}&signature=${signatureOf(secret, until)}`
+  const { expires, signature } = signer.sign(secret, prefix, now)
+  return `${publicUrl}/reported-media/${key}?report=${report}&until=${expires}&signature=${signature}`
 }
 
-export const isValid = (secret: string, until: string, signature: string): boolean => {
-  const [expected, given] = [Buffer.from(signatureOf(secret, until)), Buffer.from(signature)]
-  return expected.length === given.length && timingSafeEqual(expected, given) && Number(until) * 1_000 > Date.now()
-}
+export const isValid = (secret: string, until: string, signature: string): boolean =>
+  signer.secondsLeft([secret], prefix, { expires: until, signature }, Date.now()) > 0
