@@ -5,7 +5,7 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { Effect, Semaphore } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import { type GossipDigest, gossipKinds, type GossipRange } from "./GossipStore.ts"

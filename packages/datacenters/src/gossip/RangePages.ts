@@ -5,7 +5,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import type { GossipRange, GossipStore } from "./GossipStore.ts"
 
 export interface Page {

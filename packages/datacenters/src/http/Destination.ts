@@ -25,7 +25,7 @@ import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 import { type Destination, ofSecret, onlyRemote } from "./SecretOwner.ts"
 

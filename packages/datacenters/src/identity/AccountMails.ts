@@ -5,7 +5,7 @@ import type { MailStore, NewMail } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Result } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 
 /**

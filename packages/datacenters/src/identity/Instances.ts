@@ -3,7 +3,7 @@ import type { OtherInstances } from "@rookery/front/features/instance/OtherInsta
 import { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import { Effect } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 
 /**

@@ -6,7 +6,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/Links.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import type * as Topology from "../Topology.ts"
 
 export const set = (

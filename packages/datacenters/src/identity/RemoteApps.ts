@@ -10,7 +10,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { ofSecret } from "../http/SecretOwner.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import { shortened } from "../messages/Shortened.ts"
 import type * as Topology from "../Topology.ts"
 

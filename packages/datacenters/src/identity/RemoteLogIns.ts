@@ -9,7 +9,7 @@ import { Effect, Result } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { prefixOf } from "../http/SecretOwner.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import * as LogInRequests from "../messages/LogInRequests.ts"
+import * as LogInRequests from "../messages/requests/LogInRequests.ts"
 import * as Topology from "../Topology.ts"
 
 export const make = (topology: Topology.Linked): RemoteLogIns => {

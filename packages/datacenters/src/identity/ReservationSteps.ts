@@ -8,7 +8,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 import type { UsernameReservation, UsernameReservationStore } from "./UsernameReservationStore.ts"
 

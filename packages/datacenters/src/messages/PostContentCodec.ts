@@ -11,7 +11,7 @@ import type * as GossipMessage from "./GossipMessage.ts"
 import * as MediaCodec from "./MediaCodec.ts"
 import * as PartsCodec from "./PartsCodec.ts"
 import type { ReplicatedChange } from "./ReplicatedChange.ts"
-import * as ReplicationRequests from "./ReplicationRequests.ts"
+import * as ReplicationRequests from "./requests/ReplicationRequests.ts"
 import { shortened } from "./Shortened.ts"
 
 /** A requested post, and the version that the requesting datacenter has, or 0 if it does not know the post. */

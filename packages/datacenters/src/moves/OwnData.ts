@@ -4,7 +4,7 @@
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
-import * as MoveRequests from "../messages/MoveRequests.ts"
+import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"
 import * as Step from "./Step.ts"
 

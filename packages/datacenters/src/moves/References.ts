@@ -7,7 +7,7 @@ import { int8s } from "@rookery/store/db/Statement"
 import { reloadWindow } from "@rookery/store/timelines/WindowReload"
 import { Effect } from "effect"
 import type { SqlError } from "effect/sql"
-import * as MoveRequests from "../messages/MoveRequests.ts"
+import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import * as Step from "./Step.ts"
 
 interface Table {

@@ -9,7 +9,7 @@ import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
 import * as PostContent from "./PostContent.ts"
 

@@ -6,7 +6,7 @@ import { type ApiError, notFound, unavailable } from "@rookery/front/http/Errors
 import type { PostEdit } from "@rookery/store/posts/PostStore"
 import { Effect } from "effect"
 import * as PostHistoryCodec from "../messages/PostHistoryCodec.ts"
-import { names } from "../messages/ReplicationRequests.ts"
+import { names } from "../messages/requests/ReplicationRequests.ts"
 import * as Topology from "../Topology.ts"
 
 /** How long a page waits for the owner, in milliseconds. */

@@ -12,8 +12,8 @@ import { Data, Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
-import * as VoteRequests from "../messages/VoteRequests.ts"
+import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
+import * as VoteRequests from "../messages/requests/VoteRequests.ts"
 import { nameOf } from "../Topology.ts"
 
 class WrongVotes extends Data.TaggedError("WrongVotes")<{ readonly message: string }> {}

@@ -7,7 +7,7 @@ import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
 import type { GraphStore } from "@rookery/store/graph/GraphStore"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
-import * as FollowRequests from "../messages/FollowRequests.ts"
+import * as FollowRequests from "../messages/requests/FollowRequests.ts"
 import * as Topology from "../Topology.ts"
 
 const idOf = (text: string): AccountId => AccountId.make(BigInt(text))

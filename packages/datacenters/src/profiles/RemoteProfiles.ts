@@ -7,7 +7,7 @@ import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
 import { RelationStore } from "@rookery/store/relations/RelationStore"
 import { Effect } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import * as IdentityRequests from "../messages/IdentityRequests.ts"
+import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 
 /** Suggested wait before a retry, in seconds. */

@@ -9,8 +9,8 @@ import * as OwnerAnswers from "../gossip/OwnerAnswers.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as PostContentCodec from "../messages/PostContentCodec.ts"
-import * as RejoinRequests from "../messages/RejoinRequests.ts"
-import * as ReplicationRequests from "../messages/ReplicationRequests.ts"
+import * as RejoinRequests from "../messages/requests/RejoinRequests.ts"
+import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
 
 const { names, rowsMax } = RejoinRequests

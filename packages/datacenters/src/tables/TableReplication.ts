@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import * as Supervised from "../gossip/Supervised.ts"
 import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"
-import * as TableRequests from "../messages/TableRequests.ts"
+import * as TableRequests from "../messages/requests/TableRequests.ts"
 import * as Topology from "../Topology.ts"
 import * as TableRows from "./TableRows.ts"
 

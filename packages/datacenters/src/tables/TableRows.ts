@@ -4,7 +4,7 @@ import { operation } from "@rookery/store/db/Statement"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { rowsMax, type Version } from "../messages/TableRequests.ts"
+import { rowsMax, type Version } from "../messages/requests/TableRequests.ts"
 
 /** A page ends before the row that would begin after this many bytes. With the largest row, it fits into a message. */
 const pageBytesMax = 150_000

@@ -1,6 +1,6 @@
 /** Questions about the follows of another datacenter's accounts. */
 import { Schema } from "effect"
-import { Id, type RequestKind } from "./JsonMessage.ts"
+import { Id, type RequestKind } from "../JsonMessage.ts"
 
 /** Maximum accounts in one request, and followees of each in the answer. So an answer has at most 230 kB. */
 export const accountsMax = 50

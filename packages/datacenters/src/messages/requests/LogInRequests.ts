@@ -4,7 +4,7 @@
 import * as Roles from "@rookery/domain/accounts/Roles"
 import { resetResults } from "@rookery/store/logIn/LogInStore"
 import { Schema } from "effect"
-import { Account, kind } from "./JsonMessage.ts"
+import { Account, kind } from "../JsonMessage.ts"
 
 /** Asks every other datacenter whether an account there has the passkey or identity with this hash. */
 export const methodOwner = kind("login-method", { handle: Schema.String }, { account: Schema.NullOr(Account) })

@@ -1,7 +1,7 @@
 /** Messages about votes in polls of another datacenter, which counts them. */
 import * as Tolerant from "@rookery/protocol/Tolerant"
 import { Schema } from "effect"
-import { Id, type RequestKind } from "./JsonMessage.ts"
+import { Id, type RequestKind } from "../JsonMessage.ts"
 
 /** Maximum votes in one request. */
 export const votesMax = 512

@@ -3,10 +3,10 @@
  * compare ranges of records), changes, contents (PostContentCodec.ts) and edit histories (PostHistoryCodec.ts).
  */
 import { Schema } from "effect"
-import type { Datacenters } from "../Datacenters.ts"
-import * as GossipMessage from "./GossipMessage.ts"
-import { Id } from "./JsonMessage.ts"
-import type { ReplicatedChange } from "./ReplicatedChange.ts"
+import type { Datacenters } from "../../Datacenters.ts"
+import * as GossipMessage from "../GossipMessage.ts"
+import { Id } from "../JsonMessage.ts"
+import type { ReplicatedChange } from "../ReplicatedChange.ts"
 
 /** Names of the requests in their NATS subjects. */
 export const names = { digest: "digest", facts: "facts", content: "content", history: "history" } as const

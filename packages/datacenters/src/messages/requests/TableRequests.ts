@@ -1,6 +1,6 @@
 /** Requests with which a datacenter copies the replicated tables of another. */
 import { Schema } from "effect"
-import { Id, kind } from "./JsonMessage.ts"
+import { Id, kind } from "../JsonMessage.ts"
 
 const Name = Schema.String.check(Schema.isMaxLength(63))
 

@@ -1,6 +1,6 @@
 /** Requests that move an account. The datacenter of the former account sends all of them. Each is safe to repeat. */
 import { Schema } from "effect"
-import { Account, kind } from "./JsonMessage.ts"
+import { Account, kind } from "../JsonMessage.ts"
 
 /** Most people or rows that one request handles. */
 export const pageMax = 100

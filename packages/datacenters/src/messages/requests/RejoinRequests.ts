@@ -1,6 +1,6 @@
 /** Requests of a datacenter that was restored from a backup. It asks the others for their copies of its own records. */
 import { Schema } from "effect"
-import { Account, kind, Post } from "./JsonMessage.ts"
+import { Account, kind, Post } from "../JsonMessage.ts"
 import { Range } from "./ReplicationRequests.ts"
 
 /** Names of the requests that have the formats of ReplicationRequests.ts and PostContentCodec.ts. */

@@ -3,7 +3,7 @@
  * and answers are JSON.
  */
 import { Schema } from "effect"
-import { Id } from "./JsonMessage.ts"
+import { Id } from "../JsonMessage.ts"
 
 const Text = (lengthMax: number) => Schema.String.check(Schema.isMaxLength(lengthMax))
 
