@@ -112,8 +112,8 @@ export const withActors = <A, E>(
   mustSave = Effect.succeed(false)
 ) =>
   Effect.scoped(Effect.gen(function*() {
-    const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
+    const database = yield* TestCluster.borrow(inject("postgresUrl"))
     yield* Effect.flatMap(makeClients, use).pipe(
-      Effect.provide(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer, settings, timelines, mustSave }))
+      Effect.provide(TestCluster.layer({ ...database, snapshots: NoSnapshots.layer, settings, timelines, mustSave }))
     )
   }))

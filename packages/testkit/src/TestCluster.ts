@@ -27,6 +27,7 @@ import type { SqlClient } from "effect/sql"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import * as ReusedDatabases from "./ReusedDatabases.ts"
 import * as TestDatabase from "./TestDatabase.ts"
 
 /** The same number as in production. */
@@ -47,6 +48,8 @@ type ReplicationServices =
 export interface Options<E> {
   /** A migrated database, from {@link database}. */
   readonly databaseUrl: string
+  /** Its open connections, from {@link borrow}. By default the actors open their own. */
+  readonly pool?: ReusedDatabases.Borrowed["pool"]
   readonly snapshots: Layer.Layer<SnapshotStore, E>
   readonly settings?: Partial<Settings>
   /** Replaces the timeline store of the actors, to slow it down or to make it fail. */
@@ -72,6 +75,19 @@ export const database = (serverUrl: string) =>
       )
   })
 
+const POOL = { maxConnections: 8, applicationName: "test cluster" }
+
+const lenders = new Map<string, ReturnType<typeof ReusedDatabases.make>>()
+
+/**
+ * Like {@link database}, but much cheaper: an earlier test's database is emptied, and comes with its connections. Use it
+ * only through these, and leave no settings or locks in them.
+ */
+export const borrow = (serverUrl: string) => {
+  if (!lenders.has(serverUrl)) lenders.set(serverUrl, ReusedDatabases.make(database(serverUrl), POOL))
+  return lenders.get(serverUrl)!
+}
+
 const sharding = (entityIdleMillis: number) =>
   Sharding.layer.pipe(
     Layer.provide([Runners.layerNoop, RunnerStorage.layerMemory, RunnerHealth.layerNoop]),
@@ -87,7 +103,7 @@ const sharding = (entityIdleMillis: number) =>
 /** The Postgres stores, with their own connection pool. */
 export const stores = (databaseUrl: string, applicationName: string) =>
   AllStores.layer.pipe(
-    Layer.provideMerge(Client.layer({ url: Redacted.make(databaseUrl), maxConnections: 8, applicationName }))
+    Layer.provideMerge(Client.layer({ ...POOL, url: Redacted.make(databaseUrl), applicationName }))
   )
 
 /** The stores and the shards of accounts, as an operator's command has them. */
@@ -112,7 +128,9 @@ export const layer = <E>(options: Options<E>) =>
     Layer.updateService(TimelineStore, options.timelines ?? identity),
     Layer.provideMerge(sharding(options.entityIdleMillis ?? 60_000)),
     Layer.provideMerge([
-      stores(options.databaseUrl, "test cluster"),
+      options.pool === undefined
+        ? stores(options.databaseUrl, POOL.applicationName)
+        : Layer.provideMerge(AllStores.layer, options.pool),
       options.snapshots,
       media,
       LocalIds.layer(options.machine),

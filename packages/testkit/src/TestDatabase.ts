@@ -26,15 +26,16 @@ export interface Options<E> {
   readonly migrate: (url: string) => Effect.Effect<unknown, E>
 }
 
-const fromTemplate = <E>(serverUrl: string, template: (sql: PgClient.PgClient) => Effect.Effect<string, E>) => {
-  const database = `test_${randomBytes(8).toString("hex")}`
-  const create = onServer(
-    serverUrl,
-    (sql) => Effect.flatMap(template(sql), (name) => sql`CREATE DATABASE ${sql(database)} TEMPLATE ${sql(name)}`)
-  )
-  const drop = onServer(serverUrl, (sql) => sql`DROP DATABASE IF EXISTS ${sql(database)} WITH (FORCE)`)
-  return Effect.as(Effect.acquireRelease(create, () => Effect.orDie(drop)), databaseUrl(serverUrl, database))
-}
+const fromTemplate = <E>(serverUrl: string, template: (sql: PgClient.PgClient) => Effect.Effect<string, E>) =>
+  Effect.suspend(() => {
+    const database = `test_${randomBytes(8).toString("hex")}`
+    const create = onServer(
+      serverUrl,
+      (sql) => Effect.flatMap(template(sql), (name) => sql`CREATE DATABASE ${sql(database)} TEMPLATE ${sql(name)}`)
+    )
+    const drop = onServer(serverUrl, (sql) => sql`DROP DATABASE IF EXISTS ${sql(database)} WITH (FORCE)`)
+    return Effect.as(Effect.acquireRelease(create, () => Effect.orDie(drop)), databaseUrl(serverUrl, database))
+  })
 
 /** Makes a database and returns its URL. Needs the real clock, so use it in `it.live` and in hooks. */
 export const make = <E>(options: Options<E>): Effect.Effect<string, E | SqlError.SqlError, Scope.Scope> =>

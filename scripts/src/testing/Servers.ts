@@ -20,10 +20,18 @@ interface Server {
   readonly start: (folder: string) => Effect.Effect<{ readonly url: string }, ServerError, Scope.Scope>
 }
 
+const POSTGRES_SETTINGS = {
+  ...UNSAFE_BUT_FAST,
+  // Databases that wait for their next test keep their connections.
+  max_connections: "400",
+  // New statistics would change the plans in a reused database, at a random moment of some test.
+  autovacuum: "off"
+}
+
 const SERVERS: Readonly<Record<SharedServer, Server>> = {
   postgresUrl: {
     name: "PostgreSQL",
-    start: (folder) => EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: UNSAFE_BUT_FAST })
+    start: (folder) => EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: POSTGRES_SETTINGS })
   },
   redisUrl: {
     name: "Redis",
