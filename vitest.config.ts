@@ -15,7 +15,17 @@ const shared = {
   experimental: { viteModuleRunner: false, nodeLoader: false }
 } as const
 
-const CLUSTERS = "test/{clients,cluster,datacenters,faults,oracle,package,web}/**/*.test.ts"
+const CLUSTERS = "test/{clients,cluster,datacenters,faults,oracle,package,video,web}/**/*.test.ts"
+
+/**
+ * Each of these gets its own process. They read all of its metrics, leave outages in it, expect a warning that it
+ * prints only once, load other releases into it, or time its parsers.
+ */
+const ISOLATED = [
+  "cluster/test/dependencies/**/*.test.ts",
+  "config/test/files.test.ts",
+  "test/{monitoring,parsers,releases,replicas}/**/*.test.ts"
+]
 
 export default defineConfig({
   test: {
@@ -24,14 +34,13 @@ export default defineConfig({
     // Projects run in the order of their names, so the short files of the packages come last.
     projects: [
       { test: { ...shared, name: "clusters", include: [CLUSTERS] } },
+      { test: { ...shared, name: "isolated", include: ISOLATED, isolate: true } },
       {
         test: {
           ...shared,
-          name: "isolated",
+          name: "operations",
           include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"],
-          exclude: [CLUSTERS],
-          // Some of these list all metrics of their process, load other releases into it, or time its parsers.
-          isolate: true
+          exclude: [CLUSTERS, ...ISOLATED]
         }
       },
       { test: { ...shared, name: "packages", include: ["packages/*/test/**/*.test.ts"] } }
