@@ -40,7 +40,7 @@ const states: Readonly<Record<Dependency, State>> = {
   S3: makeState()
 }
 
-/** Circuit breakers that the loops open and close. NATS needs none, since requests do not wait for it. */
+/** Circuit breakers that the loops open and close. NATS needs none: requests stop waiting for it (bus/Barrier.ts). */
 export const breakers = { Postgres: Breaker.make("postgres"), Redis: Breaker.make("redis") } as const
 
 /** The state of a server. Only its loop may change it. */
