@@ -11,7 +11,7 @@ import type { Tokens } from "../features/auth/Tokens.ts"
 import * as StatusLink from "../features/signUp/StatusLink.ts"
 import { type ApiError, forbidden, invalid, unauthorized } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
-import type { Access, Route } from "./Route.ts"
+import type { Access } from "./Route.ts"
 
 const tokenLengthMax = 256
 
@@ -27,18 +27,14 @@ export const tokenOf = (headers: IncomingHttpHeaders, fields: Fields): string | 
 export const hasToken = (headers: IncomingHttpHeaders, query: Fields): boolean =>
   headers.authorization !== undefined || query["access_token"] !== undefined
 
-/** Lets suspended and frozen people use a route with their tokens. */
-export const evenLockedOut = (route: Route): Route => {
-  const access = { ...route.access, evenLockedOut: true }
-  return { ...route, access }
-}
-
 const judge = (access: Access, identity: Identity | undefined): ApiError | undefined => {
   if (access.kind === "open") return undefined
   if (identity === undefined) return unauthorized()
   if (identity.waitsFor !== undefined) {
-    if (access.admitsPending !== true) return StatusLink.refusals[identity.waitsFor]
-  } else if (identity.suspended && !("evenLockedOut" in access)) return forbidden("Your login is currently disabled")
+    if (access.alsoAdmits !== "pending") return StatusLink.refusals[identity.waitsFor]
+  } else if (identity.suspended && access.alsoAdmits !== "lockedOut") {
+    return forbidden("Your login is currently disabled")
+  }
   if (access.kind === "person" && identity.account === undefined) {
     return invalid("This method requires an authenticated user")
   }

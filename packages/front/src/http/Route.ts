@@ -53,9 +53,18 @@ export type Access =
   | {
     readonly kind: "optional" | "token" | "person"
     readonly scope: string | undefined
-    /** Whether an account may call that still waits for approval or confirmation. */
-    readonly admitsPending?: true
+    readonly alsoAdmits?: Restricted
   }
+
+/**
+ * Accounts that most routes refuse. `pending` ones wait for approval or confirmation, and `lockedOut` ones are
+ * suspended or frozen.
+ */
+export type Restricted = "pending" | "lockedOut"
+
+/** Lets such accounts use a route with their tokens. */
+export const alsoFor = (accounts: Restricted) => (route: Route): Route =>
+  route.access.kind === "open" ? route : { ...route, access: { ...route.access, alsoAdmits: accounts } }
 
 export interface Route {
   /** The class that decides which rate limits apply. */

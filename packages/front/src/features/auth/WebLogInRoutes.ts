@@ -9,9 +9,8 @@ import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { evenLockedOut } from "../../http/Authorize.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
-import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { alsoFor, core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as OtherWays from "../logIn/OtherWays.ts"
 import * as SecondFactor from "../logIn/SecondFactor.ts"
 import * as Steps from "../logIn/Steps.ts"
@@ -168,5 +167,5 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   ...logInPages(deps).map(core),
   ...SignUpPageRoutes.routes(deps, { nextOf, welcome: (next, headers) => enter(firstSteps(next), headers) }),
   core(withRateClass("log-in", exchange(deps))),
-  evenLockedOut(logOut(deps))
+  alsoFor("lockedOut")(logOut(deps))
 ]

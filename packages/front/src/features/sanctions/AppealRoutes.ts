@@ -8,11 +8,10 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { evenLockedOut } from "../../http/Authorize.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import { refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import { documented, personal, type Request, type Route } from "../../http/Route.ts"
+import { alsoFor, documented, personal, type Request, type Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { actOf, moderating, notAllowed, reasonField } from "../moderation/AdminAccess.ts"
 import { anyAccount, found, linkOf } from "../RouteSteps.ts"
@@ -157,4 +156,7 @@ const forStaff = (deps: Needs): ReadonlyArray<Route> => [
   decide(deps, "reject")
 ]
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [...forPeople(deps).map(evenLockedOut), ...forStaff(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  ...forPeople(deps).map(alsoFor("lockedOut")),
+  ...forStaff(deps)
+]

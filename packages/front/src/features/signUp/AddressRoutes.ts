@@ -3,7 +3,7 @@ import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
+import { alsoFor, documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { confirm } from "../auth/passwords/Confirmation.ts"
 import { found } from "../RouteSteps.ts"
@@ -17,9 +17,6 @@ const decode = Input.decoder(Schema.Struct({
 }))
 
 const stateOf = ({ joining }: Needs, me: Account) => Effect.flatMap(joining.store.addresses.state(me.id), found)
-
-const alsoWhilePending = (route: Route): Route =>
-  route.access.kind === "open" ? route : { ...route, access: { ...route.access, admitsPending: true } }
 
 const resend = (deps: Needs, change: AddressChanges.ChangeAddress) =>
   personal("POST", "/api/v1/emails/confirmations", "write:accounts", (request, me) =>
@@ -68,8 +65,8 @@ const update = (deps: Needs, change: AddressChanges.ChangeAddress) =>
   )
 
 export const routes = (deps: Needs, change: AddressChanges.ChangeAddress): ReadonlyArray<Route> => [
-  alsoWhilePending(resend(deps, change)),
-  alsoWhilePending(check(deps)),
+  alsoFor("pending")(resend(deps, change)),
+  alsoFor("pending")(check(deps)),
   documented(personal("GET", path, "read", (_, me) => shown(deps, me)), { summary: "My e-mail address", answer }),
   withRateClass("log-in", update(deps, change)),
   documented(
