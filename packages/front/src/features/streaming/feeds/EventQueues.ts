@@ -4,7 +4,7 @@
  */
 import type * as EventBatch from "@rookery/protocol/EventBatch"
 import { Effect } from "effect"
-import type * as People from "./People.ts"
+import type * as People from "../People.ts"
 
 export type EventsByShard = ReadonlyMap<number, ReadonlyArray<EventBatch.LiveEvent>>
 

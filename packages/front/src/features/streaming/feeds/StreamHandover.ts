@@ -12,8 +12,8 @@ import {
   streamMovesSubject
 } from "@rookery/protocol/BusMessages"
 import { Array as Arr, Effect, Schedule, Schema, type Scope, Stream } from "effect"
+import type * as People from "../People.ts"
 import type { CatchUp } from "./CatchUp.ts"
-import type * as People from "./People.ts"
 
 export interface StreamHandover {
   /** Starts a catch-up if another front has just closed the person's streams. */

@@ -9,8 +9,8 @@ import * as EventBatch from "@rookery/protocol/EventBatch"
 import type { StoreError } from "@rookery/store/StoreError"
 import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
 import { Array as Arr, Effect, Schedule, type Scope } from "effect"
+import * as People from "../People.ts"
 import type { EventsByShard } from "./EventQueues.ts"
-import * as People from "./People.ts"
 import * as SentEvents from "./SentEvents.ts"
 
 type Events = ReadonlyArray<EventBatch.LiveEvent>

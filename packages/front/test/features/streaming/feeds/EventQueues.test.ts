@@ -3,8 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { kinds } from "@rookery/protocol/EventBatch"
 import { Effect } from "effect"
-import * as EventQueues from "../../../src/features/streaming/EventQueues.ts"
-import * as People from "../../../src/features/streaming/People.ts"
+import * as EventQueues from "../../../../src/features/streaming/feeds/EventQueues.ts"
+import * as People from "../../../../src/features/streaming/People.ts"
 
 /** The people 1 to 3 are on the shards of the same numbers. A dispatch lasts until the test ends it. */
 const setUp = () => {
