@@ -5,7 +5,7 @@
 import { assert, layer } from "@effect/vitest"
 import { askPatiently } from "@rookery/datacenters/links/DatacenterCalls"
 import { LinkDown, type Links } from "@rookery/datacenters/links/Links"
-import * as MoveRequests from "@rookery/datacenters/messages/MoveRequests"
+import * as MoveRequests from "@rookery/datacenters/messages/requests/MoveRequests"
 import * as Moves from "@rookery/datacenters/moves/Moves"
 import * as OwnData from "@rookery/datacenters/moves/OwnData"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
