@@ -194,12 +194,11 @@ const heldRequest = (client: number) =>
 /** The response of a client that has disconnected. The front writes nothing to it. */
 const closedResponse = { destroyed: true, end: () => {} } as unknown as ServerResponse
 
-describe("a front with more than four active requests", () => {
+describe("a front with many active requests", () => {
   beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "performance"] }))
   afterEach(() => void vi.useRealTimers())
 
-  /** Sends eight requests, which end when they are interrupted after 5 ms. */
-  const askEight = () => {
+  it("starts each one at once", () => {
     const state = { started: 0 }
     const held = route(
       "GET",
@@ -212,25 +211,10 @@ describe("a front with more than four active requests", () => {
       router: Router.make([held]),
       limits: { ...defaultLimits, requestMillisMax: 5 }
     }, Context.empty())
-    for (let i = 0; i < 8; i++) handle.onRequest(heldRequest(i), closedResponse)
-    return { handle, state }
-  }
-
-  it("starts the next ones together, a little later", () => {
-    const { handle, state } = askEight()
-    assert.deepStrictEqual([state.started, handle.inFlight()], [4, 8])
-    vi.advanceTimersByTime(8)
-    assert.deepStrictEqual([state.started, handle.inFlight()], [8, 8])
-    vi.advanceTimersByTime(1)
-    handle.sweep()
-  })
-
-  it("does not start requests that were interrupted meanwhile", () => {
-    const { handle, state } = askEight()
+    for (let i = 0; i < 40; i++) handle.onRequest(heldRequest(i), closedResponse)
+    assert.deepStrictEqual([state.started, handle.inFlight()], [40, 40])
     vi.advanceTimersByTime(6)
     handle.sweep()
     assert.strictEqual(handle.inFlight(), 0)
-    vi.advanceTimersByTime(2)
-    assert.strictEqual(state.started, 4)
   })
 })
