@@ -13,7 +13,7 @@ import type { CallError, NotFound } from "@rookery/protocol/Errors"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Deferred, Effect, Exit } from "effect"
+import { Deferred, Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { PostInvalidations } from "../Invalidations.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
@@ -163,18 +163,11 @@ const ensureInOwnWindow = (runner: Needs, state: AuthorState.AuthorState, row: T
     (isThere) => isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId)
   )
 
-/**
- * Runs the effects one after the other, also after one has failed, and then fails with the first error. Most end
- * without waiting, so a fiber for each would cost more than it saves.
- */
-const runAll = Effect.fnUntraced(function*(effects: ReadonlyArray<Effect.Effect<void, DriveError>>) {
-  let failed: Exit.Exit<void, DriveError> | undefined
-  for (const effect of effects) {
-    const exit = yield* Effect.exit(effect)
-    if (Exit.isFailure(exit)) failed ??= exit
-  }
-  if (failed !== undefined) yield* failed
-})
+/** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
+const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
+  Effect.all(effects.map(Effect.exit), { concurrency: "unbounded" }).pipe(
+    Effect.flatMap((exits) => Effect.all(exits, { discard: true }))
+  )
 
 /** Delivers a new post to everybody who gets it. */
 const deliverPost = (
