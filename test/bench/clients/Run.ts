@@ -43,7 +43,7 @@ export interface Run {
 
 /** Connections of first reads, of the warm-up and of posts. */
 const usualConnections = 64
-/** Seconds in which the connections of a phase open, and the server adjusts to them. */
+/** Seconds in which the server adjusts to the connections of a phase. */
 const settleSeconds = 1
 
 const operationsAt = (opsUrl: string) =>

@@ -28,47 +28,50 @@ export interface ClosedResult {
 /** The content of one answer in this many is checked. */
 const sampleEvery = 256
 
-/** Fails on the first answer that is not what its request asked for. */
-export const run = (
-  { connections, next, port, seconds, warmSeconds }: ClosedPlan
-): Effect.Effect<ClosedResult, Error> =>
-  Effect.suspend(() => {
-    const latency = Histogram.make()
-    const from = performance.now() + warmSeconds * 1_000
-    const to = from + seconds * 1_000
-    let answers = 0
+/** Connections that are opened at the same time. More would overflow the server's queue, and wait for a second. */
+const openingMax = 64
 
-    const faultIn = (request: Request, answer: HttpConnection.HttpAnswer | undefined): string | undefined => {
-      if (answer?.status !== 200) return `${request.kind}: status ${answer?.status} ${answer?.body.toString() ?? ""}`
-      return answers++ % sampleEvery === 0 ? faultOf(request.kind, answer.body) : undefined
-    }
-    const client = Effect.callback<void, Error>((resume) => {
-      const connection = HttpConnection.open(port)
-      const end = (result: Effect.Effect<void, Error>): void => {
-        connection.close()
-        resume(result)
-      }
-      const send = (sentAt: number): void => {
-        const request = sentAt < to ? next() : undefined
-        if (request === undefined) return end(Effect.void)
-        connection.send(request.bytes, (answer) => {
-          const fault = faultIn(request, answer)
-          if (fault !== undefined) return end(Effect.fail(new Error(fault)))
-          request.onAnswer?.(answer!.body)
-          const now = performance.now()
-          if (now >= from && now < to) Histogram.record(latency, now - sentAt)
-          send(now)
-        })
-      }
-      send(performance.now())
-      return Effect.sync(connection.close)
-    })
-    return Effect.map(
-      Effect.all(Array.from({ length: connections }, () => client), { concurrency: connections, discard: true }),
-      () => ({
-        perSecond: latency.count * 1_000 / (Math.min(to, performance.now()) - from),
-        answers,
-        latency: Histogram.summary(latency)
-      })
+/** Opens a connection, and waits until the server has answered on it. */
+const connect = (port: number) =>
+  Effect.acquireRelease(Effect.sync(() => HttpConnection.open(port)), ({ close }) => Effect.sync(close)).pipe(
+    Effect.tap((connection) =>
+      Effect.callback<void, Error>((resume) =>
+        connection.send(
+          HttpConnection.request("OPTIONS", "/", "127.0.0.1", ""),
+          (answer) => resume(answer === undefined ? Effect.fail(new Error("a connection was refused")) : Effect.void)
+        )
+      )
     )
+  )
+
+/** Fails on the first answer that is not what its request asked for. */
+export const run = Effect.fnUntraced(function*({ connections, next, port, seconds, warmSeconds }: ClosedPlan) {
+  const open = yield* Effect.replicateEffect(connect(port), connections, { concurrency: openingMax })
+  const latency = Histogram.make()
+  const from = performance.now() + warmSeconds * 1_000
+  const to = from + seconds * 1_000
+  let answers = 0
+
+  const faultIn = (request: Request, answer: HttpConnection.HttpAnswer | undefined): string | undefined => {
+    if (answer?.status !== 200) return `${request.kind}: status ${answer?.status} ${answer?.body.toString() ?? ""}`
+    return answers++ % sampleEvery === 0 ? faultOf(request.kind, answer.body) : undefined
+  }
+  const client = (connection: HttpConnection.HttpConnection) => Effect.callback<void, Error>((end) => {
+    const send = (sentAt: number): void => {
+      const request = sentAt < to ? next() : undefined
+      if (request === undefined) return end(Effect.void)
+      connection.send(request.bytes, (answer) => {
+        const fault = faultIn(request, answer)
+        if (fault !== undefined) return end(Effect.fail(new Error(fault)))
+        request.onAnswer?.(answer!.body)
+        const now = performance.now()
+        if (now >= from && now < to) Histogram.record(latency, now - sentAt)
+        send(now)
+      })
+    }
+    send(performance.now())
   })
+  yield* Effect.forEach(open, client, { concurrency: "unbounded", discard: true })
+  const perSecond = latency.count * 1_000 / (Math.min(to, performance.now()) - from)
+  return { perSecond, answers, latency: Histogram.summary(latency) } satisfies ClosedResult
+}, Effect.scoped)
