@@ -10,9 +10,9 @@ import { join } from "node:path"
 
 /** V8 flags of every program. */
 const V8_FLAGS = [
-  // Size in MB of each half of the young generation. A larger one takes three times its growth in memory, and is no
-  // faster (docs/decisions/0096).
-  "--max-semi-space-size=16",
+  // Size in MB of each half of the young generation. Each collection copies the objects of running requests, so with
+  // hundreds of those a larger one is faster. It takes three times its size in memory (docs/decisions/0096).
+  "--max-semi-space-size=32",
   // No object starts in the old generation, since it would keep alive everything that it refers to
   // (docs/decisions/0096).
   "--no-allocation-site-pretenuring",
