@@ -27,7 +27,7 @@ import type { SqlClient } from "effect/sql"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import * as ReusedDatabases from "./ReusedDatabases.ts"
+import * as ReusedDatabases from "./databases/ReusedDatabases.ts"
 import * as TestDatabase from "./TestDatabase.ts"
 
 /** The same number as in production. */

@@ -2,7 +2,7 @@ import { assert, describe, inject, it } from "@effect/vitest"
 import * as Client from "@rookery/store/db/Client"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
-import * as ReusedDatabases from "../src/ReusedDatabases.ts"
+import * as ReusedDatabases from "../src/databases/ReusedDatabases.ts"
 import * as TestDatabase from "../src/TestDatabase.ts"
 
 const run = (text: string) => Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe(text))
