@@ -3,25 +3,16 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import { Refused, Unavailable } from "@rookery/protocol/Errors"
 import { type NewPost, type Outcome, Publisher } from "@rookery/protocol/Publisher"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { draft } from "@rookery/testkit/Drafts"
 import { Effect, Layer, Schedule } from "effect"
 import { ShardingConfig, TestRunner } from "effect/cluster"
 import * as PostBatches from "../../../src/features/posts/PostBatches.ts"
 import { withFront } from "../../fixtures/FrontFixture.ts"
 
-const draft = {
-  text: "hello",
-  spoiler: "",
-  sensitive: false,
-  visibility: "public",
-  language: null,
-  replyTo: null,
-  repostOf: null
-} as const
-
 const postOf = (author: number, requestKey: string): NewPost => ({
   author: AccountId.make(BigInt(author)),
   requestKey,
-  draft
+  draft: draft("hello")
 })
 
 /** The request key chooses what the runner does. */
