@@ -78,16 +78,19 @@ export const make = (bus: Bus["Service"]): PostInvalidations => ({
   imported: imported(bus)
 })
 
-/** Announces new posts, and that the counters of the posts that they repost or reply to have changed. */
-export const published = (to: PostInvalidations, posts: ReadonlyArray<Post>): Effect.Effect<void> => {
+/** Announces that the counters of the posts that these repost or reply to have changed. */
+export const parentsChanged = (
+  to: PostInvalidations,
+  posts: ReadonlyArray<Pick<Post, "author" | "replyTo" | "repostOf">>
+): Effect.Effect<void> => {
   const parents = [...new Set(posts.flatMap(parentsOf))]
+  if (parents.length === 0) return Effect.void
   const reposters = posts.filter((post) => post.repostOf !== null).map((post) => post.author)
-  if (parents.length === 0) return to.authorsPosted(posts)
-  return Effect.andThen(
-    to.authorsPosted(posts),
-    reposters.length === 0 ? to.postsChanged(parents) : to.interacted(parents, reposters)
-  )
+  return reposters.length === 0 ? to.postsChanged(parents) : to.interacted(parents, reposters)
 }
+
+export const published = (to: PostInvalidations, posts: ReadonlyArray<Post>): Effect.Effect<void> =>
+  Effect.andThen(to.authorsPosted(posts), parentsChanged(to, posts))
 
 export const accountsChanged = (bus: Bus["Service"], accounts: ReadonlyArray<AccountId>): Effect.Effect<void> =>
   send(bus, { _tag: "AccountChanged", accountIds: accounts.map(String) })

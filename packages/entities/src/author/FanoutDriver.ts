@@ -15,7 +15,7 @@ import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
-import type { PostInvalidations } from "../Invalidations.ts"
+import * as Invalidations from "../Invalidations.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
@@ -30,7 +30,7 @@ export type Needs =
   & ActorClients
   & PostDelivery
   & OutboxClaims
-  & PostInvalidations
+  & Invalidations.PostInvalidations
   & Pick<TimelineMemory, "guard" | "shards">
 
 type DriveError = StoreError | NotFound | CallError | Busy | Fanout.FanoutIncomplete
@@ -102,18 +102,13 @@ const invalidate = (
   { account: author }: AuthorState.AuthorState,
   row: Task,
   task: Extract<Task["task"], { readonly _tag: "Fanout" }>
-) => {
-  if (row.post !== undefined) return Effect.void
-  const parents = parentsOf(task)
-  return Effect.andThen(
-    runner.authorsPosted([{ id: task.postId, author }]),
-    task.repostOf !== null
-      ? runner.interacted(parents, [author])
-      : parents.length > 0
-      ? runner.postsChanged(parents)
-      : Effect.void
-  )
-}
+) =>
+  row.post === undefined
+    ? Effect.andThen(
+      runner.authorsPosted([{ id: task.postId, author }]),
+      Invalidations.parentsChanged(runner, [{ ...task, author }])
+    )
+    : Effect.void
 
 /**
  * Starts to deliver a post, or a change of one, to the author's own home timeline. This timeline gets all their posts,
