@@ -64,17 +64,9 @@ const untilBackup = Effect.gen(function*() {
 const untilLoss = Effect.gen(function*() {
   const before = yield* untilBackup
   const { ann, bob, deployment, east, eve, kept, ofBob, poll, stalker, sue, west } = before
-  const { copies, datacenters, links } = west.running()!.replication
-  // West drops its copy of a post when a message about the post arrives. So all messages must have arrived first.
+  const { copies, datacenters } = west.running()!.replication
   const readInWest = Effect.fnUntraced(function*(ids: ReadonlyArray<PostId>) {
     yield* agreed({ ...deployment, all: [east, west] })
-    // Repair may have been faster than the messages.
-    yield* until("east has sent all messages", east.running()!.replication.gossip.backlog, ({ rows }) => rows === 0)
-    yield* until(
-      "west has applied all messages",
-      Effect.sync(() => links.state("east").pending),
-      (pending) => pending === 0
-    )
     for (const id of ids) yield* copies.put([PostContent.ofPost((yield* postAt(east, id))!)])
   })
 

@@ -61,10 +61,10 @@ const make = (settings: RemotePostCacheSettings): RemotePostCache["Service"] => 
         evict(state, now)
       }),
     putMissing: (ids) => withNow((now) => remember(state, now, ids)),
-    drop: (ids) =>
+    drop: (ids, current) =>
       Effect.sync(() => {
         for (const id of ids) {
-          state.copies.delete(id)
+          if ((state.copies.get(id)?.content.version ?? 0) < (current?.get(id) ?? Infinity)) state.copies.delete(id)
           state.missing.delete(id)
         }
       }),

@@ -3,7 +3,7 @@
  * authors with many readers here, before anybody asks. Each datacenter knows its own readers, so the owner keeps no
  * lists.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Metrics from "@rookery/observe/Metrics"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { type Cause, Effect, Queue } from "effect"
@@ -50,6 +50,19 @@ const makeReaders = (authors: AuthorStore["Service"], least: number) => {
     })
 }
 
+/**
+ * Returns the newest version of each post that is not deleted. Repair and repeated messages announce versions that are
+ * known already. Their copies must stay: they are all that an owner can recover after a loss (rejoin/AdoptPosts.ts).
+ */
+const currentVersions = (updates: ReadonlyArray<PostUpdate>): ReadonlyMap<PostId, number> => {
+  const versions = new Map<PostId, number>()
+  for (const update of updates) {
+    if (update._tag === "Post") versions.set(update.id, Math.max(update.version, versions.get(update.id) ?? 0))
+  }
+  for (const update of updates) if (update._tag === "Tombstone") versions.delete(update.id)
+  return versions
+}
+
 const notFetched = (cause: Cause.Cause<unknown>) => Effect.logDebug("contents were not prefetched", cause)
 
 /** Fetches contents of posts from their owner, and caches them. A failure is only logged. */
@@ -88,7 +101,7 @@ export const make = (context: GossipContext, authors: AuthorStore["Service"], fe
     return (updates: ReadonlyArray<PostUpdate>): Effect.Effect<void> =>
       Effect.gen(function*() {
         yield* Effect.catch(
-          context.copies.drop(updates.map((change) => change.id)),
+          context.copies.drop(updates.map((change) => change.id), currentVersions(updates)),
           (error) => Effect.logDebug("copies were not dropped", error)
         )
         const posts = updates.filter((change) => change._tag === "Post")

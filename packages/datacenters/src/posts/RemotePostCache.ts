@@ -33,7 +33,10 @@ export class RemotePostCache extends Context.Service<RemotePostCache, {
   /** Stores posts. An older version never replaces a newer one. At most 1,000. */
   readonly put: (contents: ReadonlyArray<PostContent>) => Effect.Effect<void, StoreError>
   readonly putMissing: (ids: ReadonlyArray<PostId>) => Effect.Effect<void, StoreError>
-  /** Removes the copies, and what is known of missing posts. At most 10,000. */
-  readonly drop: (ids: ReadonlyArray<PostId>) => Effect.Effect<void, StoreError>
+  /**
+   * Removes the copies, and what is known of missing posts. At most 10,000. A copy stays if `current` has a version for
+   * it, and the copy is not older.
+   */
+  readonly drop: (ids: ReadonlyArray<PostId>, current?: ReadonlyMap<PostId, number>) => Effect.Effect<void, StoreError>
   readonly size: Effect.Effect<number, StoreError>
 }>()("rookery/store/RemotePostCache") {}

@@ -33,6 +33,16 @@ redis.call("ZADD", KEYS[2], "GT", ARGV[4], ARGV[5])
 redis.call("DEL", KEYS[3])
 return 1`
 
+/** Removes copies that are older than a version. After the sorted set, each key has its version and id in `ARGV`. */
+const dropScript = `
+for i = 2, #KEYS do
+  local known = redis.call("HGET", KEYS[i], "version")
+  if not known or tonumber(known) < tonumber(ARGV[2 * i - 3]) then
+    redis.call("UNLINK", KEYS[i])
+    redis.call("ZREM", KEYS[1], ARGV[2 * i - 2])
+  end
+end`
+
 type StoredContent = [
   text: string,
   spoiler: string,
@@ -132,18 +142,18 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
     settled(await writing.exec())
   }
 
-  const drop = async (ids: ReadonlyArray<PostId>): Promise<void> => {
+  const drop = async (ids: ReadonlyArray<PostId>, current?: ReadonlyMap<PostId, number>): Promise<void> => {
     if (ids.length === 0) return
-    settled(
-      await redis.pipeline().unlink(...ids.map(copyKey), ...ids.map(missingKey)).zrem(allKey, ...ids.map(String)).exec()
-    )
+    const keys = [allKey, ...ids.map(copyKey)]
+    const args = ids.flatMap((id) => [current?.get(id) ?? Number.MAX_SAFE_INTEGER, String(id)])
+    settled(await redis.pipeline().unlink(ids.map(missingKey)).eval(dropScript, keys.length, ...keys, ...args).exec())
   }
 
   return {
     get: (ids) => attempt("RemotePostCache.get", () => get(ids)),
     put: (contents) => attempt("RemotePostCache.put", () => put(contents)),
     putMissing: (ids) => attempt("RemotePostCache.putMissing", () => putMissing(ids)),
-    drop: (ids) => attemptAlways("RemotePostCache.drop", () => drop(ids)),
+    drop: (ids, current) => attemptAlways("RemotePostCache.drop", () => drop(ids, current)),
     size: attempt("RemotePostCache.size", () => redis.zcard(allKey))
   }
 }

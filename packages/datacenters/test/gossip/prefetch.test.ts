@@ -7,6 +7,16 @@ import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as ContentPrefetch from "../../src/posts/ContentPrefetch.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
+const copyOf = (id: PostId) => ({
+  id,
+  version: 1,
+  text: "a text",
+  spoiler: "",
+  language: null,
+  mentions: [],
+  media: []
+})
+
 describe("changes of remote posts", () => {
   it.live("prefetch the contents of authors with many local readers, and drop outdated copies", () =>
     Effect.scoped(Effect.gen(function*() {
@@ -20,15 +30,7 @@ describe("changes of remote posts", () => {
       const fetch: ContentPrefetch.Fetch = (owner, wants) =>
         Effect.sync(() => void fetched.push(...wants.map(({ id, version }) => `${owner} ${id} ${version}`)))
       const posted = yield* ContentPrefetch.make(context, authors, fetch)
-      yield* context.copies.put([{
-        id: deleted,
-        version: 1,
-        text: "gone soon",
-        spoiler: "",
-        language: null,
-        mentions: [],
-        media: []
-      }])
+      yield* context.copies.put([copyOf(deleted)])
       yield* context.copies.putMissing([unread.id])
       yield* posted([unread, read, { _tag: "Tombstone", id: deleted, author: read.author, deletedAt: 1 }])
       assert.strictEqual((yield* context.copies.get([deleted, unread.id])).size, 0)
@@ -38,6 +40,19 @@ describe("changes of remote posts", () => {
         times: 2_000
       })
       assert.deepStrictEqual(fetched, [`0 ${read.id} 1`])
+    })))
+
+  it.live("keep the copy of a post that is announced again, unless it was edited or deleted", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const context = yield* GossipFixture.make(LinksMemory.make(GossipFixture.names), 1)
+      const authors = { load: () => Effect.succeed({ followers: 0 }) } as unknown as AuthorStore["Service"]
+      const posted = yield* ContentPrefetch.make(context, authors, () => Effect.void)
+      const [same, edited, deleted] = [GossipFixture.post(0), GossipFixture.post(0), GossipFixture.post(0)]
+      const ids = [same.id, edited.id, deleted.id]
+      yield* context.copies.put(ids.map(copyOf))
+      const tombstone = { _tag: "Tombstone", id: deleted.id, author: deleted.author, deletedAt: 1 } as const
+      yield* posted([same, { ...edited, version: 2 }, edited, tombstone, deleted])
+      assert.deepStrictEqual([...(yield* context.copies.get(ids)).keys()], [same.id])
     })))
 
   it.effect("are prefetched even after a fetch that never ends", () =>

@@ -70,6 +70,27 @@ describe.each(kinds)("copies %s", (_, layerOf) => {
       })
     ))
 
+  it.live("stay when they are dropped with a version that they have already", () =>
+    withCopies((copies) =>
+      Effect.gen(function*() {
+        yield* copies.put([content(1, 2), content(2, 3), content(3, 1), content(4, 2)])
+        yield* copies.putMissing([idOf(5)])
+        const ids = [1, 2, 3, 4, 5].map(idOf)
+        yield* copies.drop(ids, new Map([1, 2, 3, 5].map((n) => [idOf(n), 2])))
+        assert.deepStrictEqual([...(yield* copies.get(ids)).values()], [content(1, 2), content(2, 3)])
+        assert.strictEqual(yield* copies.size, 2)
+      })
+    ))
+
+  it.live("can be dropped 10,000 at a time", () =>
+    withCopies((copies) =>
+      Effect.gen(function*() {
+        yield* copies.put([content(9_999)])
+        yield* copies.drop(Array.from({ length: 10_000 }, (_, n) => idOf(n)))
+        assert.strictEqual(yield* copies.size, 0)
+      })
+    ))
+
   it.live("are evicted when there are too many, starting with those that are read least", () =>
     withCopies((copies) =>
       Effect.gen(function*() {
