@@ -2,6 +2,7 @@
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { notFound } from "../../http/Errors.ts"
@@ -29,7 +30,7 @@ export const localName = (acct: string, host: string): string | undefined => {
 }
 
 const lookup = (deps: Needs) => {
-  const host = new URL(deps.settings.publicUrl).host
+  const host = hostOf(deps.settings.publicUrl)
   return route("GET", "/api/v1/accounts/lookup", optional("read:accounts"), (request) =>
     Effect.gen(function*() {
       const { acct = "" } = yield* decodeLookup(request.fields)

@@ -2,6 +2,7 @@
 import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
+import { hostOf } from "../../http/Addresses.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import { headerPath } from "../accounts/AccountJson.ts"
 import * as Documents from "../community/Documents.ts"
@@ -65,7 +66,7 @@ const configuration = (settings: FrontSettings) => ({
 })
 
 export const v1 = (settings: FrontSettings, totals: Totals) => ({
-  uri: new URL(settings.publicUrl).host,
+  uri: hostOf(settings.publicUrl),
   title: settings.title,
   short_description: settings.description,
   description: settings.description,
@@ -90,7 +91,7 @@ const timelinesAccess = (isMembersOnly: boolean) => {
 }
 
 export const v2 = (settings: FrontSettings, totals: Totals) => ({
-  domain: new URL(settings.publicUrl).host,
+  domain: hostOf(settings.publicUrl),
   title: settings.title,
   version: versionOf(settings),
   source_url: settings.publicUrl,

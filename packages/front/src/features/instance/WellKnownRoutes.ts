@@ -1,6 +1,7 @@
 /** Discovery documents for other programs: WebFinger for accounts, and the OAuth endpoints. */
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import { badRequest, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
@@ -23,7 +24,7 @@ const decodeResource = Input.decoder(
  * server.
  */
 const usernameIn = (resource: string, publicUrl: string): string | undefined => {
-  const host = new URL(publicUrl).host
+  const host = hostOf(publicUrl)
   const [, name, domain] = /^(?:acct:)?@?([^@\s/:]{1,64})@([^@\s/]+)$/i.exec(resource) ?? []
   if (name !== undefined) return domain?.toLowerCase() === host ? name : undefined
   const path = resource.startsWith(`${publicUrl}/`) ? resource.slice(publicUrl.length) : ""
@@ -40,7 +41,7 @@ const webfinger = (deps: Needs) => route("GET", "/.well-known/webfinger", open, 
     if (row === undefined || row.disabledAt !== null) return yield* Effect.fail(notFound())
     const profile = AccountJson.profileUrl(publicUrl, row.username)
     const body = JSON.stringify({
-      subject: `acct:${row.username}@${new URL(publicUrl).host}`,
+      subject: `acct:${row.username}@${hostOf(publicUrl)}`,
       aliases: [profile, AccountJson.actorUri(publicUrl, row.username)],
       links: [{ rel: "http://webfinger.net/rel/profile-page", type: "text/html", href: profile }]
     })

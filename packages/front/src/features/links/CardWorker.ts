@@ -8,6 +8,7 @@ import type { LinkJob, LinkStore } from "@rookery/store/links/LinkStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Queue, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import type { PageFetcher } from "./PageFetcher.ts"
 
@@ -44,7 +45,7 @@ const save = Effect.fnUntraced(function*(needs: Needs, { id, parts, version }: P
 const attempt = Effect.fnUntraced(function*(needs: Needs, job: LinkJob) {
   const { fetchPage, links, posts, settings } = needs
   const [post] = job.attempts > attemptsMax ? [] : yield* posts.byIds([job.postId])
-  const link = post && Links.linkOf(post, new URL(settings.publicUrl).host)
+  const link = post && Links.linkOf(post, hostOf(settings.publicUrl))
   if (post === undefined || Links.cardOf(post, link) !== undefined) return yield* links.finish(job)
   const url = link?.kind === "page" ? link.url : undefined
   const page = url === undefined ? "none" : yield* fetchPage(url)

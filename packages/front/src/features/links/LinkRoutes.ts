@@ -6,6 +6,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import type { TrendReviewStore } from "@rookery/store/trends/TrendReviewStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { notFound } from "../../http/Errors.ts"
@@ -31,7 +32,7 @@ const decodeTimeline = Input.decoder(Schema.Struct({ ...Input.Paging, url: Input
 
 /** The URL of the card that the post shows. It may have been edited since its link was counted. */
 const urlOf = ({ settings }: Needs, { rendered: { post } }: Hydrated): string | undefined =>
-  Links.cardOf(post, Links.linkOf(post, new URL(settings.publicUrl).host))?.url
+  Links.cardOf(post, Links.linkOf(post, hostOf(settings.publicUrl)))?.url
 
 /** Takes the card of each link from one of its posts, as a visitor sees it. Leaves out links without such a post. */
 const entitiesOf = Effect.fnUntraced(function*(deps: Needs, links: ReadonlyArray<SharedLink>) {

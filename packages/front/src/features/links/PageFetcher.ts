@@ -8,6 +8,7 @@ import type { AttachmentStore } from "@rookery/store/media/AttachmentStore"
 import type { MediaStore } from "@rookery/store/media/MediaStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Semaphore } from "effect"
+import { hostOf } from "../../http/Addresses.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { Head } from "../../outgoing/Exchange.ts"
 import * as GuardedClient from "../../outgoing/GuardedClient.ts"
@@ -40,7 +41,7 @@ const isPage = ({ headers, status }: Head): boolean =>
 
 export const make = ({ attachments, links, mediaUpload, objects, settings }: Needs): PageFetcher => {
   const client = GuardedClient.make(settings.outgoing, limits)
-  const ownHost = new URL(settings.publicUrl).host
+  const ownHost = hostOf(settings.publicUrl)
   const agent = {
     "user-agent": `Rookery/${settings.version} (link preview bot; +${new URL(settings.publicUrl).origin})`
   }

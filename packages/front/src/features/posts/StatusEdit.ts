@@ -8,6 +8,7 @@ import { editedMeanwhile } from "@rookery/protocol/PostOwner"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
@@ -52,7 +53,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, needsNoText)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const mentions = typeof input.status === "string"
-    ? TextTokens.namesAfterEdit(text, new URL(publicUrl).host, current)
+    ? TextTokens.namesAfterEdit(text, hostOf(publicUrl), current)
     : current.mentions.map(({ username }) => username.toLowerCase())
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal

@@ -11,7 +11,7 @@ import type { Post, Visibility } from "@rookery/domain/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
-import type { Addresses } from "../../http/Addresses.ts"
+import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
@@ -89,7 +89,7 @@ const makeOrigin = (publicUrl: string): Origin => {
   const text = JSON.stringify(publicUrl).slice(1, -1)
   return {
     publicUrl,
-    host: new URL(publicUrl).host,
+    host: hostOf(publicUrl),
     uri: Buffer.from(`,"uri":"${AccountJson.actorUri(text, "")}`),
     url: Buffer.from(`","url":"${AccountJson.profileUrl(text, "")}`)
   }

@@ -6,6 +6,7 @@ import * as SearchText from "@rookery/domain/search/SearchText"
 import type { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import { extra, personal, type Route, withRateClass } from "../../http/Route.ts"
@@ -34,7 +35,7 @@ export interface NamesQuestion {
 /** Returns matching ids in order, without duplicates. */
 const candidates = (deps: Needs, viewer: Account | undefined, { following, text }: NamesQuestion) =>
   Effect.gen(function*() {
-    const name = localName(text.replace("\uff20", "@"), new URL(deps.settings.publicUrl).host)
+    const name = localName(text.replace("\uff20", "@"), hostOf(deps.settings.publicUrl))
     const words = SearchText.namesOf(name ?? text)
     const exactMatch = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
     const followees = viewer === undefined ? [] : yield* deps.search.followees(viewer.id, words, foundMax)

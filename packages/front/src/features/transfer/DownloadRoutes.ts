@@ -7,6 +7,7 @@ import type { NotificationPolicyStore } from "@rookery/store/notifications/Notif
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Exit } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
 import { tooMany } from "../../http/Errors.ts"
@@ -81,7 +82,7 @@ const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRo
       id: String(id),
       email: (yield* deps.accounts.credentials(row.username))?.email ?? null,
       title,
-      host: new URL(publicUrl).host,
+      host: hostOf(publicUrl),
       read: readAs(request, {
         tokenHash: "",
         appId: 0n,
