@@ -1,6 +1,7 @@
 /** East has a NATS cluster of three servers, and west one server. All connections use TLS. */
 import { assert, describe, it } from "@effect/vitest"
 import { jetstreamManager } from "@nats-io/jetstream"
+import { millis, type NatsConnection } from "@nats-io/transport-node"
 import * as Connection from "@rookery/bus/nats/Connection"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as NatsServer from "@rookery/cluster/servers/NatsServer"
@@ -56,6 +57,21 @@ const userOf = (origin: Name, reader: Name) => ({
   password: passwords[origin][reader]
 })
 
+const heartbeatMillis = 1_000
+
+/** Waits until the stream and its consumers have two current replicas that answered after `since`. Returns the leader. */
+const replicated = (owner: NatsConnection, since: number) =>
+  untilOk(Effect.tryPromise(async () => {
+    const asked = Date.now()
+    const manager = await jetstreamManager(owner, { checkAPI: false, timeout: 1_000 })
+    const consumers = LinkNames.consumers("west").map(({ name }) => manager.consumers.info(LinkNames.stream, name))
+    const groups = await Promise.all([manager.streams.info(LinkNames.stream), ...consumers])
+    for (const { cluster } of groups) {
+      assert.lengthOf(cluster!.replicas!.filter(({ active, current }) => current && asked - millis(active) > since), 2)
+    }
+    return groups[0].cluster!.leader!
+  }))
+
 describe("a datacenter with a NATS cluster", () => {
   it.live(
     "replicates its stream, and loses no message when the stream's leader is killed",
@@ -78,15 +94,9 @@ describe("a datacenter with a NATS cluster", () => {
         yield* Effect.scoped(Effect.flatMap(open("east", "west"), (links) => untilOk(links.send([first]))))
         const eastLinks = yield* open("east", "west", 3)
         const owner = yield* Connection.make({ url: urls.east, name: "test", ...userOf("east", "east"), tls }, String)
-        const leader = yield* untilOk(Effect.tryPromise(async () => {
-          const manager = await jetstreamManager(owner, { checkAPI: false, timeout: 1_000 })
-          const consumers = LinkNames.consumers("west").map(({ name }) =>
-            manager.consumers.info(LinkNames.stream, name)
-          )
-          const groups = await Promise.all([manager.streams.info(LinkNames.stream), ...consumers])
-          for (const { cluster } of groups) assert.lengthOf(cluster!.replicas!.filter(({ current }) => current), 2)
-          return groups[0].cluster!.leader!
-        }))
+        yield* replicated(owner, 0)
+        // NATS 2.9 calls a new replica current too early. If the leader dies then, its consumers never elect another.
+        const leader = yield* replicated(owner, Date.now() + heartbeatMillis)
         const second = outgoing("before the kill")
         yield* untilOk(eastLinks.send([second]))
 
