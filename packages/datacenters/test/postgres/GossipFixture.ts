@@ -8,10 +8,14 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import { type AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import * as AllStores from "@rookery/store/db/AllStores"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
+import * as ReusedDatabases from "@rookery/testkit/databases/ReusedDatabases"
+import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect, Layer } from "effect"
+import { inject } from "vitest"
 import * as Datacenters from "../../src/Datacenters.ts"
 import { type AppliedChanges, GossipStore } from "../../src/gossip/GossipStore.ts"
 import { ownershipViolation, type ReplicatedChange } from "../../src/messages/ReplicatedChange.ts"
@@ -44,13 +48,25 @@ export interface Datacenter {
   readonly run: <A, E>(effect: Effect.Effect<A, E, Stores>) => Effect.Effect<A, E>
 }
 
+const gossipStore = (number: number) =>
+  GossipStorePostgres.layer({ datacenters: topology(number), shardOf: () => 7, tombstoneMillis })
+
+/** Replication changes the schema, differently for each datacenter. So each reuses only its own databases. */
+const lenders = names.map((_, number) => {
+  const enable = (url: string) =>
+    Effect.flatMap(GossipStore, (gossip) => gossip.enable).pipe(
+      Effect.provide(Layer.provide(gossipStore(number), TestCluster.stores(url, "datacenter set-up")))
+    )
+  const create = Effect.tap(Effect.suspend(() => TestCluster.database(inject("postgresUrl"))), enable)
+  return ReusedDatabases.make(create, { maxConnections: 8, applicationName: "datacenter tests" })
+})
+
 export const datacenter = (number: number) =>
   Effect.gen(function*() {
-    const settings = { datacenters: topology(number), shardOf: () => 7, tombstoneMillis }
-    const layer = Layer.provideMerge(GossipStorePostgres.layer(settings), Layer.fresh(Database.makeLayer()))
-    const context = yield* Layer.build(layer)
+    const { pool } = yield* lenders[number]!
+    const stores = Layer.fresh(Layer.provideMerge(AllStores.layer, pool))
+    const context = yield* Layer.build(Layer.provideMerge(gossipStore(number), stores))
     const run: Datacenter["run"] = (effect) => Effect.provideContext(effect, context)
-    yield* run(Effect.flatMap(GossipStore, (gossip) => gossip.enable))
     return { number, run }
   })
 
