@@ -94,9 +94,9 @@ export const overNats: Effect.Effect<NatsLinksSetup, unknown, Scope.Scope> = Eff
   }
 })
 
-/** Waits until `holds` returns true. Fails after 30 s. */
-export const until = (what: string, holds: () => boolean): Effect.Effect<void> =>
-  Effect.suspend(() => holds() ? Effect.void : Effect.fail(new Error(`${what}: not within 30 s`))).pipe(
+/** Waits until `holds` returns true. Fails after 30 s. If `what` is a function, it describes the state at that time. */
+export const until = (what: string | (() => string), holds: () => boolean): Effect.Effect<void> =>
+  Effect.suspend(() => holds() ? Effect.void : Effect.fail("not yet")).pipe(
     Effect.retry({ schedule: Schedule.spaced("50 millis"), times: 600 }),
-    Effect.orDie
+    Effect.catch(() => Effect.die(new Error(`${typeof what === "string" ? what : what()}: not within 30 s`)))
   )

@@ -38,7 +38,7 @@ export const reading = (
   })
 
 export const has = (texts: ReadonlyArray<string>, ...wanted: ReadonlyArray<string>) =>
-  until(`${wanted.join(" ")} in ${texts.join(" ")}`, () => wanted.every((text) => texts.includes(text)))
+  until(() => `${wanted.join(" ")} in ${texts.join(" ")}`, () => wanted.every((text) => texts.includes(text)))
 
 export const connected = (links: LinksService, ...others: ReadonlyArray<Name>) =>
   until(`${links.own} sees ${others.join(" ")}`, () => others.every((name) => links.state(name).connected))
