@@ -43,7 +43,16 @@ export default defineConfig({
           exclude: [CLUSTERS, ...ISOLATED]
         }
       },
-      { test: { ...shared, name: "packages", include: ["packages/*/test/**/*.test.ts"] } }
+      {
+        test: {
+          ...shared,
+          name: "packages",
+          include: ["packages/*/test/**/*.test.ts"],
+          // These files start few processes, and many wait for timers. Three workers leave a quarter of the CPU idle.
+          maxWorkers: 4,
+          sequence: { groupOrder: 1 }
+        }
+      }
     ]
   }
 })
