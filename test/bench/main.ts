@@ -3,6 +3,7 @@ import { Cause, Effect, Exit } from "effect"
 import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
 import { archive } from "./archive/Archive.ts"
+import { backup } from "./backup/Backup.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
 import { clients } from "./clients/Clients.ts"
@@ -27,6 +28,7 @@ import { memory } from "./memory/Memory.ts"
 import { clientChild, runClientChild } from "./neighbours/Client.ts"
 import { neighbours } from "./neighbours/Neighbours.ts"
 import { notify } from "./notify/Notify.ts"
+import { pictureChild, pictures, runPictureChild } from "./pictures/Pictures.ts"
 import { relations } from "./relations/Relations.ts"
 import { replicas } from "./replicas/Replicas.ts"
 import { restart } from "./restart/Restart.ts"
@@ -59,6 +61,8 @@ const benches: ReadonlyArray<Bench> = [
   datacenterLatency,
   neighbours,
   video,
+  pictures,
+  backup,
   relations,
   surge,
   failover,
@@ -92,6 +96,7 @@ const start = async (name: string | undefined, args: ReadonlyArray<string>): Pro
   if (name === surgeChild) return runSurgeChild()
   if (name === clientChild) return runClientChild()
   if (name === uploadChild) return runUploadChild()
+  if (name === pictureChild) return runPictureChild()
   const bench = benches.find((candidate) => candidate.name === name)
   if (bench === undefined) {
     console.log(help(benches))
