@@ -51,7 +51,7 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
 })
 export type Setup = Effect.Success<ReturnType<typeof prepare>>
 
-/** The front may show an older count until the invalidation arrives. */
+/** The front may show an older count until the invalidation arrives, or still refuse requests. */
 const truthOf = Effect.fnUntraced(function*({ cluster, http, loaded }: Setup, post: bigint, crowd: Crowd) {
   const { accounts, counter } = yield* countsOf(cluster.postgresUrl, post)
   let api = -1
@@ -62,7 +62,7 @@ const truthOf = Effect.fnUntraced(function*({ cluster, http, loaded }: Setup, po
     Effect.map(statusOf(http, post), (status) => {
       api = status.favourites_count
       return api === counter
-    })
+    }).pipe(Effect.catchCause(() => Effect.succeed(false)))
   ))
   const liking = [...crowd.liking()].map((person) => loaded.ids[person]!)
   return {
