@@ -237,7 +237,7 @@ const fanout = {
   }),
   residentTimelinesMax: integer("RESIDENT_TIMELINES_MAX", 100, 10_000_000, {
     fallback: 100_000,
-    doc: "Maximum number of home timelines in the memory of one runner. Each takes about 12 kB"
+    doc: "Maximum number of home timelines in the memory of one runner. Each takes about 13 kB"
   }),
   deliveryLingerMillis: integer("DELIVERY_LINGER_MILLIS", 0, 2_000, {
     fallback: 500,
