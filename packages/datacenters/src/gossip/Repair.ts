@@ -101,7 +101,7 @@ export const pass = (context: GossipContext, listener: ApplyListener, origin: nu
   applying: Semaphore.makeUnsafe(1)
 })
 
-interface Differing {
+export interface Differing {
   readonly range: GossipRange
   readonly theirs: GossipDigest
   readonly ours: GossipDigest
@@ -159,7 +159,11 @@ const repair = (state: Pass, found: Differing): Effect.Effect<void, RepairError>
     yield* applyPage(state, found, page)
   })
 
-const differing = (state: Pass, ranges: ReadonlyArray<GossipRange>) =>
+/** Returns the ranges that differ or are too large for one digest. It makes one request, and repairs nothing. */
+export const differing = (
+  state: Pass,
+  ranges: ReadonlyArray<GossipRange>
+): Effect.Effect<ReadonlyArray<Differing>, RepairError> =>
   Effect.gen(function*() {
     const { origin, context } = state
     state.asks++

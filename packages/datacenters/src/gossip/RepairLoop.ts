@@ -3,7 +3,8 @@
  * often. A full scan runs through all records and never ends.
  *
  * After a link was down, the full scan runs fast for one round, since messages may have been lost. It does so too when
- * another runner takes over, since the progress of the last one is not stored.
+ * another runner takes over, since the progress of the last one is not stored. The fast round leaves out the kinds of
+ * records that one digest shows to be the same, so on a small server it ends after its first step.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Semaphore } from "effect"
@@ -11,7 +12,7 @@ import { LinkDown } from "../links/Links.ts"
 import { nameOf, others } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
-import { buckets, type GossipKind, type GossipRange } from "./GossipStore.ts"
+import { buckets, type GossipKind, gossipKinds, type GossipRange } from "./GossipStore.ts"
 import * as Repair from "./Repair.ts"
 import * as Supervised from "./Supervised.ts"
 
@@ -90,6 +91,12 @@ const scanStep = (context: GossipContext, origin: number, step: number): Readonl
   ]
 }
 
+/** One range with all records, for each kind. */
+const everything = (context: GossipContext, origin: number): ReadonlyArray<GossipRange> => [
+  ...between(context, origin, stepsOfDays() * day, 0),
+  ...ranges(context, origin, byBucket, 0n, buckets)
+]
+
 /** Normal number of unacknowledged messages. More is a backlog. */
 const pendingMax = 128
 
@@ -140,6 +147,9 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
   const { fastFullScanMillis, fullScanMillis } = context.settings
   let step = 0
   let fastSteps = 0
+  /** The kinds that the fast round still compares. */
+  let unsettled: ReadonlyArray<GossipKind> = []
+  const isDue = ({ kind }: GossipRange): boolean => fastSteps === 0 || unsettled.includes(kind)
   let upSince: number | undefined
   let waited = 0
   const round = Effect.gen(function*() {
@@ -149,13 +159,21 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
       upSince = since
       step = 0
       fastSteps = Math.max(stepsOfDays(), Number(bucketParts))
+      unsettled = gossipKinds
     }
     if (fastSteps > 0 && !isQuiet(context, name) && waited++ < quietChecksMax) return fullScanMillis
     waited = 0
     const startedAt = performance.now()
-    yield* compare(Repair.pass(context, listener, origin), scanStep(context, origin, step))
+    const pass = Repair.pass(context, listener, origin)
+    yield* compare(pass, scanStep(context, origin, step).filter(isDue))
     step++
     fastSteps = Math.max(0, fastSteps - 1)
+    // After the newest day, which has most differences, and again after each turn through the buckets.
+    if (fastSteps > 0 && step % Number(bucketParts) === 1) {
+      const found = yield* Repair.differing(pass, everything(context, origin).filter(isDue))
+      unsettled = found.map(({ range }) => range.kind)
+      if (unsettled.length === 0) fastSteps = 0
+    }
     // Limits the load on the databases. A fast scan uses at most half of the time, a normal one a fifth.
     const took = performance.now() - startedAt
     return fastSteps > 0 ? Math.max(fastFullScanMillis, took) : Math.max(fullScanMillis, 4 * took)

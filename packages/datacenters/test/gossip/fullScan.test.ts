@@ -2,57 +2,84 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect, Fiber } from "effect"
 import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
-import type { GossipRange } from "../../src/gossip/GossipStore.ts"
+import { defaults } from "../../src/gossip/GossipContext.ts"
+import { buckets, type GossipDigest, type GossipRange } from "../../src/gossip/GossipStore.ts"
 import * as OwnerAnswers from "../../src/gossip/OwnerAnswers.ts"
 import * as RepairLoop from "../../src/gossip/RepairLoop.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
-/** Records singletons, so that a test can start them as a runner does that gets their shard. */
-const registry = () => {
+const same = { count: 0, hash: 0n, isWhole: true }
+const isAllBuckets = ({ from, to }: GossipRange) => from === 0n && to === buckets
+
+/**
+ * Returns the loops of the west, which a test starts as a runner does that gets their shard, and the parts of the
+ * buckets that they have compared. Both sides agree on each part. `whole` is the west's digest of all blocks.
+ */
+const makeScan = Effect.fnUntraced(function*(whole: () => GossipDigest) {
+  const links = LinksMemory.make(GossipFixture.names)
+  const compared: Array<GossipRange> = []
+  const west = yield* GossipFixture.make(links, 1, {
+    digest: (range) => Effect.sync(() => {
+      if (isAllBuckets(range)) return range.kind === "blocks" ? whole() : same
+      compared.push(range)
+      return same
+    }),
+    placeholders: () => Effect.succeed([])
+  })
+  yield* OwnerAnswers.start(yield* GossipFixture.make(links, 0, { digest: () => Effect.succeed(same) }))
   const runs: Array<Effect.Effect<void>> = []
   const sharding = Sharding.Sharding.of({
     registerSingleton: (_: string, run: Effect.Effect<void>) => Effect.sync(() => void runs.push(run))
   } as never)
-  return { runs, sharding }
-}
+  yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener), Sharding.Sharding, sharding)
+  return {
+    start: Effect.forkScoped(Effect.all(runs, { concurrency: "unbounded" })),
+    partsOf: (kind: string) => compared.filter((range) => range.kind === kind).map(({ from }) => from),
+    forget: () => void (compared.length = 0)
+  }
+})
 
-const same = { count: 0, hash: 0n, isWhole: true }
+const seconds = (count: number) =>
+  Effect.repeat(TestClock.adjust(defaults.fastFullScanMillis), {
+    times: count * 1_000 / defaults.fastFullScanMillis - 1
+  })
 
 describe("the full scan", () => {
   it.effect("runs one fast round whenever a runner takes over, and then continues slowly", () =>
     Effect.scoped(Effect.gen(function*() {
-      const links = LinksMemory.make(GossipFixture.names)
-      const compared: Array<GossipRange> = []
-      const west = yield* GossipFixture.make(links, 1, {
-        digest: (range) => Effect.sync(() => {
-          if (range.kind === "blocks") compared.push(range)
-          return same
-        }),
-        placeholders: () => Effect.succeed([])
-      })
-      yield* OwnerAnswers.start(yield* GossipFixture.make(links, 0, { digest: () => Effect.succeed(same) }))
-      const { runs, sharding } = registry()
-      yield* Effect.provideService(RepairLoop.start(west, GossipFixture.noListener), Sharding.Sharding, sharding)
-      const seconds = (count: number) =>
-        Effect.repeat(TestClock.adjust(west.settings.fastFullScanMillis), {
-          times: count * 1_000 / west.settings.fastFullScanMillis - 1
-        })
+      const { forget, partsOf, start } = yield* makeScan(() => ({ ...same, isWhole: false }))
       for (let time = 0; time < 2; time++) {
-        compared.length = 0
-        const fiber = yield* Effect.forkScoped(Effect.all(runs, { concurrency: "unbounded" }))
+        forget()
+        const fiber = yield* start
         yield* seconds(5)
-        assert.strictEqual(
-          new Set(compared.map(({ from }) => from)).size,
-          64,
-          `every part of the buckets, time ${time}`
-        )
+        assert.strictEqual(new Set(partsOf("blocks")).size, 64, `every part of the buckets, time ${time}`)
+        assert.lengthOf(partsOf("likes"), 1)
         // A round has one step for each day, and there are more days than parts of buckets.
         yield* seconds(120)
-        compared.length = 0
-        yield* TestClock.adjust(west.settings.fullScanMillis * 10)
-        assert.strictEqual(compared.length, 10)
+        forget()
+        yield* TestClock.adjust(defaults.fullScanMillis * 10)
+        assert.deepStrictEqual([partsOf("blocks").length, partsOf("likes").length], [10, 10])
         yield* Fiber.interrupt(fiber)
       }
+    })))
+
+  it.effect("has no fast round if both sides have the same records", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { partsOf, start } = yield* makeScan(() => same)
+      yield* start
+      yield* seconds(4)
+      assert.lengthOf(partsOf("blocks"), 1)
+    })))
+
+  it.effect("ends the fast round once it has passed the last difference", () =>
+    Effect.scoped(Effect.gen(function*() {
+      let whole = { ...same, count: 1, hash: 7n }
+      const { partsOf, start } = yield* makeScan(() => whole)
+      yield* start
+      yield* seconds(1)
+      whole = same
+      yield* seconds(6)
+      assert.deepStrictEqual([partsOf("blocks").length, new Set(partsOf("blocks")).size], [65, 64])
     })))
 })
