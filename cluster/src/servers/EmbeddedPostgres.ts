@@ -31,6 +31,8 @@ export interface Options {
   readonly uid?: number | undefined
   /** Overrides the server settings below, such as `{ fsync: "off" }` for tests. */
   readonly settings?: Readonly<Record<string, string>>
+  /** Folder with `initdb` and `postgres` of another build. It runs instead, if the server's user can reach it. */
+  readonly preferredPrograms?: string | undefined
   /** Called when the server's process exists. It needs a moment until it is ready, which the caller can use. */
   readonly onSpawned?: () => void
 }
@@ -121,7 +123,7 @@ const folderOf = async ({ folder }: Options): Promise<string> => {
 
 const prepare = async (folder: string, options: StartOptions): Promise<Prepared> => {
   const uid = await serverUid(folder, options.uid ?? NOBODY)
-  const binaries = await findPostgres(folder, uid)
+  const binaries = await findPostgres(folder, uid, options.preferredPrograms)
   if (options.mustExist === true) await requireData(folder)
   else await initialise(folder, binaries, uid)
   await recover(folder)

@@ -18,12 +18,21 @@ const ROOT_CACHE = "/var/cache/rookery"
 /**
  * Finds the package for this platform. It runs in place if the user `uid` can reach it (undefined: the current user).
  * Otherwise it runs from a copy under `folder`, or under root's cache if `folder` is out of reach too.
+ *
+ * `preferred` is a folder with the programs of another build. That is used instead, if the user can reach it.
  */
-export const findPostgres = async (folder: string, uid: number | undefined): Promise<PostgresBinaries> => {
+export const findPostgres = async (
+  folder: string,
+  uid: number | undefined,
+  preferred?: string
+): Promise<PostgresBinaries> => {
+  if (preferred !== undefined && (await isReachable(preferred, uid))) return binariesIn(preferred)
   const source = packageFolder()
-  if ((await isReachable(source, uid)) && (await makeLinks(source, packaged === undefined))) return binariesIn(source)
+  if ((await isReachable(source, uid)) && (await makeLinks(source, packaged === undefined))) {
+    return binariesOfPackage(source)
+  }
   const base = (await isReachable(folder, uid)) ? folder : ROOT_CACHE
-  return binariesIn(await copyTo(join(base, `postgres-${await packageVersion()}`), source))
+  return binariesOfPackage(await copyTo(join(base, `postgres-${await packageVersion()}`), source))
 }
 
 /** Starts with the version of PostgreSQL. Rejects if this platform has no package. */
@@ -45,9 +54,10 @@ const packageFolder = (): string => {
 
 const binariesIn = (folder: string): PostgresBinaries => {
   const suffix = process.platform === "win32" ? ".exe" : ""
-  const binary = (name: string) => join(folder, "native", "bin", name + suffix)
-  return { initdb: binary("initdb"), postgres: binary("postgres") }
+  return { initdb: join(folder, `initdb${suffix}`), postgres: join(folder, `postgres${suffix}`) }
 }
+
+const binariesOfPackage = (folder: string): PostgresBinaries => binariesIn(join(folder, "native", "bin"))
 
 /**
  * True if a user can enter `path` and every folder above it. Ignores groups and access lists, so it sometimes causes a

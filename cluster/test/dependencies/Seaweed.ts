@@ -1,36 +1,20 @@
 /** SeaweedFS, a real S3 server. Debian does not have it, so it comes from conda-forge if `micromamba` is there. */
 import { Effect } from "effect"
-import { execFile } from "node:child_process"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
-import { promisify } from "node:util"
 import { findFreePort } from "../../src/local/FreePort.ts"
 import { findBinary } from "../../src/servers/Binaries.ts"
+import * as CondaForge from "../../src/servers/CondaForge.ts"
 import { answers, awaitReady } from "../../src/servers/Readiness.ts"
 import { spawn } from "../../src/servers/ServerProcess.ts"
 import { folder } from "./Servers.ts"
 
-const cache = fileURLToPath(new URL("../../../node_modules/.cache/rookery/seaweedfs", import.meta.url))
-const find = () => findBinary("weed", [join(cache, "bin")])
-const micromamba = findBinary("micromamba")
+const seaweedfs = { name: "seaweedfs", version: "4.18" }
+const installed = findBinary("weed")
 
-export const isAvailable = (find() ?? micromamba) !== undefined
+export const isAvailable = installed !== undefined || CondaForge.isAvailable(seaweedfs)
 
-const install = Effect.promise(async () => {
-  const args = [
-    "create",
-    "--yes",
-    "--prefix",
-    cache,
-    "--override-channels",
-    "--channel",
-    "conda-forge",
-    "seaweedfs=4.18"
-  ]
-  if (find() === undefined) await promisify(execFile)(micromamba!, args, { timeout: 240_000 })
-  return find()!
-})
+const install = Effect.promise(async () => installed ?? join(await CondaForge.ensure(seaweedfs, console.log), "weed"))
 
 /** Buckets are also under `NAME.` and this. */
 export const domain = "s3.test"

@@ -1,4 +1,5 @@
 /** Starts the servers that tests share. */
+import * as CondaForge from "@rookery/cluster/servers/CondaForge"
 import * as Debian from "@rookery/cluster/servers/Debian"
 import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
@@ -28,10 +29,27 @@ const POSTGRES_SETTINGS = {
   autovacuum: "off"
 }
 
+/**
+ * conda-forge's PostgreSQL needs less CPU time than the embedded one, which is compiled for size. Tests that start a
+ * server of their own use the embedded one.
+ */
+const fasterPostgres = async (): Promise<string | undefined> => {
+  if (!CondaForge.isAvailable(CondaForge.POSTGRES)) return undefined
+  return CondaForge.ensure(CondaForge.POSTGRES, console.log).catch((cause: unknown) => {
+    console.error(`The embedded PostgreSQL is used, since conda-forge's could not be fetched: ${String(cause)}`)
+    return undefined
+  })
+}
+
 const SERVERS: Readonly<Record<SharedServer, Server>> = {
   postgresUrl: {
     name: "PostgreSQL",
-    start: (folder) => EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: POSTGRES_SETTINGS })
+    start: (folder) =>
+      Effect.flatMap(
+        Effect.promise(fasterPostgres),
+        (preferredPrograms) =>
+          EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: POSTGRES_SETTINGS, preferredPrograms })
+      )
   },
   redisUrl: {
     name: "Redis",

@@ -1,11 +1,11 @@
 /** Finds or fetches Patroni, etcd and a complete PostgreSQL. It needs no root, and writes only to a cache folder. */
 import { findBinary } from "@rookery/cluster/servers/Binaries"
+import * as CondaForge from "@rookery/cluster/servers/CondaForge"
 import { ensureServers, fetchPackages, libraryFolders, type Program } from "@rookery/cluster/servers/Debian"
 import { ServerError } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
 import { existsSync } from "node:fs"
-import { rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
@@ -21,7 +21,6 @@ type Say = (line: string) => void
 
 const run = promisify(execFile)
 const cache = fileURLToPath(new URL("../../../node_modules/.cache/rookery", import.meta.url))
-const downloadMillisMax = 600_000
 const debianPackages = ["patroni", "python3-etcd", "etcd-server"]
 
 /** PostgreSQL refuses to run as root, so root uses the user `nobody`. */
@@ -56,36 +55,7 @@ const findPatroniAndEtcd = async (say: Say): Promise<Omit<Programs, "postgres">>
 const findPostgres = async (say: Say): Promise<string> => {
   const installed = ["/usr/lib/postgresql/18/bin", "/usr/lib/postgresql/17/bin"]
     .find((folder) => existsSync(join(folder, "pg_rewind")))
-  if (installed !== undefined) return installed
-  // The programs know their folder, so it cannot be made under another name. A file says that it is complete.
-  const prefix = join(cache, "postgresql-18")
-  const complete = join(prefix, "complete")
-  if (existsSync(complete)) return join(prefix, "bin")
-  const micromamba = findBinary("micromamba")
-  if (micromamba === undefined) throw new Error("micromamba is not in PATH")
-  say("Fetching PostgreSQL 18 from conda-forge (nothing is installed on the system)")
-  const downloads = `${prefix}.downloads`
-  try {
-    await rm(prefix, { recursive: true, force: true })
-    await run(
-      micromamba,
-      ["create", "--yes", "--quiet", "--prefix", prefix, "--override-channels", "-c", "conda-forge", "postgresql=18"],
-      {
-        timeout: downloadMillisMax,
-        env: {
-          ...process.env,
-          MAMBA_REGISTER_ENVS: "false",
-          XDG_CACHE_HOME: downloads,
-          MAMBA_ROOT_PREFIX: downloads,
-          CONDA_PKGS_DIRS: join(downloads, "pkgs")
-        }
-      }
-    )
-    await writeFile(complete, "")
-  } finally {
-    await rm(downloads, { recursive: true, force: true })
-  }
-  return join(prefix, "bin")
+  return installed ?? await CondaForge.ensure(CondaForge.POSTGRES, say)
 }
 
 /** Also says which versions it found. If something is missing, the error says what to install. */
