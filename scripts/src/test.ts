@@ -47,11 +47,15 @@ const startServers = Effect.fnUntraced(function*(folder: string, needs: Needs) {
 
 const runTests = Effect.fnUntraced(function*(folder: string) {
   const [tests, needsOf] = [findTests(root, parseCLI(["vitest", ...args]).filter), makeFinder(root)]
-  const addresses = yield* startServers(folder, needsOf(tests))
   // For a single file, the bundle costs more time than it saves.
-  const program = tests.filter((test) => needsOf([test]).startsRookery).length > 1
-    ? { ROOKERY_PROGRAM: yield* Effect.promise(() => buildPrograms(root, join(folder, "package"))) }
-    : {}
+  const bundle = tests.filter((test) => needsOf([test]).startsRookery).length > 1
+    ? Effect.promise(async () => ({ ROOKERY_PROGRAM: await buildPrograms(root, join(folder, "package")) }))
+    : Effect.succeed({})
+  // Uninterruptible, since a build that went on after a failure would write into the removed folder.
+  const [addresses, program] = yield* Effect.all(
+    [startServers(folder, needsOf(tests)), Effect.uninterruptible(bundle)],
+    { concurrency: 2 }
+  )
   return yield* runVitest(root, folder, args, {
     ...program,
     [Servers.SERVERS_VARIABLE]: JSON.stringify(addresses),

@@ -19,26 +19,41 @@ interface Check {
   readonly args: ReadonlyArray<string>
 }
 
-const KNIP = "node_modules/knip/bin/knip.js"
-const KNIP_OPTIONS = ["--no-progress", "--no-config-hints"]
+/** The checks run beside the tests, so only their CPU time counts. Further checkers would repeat much of the work. */
+const TSC_OPTIONS = ["--noEmit", "--checkers", "1"]
+/** The same for the Go programs of the compiler and the linter: one thread, and rare collections. That takes 2 GB. */
+const GO_SETTINGS = { GOMAXPROCS: "1", GOGC: "400" }
+
+/** knip's default kinds of findings, and import cycles. */
+const KNIP_FINDINGS = [
+  "files,dependencies,unlisted,binaries,unresolved,catalog,catalogReferences",
+  "exports,types,enumMembers,namespaceMembers,duplicates,cycles"
+].join()
 
 /**
- * Paths of scripts start at the project's root. The slowest check comes first. Types are checked in source only; the
- * linter and editors use `tsconfig.json`, which has the tests too.
+ * Paths of scripts start at the project's root. Types are checked in source only; the linter and editors use
+ * `tsconfig.json`, which has the tests too.
  */
 const CHECKS: ReadonlyArray<Check> = [
   { name: "regular expressions", script: "scripts/src/checkRegexes.ts", args: [] },
-  { name: "type check", script: "node_modules/typescript/bin/tsc", args: ["--noEmit", "-p", "tsconfig.source.json"] },
+  {
+    name: "type check",
+    script: "node_modules/typescript/bin/tsc",
+    args: [...TSC_OPTIONS, "-p", "tsconfig.source.json"]
+  },
   {
     name: "type check of the web app",
     script: "node_modules/typescript/bin/tsc",
-    args: ["--noEmit", "-p", "packages/web/tsconfig.source.json"]
+    args: [...TSC_OPTIONS, "-p", "packages/web/tsconfig.source.json"]
   },
   { name: "lint", script: "node_modules/oxlint/bin/oxlint", args: ["--type-aware", "--deny-warnings"] },
   { name: "format", script: "node_modules/dprint/bin.cjs", args: ["check"] },
   { name: "imports", script: "scripts/src/checkImports.ts", args: [] },
-  { name: "cycles", script: KNIP, args: [...KNIP_OPTIONS, "--cycles"] },
-  { name: "dead code", script: KNIP, args: [...KNIP_OPTIONS, "--exclude", "cycles"] }
+  {
+    name: "dead code and import cycles",
+    script: "node_modules/knip/bin/knip.js",
+    args: ["--no-progress", "--no-config-hints", "--include", KNIP_FINDINGS]
+  }
 ]
 
 /** Runs all checks one after the other, and prints a line for each. */
@@ -47,7 +62,7 @@ export const runChecks = (root: string): Effect.Effect<Array<StepResult>> =>
 
 const runCheck = Effect.fnUntraced(function*(root: string, check: Check) {
   const started = performance.now()
-  const { code, output } = yield* run({ ...check, cwd: root, isShown: false, hasLowPriority: true })
+  const { code, output } = yield* run({ ...check, cwd: root, env: GO_SETTINGS, isShown: false, hasLowPriority: true })
   report(check.name, code === 0, started)
   return { name: check.name, isGood: code === 0, output: output.trimEnd() }
 })
