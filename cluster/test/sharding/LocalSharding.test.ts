@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as LocalSharding from "@rookery/cluster/sharding/LocalSharding"
 import { defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
-import { Effect, Layer } from "effect"
+import { Effect, Latch, Layer } from "effect"
 import { Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"
 
@@ -12,25 +12,22 @@ const idleMillis = 5_000
 
 const Idler = Entity.make("Idler", [Rpc.make("Wake")])
 
-/** Number of actors closed so far. */
-let closed = 0
-const closing = Effect.addFinalizer(() => Effect.sync(() => void closed++))
+/** Number of actors closed in each turn of the event loop that closed any. */
+const closedByTurn: Array<number> = []
+let isNewTurn = true
+const allClosed = Latch.makeUnsafe()
+
+const closing = Effect.addFinalizer(() =>
+  Effect.sync(() => {
+    if (isNewTurn) setImmediate(() => void (isNewTurn = true))
+    closedByTurn.push(isNewTurn ? 1 : closedByTurn.pop()! + 1)
+    isNewTurn = false
+    if (closedByTurn.reduce((sum, count) => sum + count) === actors) allClosed.openUnsafe()
+  })
+)
 const idlers = Idler.toLayer(Effect.as(closing, { Wake: () => Effect.void }))
 
 const sharding = LocalSharding.layer({ ...defaultKnobs, entityIdleMillis: idleMillis })
-
-/** The largest number of actors closed in one turn, once all are closed. */
-const mostOfOneTurn = Effect.callback<number>((resume) => {
-  let before = closed
-  let most = 0
-  const look = (): void => {
-    most = Math.max(most, closed - before)
-    before = closed
-    if (closed === actors) resume(Effect.succeed(most))
-    else setImmediate(look)
-  }
-  look()
-})
 
 describe("actors that become idle together", () => {
   it.live("close over many turns of the event loop", () =>
@@ -39,6 +36,7 @@ describe("actors that become idle together", () => {
       yield* Effect.forEach(Array.from({ length: actors }, (_, i) => of(`idler-${i}`)), (idler) => idler.Wake(), {
         concurrency: 50
       })
-      assert.isAtMost(yield* mostOfOneTurn, 128)
+      yield* allClosed.await
+      assert.isAtMost(Math.max(...closedByTurn), 128)
     }).pipe(Effect.provide(Layer.provideMerge(idlers, sharding))), 30_000)
 })
