@@ -70,6 +70,12 @@ const watch = (page: Page, problems: Array<string>): void => {
   })
 }
 
+/**
+ * The service worker copies every response, which costs the browser about a quarter more CPU time. So only the journeys and
+ * its own tests run with it.
+ */
+export const withWorker = { serviceWorkers: "allow" } as const
+
 /** Opens a page in a new browser profile. */
 export const visit = async (
   { browser, url }: Site,
@@ -81,6 +87,7 @@ export const visit = async (
     viewport: { width: 1280, height: 900 },
     locale: "en-GB",
     reducedMotion: "reduce",
+    serviceWorkers: "block",
     ...options
   })
   const page = await context.newPage()

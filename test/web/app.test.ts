@@ -4,7 +4,7 @@ import { createECDH, randomBytes } from "node:crypto"
 import type { Locator, Response, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"
-import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
 
@@ -19,7 +19,7 @@ const scriptBytesMax = 130_000
 
 describe("the first visit", () => {
   it("loads little JavaScript, and shows the same post before and after it has started", async () => {
-    const { close, page, problems } = await visit(site(), "about:blank", { serviceWorkers: "block" })
+    const { close, page, problems } = await visit(site(), "about:blank")
     const sizes: Array<Promise<number>> = []
     page.on(
       "response",
@@ -42,7 +42,7 @@ describe("the first visit", () => {
 describe("the reader's place", () => {
   it("stays when posts come and go, after Back, after a reload, and on another device", async () => {
     const doomed = await write("lena", "Soon gone")
-    const { close, page, problems } = await visitAs(site(), "ada", "/")
+    const { close, page, problems } = await visitAs(site(), "ada", "/", withWorker)
     await postWith(page, "Soon gone").waitFor()
     const post = postWith(page, "eleven years")
     const marker = async () => JSON.stringify(await callAs(site(), "ada", "GET", "markers?timeline[]=home"))
@@ -102,7 +102,7 @@ describe("the reader's place", () => {
 
 describe("reading", () => {
   it("misses no post when the stream breaks", async () => {
-    const { close, page } = await visitAs(site(), "kenji", "/about", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "kenji", "/about")
     // These sockets never reach the server.
     const sockets: Array<WebSocketRoute> = []
     await page.routeWebSocket(/streaming/, (socket) => void sockets.push(socket))
@@ -117,7 +117,7 @@ describe("reading", () => {
 
   it("keeps no offline copy of a post that the server says is gone", async () => {
     const id = await write("lena", "A mistake")
-    const { close, page } = await visit(site(), "/about")
+    const { close, page } = await visit(site(), "/about", withWorker)
     const copiesAfterRead = () =>
       page.evaluate<string>(`fetch("/api/v1/statuses/${id}", { cache: "no-store" })
         .then(() => caches.open("answers")).then((cache) => cache.keys()).then((keys) => keys.map(({ url }) => url).join())`)
@@ -142,7 +142,7 @@ describe("reading", () => {
   })
 
   it("takes no letters as shortcuts while the search still loads", async () => {
-    const { close, page } = await visit(site(), "/public", { serviceWorkers: "block" })
+    const { close, page } = await visit(site(), "/public")
     await page.locator("time", { hasText: /ago|now/ }).first().waitFor()
     await page.route("**/assets/*.js", () => {})
     await page.keyboard.type("/nest")
@@ -170,7 +170,7 @@ describe("reading", () => {
   })
 
   it("shows what is popular in one's community, says why, and takes back a like that fails", async () => {
-    const { close, page } = await visitAs(site(), "omar", "/about", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "omar", "/about")
     // Communities come from a nightly job over a larger graph.
     const json = [await callAs(site(), "omar", "GET", `statuses/${site().seeded.posts[9]}`)]
     await page.route("**/api/x/trends/community?*", (route) => route.fulfill({ json }))
@@ -253,7 +253,10 @@ const withoutPushService = `{
 describe("push notifications", () => {
   it("are chosen in the settings, shown by the service worker, and open the post as their account", async () => {
     const id = await write("lena", "Pushed to a phone")
-    const { close, page, problems } = await visitAs(site(), "sam", "/about", { permissions: ["notifications"] })
+    const { close, page, problems } = await visitAs(site(), "sam", "/about", {
+      ...withWorker,
+      permissions: ["notifications"]
+    })
     await page.addInitScript(withoutPushService)
     await page.goto("/log-in?next=/settings/notifications")
     await logIn(page, "omar")

@@ -8,7 +8,7 @@ import sharp from "sharp"
 import { seriousProblems } from "./Accessibility.ts"
 import { portrait } from "./Pictures.ts"
 import { makeCall, password } from "./Seed.ts"
-import { hasTitle, postWith, soon, until, useSite, type Visit, visit } from "./Site.ts"
+import { hasTitle, postWith, soon, until, useSite, type Visit, visit, withWorker } from "./Site.ts"
 
 const site = useSite({ isEmpty: true })
 
@@ -73,7 +73,7 @@ describe("the first day of three people", () => {
 
   /** Signs up, and stops at the last of the first steps. */
   const signUp = async (username: string, name: string, options?: BrowserContextOptions): Promise<Page> => {
-    const visited = await visit(site(), "/", options)
+    const visited = await visit(site(), "/", { ...withWorker, ...options })
     visits.push(visited)
     const { page } = visited
     await page.getByRole("link", { name: "Create account" }).first().click()

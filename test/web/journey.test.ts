@@ -11,7 +11,7 @@ import { logIn } from "./Browser.ts"
 import { addPasskey, byName } from "./Passkeys.ts"
 import { landscape } from "./Pictures.ts"
 import { password } from "./Seed.ts"
-import { hasTitle, postWith, until, useSite, type Visit, visit, visitAs } from "./Site.ts"
+import { hasTitle, postWith, until, useSite, type Visit, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
 
@@ -77,8 +77,13 @@ describe("two people, one at a desk and one with a phone", () => {
   afterEach(() => assert.deepStrictEqual([...ines.problems.splice(0), ...theo.problems.splice(0)], []))
 
   it("sign up, and are not alone", async () => {
-    ines = await visit(site(), "/")
-    theo = await visit(site(), "/", { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true })
+    ines = await visit(site(), "/", withWorker)
+    theo = await visit(site(), "/", {
+      ...withWorker,
+      viewport: { width: 390, height: 844 },
+      isMobile: true,
+      hasTouch: true
+    })
     await Promise.all([signUp(ines, "ines"), signUp(theo, "theo")])
     await theo.page.getByRole("heading", { name: "Who to follow" }).waitFor()
     // Which posts are popular depends on when the trends were computed.
@@ -198,7 +203,7 @@ describe("two people, one at a desk and one with a phone", () => {
 
 describe("one's account", () => {
   it("gets a passkey and an authenticator app, and then needs one of them to log in", async () => {
-    const { close, page } = await visitAs(byName(site()), "marta", "/about", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(byName(site()), "marta", "/about")
     assert.lengthOf(await addPasskey(page), 10)
     await button(page, "Add an app").click()
     await page.getByLabel("Your password").fill(password)
@@ -230,8 +235,8 @@ describe("one's account", () => {
   })
 
   it("shares a browser with another, gets a new password that ends other log-ins, is downloaded and deleted", async () => {
-    const other = await visitAs(site(), "sam", "/about")
-    const { close, page } = await visitAs(site(), "sam", "/about")
+    const other = await visitAs(site(), "sam", "/about", withWorker)
+    const { close, page } = await visitAs(site(), "sam", "/about", withWorker)
     await chooseOwn(page, "Add an account")
     await logIn(page, "noor")
     await postWith(page, "Moved the workshop").waitFor()

@@ -9,8 +9,7 @@ const site = useSite()
 const phone = {
   viewport: { width: 390, height: 800 },
   isMobile: true,
-  hasTouch: true,
-  serviceWorkers: "block"
+  hasTouch: true
 } as const
 
 const line = (page: Page) => page.getByRole("textbox", { name: "Write a message" })
@@ -23,7 +22,7 @@ const receivedBy = async (name: string): Promise<number> =>
 
 describe("a message", () => {
   it("reaches the chosen people at once, and others only if the writer adds them", async () => {
-    const { close, page, problems } = await visitAs(site(), "marta", "/conversations", { serviceWorkers: "block" })
+    const { close, page, problems } = await visitAs(site(), "marta", "/conversations")
     const ada = await visitAs(site(), "ada", "/about", phone)
     const badge = ada.page.locator(".menu a[href='/conversations'] .badge")
 

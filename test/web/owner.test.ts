@@ -22,7 +22,7 @@ const openSection = async (page: Page, name: RegExp): Promise<void> => {
 /** Opens the path of a printed or copied link, and fills in the new account. */
 const begin = async (site: Site, link: string, name: string): Promise<Page> => {
   const { pathname, search } = new URL(link)
-  const { page } = await visit(site, pathname + search, { serviceWorkers: "block" })
+  const { page } = await visit(site, pathname + search)
   await page.getByLabel("Username").fill(name)
   await page.getByLabel("E-mail address").fill(`${name}@rookery.example`)
   await page.getByLabel("Password").fill(password)
@@ -125,7 +125,7 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await sam.getByText("Deleted", { exact: true }).waitFor()
 
   // A link to a page leads visitors through the log-in to that page.
-  const { page: mona, problems } = await visit(site, "/explore", { serviceWorkers: "block" })
+  const { page: mona, problems } = await visit(site, "/explore")
   await mona.getByRole("main").getByRole("link", { name: "Log in" }).click()
   await logIn(mona, "mona")
   await mona.locator(".menu").getByLabel("1 open report").waitFor()

@@ -4,7 +4,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect, Redacted } from "effect"
 import * as program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
-import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
 
@@ -175,7 +175,7 @@ describe("after `rookery degrade`", () => {
     assert.deepStrictEqual([await isFound(), (await get("/@marta")).status], [false, 200])
     await degrade("core")
     assert.strictEqual((await get("/@marta")).status, 503)
-    const { close, page } = await visitAs(site(), "sam", "/")
+    const { close, page } = await visitAs(site(), "sam", "/", withWorker)
     await postWith(page, "").first().waitFor()
     await until(page, "navigator.serviceWorker.controller !== null")
     await page.goto("/write")

@@ -288,17 +288,14 @@ describe("axe finds nothing serious in either theme", () => {
     for (
       const [name, own] of Map.groupBy(paths, (path) => /^\/(?:moderation|operations)/.test(path) ? "mona" : "ada")
     ) {
-      const person = await visitAs(site(), name, "/about", { serviceWorkers: "block" })
+      const person = await visitAs(site(), name, "/about")
       assert.deepStrictEqual(await problemsOf(person.page, own), [])
       assert.deepStrictEqual(await finish(person), [])
     }
   }, 180_000)
 
   it("on the pages for visitors, with a tablet", async () => {
-    const { close, page } = await visit(site(), "about:blank", {
-      viewport: { width: 820, height: 900 },
-      serviceWorkers: "block"
-    })
+    const { close, page } = await visit(site(), "about:blank", { viewport: { width: 820, height: 900 } })
     for (const path of [
       "/",
       "/signed-in",

@@ -26,7 +26,7 @@ const sentBy = async (page: Page, act: () => Promise<void>) =>
 
 describe("a thread", () => {
   it("survives a lost answer and a reload, and reads as one column, in Home too", async () => {
-    const { close, page } = await visitAs(site(), "sam", "/write", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "sam", "/write")
     await page.getByLabel("Text of the post").fill("First stop")
     for (const text of ["Second stop", "Last stop"]) {
       await button(page, "Add another post").click()
@@ -135,7 +135,7 @@ describe("a private post", () => {
     await write("noor", "@ada my own secret", { visibility: "direct" })
     const apiHome = async () => JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home"))
     await soon(async () => assert.match(await apiHome(), /my own secret.*Agreed/))
-    const { close, page } = await visitAs(site(), "noor", "/", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "noor", "/")
     await postWith(page, "Agreed.").waitFor()
     assert.deepStrictEqual((await textsOn(page)).slice(0, 3), ["Lunch at noon?", "Agreed.", "Rook 39"])
     await write("ada", "@noor another secret", { visibility: "direct" })
@@ -166,7 +166,7 @@ describe("a private post", () => {
 
 describe("pictures", () => {
   it("are posted in the order in which they were chosen, HEIC too, and a refusal says why", async () => {
-    const { close, page } = await visitAs(site(), "lena", "/write", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "lena", "/write")
     const input = page.locator("input[type=file]")
     await input.setInputFiles(
       { name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture") }
@@ -198,7 +198,7 @@ describe("video and audio", () => {
   it(
     "are uploaded, played and sought; only a silent clip starts by itself, and pages without scripts have them",
     async () => {
-      const options = { serviceWorkers: "block", reducedMotion: "no-preference" } as const
+      const options = { reducedMotion: "no-preference" } as const
       const { close, page, problems } = await visitAs(site(), "lena", "/write", options)
       const phone = {
         name: "IMG_1.MOV",

@@ -78,7 +78,7 @@ describe("a new post", () => {
   )
 
   it("is posted once if the answer is lost and the author tries again", async () => {
-    const { close, page } = await visitAs(site(), "sam", "/write", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "sam", "/write")
     await field(page).fill("The 7:14 is on time")
     await page.route("**/api/v1/statuses", async (route) => {
       await route.fetch()
@@ -96,7 +96,7 @@ describe("a new post", () => {
 
   it("is not public if the author's default visibility cannot be loaded", async () => {
     await callAs(site(), "kenji", "PATCH", "accounts/update_credentials", { source: { privacy: "private" } })
-    const { close, page } = await visitAs(site(), "kenji", "/about", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "kenji", "/about")
     await page.route("**/api/v1/preferences", (route) => route.fulfill({ status: 403, json: { error: "No" } }))
     await page.goto("/write")
     await field(page).fill("Only for friends")
@@ -110,7 +110,7 @@ describe("a new post", () => {
 
   it("has sensitive pictures if the author's settings say so", async () => {
     await callAs(site(), "omar", "PATCH", "accounts/update_credentials", { source: { sensitive: true } })
-    const { close, page } = await visitAs(site(), "omar", "/write", { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "omar", "/write")
     await page.locator("input[type=file]").setInputFiles({
       name: "heron.png",
       mimeType: "image/png",
@@ -126,7 +126,7 @@ describe("a new post", () => {
 
   it("can be a reply to a post that is gone, and then reaches no more people", async () => {
     const { id } = await callAs(site(), "ada", "POST", "statuses", { status: "@noor between us", visibility: "direct" })
-    const { close, page } = await visitAs(site(), "noor", `/write?reply=${id}`, { serviceWorkers: "block" })
+    const { close, page } = await visitAs(site(), "noor", `/write?reply=${id}`)
     await field(page).fill("@ada of course")
     await callAs(site(), "ada", "DELETE", `statuses/${id}`)
     await page.reload()
