@@ -4,7 +4,7 @@ import * as DatabaseLock from "@rookery/cluster/dependencies/DatabaseLock"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as Client from "@rookery/store/db/Client"
 import { checkShardCount, migrate } from "@rookery/store/db/Migrate"
-import { Deferred, Effect, Layer, Queue, Redacted } from "effect"
+import { Context, Deferred, Effect, Layer, Queue, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Address from "./Address.ts"
 import * as Group from "./PostgresGroup.ts"
@@ -63,4 +63,15 @@ it.live("a process follows an address through silence, a failover and a read-onl
     )
     yield* standby.set({ default_transaction_read_only: "off" })
     assert.include((yield* Deferred.await(lost)).message, "got other shards")
+  }))
+
+it.live("a pool leaves a server that has become read-only, also if only a new connection can notice it", () =>
+  Effect.gen(function*() {
+    const { primary } = yield* Group.start()
+    const pool = Client.layer({ url: Redacted.make(primary.url), maxConnections: 4, applicationName: "follower" })
+    const sql = Context.get(yield* Layer.build(pool), SqlClient.SqlClient)
+    const older = yield* sql.reserve
+    yield* primary.set({ default_transaction_read_only: "on" })
+    assert.include(reasonOf(yield* Effect.flip(sql`SELECT 1`)), "read-only")
+    assert.isTrue(yield* Effect.isFailure(older.executeValues("SELECT 1", [])))
   }))

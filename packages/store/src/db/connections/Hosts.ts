@@ -71,12 +71,21 @@ const endpointsOf = (host: Host): Effect.Effect<ReadonlyArray<Endpoint>, SqlErro
   })
 }
 
-const openHost = (options: Session.Options, target: Target, host: Host): Attempt => {
+export interface Search {
+  /** Tried before the other hosts. */
+  readonly first?: Host | undefined
+  /** Called for each server that answers, but is not what the target asks for. */
+  readonly onObjection?: (server: Session.ServerState, reason: string) => void
+}
+
+const openHost = (options: Session.Options, target: Target, host: Host, { onObjection }: Search): Attempt => {
   const seconds = options.url.connectSeconds ?? defaultConnectSeconds
   const open = (endpoint: Endpoint) =>
     Effect.tap(Session.open(options, endpoint), ({ server }) => {
       const reason = objection(target, server)
-      return reason === undefined ? Effect.void : Effect.fail(Session.connectionError(reason))
+      if (reason === undefined) return Effect.void
+      onObjection?.(server, reason)
+      return Effect.fail(Session.connectionError(reason))
     })
   return endpointsOf(host).pipe(
     Effect.flatMap((endpoints) => firstOf(endpoints, ({ address }) => address, open)),
@@ -87,12 +96,12 @@ const openHost = (options: Session.Options, target: Target, host: Host): Attempt
   )
 }
 
-/** Connects to a server that is what `target` asks for. `first` is tried before the other hosts. */
-export const open = (options: Session.Options, target: Target, first?: Host): Attempt =>
+/** Connects to a server that is what `target` asks for. */
+export const open = (options: Session.Options, target: Target, search: Search = {}): Attempt =>
   Effect.gen(function*() {
     const { hosts, shufflesHosts } = options.url
     const ordered = (shufflesHosts ? yield* Random.shuffle(hosts) : hosts)
-      .toSorted((one, other) => Number(other === first) - Number(one === first))
-    const find = (wanted: Target) => firstOf(ordered, describeHost, (host) => openHost(options, wanted, host))
+      .toSorted((one, other) => Number(other === search.first) - Number(one === search.first))
+    const find = (wanted: Target) => firstOf(ordered, describeHost, (host) => openHost(options, wanted, host, search))
     return yield* target === "prefer-standby" ? Effect.catch(find(target), () => find("any")) : find(target)
   })

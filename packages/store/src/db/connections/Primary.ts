@@ -1,6 +1,7 @@
 /**
  * Keeps the sessions of a pool on one server, the primary. When a new session finds another server that takes writes,
- * there was a failover, and all sessions on the earlier one are closed.
+ * there was a failover, and all sessions on the earlier one are closed. They are also closed when a new session finds
+ * that their server has become read-only.
  */
 import type { Host } from "@rookery/domain/servers/PostgresUrl"
 import { Deferred, Effect, Latch, type Scope } from "effect"
@@ -60,9 +61,19 @@ export const make = (options: Session.Options): Primary => {
     return session
   })
 
+  /** Only sessions that are older than the attempt are closed, since the server may have been promoted meanwhile. */
+  const makeOnObjection = (): NonNullable<Hosts.Search["onObjection"]> => {
+    const older = [...sessions]
+    return ({ id }, reason) => {
+      const stale = older.filter((session) => session.server.id === id && session.isUsable())
+      if (stale.length > 0) drop(reason, (session) => stale.includes(session))
+    }
+  }
+
   const open: Primary["open"] = Effect.suspend(() => {
     const since = dropped
-    const attempt = Effect.raceFirst(Hosts.open(options, "read-write", current?.host), Deferred.await(since)).pipe(
+    const search = { first: current?.host, onObjection: makeOnObjection() }
+    const attempt = Effect.raceFirst(Hosts.open(options, "read-write", search), Deferred.await(since)).pipe(
       // An answer from before a failover says nothing about the primary.
       Effect.flatMap((session) => session === undefined || since !== dropped ? Effect.fail(undefined) : admit(session))
     )
