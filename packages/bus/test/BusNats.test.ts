@@ -77,6 +77,20 @@ describe("The bus over NATS", () => {
       for (const inbox of inboxes) assert.deepStrictEqual(tags(yield* next(inbox, 1)), ["Message"])
     }).pipe(Effect.scoped))
 
+  it.live("refuses messages while a hanging server has too many, and takes them again afterwards", () =>
+    Effect.gen(function*() {
+      const server = yield* NatsServer.start({ folder: yield* folder })
+      const bus = yield* open(server.url, "x")
+      const large = bus.publish("s", new Uint8Array(60_000))
+      process.kill(server.pid, "SIGSTOP")
+      const refusal = yield* bus.publish("s", new Uint8Array(1)).pipe(
+        Effect.andThen(Effect.flip(Effect.replicateEffect(large, 150))),
+        Effect.ensuring(Effect.sync(() => process.kill(server.pid, "SIGCONT")))
+      )
+      assert.include(String(refusal.cause), "NATS is too slow")
+      yield* untilOk(large)
+    }).pipe(Effect.scoped))
+
   it.live("writes nothing to a closed socket, which would cause an unhandled error", () =>
     Effect.gen(function*() {
       yield* open(inject("natsUrl"), "ended") // Installs the workaround in the client.

@@ -27,8 +27,11 @@ export interface NatsOptions {
 /** Timeout of a flush, in milliseconds. */
 const flushMillisMax = 2_000
 
-/** Maximum bytes that the server has not received yet. Beyond it, `publish` fails. */
+/** Maximum bytes that the server has not confirmed yet. Beyond it, `publish` fails. */
 const unflushedBytesMax = 8 * 1_024 * 1_024
+
+/** The server is asked to confirm this many bytes at a time. Each confirmation costs both sides a write and a read. */
+const flushBytesMin = 64 * 1_024
 
 const sent = busMessages.at("out")
 const fail = (cause: unknown) => new BusError({ cause })
@@ -51,15 +54,16 @@ const flush = (state: State): Effect.Effect<void, BusError> =>
     Effect.timeoutOrElse({ duration: flushMillisMax, orElse: () => refuse("NATS does not answer") })
   )
 
-/** Counts bytes that the server has not received yet. One flush at a time clears the bytes written before it. */
-const countUnflushed = (state: State, bytes: number): void => {
-  state.unflushedBytes += bytes
-  if (state.isFlushing) return
+/** One flush at a time clears the bytes written before it. */
+const flushIfDue = (state: State): void => {
+  if (state.isFlushing || state.unflushedBytes < flushBytesMin) return
   state.isFlushing = true
   const covered = state.unflushedBytes
   const done = () => {
     state.isFlushing = false
     state.unflushedBytes = Math.max(0, state.unflushedBytes - covered)
+    // The rest may be over the limit, and then no later message would start a flush.
+    flushIfDue(state)
   }
   // If the connection is lost, the flush fails, and its bytes are lost too.
   state.connection.flush().then(done, done)
@@ -70,7 +74,8 @@ const send = (state: State, kind: Envelope.Envelope["kind"], subject: string, da
   state.numbers.set(subject, number)
   const bytes = Envelope.encode({ kind, sender: state.sender, number, data })
   state.connection.publish(subject, bytes)
-  countUnflushed(state, bytes.length)
+  state.unflushedBytes += bytes.length
+  flushIfDue(state)
 }
 
 const makePublish = (state: State, prefix: string) => (subject: string, data: Uint8Array) =>
