@@ -14,7 +14,7 @@ import * as Program from "../../cluster/Program.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import * as Embedded from "../Embedded.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
-import { peakMegabytes } from "../harness/PeakMemory.ts"
+import { peakMegabytes, requirePeakMemory } from "../harness/PeakMemory.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 
 const pictureBytes = 250_000
@@ -80,6 +80,7 @@ export const backup: Bench = {
   },
   run: (options) =>
     Effect.gen(function*() {
+      yield* requirePeakMemory
       const [folder, source, target] = yield* Effect.all([temporaryFolder, emptyServer, emptyServer])
       const graph = options.more.get("graph") ?? (yield* writeGraph(join(folder, "follows.txt"), options))
       const imported = yield* measure(source, "import-graph", resolve(graph), "--posts-per-account", "1")

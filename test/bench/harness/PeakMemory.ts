@@ -1,3 +1,4 @@
+import { Effect } from "effect"
 import { readFileSync } from "node:fs"
 
 /** Returns the most resident memory that a process has had. Undefined if it has ended, or if this is not Linux. */
@@ -9,3 +10,10 @@ export const peakMegabytes = (pid: number): number | undefined => {
     return undefined
   }
 }
+
+/** Fails on a system that does not report peak memory. */
+export const requirePeakMemory: Effect.Effect<void, Error> = Effect.suspend(() =>
+  peakMegabytes(process.pid) === undefined
+    ? Effect.fail(new Error("this bench needs Linux, since it reads the peak memory of processes from /proc"))
+    : Effect.void
+)

@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises"
 import { say } from "../cluster/BenchCluster.ts"
 import type { Bench } from "../harness/Bench.ts"
 import * as ChildTask from "../harness/ChildTask.ts"
-import { peakMegabytes } from "../harness/PeakMemory.ts"
+import { peakMegabytes, requirePeakMemory } from "../harness/PeakMemory.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { heicEncoder, type Sample, writeSamples } from "./Samples.ts"
 
@@ -39,6 +39,7 @@ export const pictures: Bench = {
   options: {},
   run: () =>
     Effect.gen(function*() {
+      yield* requirePeakMemory
       const folder = yield* temporaryFolder
       yield* say(`generating pictures${heicEncoder() === undefined ? "; no HEIC, since heif-enc is missing" : ""}`)
       const costs = yield* Effect.forEach(yield* Effect.promise(() => writeSamples(folder)), measure)
