@@ -65,13 +65,29 @@ it.live("a process follows an address through silence, a failover and a read-onl
     assert.include((yield* Deferred.await(lost)).message, "got other shards")
   }))
 
+const poolAt = (url: string) =>
+  Effect.map(
+    Layer.build(Client.layer({ url: Redacted.make(url), maxConnections: 4, applicationName: "follower" })),
+    Context.get(SqlClient.SqlClient)
+  )
+
 it.live("a pool leaves a server that has become read-only, also if only a new connection can notice it", () =>
   Effect.gen(function*() {
     const { primary } = yield* Group.start()
-    const pool = Client.layer({ url: Redacted.make(primary.url), maxConnections: 4, applicationName: "follower" })
-    const sql = Context.get(yield* Layer.build(pool), SqlClient.SqlClient)
+    const sql = yield* poolAt(primary.url)
     const older = yield* sql.reserve
     yield* primary.set({ default_transaction_read_only: "on" })
     assert.include(reasonOf(yield* Effect.flip(sql`SELECT 1`)), "read-only")
     assert.isTrue(yield* Effect.isFailure(older.executeValues("SELECT 1", [])))
+  }))
+
+it.live("a pool stays on the primary when a new connection reaches a standby", () =>
+  Effect.gen(function*() {
+    const { primary, standbys } = yield* Group.start({ standbys: ["s1"] })
+    const address = yield* Address.make(primary)
+    const sql = yield* poolAt(primary.url.replace(`:${primary.port}/`, `:${address.port}/`))
+    const older = yield* sql.reserve
+    yield* address.moveTo(standbys[0]!)
+    assert.include(reasonOf(yield* Effect.flip(sql`SELECT 1`)), "read-only standby")
+    assert.deepStrictEqual(yield* older.executeValues("SELECT 1", []), [[1]])
   }))

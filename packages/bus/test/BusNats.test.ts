@@ -77,19 +77,26 @@ describe("The bus over NATS", () => {
       for (const inbox of inboxes) assert.deepStrictEqual(tags(yield* next(inbox, 1)), ["Message"])
     }).pipe(Effect.scoped))
 
-  it.live("refuses messages while a hanging server has too many, and takes them again afterwards", () =>
-    Effect.gen(function*() {
-      const server = yield* NatsServer.start({ folder: yield* folder })
-      const bus = yield* open(server.url, "x")
-      const large = bus.publish("s", new Uint8Array(60_000))
-      process.kill(server.pid, "SIGSTOP")
-      const refusal = yield* bus.publish("s", new Uint8Array(1)).pipe(
-        Effect.andThen(Effect.flip(Effect.replicateEffect(large, 150))),
-        Effect.ensuring(Effect.sync(() => process.kill(server.pid, "SIGCONT")))
-      )
-      assert.include(String(refusal.cause), "NATS is too slow")
-      yield* untilOk(large)
-    }).pipe(Effect.scoped))
+  const header = Envelope.encode({ kind: "message", sender: 1n, number: 1, data: new Uint8Array() }).length
+  // Sizes of messages. In both cases, the first confirmation leaves more than the limit of 8 MiB unconfirmed.
+  it.live.each([
+    { sizes: [1, ...Array(150).fill(60_000)] },
+    { sizes: [...Array(128).fill(65_536 - header), 65_536, 1] }
+  ])(
+    "refuses messages while a hanging server has too many, and takes them again afterwards (%#)",
+    ({ sizes }) =>
+      Effect.gen(function*() {
+        const server = yield* NatsServer.start({ folder: yield* folder })
+        const bus = yield* open(server.url, "x")
+        const publish = (size: number) => bus.publish("s", new Uint8Array(size))
+        process.kill(server.pid, "SIGSTOP")
+        const refusal = yield* Effect.flip(Effect.forEach(sizes, publish)).pipe(
+          Effect.ensuring(Effect.sync(() => process.kill(server.pid, "SIGCONT")))
+        )
+        assert.include(String(refusal.cause), "NATS is too slow")
+        yield* untilOk(publish(60_000))
+      }).pipe(Effect.scoped)
+  )
 
   it.live("writes nothing to a closed socket, which would cause an unhandled error", () =>
     Effect.gen(function*() {

@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect, Fiber } from "effect"
 import { Sharding } from "effect/cluster"
 import { TestClock } from "effect/testing"
@@ -10,18 +11,20 @@ import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const same = { count: 0, hash: 0n, isWhole: true }
-const isAllBuckets = ({ from, to }: GossipRange) => from === 0n && to === buckets
+/** All buckets, or all ids up to today. */
+const isEverything = ({ from, to }: GossipRange) =>
+  from === 0n && (to === buckets || to > Snowflake.floorAt(Date.now() - 3_600_000))
 
 /**
- * Returns the loops of the west, which a test starts as a runner does that gets their shard, and the parts of the
- * buckets that they have compared. Both sides agree on each part. `whole` is the west's digest of all blocks.
+ * Returns the loops of the west, which a test starts as a runner does that gets their shard, and the parts that
+ * they have compared. Both sides agree on each part. `whole` is the west's digest of all records of the kind `of`.
  */
-const makeScan = Effect.fnUntraced(function*(whole: () => GossipDigest) {
+const makeScan = Effect.fnUntraced(function*(whole: () => GossipDigest, of = "blocks") {
   const links = LinksMemory.make(GossipFixture.names)
   const compared: Array<GossipRange> = []
   const west = yield* GossipFixture.make(links, 1, {
     digest: (range) => Effect.sync(() => {
-      if (isAllBuckets(range)) return range.kind === "blocks" ? whole() : same
+      if (isEverything(range)) return range.kind === of ? whole() : same
       compared.push(range)
       return same
     }),
@@ -70,6 +73,18 @@ describe("the full scan", () => {
       yield* start
       yield* seconds(4)
       assert.lengthOf(partsOf("blocks"), 1)
+      yield* TestClock.adjust(defaults.fullScanMillis * 10)
+      assert.lengthOf(partsOf("blocks"), 11)
+    })))
+
+  it.effect("goes back day by day while old posts differ", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { partsOf, start } = yield* makeScan(() => ({ ...same, count: 1, hash: 7n }), "posts")
+      yield* start
+      yield* seconds(5)
+      const longAgo = Snowflake.floorAt(Date.now() - 90 * 86_400_000)
+      assert.isTrue(partsOf("posts").some((from) => from < longAgo))
+      assert.isFalse(partsOf("accounts").some((from) => from < longAgo))
     })))
 
   it.effect("ends the fast round once it has passed the last difference", () =>
