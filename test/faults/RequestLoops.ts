@@ -13,7 +13,7 @@ export interface Answer<Kind> {
 }
 
 const clientsPerKind = 2
-const pauseMillis = 300
+const pauseMillis = 150
 /** Answers of each kind in a sample. */
 const sampleSize = 4
 
