@@ -71,8 +71,8 @@ const watch = (page: Page, problems: Array<string>): void => {
 }
 
 /**
- * The service worker copies every response, which costs the browser about a quarter more CPU time. So only the journeys and
- * its own tests run with it.
+ * The service worker copies every response, which costs the browser CPU time. So only the journeys and its own tests
+ * run with it.
  */
 export const withWorker = { serviceWorkers: "allow" } as const
 
