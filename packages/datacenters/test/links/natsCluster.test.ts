@@ -15,7 +15,7 @@ import * as LinkNames from "../../src/nats/LinkNames.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
 import * as ServerConfiguration from "../../src/nats/ServerConfiguration.ts"
 import { ackMillis } from "./LinksSetup.ts"
-import { has, outgoing, reading } from "./LinksSuite.ts"
+import { has, outgoing, reading, textOf } from "./LinksSuite.ts"
 
 const passwords = { east: { east: "ee", west: "ew" }, west: { east: "we", west: "ww" } }
 type Name = keyof typeof passwords
@@ -33,14 +33,16 @@ const startServers = Effect.gen(function*() {
   const tls = { ca: authority.certFile, cert: certFile, key: keyFile }
   const [routes, leaves] = [yield* Effect.replicateEffect(address, 3), yield* Effect.replicateEffect(address, 3)]
   const westLeaf = yield* address
-  const start = (
+  const start = Effect.fnUntraced(function*(
     name: string,
     leaf: string,
     links: Pick<ServerConfiguration.NatsLinks, "own" | "leafRemotes" | "cluster">
-  ) => {
+  ) {
     const all = { ...links, datacenters: ["east", "west"], passwords, tls, leafListen: leaf, leafAdvertise: leaf }
-    return NatsServer.start({ folder: join(folder, name), configuration: ServerConfiguration.make(all, ".") })
-  }
+    const monitor = yield* address
+    const configuration = `${ServerConfiguration.make(all, ".")}http: "${monitor}"\n`
+    return { ...yield* NatsServer.start({ folder: join(folder, name), configuration }), monitor }
+  })
   const east = yield* Effect.forEach(routes, (listen, i) =>
     start(`east${i}`, leaves[i]!, {
       own: "east",
@@ -57,20 +59,56 @@ const userOf = (origin: Name, reader: Name) => ({
   password: passwords[origin][reader]
 })
 
-const heartbeatMillis = 1_000
-
-/** Waits until the stream and its consumers have two current replicas that answered after `since`. Returns the leader. */
-const replicated = (owner: NatsConnection, since: number) =>
+/**
+ * Waits until a server itself has `count` messages. NATS 2.9 calls a new replica current before that, for 10 s if the
+ * replica's first request for the messages is lost.
+ */
+const stores = (monitor: string, count: number) =>
   untilOk(Effect.tryPromise(async () => {
+    const { messages } = await (await fetch(`http://${monitor}/jsz`)).json()
+    assert.strictEqual(messages, count)
+  }))
+
+const consumers = LinkNames.consumers("west").map(({ name }) => name)
+
+/** Waits until the stream and its consumers have two current replicas that answer again. Returns their leaders. */
+const replicated = (owner: NatsConnection) => {
+  const since = Date.now()
+  return untilOk(Effect.tryPromise(async () => {
     const asked = Date.now()
     const manager = await jetstreamManager(owner, { checkAPI: false, timeout: 1_000 })
-    const consumers = LinkNames.consumers("west").map(({ name }) => manager.consumers.info(LinkNames.stream, name))
-    const groups = await Promise.all([manager.streams.info(LinkNames.stream), ...consumers])
+    const infos = consumers.map((name) => manager.consumers.info(LinkNames.stream, name))
+    const groups = await Promise.all([manager.streams.info(LinkNames.stream), ...infos])
     for (const { cluster } of groups) {
       assert.lengthOf(cluster!.replicas!.filter(({ active, current }) => current && asked - millis(active) > since), 2)
     }
-    return groups[0].cluster!.leader!
+    return groups.map(({ cluster }) => cluster!.leader!)
   }))
+}
+
+const awaitsAcks = (owner: NatsConnection, consumer: string, count: number) =>
+  untilOk(Effect.tryPromise(async () => {
+    const manager = await jetstreamManager(owner, { checkAPI: false, timeout: 1_000 })
+    assert.strictEqual((await manager.consumers.info(LinkNames.stream, consumer)).num_ack_pending, count)
+  }))
+
+/**
+ * Lets the consumers' leaders step down, as `docs/operations/nats.md` asks after replicas were added. Goes on until one
+ * server leads them and the stream, so that its death hits all. Returns that server.
+ */
+const electAgain = Effect.fnUntraced(function*(owner: NatsConnection) {
+  for (let waiting = consumers;;) {
+    for (const name of waiting) {
+      yield* untilOk(Effect.tryPromise(async () => {
+        const answer = await owner.request(`$JS.API.CONSUMER.LEADER.STEPDOWN.${LinkNames.stream}.${name}`)
+        assert.isTrue(answer.json().success)
+      }))
+    }
+    const [ofStream, ...ofConsumers] = yield* replicated(owner)
+    waiting = consumers.filter((_, i) => ofConsumers[i] !== ofStream)
+    if (waiting.length === 0) return ofStream!
+  }
+})
 
 describe("a datacenter with a NATS cluster", () => {
   it.live(
@@ -89,28 +127,40 @@ describe("a datacenter with a NATS cluster", () => {
             stream: { ackMillis, bytesMax: 16 * 1_024 ** 2, replicas }
           })).pipe(Effect.map(Context.get(Links)))
 
-        // The stream begins with one replica, and has a message before it gets more.
-        const first = outgoing("before the replicas")
-        yield* Effect.scoped(Effect.flatMap(open("east", "west"), (links) => untilOk(links.send([first]))))
+        // The stream begins with one replica, and has a message for each consumer before it gets more.
+        const first = [outgoing("before the replicas"), outgoing("only for west", "west")]
+        yield* Effect.scoped(Effect.flatMap(open("east", "west"), (links) => untilOk(links.send(first))))
         const eastLinks = yield* open("east", "west", 3)
         const owner = yield* Connection.make({ url: urls.east, name: "test", ...userOf("east", "east"), tls }, String)
-        yield* replicated(owner, 0)
-        // NATS 2.9 calls a new replica current too early. If the leader dies then, its consumers never elect another.
-        const leader = yield* replicated(owner, Date.now() + heartbeatMillis)
-        const second = outgoing("before the kill")
-        yield* untilOk(eastLinks.send([second]))
+        yield* replicated(owner)
+        yield* untilOk(eastLinks.send([outgoing("before the kill"), outgoing("acknowledged")]))
+        yield* Effect.forEach(east, ({ monitor }) => stores(monitor, 4))
+        const leader = yield* electAgain(owner)
+
+        // West gets all four messages, but acknowledges only one. The others must come again after the kill.
+        const early = ["before the replicas", "only for west", "before the kill"]
+        const westLinks = yield* open("west", "east")
+        yield* Effect.scoped(Effect.gen(function*() {
+          const texts = yield* reading(
+            westLinks,
+            "east",
+            ({ ack, data }) => textOf(data) === "acknowledged" ? ack : Effect.void
+          )
+          yield* has(texts, ...early, "acknowledged")
+        }))
+        yield* awaitsAcks(owner, "west_all", 2)
+        yield* replicated(owner)
 
         const killed = east[Number(leader.at(-1))]!
         process.kill(killed.pid, "SIGKILL")
         yield* killed.process.ended
         const [third, answer] = [outgoing("after the kill"), outgoing("from west")]
         yield* untilOk(eastLinks.send([third]))
-        const westLinks = yield* open("west", "east")
         const [atWest, atEast] = [yield* reading(westLinks, "east"), yield* reading(eastLinks, "west")]
         yield* untilOk(westLinks.send([answer]))
-        yield* has(atWest, "before the replicas", "before the kill", "after the kill")
+        yield* has(atWest, ...early, "after the kill")
         yield* has(atEast, "from west")
-        assert.strictEqual(new Set(atWest).size, 3)
+        assert.sameMembers([...new Set(atWest)], [...early, "after the kill"])
       })),
     120_000
   )
