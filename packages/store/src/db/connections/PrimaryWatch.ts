@@ -44,15 +44,20 @@ const search = (primary: Primary): Effect.Effect<Session.Session, never, Scope.S
 /** Runs beside a statement that is overdue. If another server is the primary, finding it closes our session. */
 const searchOnce = (primary: Primary) => Effect.delay(Effect.scoped(search(primary)), overdueMillis)
 
+/** Runs beside a check. If that is overdue while a new session works, it closes the sessions that stay silent. */
+const dropIfSilent = Effect.fnUntraced(function*(primary: Primary) {
+  yield* Effect.sleep(overdueMillis)
+  // Not the start of the check: the network may have delivered other answers just after that, and then no more.
+  const since = performance.now()
+  yield* Effect.scoped(search(primary))
+  yield* Effect.sleep(silentMillis)
+  primary.drop("the connection fell silent", (session) => session.heardAt() < since)
+  return yield* Effect.never
+})
+
 /** Fails unless the server still takes writes. */
 const checkState = Effect.fnUntraced(function*(primary: Primary, session: Session.Session) {
-  const since = performance.now()
-  const dropIfSilent = searchOnce(primary).pipe(
-    Effect.andThen(Effect.sleep(silentMillis)),
-    Effect.map(() => primary.drop("the connection fell silent", (other) => other.heardAt() < since)),
-    Effect.andThen(Effect.never)
-  )
-  const state = yield* Effect.raceFirst(Session.stateOf(session), dropIfSilent)
+  const state = yield* Effect.raceFirst(Session.stateOf(session), dropIfSilent(primary))
   primary.isSynchronous = state.isSynchronous
   const reason = Hosts.objection("read-write", state)
   if (reason === undefined) return
