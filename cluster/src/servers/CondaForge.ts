@@ -6,9 +6,9 @@ import { execFile } from "node:child_process"
 import { existsSync } from "node:fs"
 import { rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { findBinary } from "./Binaries.ts"
+import { DOWNLOADS } from "./Downloads.ts"
 
 export interface Package {
   readonly name: string
@@ -20,10 +20,8 @@ export interface Package {
 export const POSTGRES: Package = { name: "postgresql", version: "18" }
 
 const DOWNLOAD_LIMIT_MS = 240_000
-/** In `node_modules/.cache`, so that it is deleted with the dependencies. */
-const CACHE = fileURLToPath(new URL("../../../node_modules/.cache/rookery", import.meta.url))
 
-const prefixOf = ({ name, version }: Package): string => join(CACHE, `${name}-${version}`)
+const prefixOf = ({ name, version }: Package): string => join(DOWNLOADS, `${name}-${version}`)
 
 /** The programs know their folder, so it cannot be made under another name. This file says that it is complete. */
 const markerOf = (wanted: Package): string => join(prefixOf(wanted), "complete")

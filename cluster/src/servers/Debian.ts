@@ -10,9 +10,9 @@ import { execFile } from "node:child_process"
 import { existsSync } from "node:fs"
 import { mkdir, readdir, rename, rm } from "node:fs/promises"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { findBinary } from "./Binaries.ts"
+import { DOWNLOADS } from "./Downloads.ts"
 import { ServerError } from "./ServerProcess.ts"
 
 /**
@@ -38,8 +38,7 @@ export interface Program {
 
 const run = promisify(execFile)
 const DOWNLOAD_LIMIT_MS = 300_000
-/** In `node_modules/.cache`, so that it is deleted with the dependencies. */
-const CACHE = fileURLToPath(new URL("../../../node_modules/.cache/rookery/debian", import.meta.url))
+const CACHE = join(DOWNLOADS, "debian")
 /** ffmpeg brings about 90 libraries. In a folder of its own, the other programs do not load them. */
 const cacheOf = (name: ServerName): string => name === "ffmpeg" ? `${CACHE}-ffmpeg` : CACHE
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */

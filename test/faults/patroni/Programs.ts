@@ -2,12 +2,12 @@
 import { findBinary } from "@rookery/cluster/servers/Binaries"
 import * as CondaForge from "@rookery/cluster/servers/CondaForge"
 import { ensureServers, fetchPackages, libraryFolders, type Program } from "@rookery/cluster/servers/Debian"
+import { DOWNLOADS } from "@rookery/cluster/servers/Downloads"
 import { ServerError } from "@rookery/cluster/servers/ServerProcess"
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
 import { existsSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 
 export interface Programs {
@@ -20,7 +20,6 @@ export interface Programs {
 type Say = (line: string) => void
 
 const run = promisify(execFile)
-const cache = fileURLToPath(new URL("../../../node_modules/.cache/rookery", import.meta.url))
 const debianPackages = ["patroni", "python3-etcd", "etcd-server"]
 
 /** PostgreSQL refuses to run as root, so root uses the user `nobody`. */
@@ -37,7 +36,7 @@ const findPatroniAndEtcd = async (say: Say): Promise<Omit<Programs, "postgres">>
   if (patroni !== undefined && etcd !== undefined) {
     return { patroni: { file: patroni, env: {} }, etcd: { file: etcd, env: {} } }
   }
-  const root = join(cache, "patroni")
+  const root = join(DOWNLOADS, "patroni")
   if (!existsSync(root)) {
     say("Fetching Patroni and etcd from Debian (nothing is installed on the system)")
     await fetchPackages(debianPackages, root)
@@ -71,7 +70,7 @@ export const ensure = Effect.fnUntraced(function*(say: Say) {
     () => findPostgres(say)
   )
   yield* ensureServers(["redis-server", "nats-server", "haproxy"], say)
-  const asRoot = uid === undefined ? "" : `. For root, the user nobody must be able to read ${cache}`
+  const asRoot = uid === undefined ? "" : `. For root, the user nobody must be able to read ${DOWNLOADS}`
   const versionOf = ({ env, file }: Program) =>
     orAdvise(file, `does not run. Patroni needs /usr/bin/python3${asRoot}`, async () => {
       const { stdout } = await run(file, ["--version"], { cwd: "/", env: { ...process.env, ...env }, uid, gid: uid })
