@@ -11,6 +11,7 @@ import * as RedisServer from "@rookery/cluster/servers/RedisServer"
 import { fontFiles, fontFolder } from "@rookery/front/features/pages/PageStyle"
 import * as TestDatabase from "@rookery/testkit/TestDatabase"
 import { Effect, Schedule } from "effect"
+import { isAscii } from "node:buffer"
 import {
   chmodSync,
   lstatSync,
@@ -148,6 +149,11 @@ describe("the tarball", () => {
     }
     assert.include(notices, "SIL OPEN FONT LICENSE")
     assert.deepStrictEqual((await publint({ pkgDir: own, pack: false, level: "error" })).messages, [])
+  })
+
+  it("has a bundle that V8 can keep with one byte for each character", () => {
+    const advice = "the bundler escapes other characters, but not in tagged templates: use HTML entities there"
+    assert.isTrue(isAscii(readFileSync(join(own, "dist/rookery.cjs"))), advice)
   })
 
   it.live(

@@ -69,6 +69,8 @@ const bundleOne = async (root: string, input: string, file: string, options: Bui
       // Names stay, for stack traces and profiles.
       minify: "dce-only",
       comments: false,
+      // One other character would make V8 decode the whole source, and keep it with two bytes for each character.
+      charset: "ascii",
       ...options.output
     }
   })

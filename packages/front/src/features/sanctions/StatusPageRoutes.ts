@@ -51,7 +51,7 @@ const section = (texts: Texts, code: string, sanction: Sanction, appeal: Markup)
   const { effect, title } = texts.kinds[sanction.kind]
   const { createdAt, isActive, rules, text } = sanction
   return html`<section><h2>${title}</h2>
-<p class="hint">${SanctionTexts.timeOf(createdAt, code)} · ${SanctionTexts.termOf(sanction, code)}</p>
+<p class="hint">${SanctionTexts.timeOf(createdAt, code)} &middot; ${SanctionTexts.termOf(sanction, code)}</p>
 ${isActive ? html`<p>${effect}</p>` : html``}${text === "" ? html`` : html`<div class="note">${paragraphs(text)}</div>`}
 ${
   rules.length === 0
