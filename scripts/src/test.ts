@@ -14,6 +14,7 @@ import { report, runChecks, type StepResult } from "./testing/Checks.ts"
 import { killLeftovers, RUN_VARIABLE } from "./testing/Leftovers.ts"
 import { findTests, makeFinder, type Needs } from "./testing/Needs.ts"
 import { buildPrograms } from "./testing/Programs.ts"
+import { runAsBatch } from "./testing/Scheduling.ts"
 import * as Servers from "./testing/Servers.ts"
 import { runVitest, type TestCount } from "./testing/VitestRun.ts"
 
@@ -104,4 +105,5 @@ const main = Effect.gen(function*() {
 
 // A closed terminal stops the run like Ctrl-C.
 process.on("SIGHUP", () => process.kill(process.pid, "SIGINT"))
+runAsBatch()
 NodeRuntime.runMain(main)

@@ -3,6 +3,7 @@ import { availableParallelism } from "node:os"
 import { fileURLToPath } from "node:url"
 import { parseCLI, startVitest } from "vitest/node"
 import { findTests, makeFinder, needsNothing, TEST_FILES } from "./testing/Needs.ts"
+import { runAsBatch } from "./testing/Scheduling.ts"
 import { SERVERS_VARIABLE } from "./testing/Servers.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
@@ -11,6 +12,7 @@ const needsOf = makeFinder(root)
 // Leaving out the others, instead of listing these, lets the watch mode find new files.
 const exclude = findTests(root).filter((test) => !needsNothing(needsOf([test])))
 
+runAsBatch()
 process.env[SERVERS_VARIABLE] = "{}"
 const vitest = await startVitest("test", filter, {
   config: false,
