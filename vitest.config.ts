@@ -15,6 +15,9 @@ const shared = {
   experimental: { viteModuleRunner: false, nodeLoader: false }
 } as const
 
+/** For files that start few processes, and often wait for timers. Three workers leave a quarter of the CPU idle. */
+const light = { ...shared, maxWorkers: 4, sequence: { groupOrder: 1 } } as const
+
 const CLUSTERS = "test/{clients,cluster,datacenters,faults,oracle,package,video,web}/**/*.test.ts"
 
 /**
@@ -34,25 +37,16 @@ export default defineConfig({
     // Projects run in the order of their names, so the short files of the packages come last.
     projects: [
       { test: { ...shared, name: "clusters", include: [CLUSTERS] } },
-      { test: { ...shared, name: "isolated", include: ISOLATED, isolate: true } },
+      { test: { ...light, name: "isolated", include: ISOLATED, isolate: true } },
       {
         test: {
-          ...shared,
+          ...light,
           name: "operations",
           include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"],
           exclude: [CLUSTERS, ...ISOLATED]
         }
       },
-      {
-        test: {
-          ...shared,
-          name: "packages",
-          include: ["packages/*/test/**/*.test.ts"],
-          // These files start few processes, and many wait for timers. Three workers leave a quarter of the CPU idle.
-          maxWorkers: 4,
-          sequence: { groupOrder: 1 }
-        }
-      }
+      { test: { ...light, name: "packages", include: ["packages/*/test/**/*.test.ts"] } }
     ]
   }
 })

@@ -14,7 +14,9 @@ const FIRST = [
   "test/faults/load",
   "test/faults/fanout",
   "test/faults/",
-  "test/web/"
+  "test/web/",
+  "test/releases/storedData",
+  "packages/datacenters/test/links/natsCluster"
 ]
 
 export class LongestFirst extends BaseSequencer {
