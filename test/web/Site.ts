@@ -1,7 +1,8 @@
 /** A server with the people of `People.ts`, and a real browser, for all tests of one file. */
+import { PgClient } from "@effect/sql-pg"
 import { afterAll, assert, beforeAll, inject, vi } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
-import { Effect, Exit, Scope } from "effect"
+import { Effect, Exit, Redacted, Scope } from "effect"
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
@@ -113,12 +114,29 @@ export const visitAs = async (
 export const callAs = ({ seeded, url }: Site, name: string, method: string, path: string, body?: object) =>
   makeCall(url)(method, `/api/v1/${path}`, seeded.people.get(name)!.token, body)
 
+/** Runs a statement in the server's database, for a state that the API cannot make. */
+export const runSql = (
+  { databaseUrl }: Site,
+  statement: (sql: PgClient.PgClient) => Effect.Effect<unknown, unknown>
+): Promise<unknown> =>
+  PgClient.PgClient.use(statement).pipe(
+    Effect.provide(PgClient.layer({ url: Redacted.make(databaseUrl) })),
+    Effect.runPromise
+  )
+
 /** Finds posts on the open page. Earlier pages stay in the document, hidden. */
 export const postWith = (page: Page, text: string): Locator => page.locator("main .post:visible", { hasText: text })
 
 /** Repeats a check until it passes, for as long as Playwright waits. */
 export const soon = (check: () => Promise<void> | void): Promise<void> =>
   vi.waitFor(check, { timeout: 30_000, interval: 50 })
+
+/** Waits until the first page of a person's home has all these posts. Those of different authors arrive in any order. */
+export const arriveInHome = (site: Site, name: string, ids: ReadonlyArray<string>): Promise<void> =>
+  soon(async () => {
+    const home = JSON.stringify(await callAs(site, name, "GET", "timelines/home"))
+    assert.deepStrictEqual(ids.filter((id) => !home.includes(`"id":"${id}"`)), [], "missing posts")
+  })
 
 /** Waits until the browser's tab has this title. */
 export const hasTitle = (page: Page, title: RegExp): Promise<void> =>

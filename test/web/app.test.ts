@@ -4,7 +4,7 @@ import { createECDH, randomBytes } from "node:crypto"
 import type { Locator, Response, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"
-import { callAs, postWith, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
+import { arriveInHome, callAs, postWith, runSql, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
 
@@ -76,16 +76,19 @@ describe("the reader's place", () => {
   })
 
   it("gets a summary after a break, and a line where the unread posts end", async () => {
-    const { close, page, problems } = await visitAs(site(), "noor", "/about")
-    await callAs(site(), "noor", "POST", "markers", { home: { last_read_id: await write("omar", "Good night") } })
-    const question = await write("omar", "Tea or coffee?")
-    for (const name of ["ada", "marta"]) await write(name, "Coffee", { in_reply_to_id: question })
-    for (let i = 0; i < 7; i++) await write("marta", `Seedling ${i}`)
-    await soon(async () =>
-      assert.include(JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home")), "Seedling 6")
+    const lastRead = await write("omar", "Good night")
+    await callAs(site(), "noor", "POST", "markers", { home: { last_read_id: lastRead } })
+    // The break must begin well before the next post: the time of a post can be some milliseconds behind a marker's.
+    await runSql(
+      site(),
+      (sql) => sql`UPDATE markers SET updated_at = now() - interval '1 hour' WHERE last_read_id = ${BigInt(lastRead)}`
     )
-    await page.clock.setSystemTime(Date.now() + 3_600_000)
-    await page.goto("/")
+    const question = await write("omar", "Tea or coffee?")
+    const missed = [question]
+    for (const name of ["ada", "marta"]) missed.push(await write(name, "Coffee", { in_reply_to_id: question }))
+    for (let i = 0; i < 7; i++) missed.push(await write("marta", `Seedling ${i}`))
+    await arriveInHome(site(), "noor", missed)
+    const { close, page, problems } = await visitAs(site(), "noor", "/")
     const card = page.getByRole("region", { name: "While you were away" })
     assert.match(
       await card.innerText(),
@@ -109,9 +112,10 @@ describe("reading", () => {
     await page.goto("/", { waitUntil: "networkidle" })
     await page.locator("main .post:visible").first().waitFor()
     const id = await write("lena", "Did you get this?")
-    await soon(async () => assert.include(JSON.stringify(await callAs(site(), "kenji", "GET", "timelines/home")), id))
+    await arriveInHome(site(), "kenji", [id])
     await sockets[0]!.close()
-    await page.getByRole("button", { name: "1 new post" }).waitFor()
+    await page.getByRole("button", { name: "1 new post" }).click()
+    await soon(async () => assert.strictEqual(await postWith(page, "Did you get this?").count(), 1))
     await close()
   })
 

@@ -1,10 +1,9 @@
 /** Tests the pages that everybody may see, without scripts: as browsers, search engines and chat programs read them. */
-import { PgClient } from "@effect/sql-pg"
 import { assert, describe, it } from "@effect/vitest"
-import { Effect, Redacted } from "effect"
+import { Effect } from "effect"
 import * as program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
-import { callAs, postWith, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
+import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
 
@@ -67,9 +66,10 @@ it("shows a link's preview as text, with and without scripts, and in feeds", asy
     description: "They nest in the old elms again."
   }
   // This server fetches nothing, so the test stores the card. The like makes caches drop the post.
-  await PgClient.PgClient.use((sql) =>
-    sql`UPDATE posts SET parts = ${JSON.stringify({ card })}::text::jsonb WHERE id = ${BigInt(id)}`
-  ).pipe(Effect.provide(PgClient.layer({ url: Redacted.make(site().databaseUrl) })), Effect.runPromise)
+  await runSql(
+    site(),
+    (sql) => sql`UPDATE posts SET parts = ${JSON.stringify({ card })}::text::jsonb WHERE id = ${BigInt(id)}`
+  )
   await callAs(site(), "kenji", "POST", `statuses/${id}/favourite`)
   await soon(async () => assert.include((await get("/@marta.rss")).text, "old elms"))
   for (const javaScriptEnabled of [false, true]) {
