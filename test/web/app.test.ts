@@ -254,6 +254,15 @@ const withoutPushService = `{
   PushManager.prototype.subscribe = async (options) => made = { ...device, options, toJSON: () => device }
 }`
 
+/** Clicks a switch, and returns its state before any timer that the click has started. */
+const flip = (input: Locator): Promise<boolean> =>
+  input.evaluate((element: { readonly checked: boolean; readonly click: () => void }) =>
+    new Promise<boolean>((resolve) => {
+      setTimeout(() => resolve(element.checked))
+      element.click()
+    })
+  )
+
 describe("push notifications", () => {
   it("are chosen in the settings, shown by the service worker, and open the post as their account", async () => {
     const id = await write("lena", "Pushed to a phone")
@@ -271,7 +280,9 @@ describe("push notifications", () => {
       return await response.json() as { readonly alerts: object }
     }
     const main = page.getByLabel("Notify me on this device")
-    assert.include(await saved("POST", main.check()), { endpoint: "https://push.test/1", standard: true })
+    const isOn = flip(main)
+    assert.include(await saved("POST", isOn), { endpoint: "https://push.test/1", standard: true })
+    assert.isTrue(await isOn, "the switch jumped back for a moment")
     const { alerts } = await saved("PUT", page.getByLabel("Likes", { exact: true }).uncheck())
     assert.include(alerts, { favourite: false, follow_request: true, "admin.sign_up": true })
     assert.deepStrictEqual(await seriousProblems(page), [])

@@ -13,6 +13,7 @@ import "./styles/timelines.css"
 import {
   type DehydratedState,
   hydrate,
+  notifyManager,
   onlineManager,
   QueryCache,
   QueryClient,
@@ -151,6 +152,8 @@ const start = async (): Promise<void> => {
   handleTaps()
   // TanStack Query assumes a network at the start, and would not notice its return.
   onlineManager.setOnline(navigator.onLine)
+  // By default it tells React of a change after a timer. Until then, a switch that was clicked would jump back.
+  notifyManager.setScheduler(queueMicrotask)
   const match = findRoute(location.pathname)
   // Otherwise the content would disappear until the page's code has loaded.
   const [locale] = await Promise.all([loadLocale(), match && loadPage(match.route).catch(() => undefined)])
