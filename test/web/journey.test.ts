@@ -175,6 +175,8 @@ describe("two people, one at a desk and one with a phone", () => {
     assert.strictEqual(await page.getByRole("alert").count(), 0)
     await goTo(ines.page, "Write")
     await send(ines.page, "Sunday it is")
+    // The returning network loses the first read. The offline copy must not take its place.
+    await page.context().route(/timelines\/home/, (route) => route.abort("internetdisconnected"), { times: 1 })
     await page.context().setOffline(false)
     await button(page, "1 new post").waitFor()
     assert.deepStrictEqual(

@@ -11,9 +11,13 @@ export const useApi = (): Api => useContext(ApiContext)!
 const requestMillisMax = 20_000
 
 /** Makes an API client for this server. `token` is undefined if nobody is logged in. */
-export const makeApi = (token: string | undefined): Api =>
+export const makeApi = (token: string | undefined, requestInit: RequestInit = {}): Api =>
   createRestAPIClient({
     url: location.origin,
+    requestInit,
     timeout: requestMillisMax,
     ...(token === undefined ? {} : { accessToken: token })
   }) as Api
+
+/** Makes a client whose reads fail without a network, instead of getting the service worker's copies. */
+export const makeApiWithoutCopies = (token: string): Api => makeApi(token, { headers: { "cache-control": "no-cache" } })

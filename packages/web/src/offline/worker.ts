@@ -54,7 +54,7 @@ const keyOf = async (request: Request): Promise<string> => {
  */
 const refusals: ReadonlySet<number> = new Set([401, 403, 404, 410])
 
-/** Returns the answer from the network. Without one, returns the stored copy. */
+/** Returns the answer from the network. Without one, returns the stored copy, unless the request forbids that. */
 const networkFirst = async (name: string, event: FetchEvent, key: string): Promise<Response> => {
   try {
     const answer = await fetch(event.request)
@@ -63,6 +63,7 @@ const networkFirst = async (name: string, event: FetchEvent, key: string): Promi
     else if (refusals.has(answer.status)) event.waitUntil(openCache(name).then((cache) => cache.delete(key)))
     return answer
   } catch (error) {
+    if (name === caches.answers && event.request.headers.get("cache-control") === "no-cache") throw error
     const known = await (await openCache(name)).match(key)
     if (known !== undefined) return known
     throw error

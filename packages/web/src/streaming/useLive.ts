@@ -5,7 +5,7 @@
 import { type QueryClient, type QueryFilters, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { useEffect } from "react"
-import { useApi } from "../api/ApiContext.ts"
+import { makeApiWithoutCopies } from "../api/ApiContext.ts"
 import { addReply, changePost, removePost } from "../api/Cache.ts"
 import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
@@ -58,9 +58,10 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
 }
 
 export const useLive = (token: string): void => {
-  const api = useApi()
   const queries = useQueryClient()
   useEffect(() => {
+    // A network that returns can still lose a request. An old copy would then pass for the news.
+    const api = makeApiWithoutCopies(token)
     let stop: (() => void) | undefined
     let hiddenAt = Infinity
     const loadMissed = (): Promise<boolean> => {
@@ -89,5 +90,5 @@ export const useLive = (token: string): void => {
       stop?.()
       ending.abort()
     }
-  }, [api, queries, token])
+  }, [queries, token])
 }
