@@ -8,7 +8,7 @@ import sharp from "sharp"
 import { sendFile } from "../cluster/Pictures.ts"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
-import { arriveInHome, callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
+import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 let clips: Clips
 const site = useSite({ more: Effect.map(makeClips, (made) => (clips = made).settings) })
@@ -129,14 +129,12 @@ describe("a quote", () => {
 describe("a private post", () => {
   it("stays out of Home, goes to somebody, and only to those whom its author confirms", async () => {
     const question = await write("ada", "Lunch at noon?")
-    const rooks: Array<string> = []
-    for (let i = 0; i < 40; i++) rooks.push(await write("ada", `Rook ${i}`))
-    const answer = await write("marta", "Agreed.", { in_reply_to_id: question })
+    for (let i = 0; i < 40; i++) await write("ada", `Rook ${i}`)
+    await write("marta", "Agreed.", { in_reply_to_id: question })
     const secret = await write("ada", "@noor a secret", { visibility: "direct" })
     await write("noor", "@ada my own secret", { visibility: "direct" })
     const apiHome = async () => JSON.stringify(await callAs(site(), "noor", "GET", "timelines/home"))
-    await soon(async () => assert.match(await apiHome(), /my own secret.*Agreed/))
-    await arriveInHome(site(), "noor", [rooks.at(-1)!, answer])
+    await soon(async () => assert.match(await apiHome(), /my own secret.*Agreed.*Rook 39/))
     const { close, page } = await visitAs(site(), "noor", "/")
     await postWith(page, "Agreed.").waitFor()
     assert.deepStrictEqual((await textsOn(page)).slice(0, 3), ["Lunch at noon?", "Agreed.", "Rook 39"])
