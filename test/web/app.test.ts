@@ -131,6 +131,24 @@ describe("reading", () => {
     await close()
   })
 
+  it("gets offline copies of styles, but not of answers, for a request that forbids caches", async () => {
+    const { close, page } = await visit(site(), "/about", withWorker)
+    await until(page, "navigator.serviceWorker.controller !== null")
+    const paths = ["/theme.css", "/api/v2/instance"]
+    const read = (headers: object) =>
+      page.evaluate(`Promise.all(${JSON.stringify(paths)}.map((path) =>
+        fetch(path, { headers: ${JSON.stringify(headers)}, cache: "no-store" }).then(({ ok }) => ok, () => false)))`)
+    // The worker stores a copy after it has answered.
+    await soon(async () => {
+      await page.context().setOffline(false)
+      await read({})
+      await page.context().setOffline(true)
+      assert.deepStrictEqual(await read({}), [true, true])
+    })
+    assert.deepStrictEqual(await read({ "cache-control": "no-cache" }), [true, false])
+    await close()
+  })
+
   it("takes back a like in all lists, also in one that has not seen it", async () => {
     const id = await write("lena", "Liked elsewhere")
     const { close, page } = await visitAs(site(), "sam", "/@lena")

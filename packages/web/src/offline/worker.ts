@@ -63,6 +63,7 @@ const networkFirst = async (name: string, event: FetchEvent, key: string): Promi
     else if (refusals.has(answer.status)) event.waitUntil(openCache(name).then((cache) => cache.delete(key)))
     return answer
   } catch (error) {
+    // Only for the API: a browser may add this header to pages and styles by itself, and the app must still start.
     if (name === caches.answers && event.request.headers.get("cache-control") === "no-cache") throw error
     const known = await (await openCache(name)).match(key)
     if (known !== undefined) return known
