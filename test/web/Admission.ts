@@ -8,7 +8,7 @@ const press = (page: Page, name: string) => page.getByRole("main").getByRole("bu
 
 const signUp = async (page: Page, username: string, domain = "rookery.example"): Promise<void> => {
   await page.getByLabel("Username").fill(username)
-  await page.getByLabel("E-mail address").fill(`${username}@${domain}`)
+  await page.getByLabel("Email address").fill(`${username}@${domain}`)
   await page.getByLabel("Password").fill(password)
   await page.getByRole("checkbox").check()
   await press(page, "Create account")

@@ -50,7 +50,7 @@ export const startTestBrowser = launch([...args, `--disable-features=${unwantedF
 
 /** Sends the open log-in form as a person of `People.ts`, and waits for the app. */
 export const logIn = async (page: Page, name: string): Promise<void> => {
-  await page.getByLabel("Username or e-mail address").fill(name)
+  await page.getByLabel("Username or email address").fill(name)
   await page.getByLabel("Password").fill(password)
   await page.locator("form").getByRole("button", { name: "Log in" }).click()
   await page.waitForURL(({ pathname }) => pathname !== "/log-in" && pathname !== "/signed-in")

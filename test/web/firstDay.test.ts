@@ -78,7 +78,7 @@ describe("the first day of three people", () => {
     const { page } = visited
     await page.getByRole("link", { name: "Create account" }).first().click()
     await page.getByLabel("Username").fill(username)
-    await page.getByLabel("E-mail address").fill(`${username}@rookery.example`)
+    await page.getByLabel("Email address").fill(`${username}@rookery.example`)
     await page.getByLabel("Password").fill(password)
     await page.getByRole("checkbox").check()
     await button(page, "Create account").click()

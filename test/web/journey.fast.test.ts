@@ -48,7 +48,7 @@ const hasDraft = (page: Page): Promise<boolean> => page.evaluate("JSON.stringify
 const signUp = async ({ page }: Visit, name: string): Promise<void> => {
   await page.getByRole("link", { name: "Create account" }).click()
   await page.getByLabel("Username").fill(name)
-  await page.getByLabel("E-mail address").fill(`${name}@rookery.example`)
+  await page.getByLabel("Email address").fill(`${name}@rookery.example`)
   await page.getByLabel("Password").fill(password)
   await page.getByRole("checkbox").check()
   await button(page, "Create account").click()

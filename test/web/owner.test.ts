@@ -24,7 +24,7 @@ const begin = async (site: Site, link: string, name: string): Promise<Page> => {
   const { pathname, search } = new URL(link)
   const { page } = await visit(site, pathname + search)
   await page.getByLabel("Username").fill(name)
-  await page.getByLabel("E-mail address").fill(`${name}@rookery.example`)
+  await page.getByLabel("Email address").fill(`${name}@rookery.example`)
   await page.getByLabel("Password").fill(password)
   return page
 }
@@ -46,9 +46,9 @@ const fromMenu = async (page: Page, text: string, item: string): Promise<void> =
 /** Returns the owner's page, and an invitation for two. */
 const found = async (site: Site, setupLink: string) => {
   const page = await begin(site, setupLink, "pat")
-  await page.getByLabel("Name of the server").fill("Rook School")
-  await page.getByLabel("Contact address").fill("office@rookery.example")
-  await button(page, "Finish set-up").click()
+  await page.getByLabel("Server name").fill("Rook School")
+  await page.getByLabel("Contact email").fill("office@rookery.example")
+  await button(page, "Finish setup").click()
   await button(page, "Skip").click()
   await openSection(page, /^Rules/)
   await page.getByLabel("Rule", { exact: true }).fill("No advertising")

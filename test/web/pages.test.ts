@@ -39,7 +39,7 @@ describe("pages without scripts", () => {
   it("let people sign up, say what is wrong with a field, and log in", async () => {
     const { page, close } = await visit(site(), "/sign-up", { javaScriptEnabled: false })
     await page.getByLabel("Username").fill("ada")
-    await page.getByLabel("E-mail address").fill("new@rookery.example")
+    await page.getByLabel("Email address").fill("new@rookery.example")
     await page.getByLabel("Password").fill("a quiet evening")
     await page.getByRole("checkbox").check()
     await page.getByRole("button", { name: "Create account" }).click()

@@ -1,5 +1,5 @@
 import { wordsIn } from "@rookery/domain/words/Words"
-import { readdirSync } from "node:fs"
+import { readdirSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { withRegion } from "../src/words/Grammar.ts"
 import { english, languages } from "../src/words/Words.ts"
@@ -84,4 +84,44 @@ test.each([
   ["en", ["en-US@posix", "en-GB"], "en-GB"]
 ])("%s in a browser that prefers %j has the formats of %s", (language, preferred, expected) => {
   expect(withRegion(language, preferred)).toBe(expected)
+})
+
+/** Second words for the things in the glossary of docs/development/translations.md, and words that mislead. */
+const refused = {
+  en: ["log-in", "set-up", "e-mail", "live figures", "name of the server", "rules concerned", "contact address"],
+  de: [
+    "Kontaktadresse",
+    "Live-Zahlen",
+    "Name des Servers",
+    "Zeitleiste",
+    "Widerspruch",
+    "Favorit",
+    " Likes ",
+    '"Likes'
+  ],
+  es: ["etiquetas", "dirección de contacto", "cifras en vivo", "línea de tiempo", "favorito"],
+  ja: ["連絡先アドレス", "サーバーの名前", "再投稿", "ブースト", "お気に入り", "サインイン"],
+  zh: ["审核员", "管理人员", "关注者", "话题标签", "联系地址", "小账号", "取消隐藏", "书签", "帐号", "账户"],
+  ar: ["عنوان التواصل", "أرقام مباشرة", "هاشتاغ", "إسكات"]
+}
+
+test.each(languages)("$name keeps to its glossary", ({ code }) => {
+  const areas = readdirSync(new URL(`../src/words/${code}`, import.meta.url))
+  const files = [`../../domain/src/words/${code}.ts`, `../src/words/${code}.ts`]
+  const found = [...files, ...areas.map((area) => `../src/words/${code}/${area}`)].flatMap((file) => {
+    const text = readFileSync(new URL(file, import.meta.url), "utf8").toLowerCase()
+    return refused[code].filter((word) => text.includes(word.toLowerCase())).map((word) => `${file}: ${word}`)
+  })
+  expect(found).toEqual([])
+})
+
+test("Chinese calls moderators 版主, since 管理员 is the admin", async () => {
+  const words = await languages.find(({ code }) => code === "zh")!.load()
+  const areas = await englishAreas(Object.keys(words.areas))
+  const chinese = new Map(textsOf({ words, server: wordsIn("zh") }))
+  const wrong = textsOf({ words: { ...english.words, areas }, server: wordsIn("en") }).filter(([path, text]) =>
+    String(chinese.get(path)).includes("管理员") &&
+    !["admin", "ask the"].some((word) => String(text).toLowerCase().includes(word))
+  )
+  expect(wrong.map(([path]) => path)).toEqual([])
 })

@@ -21,7 +21,7 @@ export const sanctions: Texts["sanctions"] = {
   forGood: "بلا تاريخ انتهاء",
   ended: "انتهت",
   lifted: "رُفعت",
-  rules: "القواعد المعنية:",
+  rules: "القواعد المخالَفة:",
   appealLabel: "لماذا ينبغي رفع هذا الإجراء؟ يمكنك الطعن مرة واحدة.",
   appeal: "إرسال الطعن"
 }
@@ -199,7 +199,7 @@ export const ar: Texts = {
     useAccount: "استخدام حساب موجود",
     createAccount: "إنشاء حساب جديد",
     server: "خادمك",
-    labels: { title: "اسم الخادم", description: "الوصف", contactEmail: "عنوان التواصل" },
+    labels: { title: "اسم الخادم", description: "الوصف", contactEmail: "بريد التواصل" },
     hints: {
       title: "يظهر في كل صفحة وفي التطبيقات.",
       description: "جملة أو جملتان. يراهما الزوار والتطبيقات.",

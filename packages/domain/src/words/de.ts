@@ -34,7 +34,7 @@ export const sanctions: Texts["sanctions"] = {
   forGood: "Unbefristet",
   ended: "Beendet",
   lifted: "Aufgehoben",
-  rules: "Betroffene Regeln:",
+  rules: "Verletzte Regeln:",
   appealLabel: "Warum sollte das aufgehoben werden? Du kannst einmal Einspruch einlegen.",
   appeal: "Einspruch senden"
 }
@@ -221,7 +221,7 @@ export const de: Texts = {
     useAccount: "Ein bestehendes Konto verwenden",
     createAccount: "Ein neues Konto erstellen",
     server: "Dein Server",
-    labels: { title: "Name des Servers", description: "Beschreibung", contactEmail: "Kontaktadresse" },
+    labels: { title: "Servername", description: "Beschreibung", contactEmail: "Kontakt-E-Mail" },
     hints: {
       title: "Er steht auf jeder Seite und in Apps.",
       description: "Ein oder zwei Sätze. Besucher und Apps sehen sie.",
@@ -292,7 +292,7 @@ export const de: Texts = {
     tooManyLinks: "Du hast deine Daten zu oft angefordert. Versuche es morgen wieder.",
     remove: "Konto löschen",
     meaning:
-      "Deine Beiträge, Bilder, Abos, Likes und Nachrichten werden endgültig gelöscht, und Einsprüche enden. Weder mit deinem Namen noch mit deiner E-Mail-Adresse kann man sich hier wieder registrieren.",
+      "Deine Beiträge, Bilder, Abos, „Gefällt mir“-Angaben und Nachrichten werden endgültig gelöscht, und Einsprüche enden. Weder mit deinem Namen noch mit deiner E-Mail-Adresse kann man sich hier wieder registrieren.",
     confirmWith: (provider) => `Mit ${provider} bestätigen`,
     needsPassword: "Dein Konto hat kein Passwort. Wähle zuerst eines:",
     unconfirmed: "Bestätige zuerst, dass du es bist.",

@@ -37,16 +37,16 @@ export const sanctions = {
   forGood: "No end date",
   ended: "Ended",
   lifted: "Lifted",
-  rules: "Rules concerned:",
+  rules: "Rules broken:",
   appealLabel: "Why should this be lifted? You can appeal once.",
   appeal: "Send appeal"
 }
 
 export const en = {
-  // Log-in, sign-up and a forgotten password.
+  // Login, sign-up and a forgotten password.
   logIn: "Log in",
   logInTo: (server: string) => `Log in to ${server}`,
-  name: "Username or e-mail address",
+  name: "Username or email address",
   password: "Password",
   newHere: "New here?",
   backTo: (server: string) => `Back to ${server}`,
@@ -61,7 +61,7 @@ export const en = {
   join: (server: string) => `Join ${server}`,
   username: "Username",
   usernameHint: "Letters, numbers and underscores. You can’t change it later.",
-  email: "E-mail address",
+  email: "Email address",
   passwordHint: (min: number) =>
     `At least ${min} characters. A few random words are easy to remember and hard to guess.`,
   agreement: "I will treat other people with respect",
@@ -77,7 +77,7 @@ export const en = {
   tooShort: (min: number) => `Use at least ${min} characters.`,
   tooLong: (max: number) => `Use at most ${max} characters.`,
   badUsername: "Use only the letters a to z, numbers and underscores.",
-  badEmail: "Enter a valid e-mail address.",
+  badEmail: "Enter a valid email address.",
   badPassword: "This password is easy to guess: it’s too common, or too close to your name.",
 
   forgot: "Forgot your password?",
@@ -85,7 +85,7 @@ export const en = {
     `The people who run ${server} can send you a link to reset it. Write to them and include your username:`,
   forgotHint: "We’ll send you a link to choose a new one.",
   sendLink: "Send link",
-  tooManyMails: "We’ve already sent several e-mails. Check your spam folder, or try again in an hour.",
+  tooManyMails: "We’ve already sent several emails. Check your spam folder, or try again in an hour.",
   sent: "Check your inbox",
   sentHint: "If an account matches that username or address, we’ve sent it a link. The link is valid for one hour.",
   nothingThere: "Nothing after a few minutes? Check your spam folder.",
@@ -172,7 +172,7 @@ export const en = {
     linkedToOther: (provider: string) => `This ${provider} account is already linked to another account here.`,
     notYours: (provider: string) => `This ${provider} account isn’t the one that is linked to your account here.`,
     cancelled: (provider: string) =>
-      `The log-in at ${provider} was cancelled, or ${provider} doesn’t give you access. Try again, or ask the people who manage your ${provider} account.`,
+      `The login at ${provider} was cancelled, or ${provider} doesn’t give you access. Try again, or ask the people who manage your ${provider} account.`,
     providerFailed: (provider: string) =>
       `${provider} didn’t answer, or didn’t accept this server. Try again in a few minutes. If it stays like this, tell the people who run this server: their log has the reason.`,
     notAskedAgain: (provider: string) =>
@@ -183,10 +183,10 @@ export const en = {
     askStaff: (contact: string) => `For help, write to ${contact}.`,
     mayNotJoin: "You can’t create an account here.",
     noProvider:
-      "This server has no single sign-on. Log in with your password, or choose one with the link on the log-in page.",
+      "This server has no single sign-on. Log in with your password, or choose one with the link on the login page.",
     tryAgain: "Try again",
     stopped: "That didn’t work",
-    expired: "This log-in has expired, or began in another browser. Start again."
+    expired: "This login has expired, or began in another browser. Start again."
   },
 
   /** Invitations, approval and the confirmation of addresses. */
@@ -206,18 +206,18 @@ export const en = {
     blockedEmail: "This address can’t be used here.",
     sentTo: (email: string) => `We’ve sent a link to ${email}. Open it to confirm your address.`,
     sendAgain: "Send the link again",
-    confirm: "Confirm your e-mail address",
+    confirm: "Confirm your email address",
     confirmButton: "Confirm",
     pending: "Your account is waiting for approval",
     pendingHint: "You can log in once a moderator has approved it. Try again later.",
-    pendingMailHint: "We’ll send you an e-mail when a moderator has decided.",
+    pendingMailHint: "We’ll send you an email when a moderator has decided.",
     ready: "Your account is ready",
-    changed: "Your e-mail address has been changed",
+    changed: "Your email address has been changed",
     taken: "Another account uses this address",
     expiredHint: "It was already used, or is more than a day old. Log in to continue."
   },
 
-  /** The set-up of a new server. */
+  /** The setup of a new server. */
   setup: {
     title: "Set up your server",
     intro: "You become its owner. You can change the server's details later in the settings.",
@@ -225,18 +225,18 @@ export const en = {
     useAccount: "Use an existing account",
     createAccount: "Create a new account",
     server: "Your server",
-    labels: { title: "Name of the server", description: "Description", contactEmail: "Contact address" },
+    labels: { title: "Server name", description: "Description", contactEmail: "Contact email" },
     hints: {
       title: "It appears on every page and in apps.",
       description: "One or two sentences. Visitors and apps see them.",
-      contactEmail: "Everybody can see this e-mail address."
+      contactEmail: "Everybody can see this email address."
     },
     fixed: (variable: string) => `The environment variable ${variable} sets this.`,
-    finish: "Finish set-up",
-    busy: "Another set-up is under way. Try again in a moment.",
+    finish: "Finish setup",
+    busy: "Another setup is under way. Try again in a moment.",
     elsewhere: "This account belongs to another datacenter. Run “rookery accounts role NAME owner” there.",
     expiredHint:
-      "A set-up link works once, and for 24 hours. As long as the server has no owner, it prints a new one when it starts.",
+      "A setup link works once, and for 24 hours. As long as the server has no owner, it prints a new one when it starts.",
     done: "Your server is ready",
     doneHint: "Log in with any Mastodon app at this address:"
   },
@@ -282,7 +282,7 @@ export const en = {
     title: "Other ways into your account",
     hint: "These work without the password. End those that you don’t recognise.",
     end: (way: string) => `End: ${way}`,
-    sso: (name: string, date: string) => `Log-in with ${name}, linked on ${date}`,
+    sso: (name: string, date: string) => `Login with ${name}, linked on ${date}`,
     passkey: (name: string, date: string) => `Passkey “${name}”, added on ${date}`,
     totp: (date: string) => `Authenticator app, added on ${date}`,
     recovery: (count: number) => `Recovery codes: ${count}`,
@@ -299,7 +299,7 @@ export const en = {
     tooManyLinks: "You’ve asked for your data too often. Try again tomorrow.",
     remove: "Delete account",
     meaning:
-      "Your posts, pictures, follows, likes and messages are permanently deleted, and appeals end. Neither your name nor your e-mail address can be used to sign up here again.",
+      "Your posts, pictures, follows, likes and messages are permanently deleted, and appeals end. Neither your name nor your email address can be used to sign up here again.",
     confirmWith: (provider: string) => `Confirm with ${provider}`,
     needsPassword: "Your account has no password. Choose one first:",
     unconfirmed: "First confirm that it’s you.",
@@ -324,7 +324,7 @@ export const en = {
   },
 
   accessMail: {
-    subject: ({ server }: MailFacts) => `Your log-in for ${server} has changed`,
+    subject: ({ server }: MailFacts) => `Your login for ${server} has changed`,
     body: ({ link, server, username }: MailFacts, change: string) => `Hello ${username},
 
 the ways to log in to your account on ${server} have changed:
@@ -378,7 +378,7 @@ ${link}`
       subject: ({ server }: MailFacts) => `Your address for ${server} is being changed`,
       body: ({ link, server, username }: MailFacts) => `Hello ${username},
 
-Somebody has entered a new e-mail address for your account on ${server}. If that was not you, change your password now, and write to:
+Somebody has entered a new email address for your account on ${server}. If that was not you, change your password now, and write to:
 
 ${link}`
     },

@@ -34,7 +34,7 @@ export const sanctions: Texts["sanctions"] = {
   forGood: "Sin fecha de fin",
   ended: "Finalizada",
   lifted: "Levantada",
-  rules: "Normas afectadas:",
+  rules: "Normas incumplidas:",
   appealLabel: "¿Por qué debería levantarse? Puedes apelar una vez.",
   appeal: "Enviar apelación"
 }
@@ -220,7 +220,7 @@ export const es: Texts = {
     useAccount: "Usar una cuenta existente",
     createAccount: "Crear una cuenta nueva",
     server: "Tu servidor",
-    labels: { title: "Nombre del servidor", description: "Descripción", contactEmail: "Dirección de contacto" },
+    labels: { title: "Nombre del servidor", description: "Descripción", contactEmail: "Correo de contacto" },
     hints: {
       title: "Aparece en todas las páginas y en las aplicaciones.",
       description: "Una o dos frases. Las ven los visitantes y las aplicaciones.",

@@ -24,7 +24,7 @@ export const sanctions: Texts["sanctions"] = {
   forGood: "無期限",
   ended: "終了",
   lifted: "解除済み",
-  rules: "該当するルール:",
+  rules: "違反したルール:",
   appealLabel: "解除すべき理由を書いてください。申し立ては1回だけできます。",
   appeal: "異議を申し立てる"
 }
@@ -204,7 +204,7 @@ export const ja: Texts = {
     useAccount: "既存のアカウントを使う",
     createAccount: "新しいアカウントを作る",
     server: "あなたのサーバー",
-    labels: { title: "サーバーの名前", description: "説明", contactEmail: "連絡先アドレス" },
+    labels: { title: "サーバー名", description: "説明", contactEmail: "連絡先メールアドレス" },
     hints: {
       title: "すべてのページとアプリに表示されます。",
       description: "1〜2文で書いてください。訪問者やアプリに表示されます。",

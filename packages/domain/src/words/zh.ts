@@ -8,7 +8,7 @@ export const sanctions: Texts["sanctions"] = {
     sensitive: { title: "媒体被标记为敏感内容", effect: "该账号的图片和视频会隐藏在警告之后。" },
     silence: {
       title: "账号受限",
-      effect: "只有关注者能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。"
+      effect: "只有粉丝能在时间线、对话和搜索中看到该账号的帖子。新的关注需要对方批准。"
     },
     disable: { title: "账号被冻结", effect: "账号无法使用，个人资料和帖子仍然可见。" },
     suspend: { title: "账号被封禁", effect: "账号无法使用，个人资料和帖子已隐藏。" }
@@ -20,7 +20,7 @@ export const sanctions: Texts["sanctions"] = {
   forGood: "无期限",
   ended: "已结束",
   lifted: "已解除",
-  rules: "相关规则：",
+  rules: "违反的规则：",
   appealLabel: "为什么应当解除？你只能申诉一次。",
   appeal: "提交申诉"
 }
@@ -102,10 +102,10 @@ export const zh: Texts = {
       "profile": "查看你的昵称和头像",
       "read": "查看你能看到的所有内容",
       "write": "以你的名义发布、编辑和删除内容",
-      "follow": "更改你关注、屏蔽和隐藏的人",
+      "follow": "更改你关注、屏蔽和静音的人",
       "push": "接收你的通知",
-      "admin:read": "查看管理员可见的内容",
-      "admin:write": "执行管理员操作"
+      "admin:read": "查看版主可见的内容",
+      "admin:write": "执行版主操作"
     },
     see: (what) => `查看：${what}`,
     change: (what) => `更改：${what}`,
@@ -164,7 +164,7 @@ export const zh: Texts = {
 
   joining: {
     invited: "你已收到邀请。",
-    byApproval: "新账号需经管理员审核后才能使用。",
+    byApproval: "新账号需经版主审核后才能使用。",
     reason: "你为什么想加入？",
     rules: "规则",
     terms: "服务条款",
@@ -181,7 +181,7 @@ export const zh: Texts = {
     confirm: "确认你的邮箱地址",
     confirmButton: "确认",
     pending: "你的账号正在等待审核",
-    pendingHint: "管理员通过后即可登录，请稍后再试。",
+    pendingHint: "版主通过后即可登录，请稍后再试。",
     pendingMailHint: "审核完成后我们会发邮件通知你。",
     ready: "你的账号已可使用",
     changed: "你的邮箱地址已更改",
@@ -196,11 +196,11 @@ export const zh: Texts = {
     useAccount: "使用已有账号",
     createAccount: "创建新账号",
     server: "你的服务器",
-    labels: { title: "服务器名称", description: "简介", contactEmail: "联系地址" },
+    labels: { title: "服务器名称", description: "简介", contactEmail: "联系邮箱" },
     hints: {
       title: "它会显示在每个页面和应用中。",
       description: "一两句话即可，访客和应用都能看到。",
-      contactEmail: "所有人都能看到这个电子邮件地址。"
+      contactEmail: "所有人都能看到这个邮箱地址。"
     },
     fixed: (variable) => `此项由环境变量 ${variable} 设定。`,
     finish: "完成设置",
@@ -224,7 +224,7 @@ export const zh: Texts = {
   accountStatus: {
     logOut: "退出登录",
     logInFirst: "请在此浏览器中通过你的应用登录，然后重新打开本页。",
-    mailIntro: (name) => `管理人员对你的账号 @${name} 作出了一项决定。`,
+    mailIntro: (name) => `版主对你的账号 @${name} 作出了一项决定。`,
     mailLink: "详情与申诉："
   },
 
@@ -239,7 +239,7 @@ export const zh: Texts = {
     poll: "投票已结束",
     "admin.report": "新的举报",
     "admin.sign_up": (name) => `${name} 注册了`,
-    moderation_warning: "来自管理员的通知",
+    moderation_warning: "来自版主的通知",
     quote: (name) => `${name} 引用了你的帖子`,
     quoted_update: (name) => `${name} 编辑了你引用过的帖子`
   },
@@ -263,7 +263,7 @@ export const zh: Texts = {
     download: "下载我的数据",
     tooManyLinks: "你请求数据的次数过多，请明天再试。",
     remove: "删除账号",
-    meaning: "你的帖子、图片、关注、喜欢和私信将被永久删除，申诉也随之结束。你的用户名和电子邮件地址都不能再在此注册。",
+    meaning: "你的帖子、图片、关注、喜欢和私信将被永久删除，申诉也随之结束。你的用户名和邮箱地址都不能再在此注册。",
     confirmWith: (provider) => `通过 ${provider} 确认`,
     needsPassword: "你的账号没有密码，请先设置：",
     unconfirmed: "请先确认是你本人。",
@@ -355,7 +355,7 @@ ${link}`
       subject: ({ server }) => `你在 ${server} 的注册申请`,
       body: ({ link, server, username }) => `${username}，你好：
 
-${server} 的管理员未通过你的申请，你的账号将被删除。如有疑问，请联系：
+${server} 的版主未通过你的申请，你的账号将被删除。如有疑问，请联系：
 
 ${link}`
     },

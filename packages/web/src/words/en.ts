@@ -329,7 +329,7 @@ export const en = {
     passwords: {
       title: "Password",
       mailTo: (email: string) => `If you forget it, we can send a link to ${email}.`,
-      noMail: "Keep it somewhere safe. This server can’t e-mail you a reset link.",
+      noMail: "Keep it somewhere safe. This server can’t email you a reset link.",
       current: "Your password",
       next: "New password",
       nextHint: "At least 8 characters. A few random words are easy to remember and hard to guess.",

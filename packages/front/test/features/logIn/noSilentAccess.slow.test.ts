@@ -89,7 +89,7 @@ for (const hasApp of [false, true]) {
         const first = yield* openReset
         const saved = yield* first.submit(first.form, { password: "purple monkey dishwasher" })
         for (const { text } of [first.form, saved]) {
-          for (const way of ["Log-in with GitLab", "Passkey “Phone”", "Recovery codes: 10"]) assert.include(text, way)
+          for (const way of ["Login with GitLab", "Passkey “Phone”", "Recovery codes: 10"]) assert.include(text, way)
           assert.strictEqual(text.includes("Authenticator app"), hasApp)
         }
         yield* told("has a new password")

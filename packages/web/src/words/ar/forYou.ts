@@ -4,7 +4,7 @@ import { isolated } from "../Grammar.ts"
 export const forYou = {
   title: "لك",
   chronological: "أحدث المنشورات",
-  hint: "الغرباء واللغات وما تراه أقل",
+  hint: "اضبط توصياتك",
   adjust: "ضبط هذا الخط الزمني",
   end: "المنشورات التي رأيتها هنا لا تعود.",
   lookAgain: "البحث عن المزيد",

@@ -5,7 +5,7 @@ import { isolated, withRegion } from "../Grammar.ts"
 const most = new Intl.NumberFormat(withRegion("ar"), { style: "percent" }).format(0.99)
 
 export const operations: Words["operations"] = {
-  title: "أرقام مباشرة",
+  title: "حالة الخادم",
   hint: "أرقام العملية التي أجابت، كل ثانيتين. تتوفر في Prometheus جميع مقاييس العمليات كلها.",
   since: (when) => `بدء التشغيل: ${when}`,
   away: (names) => `لا جواب من ${isolated(names)}`,

@@ -19,11 +19,11 @@ export const setup = {
   },
   server: {
     title: "الخادم",
-    hint: "الاسم والوصف وعنوان التواصل ومن يمكنه القراءة",
+    hint: "الاسم والوصف وبريد التواصل ومن يمكنه القراءة",
     name: "اسم الخادم",
     description: "الوصف",
     descriptionHint: "جملة أو جملتان. يراهما الزوار والتطبيقات.",
-    contact: "عنوان التواصل",
+    contact: "بريد التواصل",
     membersOnly: "للأعضاء فقط",
     membersOnlyHint: "لا يمكن قراءة شيء دون تسجيل الدخول. ما دام التسجيل مفتوحًا، يمكن لأي شخص أن يصبح عضوًا.",
     contactHint: "يمكن للجميع رؤية عنوان البريد هذا.",
@@ -34,5 +34,5 @@ export const setup = {
   administration: "الإدارة",
   notForRole: "دورك لا يسمح بعرض هذه الصفحة",
   adminsOnly: "هذه الصفحة للإدارة فقط",
-  roles: { owner: "المالك", admin: "الإدارة", moderator: "الإشراف" }
+  roles: { owner: "المالك", admin: "مدير", moderator: "مشرف" }
 }

@@ -2,7 +2,7 @@
 export const forYou = {
   title: "Für dich",
   chronological: "Neueste Beiträge",
-  hint: "Fremde, Sprachen, wovon du weniger siehst",
+  hint: "Passe deine Empfehlungen an",
   adjust: "Diese Timeline anpassen",
   end: "Beiträge, die du hier gesehen hast, kommen nicht wieder.",
   lookAgain: "Nach mehr suchen",

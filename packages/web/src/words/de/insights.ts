@@ -9,7 +9,7 @@ export const insights = {
     new_users: "Registrierungen",
     active_users: "Aktive Personen",
     statuses: "Beiträge",
-    interactions: "Likes, geteilte Beiträge und Antworten",
+    interactions: "„Gefällt mir“, geteilte Beiträge und Antworten",
     opened_reports: "Meldungen"
   },
   retention: "Bindung",

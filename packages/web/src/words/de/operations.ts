@@ -1,6 +1,6 @@
 /** Texts of the page with live figures, for operators. */
 export const operations = {
-  title: "Live-Zahlen",
+  title: "Serverstatus",
   hint: "Vom Prozess, der geantwortet hat, alle zwei Sekunden. Prometheus hat alle Metriken aller Prozesse.",
   since: (when: string) => `Läuft seit dem ${when}`,
   away: (names: string) => `Keine Antwort von ${names}`,

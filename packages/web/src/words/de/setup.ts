@@ -18,11 +18,11 @@ export const setup = {
   },
   server: {
     title: "Server",
-    hint: "Name, Beschreibung, Kontaktadresse und wer mitlesen darf",
-    name: "Name des Servers",
+    hint: "Name, Beschreibung, Kontakt-E-Mail und wer mitlesen darf",
+    name: "Servername",
     description: "Beschreibung",
     descriptionHint: "Ein oder zwei Sätze. Besucher und Apps sehen sie.",
-    contact: "Kontaktadresse",
+    contact: "Kontakt-E-Mail",
     membersOnly: "Nur für Mitglieder",
     membersOnlyHint:
       "Ohne Anmeldung ist nichts lesbar. Solange die Registrierung offen ist, können trotzdem alle Mitglied werden.",
@@ -34,5 +34,5 @@ export const setup = {
   administration: "Verwaltung",
   notForRole: "Deine Rolle erlaubt diese Seite nicht",
   adminsOnly: "Nur Admins können diese Seite sehen",
-  roles: { owner: "Inhaber", admin: "Admin", moderator: "Moderation" }
+  roles: { owner: "Inhaber", admin: "Admin", moderator: "Moderator" }
 }

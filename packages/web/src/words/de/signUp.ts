@@ -33,7 +33,7 @@ export const signUp = {
   },
   invitations: {
     title: "Einladungen",
-    hint: "Links, mit denen Leute beitreten können",
+    hint: "Lade Leute mit einem Link ein",
     intro: "Alle, die den Link haben, können sich damit registrieren.",
     note: "Notiz",
     maxUses: "Anzahl der Nutzungen (leer für unbegrenzt)",

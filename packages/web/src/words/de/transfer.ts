@@ -34,7 +34,7 @@ export const transfer = {
   },
   effects: {
     block: "Nach dem Blockieren folgt ihr einander nicht mehr.",
-    like: "Wer die Beiträge geschrieben hat, wird über deine Likes benachrichtigt."
+    like: "Wer die Beiträge geschrieben hat, wird über deine „Gefällt mir“-Angaben benachrichtigt."
   },
   lists: "Listen",
   encoding: "Wähle eine andere Kodierung, falls die Namen falsch aussehen",

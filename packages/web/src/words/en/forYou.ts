@@ -2,7 +2,7 @@
 export const forYou = {
   title: "For you",
   chronological: "Latest posts",
-  hint: "Strangers, languages, what you see less of",
+  hint: "Tune your recommendations",
   adjust: "Adjust this timeline",
   end: "Posts that you have seen here do not come back.",
   lookAgain: "Look for more",

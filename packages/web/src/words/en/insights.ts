@@ -1,6 +1,6 @@
 /** Texts about charts, and the review of trends. */
 export const insights = {
-  charts: "Charts",
+  charts: "Analytics",
   chartsHint: "Members, sign-ups, activity and retention",
   period: "Period",
   before: (n: string) => `Previous period: ${n}`,

@@ -29,7 +29,7 @@ export const moderation = {
   reason: "Reason (saved in the log)",
   openReports: counted("en", { one: "# open report", other: "# open reports" }),
   about: "Account",
-  email: "E-mail",
+  email: "Email",
   joined: "Joined",
   suspendedSince: "Suspended since",
   find: "Search by username",

@@ -1,6 +1,6 @@
-/** Texts of the page with live figures, for operators. */
+/** Texts of the page with the server status, for operators. */
 export const operations = {
-  title: "Live figures",
+  title: "Server status",
   hint:
     "Figures for the process that responded, updated every two seconds. Prometheus has the full metrics for every process.",
   since: (when: string) => `Running since ${when}`,

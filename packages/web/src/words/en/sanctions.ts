@@ -35,7 +35,7 @@ export const sanctions = {
   approveHint: "The sanction will be lifted.",
   reject: "Reject appeal",
   staff: "Roles",
-  addressStaysBlocked: "Your e-mail address can’t be used to sign up here again.",
+  addressStaysBlocked: "Your email address can’t be used to sign up here again.",
   staffHint: "Moderators, admins and owners",
   username: "Username",
   role: "Role",

@@ -18,15 +18,15 @@ export const setup = {
   },
   server: {
     title: "Server",
-    hint: "Its name, description and contact address, and who may read it",
-    name: "Name of the server",
+    hint: "Its name, description and contact email, and who may read it",
+    name: "Server name",
     description: "Description",
     descriptionHint: "One or two sentences. Visitors and apps see them.",
-    contact: "Contact address",
+    contact: "Contact email",
     membersOnly: "Members only",
     membersOnlyHint:
       "Nothing is readable without logging in. While sign-up is open, anybody can still become a member.",
-    contactHint: "Everybody can see this e-mail address.",
+    contactHint: "Everybody can see this email address.",
     fixed: (variable: string) =>
       `The environment variable ${variable} sets this. To change it here, remove the variable and restart the server.`
   },

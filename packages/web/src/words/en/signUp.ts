@@ -27,13 +27,13 @@ export const signUp = {
       admin: "Admins and owners",
       owner: "Only owners"
     },
-    confirm: "Confirm e-mail addresses",
+    confirm: "Confirm email addresses",
     confirmHint: "New accounts and new addresses count once the link in a mail is opened.",
     noMail: "This has no effect until the operator sets a mail server (SMTP_URL)."
   },
   invitations: {
     title: "Invitations",
-    hint: "Links with which people can join",
+    hint: "Invite people with a link",
     intro: "Anyone who has the link can sign up with it.",
     note: "Note",
     maxUses: "Number of uses (empty for no limit)",
@@ -91,13 +91,13 @@ export const signUp = {
     empty: "Nothing is blocked"
   },
   email: {
-    title: "E-mail address",
+    title: "Email address",
     next: "New address",
     password: "Password, to confirm",
     change: "Change address",
     waiting: (email: string) => `To complete the change, open the link that we sent to ${email}.`,
     cancel: "Keep the old address",
-    invalid: "Enter a valid e-mail address.",
+    invalid: "Enter a valid email address.",
     taken: "Another account uses this address.",
     blocked: "This address can’t be used here."
   }

@@ -2,7 +2,7 @@
 export const forYou = {
   title: "Para ti",
   chronological: "Últimas publicaciones",
-  hint: "Desconocidos, idiomas, lo que ves menos",
+  hint: "Ajusta tus recomendaciones",
   adjust: "Ajustar esta cronología",
   end: "Las publicaciones que ya viste aquí no vuelven a aparecer.",
   lookAgain: "Buscar más",
@@ -22,8 +22,8 @@ export const forYou = {
   },
   score: (score: string) => `Puntuación ${score}`,
   showLess: "Mostrar menos como esto",
-  showingLess: "Verás menos de esta persona y de estas etiquetas",
-  showLessHint: "Elige esto en el menú de una publicación para ver menos de su autor y de sus etiquetas.",
+  showingLess: "Verás menos de esta persona y de estos hashtags",
+  showLessHint: "Elige esto en el menú de una publicación para ver menos de su autor y de sus hashtags.",
   forget: (count: number) => `Deshacer en todas las publicaciones (${count})`,
   strangers: "Publicaciones de personas que no sigues",
   shares: {

@@ -1,6 +1,6 @@
 /** Texts of the page with live figures, for operators. */
 export const operations = {
-  title: "Cifras en vivo",
+  title: "Estado del servidor",
   hint: "Del proceso que respondió, cada dos segundos. Prometheus tiene todas las métricas de todos los procesos.",
   since: (when: string) => `En marcha desde el ${when}`,
   away: (names: string) => `Sin respuesta de ${names}`,

@@ -22,7 +22,7 @@ export const setup = {
     name: "Nombre del servidor",
     description: "Descripción",
     descriptionHint: "Una o dos frases. Las ven los visitantes y las aplicaciones.",
-    contact: "Dirección de contacto",
+    contact: "Correo de contacto",
     membersOnly: "Solo para miembros",
     membersOnlyHint:
       "No se puede leer nada sin iniciar sesión. Mientras el registro esté abierto, cualquiera puede hacerse miembro.",
@@ -34,5 +34,5 @@ export const setup = {
   administration: "Administración",
   notForRole: "Tu rol no permite ver esta página",
   adminsOnly: "Solo la administración puede ver esta página",
-  roles: { owner: "Propietario", admin: "Administración", moderator: "Moderación" }
+  roles: { owner: "Propietario", admin: "Administrador", moderator: "Moderador" }
 }

@@ -33,7 +33,7 @@ export const signUp = {
   },
   invitations: {
     title: "Invitaciones",
-    hint: "Enlaces para que otras personas se unan",
+    hint: "Invita a otras personas con un enlace",
     intro: "Cualquiera que tenga el enlace puede registrarse.",
     note: "Nota",
     maxUses: "Número de usos (vacío para ilimitado)",

@@ -2,7 +2,7 @@
 export const forYou = {
   title: "おすすめ",
   chronological: "最新の投稿",
-  hint: "フォロー外の人、言語、表示を減らすもの",
+  hint: "おすすめを調整",
   adjust: "このタイムラインを調整",
   end: "ここで見た投稿は、もう表示されません。",
   lookAgain: "さらに探す",

@@ -2,7 +2,7 @@
 import type { Words } from "../en.ts"
 
 export const operations: Words["operations"] = {
-  title: "稼働状況",
+  title: "サーバーの状態",
   hint: "応答したプロセスの値を2秒ごとに表示します。全プロセスの全指標はPrometheusで見られます。",
   since: (when) => `稼働開始: ${when}`,
   away: (names) => `応答なし: ${names}`,

@@ -18,10 +18,10 @@ export const setup = {
   server: {
     title: "サーバー",
     hint: "名前、説明、連絡先、閲覧できる人",
-    name: "サーバーの名前",
+    name: "サーバー名",
     description: "説明",
     descriptionHint: "1〜2文で書いてください。訪問者やアプリに表示されます。",
-    contact: "連絡先アドレス",
+    contact: "連絡先メールアドレス",
     membersOnly: "メンバー限定",
     membersOnlyHint: "ログインしないと何も読めません。新規登録を受け付けている間は、誰でもメンバーになれます。",
     contactHint: "このメールアドレスはだれでも見られます。",

@@ -33,7 +33,7 @@ export const signUp = {
   },
   invitations: {
     title: "招待",
-    hint: "参加用のリンク",
+    hint: "リンクでメンバーを招待",
     intro: "リンクを知っている人は誰でも登録できます。",
     note: "メモ",
     maxUses: "使用回数（空欄で無制限）",
@@ -44,7 +44,7 @@ export const signUp = {
     states: {
       expired: "期限切れ",
       revoked: "取り消し済み",
-      suspended: "作成者は停止中です",
+      suspended: "作成者は凍結されています",
       used_up: "使用済み"
     },
     empty: "招待はまだありません",

@@ -2,7 +2,7 @@
 export const forYou = {
   title: "为你推荐",
   chronological: "最新帖子",
-  hint: "陌生人、语言、少看的内容",
+  hint: "调整你的推荐",
   adjust: "调整此时间线",
   end: "你在这里看过的帖子不会再次出现。",
   lookAgain: "查找更多",
@@ -16,14 +16,14 @@ export const forYou = {
     similar_likes: "与你喜好相近的人赞过",
     community: "你的社区中的热门",
     popular: "此服务器上的热门",
-    small_account: "来自小账号的新帖子",
+    small_account: "来自新人作者的新帖子",
     recent: "此服务器上的新帖子",
     common_list: "服务器繁忙：所有人看到的是同一列表"
   },
   score: (score: string) => `得分 ${score}`,
   showLess: "减少此类内容",
-  showingLess: "你将少看到这位作者和这些话题标签",
-  showLessHint: "在帖子的菜单中选择此项，即可少看到其作者和话题标签。",
+  showingLess: "你将少看到这位作者和这些话题",
+  showLessHint: "在帖子的菜单中选择此项，即可少看到其作者和话题。",
   forget: (count: number) => `对所有帖子撤销（${count}）`,
   strangers: "你未关注的人的帖子",
   shares: {

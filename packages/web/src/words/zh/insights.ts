@@ -19,7 +19,7 @@ export const insights = {
   trendsHint: "批准或拒绝热门内容",
   needReview: "只显示已批准的热门内容",
   kinds: {
-    tags: "话题标签",
+    tags: "话题",
     statuses: "帖子",
     links: "链接",
     publishers: "网站"

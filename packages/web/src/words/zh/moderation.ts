@@ -4,7 +4,7 @@ import { counted } from "../Grammar.ts"
 
 export const moderation: Words["moderation"] = {
   title: "管理",
-  notAllowed: "只有管理员能查看此页面",
+  notAllowed: "只有版主能查看此页面",
   show: { open: "举报", resolved: "已处理", people: "用户", log: "日志" },
   noOpen: "没有待处理的举报",
   noOpenHint: "新的举报会显示在这里。",
@@ -15,7 +15,7 @@ export const moderation: Words["moderation"] = {
   categories: { spam: "垃圾信息", legal: "违法", other: "其他", violation: "违反规则" },
   posts: counted("zh", { other: "# 条帖子" }),
   keywords: "关键词规则",
-  keywordsHint: "自动向管理员标记帖子",
+  keywordsHint: "自动向版主标记帖子",
   reportedPosts: "被举报的帖子",
   noPosts: "此举报没有附带帖子，或帖子已被删除。",
   open: "待处理",
@@ -23,7 +23,7 @@ export const moderation: Words["moderation"] = {
   resolve: "标为已处理",
   reopen: "重新打开",
   isSuspended: "此账号已被封禁",
-  limited: "已被管理人员限制",
+  limited: "已被版主限制",
   suspended: "已封禁",
   deletePost: "删除帖子",
   deletePostHint: "这条帖子及其转发都会被删除，且无法恢复。",

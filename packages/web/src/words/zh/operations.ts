@@ -2,7 +2,7 @@
 import type { Words } from "../en.ts"
 
 export const operations: Words["operations"] = {
-  title: "实时数据",
+  title: "服务器状态",
   hint: "来自作出响应的那个进程，每两秒更新一次。所有进程的完整指标请在 Prometheus 中查看。",
   since: (when) => `启动于 ${when}`,
   away: (names) => `${names} 没有响应`,

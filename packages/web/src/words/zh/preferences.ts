@@ -65,10 +65,10 @@ export const preferences: Words["preferences"] = {
     motionHint: "动图只在打开后播放。"
   },
   mutes: {
-    title: "已隐藏的用户",
+    title: "已静音的用户",
     hint: "你不会看到他们的帖子",
-    empty: "你没有隐藏任何人",
-    emptyHint: "可以在对方个人主页的菜单中隐藏此人，对方不会收到通知。"
+    empty: "你没有静音任何人",
+    emptyHint: "可以在对方个人主页的菜单中将其静音，对方不会收到通知。"
   },
   blocks: {
     title: "已屏蔽的用户",

@@ -10,13 +10,13 @@ export const push = {
   senders: {
     all: "所有人",
     followed: "你关注的人",
-    follower: "你的关注者"
+    follower: "你的粉丝"
   },
   topics: {
     mentions: "提及和引用",
     likes: "赞",
     reposts: "转发",
-    follows: "新的关注者和关注请求",
+    follows: "新的粉丝和关注请求",
     posts: "你订阅的新帖子",
     polls: "已结束的投票",
     edits: "你转发或引用的帖子被编辑",

@@ -12,6 +12,6 @@ export const quotes = {
   list: "查看引用",
   ownHint: "你可以在任意引用的菜单中移除自己的帖子。存在屏蔽时，引用会列出但不显示正文。",
   hidden: "这些引用对你隐藏",
-  policies: { public: "所有人", followers: "我的关注者", nobody: "仅自己" },
-  choices: { public: "所有人可引用", followers: "关注者可引用", nobody: "禁止引用" }
+  policies: { public: "所有人", followers: "我的粉丝", nobody: "仅自己" },
+  choices: { public: "所有人可引用", followers: "粉丝可引用", nobody: "禁止引用" }
 }

@@ -35,15 +35,15 @@ export const sanctions = {
   approveHint: "该处罚将被解除。",
   reject: "驳回申诉",
   staff: "角色",
-  addressStaysBlocked: "你的电子邮件地址不能再在此注册。",
-  staffHint: "审核员、管理员和所有者",
+  addressStaysBlocked: "你的邮箱地址不能再在此注册。",
+  staffHint: "版主、管理员和所有者",
   username: "用户名",
   role: "角色",
   member: "成员",
   setRole: "设置角色",
   rights: {
     moderator: "处理举报和申诉，删除帖子，处罚成员。",
-    admin: "还可以任命和处罚审核员、编写规则、删除已封禁的账号。",
+    admin: "还可以任命和处罚版主、编写规则、删除已封禁的账号。",
     owner: "还可以更改服务器设置并授予任何角色，但不能撤销其他所有者。"
   }
 }

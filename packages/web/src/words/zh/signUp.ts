@@ -15,7 +15,7 @@ export const signUp = {
     },
     hints: {
       open: "任何人都可以注册。",
-      approval: "管理员审核每份申请，受邀者无需审核。",
+      approval: "版主审核每份申请，受邀者无需审核。",
       invitation: "仅限持有邀请链接的人。",
       closed: "任何人都不能注册，受邀者也不行。"
     },
@@ -33,7 +33,7 @@ export const signUp = {
   },
   invitations: {
     title: "邀请",
-    hint: "供他人加入的链接",
+    hint: "用链接邀请他人",
     intro: "任何持有链接的人都可以注册。",
     note: "备注",
     maxUses: "可用次数（留空为不限）",

@@ -6,7 +6,7 @@ const number = counted("zh", { other: "#" })
 export const transfer = {
   title: "导入",
   hint:
-    "请选择从 Rookery 或 Mastodon 导出的文件：关注、屏蔽、静音、列表、书签或点赞。也支持 Rookery 的话题、备注和过滤规则文件。在做出任何更改之前，你可以先确认将要执行的操作。",
+    "请选择从 Rookery 或 Mastodon 导出的文件：关注、屏蔽、静音、列表、收藏或点赞。也支持 Rookery 的话题、备注和过滤规则文件。在做出任何更改之前，你可以先确认将要执行的操作。",
   choose: "选择文件",
   contents: {
     follows: "这是关注列表，包含转发、通知和语言设置。",
@@ -25,7 +25,7 @@ export const transfer = {
     block: counted("zh", { other: "屏蔽 # 人" }),
     mute: counted("zh", { other: "静音 # 人" }),
     list: counted("zh", { other: "将 # 人加入列表" }),
-    bookmark: counted("zh", { other: "将 # 条帖子加入书签" }),
+    bookmark: counted("zh", { other: "将 # 条帖子加入收藏" }),
     like: counted("zh", { other: "为 # 条帖子点赞" }),
     hashtag: counted("zh", { other: "关注 # 个话题" }),
     note: counted("zh", { other: "添加 # 条备注" }),
@@ -56,7 +56,7 @@ export const transfer = {
   otherJson: {
     posts: "此文件包含你的帖子。帖子无法导入。",
     profile: "此文件包含你的个人资料，无法导入。请在“设置 → 个人资料”中填写。",
-    other: "此 JSON 文件无法导入。仅支持点赞、书签、过滤规则、关注的话题和备注。"
+    other: "此 JSON 文件无法导入。仅支持点赞、收藏、过滤规则、关注的话题和备注。"
   },
   unusable: {
     spreadsheet: "这是 ZIP 压缩包或电子表格。请先解压，或另存为 CSV。",
