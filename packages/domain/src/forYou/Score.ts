@@ -36,8 +36,11 @@ export const defaults: Settings = {
   newAccountMillis: 72 * 3_600_000
 }
 
-/** How long an engagement counts. */
+/** How long an engagement counts at least. */
 export const engagementMillis = 48 * 3_600_000
+
+/** The newest this many engagements count for longer, up to `postAgeMillisMax`. So a quiet server remembers more. */
+export const engagementsKept = 50_000
 
 /** Popularity is a running sum, so it can only fade exponentially. */
 export const popularityHalfLifeMillis = 6 * 3_600_000

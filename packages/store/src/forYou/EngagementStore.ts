@@ -1,5 +1,5 @@
-/** The log of likes, reposts and replies of the last 48 hours. Triggers write it, and runners follow it. */
-import { engagementMillis } from "@rookery/domain/forYou/Score"
+/** The log of likes, reposts and replies of the last days. Triggers write it, and runners follow it. */
+import { engagementMillis, engagementsKept, postAgeMillisMax } from "@rookery/domain/forYou/Score"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
@@ -17,8 +17,10 @@ export interface LogPosition {
 export interface EngagementQuery {
   /** Those of the engaging accounts. */
   readonly shards: ReadonlyArray<number>
-  /** The query returns what was committed after `from`, and before `to`. Without `from`, it returns 48 hours. */
+  /** The query returns what was committed after `from`, and before `to`. */
   readonly from: LogPosition | undefined
+  /** Without `from`, it returns what is kept of this long before `to`. The default is 48 hours. */
+  readonly spanMillis?: number
   readonly to: LogPosition
   /** `next` of the page before. */
   readonly after: bigint | undefined
@@ -53,8 +55,9 @@ const wordsOf = (packed: Uint8Array | null): Int32Array =>
  * Rows do not commit in the order of their times, so snapshots decide which are new. Transaction ids mean nothing after
  * a restore, so they are only compared for the latest rows.
  */
-const read = (sql: SqlClient.SqlClient, { after, from, newAccountMillis, shards, to }: EngagementQuery) => {
-  const start = after ?? (from === undefined ? to.at - windowMicros : from.at - overlapMicros)
+const read = (sql: SqlClient.SqlClient, query: EngagementQuery) => {
+  const { after, from, newAccountMillis, shards, spanMillis = engagementMillis, to } = query
+  const start = after ?? (from === undefined ? to.at - BigInt(spanMillis) * 1000n : from.at - overlapMicros)
   const isIn = ({ at, snapshot }: LogPosition) =>
     sql`(at < ${at - overlapMicros} OR pg_visible_in_snapshot(arrived, ${snapshot}::text::pg_snapshot))`
   return Effect.map(
@@ -79,12 +82,16 @@ const read = (sql: SqlClient.SqlClient, { after, from, newAccountMillis, shards,
   )
 }
 
-/** Deletes engagements that no longer count. Returns their number. */
+/** Deletes engagements after 48 hours, but the newest `engagementsKept` only after 14 days. Returns their number. */
 export const sweepEngagements = (sql: SqlClient.SqlClient, limit: number): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
     sql`
       DELETE FROM engagements WHERE ctid = ANY(ARRAY(
-        SELECT ctid FROM engagements WHERE at < (SELECT ${sql.literal(nowMicros)} - ${windowMicros})
+        SELECT ctid FROM engagements WHERE at < (
+          SELECT least(now - ${windowMicros}, greatest(
+            now - ${BigInt(postAgeMillisMax) * 1000n},
+            (SELECT at FROM engagements ORDER BY at DESC OFFSET ${engagementsKept} LIMIT 1)))
+          FROM (SELECT ${sql.literal(nowMicros)} AS now) clock)
         ORDER BY at LIMIT ${limit} FOR UPDATE SKIP LOCKED
       )) RETURNING 1`,
     (rows) => rows.length

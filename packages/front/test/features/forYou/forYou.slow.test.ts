@@ -111,7 +111,9 @@ describe("For you", () => {
         const direct = yield* client.post(nova, "@ada psst", { visibility: "direct" })
         assert.deepStrictEqual(yield* explain(me, direct), { error: "Record not found" })
 
-        yield* sql`UPDATE engagements SET at = at - 49 * 3600e6::bigint WHERE post_id <> ${BigInt(alike.id)}`
+        yield* sql`UPDATE engagements SET at = at - 24 * 3600e6::bigint * CASE post_id WHEN ${
+          BigInt(alike.id)
+        } THEN 13 ELSE 15 END`
         yield* sql`UPDATE for_you_lists SET created_at = now() - interval '25 hours'`
         yield* Sweep.sweep({ notificationDays: 30 })
         const left =
