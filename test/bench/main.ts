@@ -4,6 +4,7 @@ import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
 import { archive } from "./archive/Archive.ts"
 import { backup } from "./backup/Backup.ts"
+import { barePostsChild, runBarePostsChild } from "./baselines/BarePosts.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
 import { clients } from "./clients/Clients.ts"
@@ -93,6 +94,7 @@ const measure = async (bench: Bench, args: ReadonlyArray<string>, signal: AbortS
 const start = async (name: string | undefined, args: ReadonlyArray<string>): Promise<number> => {
   if (name === loadChild) return runLoadChild()
   if (name === bareChild) return runBareChild()
+  if (name === barePostsChild) return runBarePostsChild()
   if (name === surgeChild) return runSurgeChild()
   if (name === clientChild) return runClientChild()
   if (name === uploadChild) return runUploadChild()

@@ -3,12 +3,10 @@
  * stream. It parses each message and passes it on. It has no tokens, no rules and no viewer state, so it shows the
  * least that streaming can cost. It runs in a separate process.
  */
-import { Effect } from "effect"
-import { fork } from "node:child_process"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
-import { fileURLToPath } from "node:url"
 import { type WebSocket, WebSocketServer } from "ws"
+import * as ChildServer from "../harness/ChildServer.ts"
 import * as RedisSubscriber from "./RedisSubscriber.ts"
 
 /** `main.ts` runs this server when it gets this name. */
@@ -49,34 +47,8 @@ const serve = (redisPort: number, onListening: (port: number) => void): void => 
   )
 }
 
-/** Runs until the parent process ends. */
-export const runBareChild = (): Promise<number> =>
-  new Promise((resolve) => {
-    process.once("disconnect", () => {
-      resolve(0)
-      process.exit(0)
-    })
-    process.once("message", (redisPort) => serve(Number(redisPort), (port) => process.send!(port)))
-  })
-
-export interface BareServer {
-  readonly port: number
-  readonly pid: number
-}
-
-const main = fileURLToPath(new URL("../main.ts", import.meta.url))
+export const runBareChild = (): Promise<number> => ChildServer.serve(serve)
 
 /** Starts the server until the scope ends. */
 export const start = (redisPort: number, env: Readonly<Record<string, string>>) =>
-  Effect.acquireRelease(
-    Effect.sync(() =>
-      fork(main, [bareChild], { env: { ...process.env, ...env }, stdio: ["ignore", "inherit", "inherit", "ipc"] })
-    ),
-    (child) => Effect.sync(() => child.kill("SIGKILL"))
-  ).pipe(Effect.flatMap((child) =>
-    Effect.callback<BareServer, Error>((resume) => {
-      child.once("exit", (code) => resume(Effect.fail(new Error(`the bare server ended with code ${code}`))))
-      child.once("message", (port) => resume(Effect.succeed({ port: Number(port), pid: child.pid! })))
-      child.send(redisPort)
-    })
-  ))
+  ChildServer.start(bareChild, redisPort, env)

@@ -1,8 +1,8 @@
 /** Opens sockets on the bare server and measures their memory. By default each has its own channel. */
 import { Effect } from "effect"
+import type { ChildServer } from "../harness/ChildServer.ts"
 import * as Sockets from "../live/Sockets.ts"
 import * as Probing from "../memory/Probing.ts"
-import type { BareServer } from "./BareServer.ts"
 
 export interface Wanted {
   /**
@@ -22,7 +22,7 @@ export const timelinePath = (index: number): string => `/timeline:${index}`
 
 /** Opens all sockets until the scope ends. Returns the bytes that each measured socket added to the server. */
 export const open = Effect.fnUntraced(
-  function*(server: BareServer, probeFolder: string, { count, onText, path, warm }: Wanted) {
+  function*(server: ChildServer, probeFolder: string, { count, onText, path, warm }: Wanted) {
     const look = Probing.memoryOf(probeFolder, server.pid)
     const openFrom = (from: number, sockets: number) =>
       Sockets.open({

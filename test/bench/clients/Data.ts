@@ -1,14 +1,14 @@
 /** The database of `clients`. It is loaded once, and each run gets its own copy. */
-import * as Client from "@rookery/store/db/Client"
 import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
-import { Effect, Redacted } from "effect"
-import { SqlClient } from "effect/sql"
+import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"
 import * as Embedded from "../Embedded.ts"
 import { realisticPosts } from "../feed/RealisticPosts.ts"
 import type { Person } from "../load/Plan.ts"
 import { tokenOf } from "../load/Tokens.ts"
+import { query } from "./Query.ts"
+import * as Statistics from "./Statistics.ts"
 
 export interface DataPlan {
   readonly accounts: number
@@ -22,11 +22,6 @@ export interface DataPlan {
 
 const follows = { followsMin: 50, followsMax: 150 }
 export const postsPerAccount = 50
-
-const query = <A extends object>(url: string, text: string) =>
-  Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe<A>(text)).pipe(
-    Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery bench" }))
-  )
 
 const withDatabase = (url: string, name: string): string => Object.assign(new URL(url), { pathname: name }).href
 
@@ -55,7 +50,8 @@ export const prepare = Effect.fnUntraced(function*({ accounts, checkout, isReali
     ),
     withDatabase(url, "run")
   )
-  return { copy, graph, people, postgresPid: pid }
+  yield* admin("CREATE EXTENSION IF NOT EXISTS pg_walinspect")
+  return { copy, graph, people, postgresPid: pid, statistics: Statistics.of(withDatabase(url, "template1"), "run") }
 })
 
 export type Data = Effect.Success<ReturnType<typeof prepare>>

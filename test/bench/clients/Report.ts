@@ -2,7 +2,8 @@
 import type { Goal, Report } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"
 import { format, type Table } from "../harness/Table.ts"
-import type { Phase, Run } from "./Run.ts"
+import type { Phase } from "./Phases.ts"
+import type { Run } from "./Run.ts"
 
 /** The runs of one checkout. */
 export interface Runs {
@@ -18,46 +19,60 @@ const median = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number => 
   return (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2
 }
 
-/** Returns the same step of all runs, for each number of connections. */
-const stepsOf = ({ runs }: Runs): Array<Array<Phase>> => runs[0]!.reads.map((_, i) => runs.map((run) => run.reads[i]!))
+/** Returns the same phase of all runs, for each phase. */
+const stepsOf = ({ runs }: Runs): Array<Array<Phase>> =>
+  runs[0]!.phases.map((_, i) => runs.map((run) => run.phases[i]!))
+
+const readsOf = (runs: Runs): Array<Array<Phase>> => stepsOf(runs).filter((phases) => phases[0]!.name === "reads")
 
 const queriesOf = ({ operations }: Phase): number => Object.values(operations).reduce((sum, count) => sum + count, 0)
 
-const phaseTable = (all: Runs): Table => {
-  const row = (name: string, phases: ReadonlyArray<Phase>) => [
-    name,
+const phaseTable = (all: Runs): Table => ({
+  title: `${all.name}: times in ms, CPU time of a request in µs`,
+  columns: [
+    "",
+    "connections",
+    "requests/s",
+    "p50",
+    "p99",
+    "server",
+    "Postgres",
+    "log bytes",
+    "queries in 100 requests",
+    "MB"
+  ],
+  rows: stepsOf(all).map((phases) => [
+    phases[0]!.name,
     phases[0]!.connections,
     median(phases, (phase) => phase.perSecond),
     median(phases, (phase) => phase.latency.p50),
     median(phases, (phase) => phase.latency.p99),
     median(phases, (phase) => phase.micros["server"]!),
     median(phases, (phase) => phase.micros["postgres"]!),
-    median(phases, (phase) => 100 * queriesOf(phase)),
+    phases[0]!.logBytes === undefined ? "" : median(phases, (phase) => phase.logBytes!),
+    Object.keys(phases[0]!.operations).length === 0 ? "" : median(phases, (phase) => 100 * queriesOf(phase)),
     median(phases, (phase) => Math.round(phase.residentBytes / 1e6))
-  ]
-  return {
-    title: `${all.name}: times in ms, CPU time of a request in µs`,
-    columns: ["", "connections", "requests/s", "p50", "p99", "server", "Postgres", "queries in 100 requests", "MB"],
-    rows: [
-      row("first reads", all.runs.map((run) => run.firstReads)),
-      ...stepsOf(all).map((phases) => row("reads", phases)),
-      row("posts", all.runs.map((run) => run.posts))
-    ]
-  }
-}
-
-const idleTable = (all: ReadonlyArray<Runs>): Table => ({
-  title: "A post on an idle server, in ms",
-  columns: ["", "acknowledged", "readable by a follower"],
-  rows: all.map(({ name, runs }) => [
-    name,
-    median(runs, (run) => run.idle.acknowledged),
-    median(runs, (run) => run.idle.readable)
   ])
 })
 
+const idleTable = (all: ReadonlyArray<Runs>): Table => ({
+  title: "The idle server: % of a core, and the time of a single post in ms",
+  columns: ["", "server", "Postgres", "transactions/s", "post acknowledged", "readable by a follower"],
+  rows: all.flatMap(({ name, runs }) => {
+    const idle = runs.flatMap((run) => run.idle ?? [])
+    return idle.length === 0 ? [] : [[
+      name,
+      median(idle, ({ cores }) => 100 * cores["server"]!),
+      median(idle, ({ cores }) => 100 * cores["postgres"]!),
+      median(idle, ({ transactionsPerSecond }) => transactionsPerSecond),
+      median(idle, ({ acknowledged }) => acknowledged),
+      median(idle, ({ readable }) => readable)
+    ]]
+  })
+})
+
 const pointsOf = (runs: Runs, of: (phase: Phase) => number) =>
-  stepsOf(runs).map((phases) => [phases[0]!.connections, median(phases, of)] as const)
+  readsOf(runs).map((phases) => [phases[0]!.connections, median(phases, of)] as const)
 
 const chartsOf = (all: ReadonlyArray<Runs>): Array<Chart> => {
   const x = { label: "connections", isLog: true }
@@ -93,9 +108,12 @@ const neverFalls = (runs: Runs): Goal => {
 }
 
 /** `all` begins with this checkout. */
-export const clientsReport = (all: ReadonlyArray<Runs>): Report => ({
-  tables: [...all.map(phaseTable), idleTable(all)],
-  charts: chartsOf(all),
-  goals: [neverFalls(all[0]!)],
-  data: all
-})
+export const clientsReport = (all: ReadonlyArray<Runs>): Report => {
+  const reading = all.filter((runs) => readsOf(runs).length > 0)
+  return {
+    tables: [...all.map(phaseTable), idleTable(all)].filter(({ rows }) => rows.length > 0),
+    charts: reading.length === 0 ? [] : chartsOf(reading),
+    goals: reading.slice(0, 1).map(neverFalls),
+    data: all
+  }
+}

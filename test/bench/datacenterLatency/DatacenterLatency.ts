@@ -1,8 +1,7 @@
 /** Measures several datacenters: messages per post, delay of posts, and recovery after an outage. */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
-import { type Bench, type BenchOptions, type Goal, whole } from "../harness/Bench.ts"
-import { UsageError } from "../harness/Options.ts"
+import { type Bench, type BenchOptions, type Goal, partsOf, whole } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"
 import type { Table } from "../harness/Table.ts"
 import * as Crossing from "./Crossing.ts"
@@ -40,13 +39,6 @@ const goalsOf = (
 
 const parts = ["visible", "crossing", "repair", "copies"] as const
 type Part = (typeof parts)[number]
-
-const partsOf = ({ more }: BenchOptions): ReadonlyArray<Part> => {
-  const chosen = more.get("parts")?.split(",") ?? parts
-  const unknown = chosen.find((name) => !parts.some((part) => part === name))
-  if (unknown !== undefined) throw new UsageError(`--parts accepts ${parts.join(", ")}, not "${unknown}"`)
-  return chosen as ReadonlyArray<Part>
-}
 
 type Visible = Crossing.Visible & { readonly latency: number }
 
@@ -155,7 +147,7 @@ const chartOf = (crossings: ReadonlyArray<Crossing.Crossing>): Chart => ({
 })
 
 const run = (options: BenchOptions) =>
-  measure(options, partsOf(options)).pipe(
+  measure(options, partsOf(options, parts)).pipe(
     Effect.map((figures) => ({
       tables: tablesOf(figures).filter((table) => table.rows.length > 0),
       charts: figures.crossings.length > 0 ? [chartOf(figures.crossings)] : [],

@@ -69,3 +69,11 @@ export const rates = (options: BenchOptions, name: string, otherwise: ReadonlyAr
   if (chosen.length > 0 && chosen.every((rate) => rate > 0)) return chosen
   throw new RangeError(`--${name} must be numbers above 0, separated by commas`)
 }
+
+/** Returns the names that `--parts` lists, or all of them. Throws `RangeError` for an unknown name. */
+export const partsOf = <Part extends string>(options: BenchOptions, all: ReadonlyArray<Part>): ReadonlyArray<Part> => {
+  const chosen = options.more.get("parts")?.split(",") ?? all
+  const unknown = chosen.find((name) => !all.some((part) => part === name))
+  if (unknown !== undefined) throw new RangeError(`--parts accepts ${all.join(", ")}, not "${unknown}"`)
+  return all.filter((part) => chosen.includes(part))
+}

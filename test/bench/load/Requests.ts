@@ -28,6 +28,13 @@ export const homeOf = (port: number, token: string): Request => ({
   bytes: HttpConnection.request("GET", `/api/v1/timelines/home?limit=${pageLength}`, `127.0.0.1:${port}`, token)
 })
 
+/** A post of 140 characters that begins with `label`. `more` has further fields of the request. */
+export const newPost = (host: string, token: string, label: string, more?: object): Request => {
+  const status = `${label} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
+  const body = JSON.stringify({ status, ...more })
+  return { kind: "post", bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, body) }
+}
+
 /** Returns a function that makes one random request after the other. All people are equally likely, and all lists. */
 export const makeRequests = (plan: Workload, random: Seeded): () => Request => {
   const host = `127.0.0.1:${plan.port}`
@@ -43,14 +50,10 @@ export const makeRequests = (plan: Workload, random: Seeded): () => Request => {
     kind,
     bytes: HttpConnection.request("POST", `/api/v1/statuses/${random.pick(targets)}/${action}`, host, token, "{}")
   })
-  const publish = (token: string, more?: object): Request => {
-    const status = `${plan.seed} ${posts++} `.padEnd(textBytes, "the quick brown fox jumps over the lazy dog ")
-    return {
-      kind: "post",
-      bytes: HttpConnection.request("POST", "/api/v1/statuses", host, token, JSON.stringify({ status, ...more })),
-      onAnswer: (body) => targets[answered++ % targetsMax] = firstIdIn(body)
-    }
-  }
+  const publish = (token: string, more?: object): Request => ({
+    ...newPost(host, token, `${plan.seed} ${posts++}`, more),
+    onAnswer: (body) => targets[answered++ % targetsMax] = firstIdIn(body)
+  })
   const post = (token: string): Request => {
     switch (plan.isRealistic === true && targets.length > 0 ? random.weighted(postShares) : "text") {
       case "text":
