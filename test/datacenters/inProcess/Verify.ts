@@ -170,7 +170,7 @@ const counters = (scenario: Scenario, at: Datacenter) =>
     }
   }))
 
-/** Quotes travel in a replicated table, which `agreement` does not wait for. */
+/** Revocations travel in a replicated table, which `agreement` does not wait for. */
 const quotes = ({ oracle }: Scenario, at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const ids = [...oracle.posts.keys()].slice(-1_000).map((id) => id as PostId)

@@ -152,6 +152,12 @@ const make = (settings: Settings) =>
             apply(sql, settings, origin, changes, confirmed),
             () => Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes))
           ),
+        /** Whether no process of an earlier version runs here or in this datacenter, as `TableReplication` last heard. */
+        readsReferences: (datacenter: number) =>
+          Effect.map(
+            sql`SELECT FROM gossip_datacenters WHERE number = ${datacenter} AND reads_references`,
+            (rows) => rows.length > 0
+          ),
         /** Returns placeholders whose profiles have not arrived yet, above `after`, by id. */
         placeholders: (after: AccountId | undefined, limit: number): Sql<ReadonlyArray<AccountId>> =>
           placeholders(sql, after, limit),

@@ -62,7 +62,8 @@ export const gossipKinds = [
   "answers",
   "blocks",
   "likes",
-  "polls"
+  "polls",
+  "references"
 ] as const
 export type GossipKind = (typeof gossipKinds)[number]
 

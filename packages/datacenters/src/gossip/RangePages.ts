@@ -24,7 +24,7 @@ export interface Page {
  */
 export const isPaged = ({ kind }: GossipRange): boolean =>
   kind === "posts" || kind === "direct" || kind === "accounts" || kind === "counts" || kind === "accountCounts" ||
-  kind === "polls"
+  kind === "polls" || kind === "references"
 
 const keyOf = (change: ReplicatedChange): bigint | undefined => {
   if (change._tag === "Counts") return change.post
@@ -51,7 +51,7 @@ export const next = ({ left, rest }: Page, changes: ReadonlyArray<ReplicatedChan
 /** Returns posts that this datacenter has in this part of the range, but the origin did not send. */
 export const missingAtOrigin = (gossip: GossipStore["Service"], { changes, range }: Page) =>
   Effect.gen(function*() {
-    if (range.kind !== "posts" && range.kind !== "direct") return []
+    if (range.kind !== "posts" && range.kind !== "direct" && range.kind !== "references") return []
     const sent = new Set<bigint>(
       changes.flatMap((change) => change._tag === "Post" || change._tag === "Tombstone" ? [change.id] : [])
     )

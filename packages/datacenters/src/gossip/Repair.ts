@@ -162,10 +162,14 @@ const repair = (state: Pass, found: Differing): Effect.Effect<void, RepairError>
 /** Returns the ranges that differ or are too large for one digest. It makes one request, and repairs nothing. */
 export const differing = (
   state: Pass,
-  ranges: ReadonlyArray<GossipRange>
+  wanted: ReadonlyArray<GossipRange>
 ): Effect.Effect<ReadonlyArray<Differing>, RepairError> =>
   Effect.gen(function*() {
     const { origin, context } = state
+    // `cfd37728` refuses a request with this kind, and `86ea595e` answers that it has none.
+    const older = wanted.filter(({ kind }) => kind !== "references")
+    const ranges = older.length < wanted.length && (yield* context.gossip.readsReferences(origin)) ? wanted : older
+    if (ranges.length === 0) return []
     state.asks++
     const [theirs, ours] = yield* Effect.all([
       state.source.digests(ranges),

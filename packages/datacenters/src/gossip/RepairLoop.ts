@@ -3,7 +3,7 @@
  * often. A full scan runs through all records and never ends.
  *
  * After a link was down, the full scan runs fast for one round, since messages may have been lost. It does so too when
- * another runner takes over, since the progress of the last one is not stored. The fast round leaves out the kinds of
+ * another runner takes over, since the progress of the last one is not stored, and after an upgrade. The fast round leaves out the kinds of
  * records that one digest shows to be the same, so on a small server it ends after its first step.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -19,7 +19,15 @@ import * as Repair from "./Repair.ts"
 const hour = 3_600_000
 const day = 24 * hour
 
-const byId: ReadonlyArray<GossipKind> = ["posts", "direct", "accounts", "counts", "accountCounts", "polls"]
+const byId: ReadonlyArray<GossipKind> = [
+  "posts",
+  "direct",
+  "accounts",
+  "counts",
+  "accountCounts",
+  "polls",
+  "references"
+]
 const byBucket: ReadonlyArray<GossipKind> = ["follows", "answers", "blocks", "likes"]
 
 const bucketParts = 64n
@@ -151,12 +159,15 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
   let unsettled: ReadonlyArray<GossipKind> = []
   const isDue = ({ kind }: GossipRange): boolean => fastSteps === 0 || unsettled.includes(kind)
   let upSince: number | undefined
+  let hadReferences = false
   let waited = 0
   const round = Effect.gen(function*() {
     const { connected, since } = context.links.state(name)
     if (!connected) return fullScanMillis
-    if (upSince !== since) {
+    const hasReferences = yield* context.gossip.readsReferences(origin)
+    if (upSince !== since || hadReferences !== hasReferences) {
       upSince = since
+      hadReferences = hasReferences
       step = 0
       fastSteps = Math.max(stepsOfDays(), Number(bucketParts))
       unsettled = gossipKinds

@@ -1,10 +1,11 @@
 /**
  * A gossip message, with which a datacenter sends replicated changes to others: `version | origin | count | changes`. A
  * change takes some tens of bytes. If one change is invalid, the whole message is refused, since its sender may have a
- * fault. Changes of unknown kinds are skipped and counted. Whatever follows the last change is ignored (Extensions.ts).
+ * fault. Changes of unknown kinds are skipped and counted. Unknown fields after the last change are ignored (Extensions.ts).
  */
 import type { Datacenters } from "../Datacenters.ts"
 import * as ByteCodec from "./ByteCodec.ts"
+import * as ReferenceCodec from "./ReferenceCodec.ts"
 import { ownershipViolation, type ReplicatedChange } from "./ReplicatedChange.ts"
 import * as ReplicatedChangeCodec from "./ReplicatedChangeCodec.ts"
 
@@ -43,6 +44,7 @@ const headerOf = (origin: string, count: number): ByteCodec.ByteWriter => {
 export const encode = (origin: string, changes: ReadonlyArray<ReplicatedChange>): Uint8Array => {
   const out = headerOf(origin, changes.length)
   for (const change of changes) ReplicatedChangeCodec.put(out, change)
+  changes.forEach((change, i) => ReferenceCodec.put(out, change, i + 1))
   return ByteCodec.bytesOf(out)
 }
 
@@ -56,7 +58,7 @@ export const pack = (origin: string, changes: ReadonlyArray<ReplicatedChange>): 
   let from = 0
   let bytes = 0
   changes.forEach((change, i) => {
-    const size = ReplicatedChangeCodec.bytesOf(change)
+    const size = ReplicatedChangeCodec.bytesOf(change) + ReferenceCodec.bytesOf(change, changesMax)
     if (i > from && (bytes + size > room || i - from === changesMax)) {
       messages.push(encode(origin, changes.slice(from, i)))
       from = i
@@ -76,15 +78,16 @@ const refused = (reason: Refusal): Decoded => ({ _tag: "Refused", reason })
 const takeAll = (datacenters: Datacenters, origin: number, from: ByteCodec.ByteReader): Decoded => {
   const count = ByteCodec.takeNumber(from)
   if (count > changesMax) throw new RangeError("too many changes")
-  const changes: Array<ReplicatedChange> = []
-  for (let i = 0; i < count; i++) {
+  const changes = new Map<number, ReplicatedChange>()
+  for (let item = 1; item <= count; item++) {
     if (ReplicatedChangeCodec.skipUnknown(from)) continue
     const change = ReplicatedChangeCodec.take(from)
     const found = ownershipViolation(datacenters, origin, change)
     if (found !== undefined) return refused(found === "stray" ? "datacenter" : "foreign")
-    changes.push(change)
+    changes.set(item, change)
   }
-  return accepted(changes, count - changes.length)
+  const complete = ReferenceCodec.take(from)
+  return accepted(Array.from(changes, ([item, change]) => complete(change, item)), count - changes.size)
 }
 
 /** Decodes and checks a message that came over the link to `origin`. */

@@ -60,6 +60,10 @@ export interface ReplicatedPost {
   /** From PostParts.tagsOf. Empty for a direct post. */
   readonly tags: ReadonlyArray<string>
   readonly pictures: boolean
+  /** The post's references: what it quotes, and the link of its card. Earlier versions leave them out. */
+  readonly quoted?: PostId
+  /** Null if this version of a public post has no card. `id` is a hash of the URL. */
+  readonly link?: { readonly id: bigint; readonly host: string } | null
 }
 
 /** The deletion of a post. If the owner no longer knows the author, `author` is the post's own id. */

@@ -11,6 +11,7 @@ import { counts } from "./ApplyCounts.ts"
 import { edges } from "./ApplyEdges.ts"
 import { polls } from "./ApplyPolls.ts"
 import { posts } from "./ApplyPosts.ts"
+import { references } from "./ApplyReferences.ts"
 import * as ChangeSet from "./ChangeSet.ts"
 import * as LocalNotifications from "./LocalNotifications.ts"
 import type { Settings } from "./Settings.ts"
@@ -42,6 +43,7 @@ const within = (
     const posted = yield* posts(sql, settings, set, confirmed)
     yield* counts(sql, origin, set.Counts)
     yield* polls(sql, set.Poll)
+    yield* references(sql, set.Post, set.Tombstone)
     // Accounts that are new here have no earlier actions to notify about.
     const fresh = new Set(missing)
     const known = reappeared.filter((id) => !fresh.has(id))
@@ -55,7 +57,7 @@ const within = (
       changedPosts: posted.changedPosts,
       liveEvents: posted.liveEvents,
       relationsChanged: relations.related,
-      hasOutboxRows: posted.hasOutboxRows ||
+      hasOutboxRows: posted.hasOutboxRows || set.Post.some(({ quoted }) => quoted !== undefined) ||
         relations.related.length + relations.liked.length + reappeared.length + posted.notifiable.length > 0
     }
   })

@@ -99,8 +99,8 @@ export const create = (
   })
 
 /**
- * Notifies the people whom these posts quote, or the latest posts of these accounts. The rows of `quotes` travel on
- * their own, and may have come first. Call it before `create`: it waits for a transaction that may notify the same
+ * Notifies the people whom these posts quote, or the latest posts of these accounts. Rows of `quotes` from earlier
+ * versions may have come first. Call it before `create`: it waits for a transaction that may notify the same
  * people.
  */
 export const ofQuotes = (

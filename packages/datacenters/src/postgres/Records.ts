@@ -37,6 +37,19 @@ const direct = (
         SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to} AND visibility = 3 AND deleted_at IS NULL`
 
+/** Posts with a quote or a link. A process of an earlier version stores a post without them. */
+const references = (
+  sql: SqlClient.SqlClient,
+  { asker, from, origin, to, withAllDirect = false }: GossipRange
+) => sql`SELECT post_id AS key, 0::bigint AS other, x.state,
+        home_of(post_id) = ${origin}::smallint AND ((p.r).visibility < 3 OR ${withAllDirect} OR EXISTS (
+          SELECT FROM jsonb_array_elements((p.r).mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, p.r
+      FROM (
+        SELECT post_id, quoted # coalesce((SELECT link FROM post_links l WHERE l.post_id = q.post_id), 0) AS state FROM quotes q
+        UNION ALL SELECT post_id, link FROM post_links l WHERE NOT EXISTS (SELECT FROM quotes q WHERE q.post_id = l.post_id)
+      ) x CROSS JOIN LATERAL (SELECT r FROM posts r WHERE id = post_id AND deleted_at IS NULL LIMIT 1) p
+      WHERE post_id >= ${from} AND post_id < ${to}`
+
 /** The datacenter that owns an account keeps a record of its deletion in `accounts_gone`. */
 const accounts = (
   sql: SqlClient.SqlClient,
@@ -90,6 +103,11 @@ export const sources: Readonly<Record<GossipKind, Source>> = {
     rows: posts
   },
   direct: { kind: "3", payload: postPayload.replaceAll("r.", "(r)."), rows: direct },
+  references: {
+    kind: "3",
+    payload: `${postPayload} || gossip_references(r.id, r.version, r.visibility)`.replaceAll("r.", "(r)."),
+    rows: references
+  },
   accounts: { kind: "1", payload: "made", rows: accounts },
   counts: { kind: "9", payload: "gossip_counts(r)", rows: numbersOf("post_counts_elsewhere", "post_id", "datacenter") },
   accountCounts: {

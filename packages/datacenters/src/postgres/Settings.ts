@@ -46,6 +46,7 @@ const idNames = new Set([
   "replyToAuthor",
   "repostOf",
   "conversation",
+  "quoted",
   "follower",
   "followee",
   "account",
@@ -60,6 +61,10 @@ export interface StoredChange {
 
 const valueOf = (name: string, value: unknown): unknown => {
   if (name === "mentions") return (value as ReadonlyArray<string>).map(BigInt)
+  if (name === "link" && value !== null) {
+    const { host, id } = value as { readonly id: string; readonly host: string }
+    return { id: BigInt(id), host }
+  }
   return idNames.has(name) && typeof value === "string" ? BigInt(value) : value
 }
 

@@ -14,6 +14,7 @@ import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
 import { insertTombstones, standingOf } from "../postgres/ApplyPosts.ts"
+import { references } from "../postgres/ApplyReferences.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
 import type { PostContent } from "../posts/PostContent.ts"
 
@@ -63,6 +64,7 @@ const publishAgain = Effect.fnUntraced(
     if (draft.text === "" && repostOf === null) return false
     const row = { id, author, draft, version: undefined, requestKey: `recovered ${id}`, claimMillis: 0 }
     if (!(yield* republish(sql, row, copy))) return false
+    yield* references(sql, [copy], [])
     if (copy.version > 1 || copy.pictures) yield* supersede(sql, copy)
     return true
   }

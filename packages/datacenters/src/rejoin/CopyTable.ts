@@ -7,6 +7,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as ByteCodec from "../messages/ByteCodec.ts"
 import { wantsMax } from "../messages/PostContentCodec.ts"
+import * as ReferenceCodec from "../messages/ReferenceCodec.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as ReplicatedChangeCodec from "../messages/ReplicatedChangeCodec.ts"
 import * as ChangeSet from "../postgres/ChangeSet.ts"
@@ -30,7 +31,14 @@ const keyOf = (change: ReplicatedChange): readonly [bigint, bigint] => {
 const bytesOf = (change: ReplicatedChange): Uint8Array => {
   const out = ByteCodec.writer(64)
   ReplicatedChangeCodec.put(out, change)
+  ReferenceCodec.put(out, change, 1)
   return ByteCodec.bytesOf(out)
+}
+
+const changeOf = (data: Uint8Array): ReplicatedChange => {
+  const from = ByteCodec.reader(data)
+  const change = ReplicatedChangeCodec.take(from)
+  return ReferenceCodec.take(from)(change, 1)
 }
 
 /** Creates the table `rejoin_copies`, and drops it when the scope closes. */
@@ -59,7 +67,7 @@ export const make = Effect.gen(function*() {
         SELECT key, other, data FROM rejoin_copies WHERE kind = ${kind} AND (key, other) > (${after.key}, ${after.other})
         ORDER BY key, other LIMIT ${wantsMax}`
         if (rows.length === 0) return
-        yield* use(ChangeSet.make(rows.map(({ data }) => ReplicatedChangeCodec.take(ByteCodec.reader(data)))))
+        yield* use(ChangeSet.make(rows.map(({ data }) => changeOf(data))))
         after = rows.at(-1)!
       }
     }

@@ -13,7 +13,8 @@ const idleMillis = 1_000
 /** Copies one page of each table that has changed in a datacenter. A table that fails does not hold up the others. */
 const round = (topology: Topology.Linked, rows: TableRows.TableRows, from: number) =>
   Effect.gen(function*() {
-    const { positions } = yield* ask(topology, from, TableRequests.positions, {})
+    const { positions, readsReferences = false } = yield* ask(topology, from, TableRequests.positions, {})
+    yield* rows.saveReadsReferences(from, readsReferences)
     const behind = (yield* rows.cursors(from)).filter(({ name, position }) =>
       BigInt(positions[name] ?? 0) > BigInt(position)
     )
@@ -57,7 +58,11 @@ export const catchUp = Effect.fnUntraced(
 export const start = (topology: Topology.Linked) =>
   Effect.gen(function*() {
     const rows = yield* TableRows.make
-    yield* answer(topology, TableRequests.positions, () => Effect.map(rows.positions, (positions) => ({ positions })))
+    yield* answer(
+      topology,
+      TableRequests.positions,
+      () => Effect.all({ positions: rows.positions, readsReferences: rows.readsReferences })
+    )
     yield* answer(
       topology,
       TableRequests.changes,

@@ -12,6 +12,10 @@ const pageBytesMax = 150_000
 
 export interface TableRows {
   readonly positions: Effect.Effect<Readonly<Record<string, string>>, StoreError>
+  /** False while a process of an earlier version runs in this datacenter. */
+  readonly readsReferences: Effect.Effect<boolean, StoreError>
+  /** Saves what a datacenter has said about that. Unless both say yes, quotes and links are copied as rows. */
+  readonly saveReadsReferences: (datacenter: number, said: boolean) => Effect.Effect<void, StoreError>
   /** For each table of this version, the position up to which the changes of a datacenter are applied. */
   readonly cursors: (datacenter: number) => Effect.Effect<ReadonlyArray<Cursor>, StoreError>
   /** Empty for a table that this version lacks. */
@@ -109,10 +113,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
     positions: operation(
       "TableRows.positions",
       Effect.map(
-        sql<Cursor>`SELECT name, position::text FROM replicated_tables`,
+        sql<Cursor>`SELECT name, position::text FROM replicated_positions()`,
         (rows) => Object.fromEntries(rows.map(({ name, position }) => [name, position]))
       )
     ),
+    readsReferences: operation(
+      "TableRows.readsReferences",
+      Effect.map(sql`SELECT WHERE NOT earlier_process_runs()`, (rows) => rows.length > 0)
+    ),
+    saveReadsReferences: (datacenter, said) =>
+      operation(
+        "TableRows.saveReadsReferences",
+        Effect.asVoid(sql`
+          UPDATE gossip_datacenters SET reads_references = reads_references IS NOT TRUE
+          WHERE number = ${datacenter} AND (reads_references IS TRUE) <> (${said} AND NOT earlier_process_runs())`)
+      ),
     cursors: (datacenter) =>
       operation(
         "TableRows.cursors",

@@ -55,10 +55,13 @@ export const nothingApplied = {
 /** A store with the methods that a test passes. All others fail. */
 export const store = (methods: Partial<GossipStore["Service"]>): GossipStore["Service"] => {
   const applied: GossipStore["Service"]["apply"] = () => Effect.succeed(nothingApplied)
-  return new Proxy({ apply: applied, ...methods } as GossipStore["Service"], {
-    get: (target, name) =>
-      Reflect.get(target, name) ?? (() => Effect.die(new Error(`${String(name)} was called unexpectedly`)))
-  })
+  return new Proxy(
+    { apply: applied, readsReferences: () => Effect.succeed(true), ...methods } as GossipStore["Service"],
+    {
+      get: (target, name) =>
+        Reflect.get(target, name) ?? (() => Effect.die(new Error(`${String(name)} was called unexpectedly`)))
+    }
+  )
 }
 
 export const noListener: ApplyListener = { onApplied: () => Effect.void }

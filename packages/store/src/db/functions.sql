@@ -83,9 +83,11 @@ CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON ip_bloc
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON keyword_rules DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON logo_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('name');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_removals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post');
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revoked OR current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('quotes'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (is_copied_by_table('quotes'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_assignments DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_evidence DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'item', 'part');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_files DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report', 'key');
@@ -100,19 +102,80 @@ CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_up
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sso_provider DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON trend_reviews DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'key');
 
--- Gives a row its time and its position in the table's log. The lock makes positions follow the order of commits.
+-- Records the time of a row's change. The next reader gives it a position, so the writer needs no lock.
 CREATE FUNCTION replicated_record(of_table text, row_key jsonb, stamp bigint, source smallint)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
 DECLARE
   micros bigint := extract(epoch FROM clock_timestamp()) * 1000000;
-  next_position bigint;
+BEGIN
+  INSERT INTO replicated_rows AS r VALUES (of_table, row_key, coalesce(stamp, micros), source, 0)
+  ON CONFLICT (table_name, key) DO UPDATE SET
+    changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = 0;
+  IF earlier_process_runs() THEN PERFORM replicated_number(of_table); END IF;
+END $function$;
+
+-- Numbers the committed changes of a table. Its lock makes positions visible in order.
+CREATE FUNCTION replicated_number(of_table text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  latest bigint;
+  waiting jsonb;
 BEGIN
   PERFORM pg_advisory_xact_lock(1919905643, 57);
-  UPDATE replicated_tables SET position = greatest(position + 1, micros) WHERE name = of_table
-  RETURNING position INTO next_position;
-  INSERT INTO replicated_rows AS r VALUES (of_table, row_key, coalesce(stamp, micros), source, next_position)
-  ON CONFLICT (table_name, key) DO UPDATE SET
-    changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = next_position;
+  SELECT greatest(position, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint) INTO latest
+  FROM replicated_tables WHERE name = of_table;
+  FOR waiting IN
+    SELECT key FROM replicated_rows WHERE table_name = of_table AND position = 0 ORDER BY changed_at FOR UPDATE SKIP LOCKED
+  LOOP
+    latest := latest + 1;
+    UPDATE replicated_rows SET position = latest WHERE table_name = of_table AND key = waiting;
+  END LOOP;
+  IF FOUND THEN UPDATE replicated_tables SET position = latest WHERE name = of_table; END IF;
+END $function$;
+
+-- Numbers all committed changes, and returns the tables with their positions.
+CREATE FUNCTION replicated_positions()
+ RETURNS SETOF replicated_tables
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM replicated_number(name) FROM replicated_tables t
+  WHERE (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY position LIMIT 1) = 0;
+  RETURN QUERY SELECT * FROM replicated_tables;
+END $function$;
+
+-- Whether a process of 86ea595e or earlier holds a machine number.
+CREATE FUNCTION earlier_process_runs()
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT EXISTS (
+    SELECT FROM machine_leases WHERE holder <> coalesce(marked_holder, '') AND expires_at > millis_of(now()))
+$function$;
+
+-- Numbers the waiting changes for a process that cannot do so itself.
+CREATE FUNCTION earlier_process_started()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM FROM replicated_positions();
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER earlier_process_started AFTER UPDATE OF holder ON machine_leases FOR EACH ROW WHEN (new.holder <> COALESCE(new.marked_holder, ''::text)) EXECUTE FUNCTION earlier_process_started();
+
+-- Whether the quote or the link of a post also travels as a row of a replicated table.
+CREATE FUNCTION is_copied_by_table(of_table text, post bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM gossip_datacenters WHERE NOT own AND reads_references IS NOT TRUE)
+    OR EXISTS (SELECT FROM replicated_rows WHERE table_name = of_table AND key = jsonb_build_object('post_id', post));
 END $function$;

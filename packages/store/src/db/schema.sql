@@ -470,7 +470,8 @@ CREATE TABLE gossip_datacenters (
   number smallint NOT NULL,
   name text NOT NULL,
   own boolean NOT NULL,
-  homes smallint[] NOT NULL
+  homes smallint[] NOT NULL,
+  reads_references boolean
 );
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_name_key UNIQUE (name);
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_pkey PRIMARY KEY (number);
@@ -711,9 +712,11 @@ CREATE TABLE machine_leases (
   holder text,
   expires_at bigint DEFAULT 0 NOT NULL,
   high_water bigint DEFAULT 0 NOT NULL,
-  start_above bigint DEFAULT 0 NOT NULL
+  start_above bigint DEFAULT 0 NOT NULL,
+  marked_holder text
 );
 ALTER TABLE machine_leases ADD CONSTRAINT machine_leases_pkey PRIMARY KEY (machine);
+CREATE TRIGGER earlier_process_started AFTER UPDATE OF holder ON machine_leases FOR EACH ROW WHEN (new.holder <> COALESCE(new.marked_holder, ''::text)) EXECUTE FUNCTION earlier_process_started();
 
 CREATE TABLE mails (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -1064,7 +1067,8 @@ CREATE TABLE post_links (
 );
 ALTER TABLE post_links ADD CONSTRAINT post_links_pkey PRIMARY KEY (post_id);
 CREATE INDEX post_links_of_link ON post_links USING btree (link, post_id);
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON post_links DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('post_links'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 
 CREATE TABLE post_mentions (
   account bigint NOT NULL,
@@ -1223,7 +1227,8 @@ CREATE TABLE quotes (
 );
 ALTER TABLE quotes ADD CONSTRAINT quotes_pkey PRIMARY KEY (post_id);
 CREATE INDEX quotes_quoted ON quotes USING btree (quoted, post_id) WHERE NOT revoked;
-CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revoked OR current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('quotes'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
+CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (is_copied_by_table('quotes'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE TRIGGER quote_changed AFTER INSERT OR DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 
 CREATE TABLE readers (

@@ -45,7 +45,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /**
    * Leases a free or expired machine id between `first` and `last`. Returns undefined if all are in use. Takes the
-   * machine id that has been free for the longest time. Its high water has most likely passed.
+   * machine id that has been free for the longest time. Its high water has most likely passed. `marked_holder` tells
+   * this process from those of `86ea595e`, which do not set it.
    */
   const acquire = (
     block: { readonly first: number; readonly last: number },
@@ -61,7 +62,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           WHERE machine BETWEEN ${block.first} AND ${block.last} AND (holder IS NULL OR expires_at <= clock.now)
           ORDER BY expires_at, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
         )
-        UPDATE machine_leases SET holder = ${holder}, expires_at = clock.now + ${leaseMillis}::bigint,
+        UPDATE machine_leases SET holder = ${holder}, marked_holder = ${holder},
+          expires_at = clock.now + ${leaseMillis}::bigint,
           start_above = high_water, high_water = greatest(clock.now, high_water) + ${aheadMillis}::bigint
         FROM free, ${clock} WHERE machine = free RETURNING ${returning}`),
       Effect.map(([row]) => leaseOf(row)),

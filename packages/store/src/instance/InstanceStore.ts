@@ -86,9 +86,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return yield* storedSecrets(name)
   })
 
-  /** For each replicated table, a number that changes with every commit to it. */
+  /** For each replicated table, a number that changes after every commit to it. */
   const tablePositions = Effect.map(
-    sql<{ name: string; position: bigint }>`SELECT name, position FROM replicated_tables`,
+    sql<{ name: string; position: bigint }>`SELECT name, position FROM replicated_positions()`,
     (rows) => new Map(rows.map(({ name, position }) => [name, position]))
   )
 

@@ -259,6 +259,6 @@ export const republish = (
     mayReply: "true",
     original: sql`JOIN posts p ON p.id = c.repost_of AND p.deleted_at IS NULL`,
     mayRepost: "true",
-    // The row comes back with its table. A new one would undo a revocation.
+    // The caller adds the row, unless a revocation has brought it back already.
     hasQuotes: false
   }).pipe(Effect.map((published) => published.length > 0))

@@ -18,7 +18,15 @@ const Version = Schema.Struct({
 export type Version = typeof Version.Type
 
 /** Asks for the position of the newest change of each table. */
-export const positions = kind("table-positions", {}, { positions: Schema.Record(Schema.String, Id) })
+export const positions = kind(
+  "table-positions",
+  {},
+  {
+    positions: Schema.Record(Schema.String, Id),
+    /** Whether all of its processes take quotes and links from the announcements of posts. */
+    readsReferences: Schema.optionalKey(Schema.Boolean)
+  }
+)
 
 /** Asks for the rows that have changed after a position, oldest change first. */
 export const changes = kind(

@@ -1,0 +1,51 @@
+/** Encodes the quoted post and the link of replicated posts, as extensions after the last change of a message. */
+import * as ByteCodec from "./ByteCodec.ts"
+import * as Extensions from "./Extensions.ts"
+import type { ReplicatedChange, ReplicatedPost } from "./ReplicatedChange.ts"
+
+const fields = { quoted: 1, link: 2 } as const
+
+/** A name in the DNS has at most 253. */
+const hostBytesMax = 2_048
+
+const valueOf = (id: bigint, host?: string): Uint8Array => {
+  const out = ByteCodec.writer(64)
+  ByteCodec.putId(out, id)
+  if (host !== undefined) ByteCodec.putText(out, host)
+  return ByteCodec.bytesOf(out)
+}
+
+/** `item` is the place of the change in its message, from 1. */
+export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: number): void => {
+  if (change._tag !== "Post") return
+  const { link, quoted } = change
+  if (quoted !== undefined) Extensions.put(out, { field: fields.quoted, item, value: valueOf(quoted) })
+  if (link === undefined) return
+  Extensions.put(out, { field: fields.link, item, value: link ? valueOf(link.id, link.host) : new Uint8Array() })
+}
+
+/** The bytes that `put` writes, at most. */
+export const bytesOf = (change: ReplicatedChange, itemsMax: number): number => {
+  if (change._tag !== "Post" || (change.quoted === undefined && change.link === undefined)) return 0
+  const out = ByteCodec.writer(64)
+  put(out, change, itemsMax)
+  return out.length
+}
+
+const linkOf = (value: Uint8Array): Exclude<ReplicatedPost["link"], undefined> => {
+  const from = ByteCodec.reader(value)
+  return value.length === 0 ? null : { id: ByteCodec.takeId(from), host: ByteCodec.takeText(from, hostBytesMax) }
+}
+
+/** Reads the rest of a message. Returns a function that completes the change in a place. */
+export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, item: number) => ReplicatedChange => {
+  const [quotes, links] = [Extensions.take({ ...from }, fields.quoted), Extensions.take(from, fields.link)]
+  return (change, item) => {
+    const [quoted, link] = [quotes.get(item), links.get(item)]
+    return change._tag !== "Post" || (quoted === undefined && link === undefined) ? change : {
+      ...change,
+      ...(quoted && { quoted: ByteCodec.takePost(ByteCodec.reader(quoted)) }),
+      ...(link && { link: linkOf(link) })
+    }
+  }
+}
