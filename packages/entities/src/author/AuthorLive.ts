@@ -43,12 +43,7 @@ export const AuthorLive = (
       )
 
       const resume = (outboxId: bigint) =>
-        Effect.gen(function*() {
-          if (runner.driving.has(outboxId)) return
-          const row = yield* runner.claimOutboxRow(outboxId)
-          if (row === undefined) return
-          yield* FanoutDriver.drive(runner, state, authors, row)
-        })
+        runner.withOutboxRow(outboxId, (row) => FanoutDriver.drive(runner, state, authors, row))
 
       return Author.of({
         Publish: ({ payload }) => NewPosts.publish(runner, authors, publishing, state, payload),

@@ -23,6 +23,14 @@ const releasedMax = 512
 export interface OutboxClaims {
   /** Claims a row for this runner. Undefined if the row is finished. */
   readonly claimOutboxRow: (outboxId: bigint) => Effect.Effect<OutboxRow | undefined, StoreError>
+  /**
+   * Claims a row and processes it, unless it is finished or this runner is at it already. Its writer and the sweeper may
+   * ask at the same time, and an edit that is delivered twice reaches streams twice.
+   */
+  readonly withOutboxRow: <E>(
+    outboxId: bigint,
+    process: (row: OutboxRow) => Effect.Effect<void, E>
+  ) => Effect.Effect<void, E | StoreError>
   /** Deletes a finished row. */
   readonly finishOutboxRow: (outboxId: bigint) => Effect.Effect<void, StoreError>
   /**
@@ -56,11 +64,22 @@ export const make = (settings: Settings): Effect.Effect<OutboxClaims, never, Out
           rows.map(() => undefined)
         )
     })
+    const driving = new Map<bigint, Uint8Array>()
+    /** Unlike `driving`, it has a row from before its claim. */
+    const taken = new Set<bigint>()
     return {
       claimOutboxRow: claims.request,
+      withOutboxRow: (id, process) =>
+        Effect.suspend(() => {
+          if (driving.has(id) || taken.has(id)) return Effect.void
+          taken.add(id)
+          return Effect.flatMap(claims.request(id), (row) => row === undefined ? Effect.void : process(row)).pipe(
+            Effect.ensuring(Effect.sync(() => taken.delete(id)))
+          )
+        }),
       finishOutboxRow: deletions.request,
       releaseOutboxRow: (id, progress) => releases.request({ id, progress }),
-      driving: new Map(),
+      driving,
       outboxDue: Latch.makeUnsafe(false)
     }
   })

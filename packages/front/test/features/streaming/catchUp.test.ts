@@ -1,12 +1,14 @@
 /** Tests that streams of the Mastodon API lose no event when a shard forgets its people, or when their front stops. */
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/ids/Ids"
+import { Author } from "@rookery/protocol/Author"
 import { Session } from "@rookery/protocol/Session"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect, Exit, Fiber, Scope, Stream } from "effect"
+import { SqlClient } from "effect/sql"
 import * as Front from "../../../src/Front.ts"
 import * as OtherDatacenters from "../../../src/OtherDatacenters.ts"
 import { type Client, eventually, settingsOf, withFront } from "../../fixtures/FrontFixture.ts"
@@ -63,7 +65,7 @@ const setUp = Effect.fnUntraced(function*(client: Client, base: string) {
       `delete ${old.id}`
     ].sort()
   })
-  return { bob, socket, writeMore }
+  return { ann, bob, seen, socket, writeMore }
 })
 
 describe("a stream without a cursor", () => {
@@ -80,6 +82,20 @@ describe("a stream without a cursor", () => {
       yield* Effect.flip(Stream.runDrain(shard.Events({ front: "front-1" })))
       yield* Streams.events(socket, "notification", 1)
       assert.deepStrictEqual(namesOf(socket.received), missed)
+    }, Effect.scoped)))
+
+  it.live("gets an edit once, although both its writer and the sweeper ask for its delivery", () =>
+    withFront(Effect.fnUntraced(function*(client) {
+      const { ann, seen, socket } = yield* setUp(client, client.base)
+      const [row] = yield* (yield* SqlClient.SqlClient)<{ id: bigint }>`
+        INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+        VALUES (${BigInt(ann.id)}, 2, ${BigInt(seen.id)}, '{}', now() + interval '1 hour') RETURNING id`
+      const resume = (yield* Author.client)(ann.id).Resume({ outboxId: row!.id })
+      yield* Effect.all([resume, resume], { concurrency: 2 })
+      yield* delivered
+      const last = yield* client.post(ann, "last")
+      yield* Streams.events(socket, "update", 1)
+      assert.deepStrictEqual(namesOf(socket.received), [`status.update ${seen.id}`, `update ${last.id}`])
     }, Effect.scoped)))
 
   it.live("continues at another front when its own stops", () =>
