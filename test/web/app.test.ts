@@ -252,7 +252,7 @@ describe("a link", () => {
     const evil = encodeURIComponent("../statuses?status=evil#")
     for (const path of [
       `/lists/${evil}/edit`,
-      `/moderation/people/${evil}`,
+      `/admin/people/${evil}`,
       `/@ada/${evil}`,
       `/tags/${evil}`,
       "/tags/...rss"

@@ -15,8 +15,8 @@ import { postWith, type Site, soon, until, visit } from "./Site.ts"
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).last()
 
 const openSection = async (page: Page, name: RegExp): Promise<void> => {
-  await page.getByRole("navigation").getByRole("link", { name: "Settings" }).click()
-  await page.getByRole("main").getByRole("link", { name }).click()
+  await page.getByRole("navigation").getByRole("link", { name: /^Administration/ }).click()
+  await page.getByRole("navigation", { name: "Administration" }).getByRole("link", { name }).click()
 }
 
 /** Opens the path of a printed or copied link, and fills in the new account. */
@@ -54,10 +54,10 @@ const found = async (site: Site, setupLink: string) => {
   await page.getByLabel("Rule", { exact: true }).fill("No advertising")
   await button(page, "Add rule").click()
   await page.getByRole("listitem").getByText("No advertising").waitFor()
-  await openSection(page, /^Sign-up Who/)
+  await openSection(page, /^Sign-up$/)
   await page.getByRole("radio", { name: /^By invitation/ }).click()
   await page.getByRole("radio", { name: /^By invitation/, checked: true }).waitFor()
-  await openSection(page, /^Server/)
+  await openSection(page, /^Server$/)
   await page.getByRole("checkbox", { name: /^Members only/ }).click()
   await page.getByRole("checkbox", { name: /^Members only/, checked: true }).waitFor()
   await openSection(page, /^Invitations/)
@@ -128,7 +128,7 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   const { page: mona, problems } = await visit(site, "/explore")
   await mona.getByRole("main").getByRole("link", { name: "Log in" }).click()
   await logIn(mona, "mona")
-  await mona.locator(".menu").getByLabel("1 open report").waitFor()
+  await mona.locator(".menu").getByLabel("1 waiting").waitFor()
   await mona.getByRole("navigation").getByRole("link", { name: "Notifications" }).click()
   await mona.getByRole("link", { name: /New report about/ }).click()
   await mona.locator(".kept", { hasText: "Cheap seeds" }).getByText("Deleted since").waitFor()
@@ -145,10 +145,16 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await sam.getByLabel("Why should this be lifted?").fill("They are for the school garden")
   await button(sam, "Send appeal").click()
   await sam.getByText("The appeal is waiting").waitFor()
-  await mona.goto("/moderation?show=appeals")
+  // A moderator has only the sections of their role, and the overview leads to what waits.
+  await mona.goto("/admin/rules")
+  await mona.getByText("Your role does not allow this page").waitFor()
+  assert.strictEqual(await mona.getByRole("link", { name: "Rules", exact: true }).count(), 0)
+  await mona.getByRole("link", { name: "Overview" }).click()
+  await mona.getByRole("link", { name: "Appeals 1 Review" }).click()
   await mona.getByText("They are for the school garden").waitFor()
   assert.deepStrictEqual(problems, [])
 
+  // These two are addresses of earlier releases.
   await owner.goto("/moderation?show=log")
   for (const entry of ['sign_up = "invitation"', "members_only = true", "@mona warned"]) {
     await owner.getByText(entry).waitFor()
@@ -157,12 +163,13 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await owner.getByRole("figure", { name: "Members" }).getByText("3", { exact: true }).waitFor()
 
   // people.test.ts checks the sections of members.
-  await owner.goto("/settings")
-  const staffLinks = owner.locator(".settings-group + .settings-list a:visible")
+  await owner.goto("/admin")
+  const staffLinks = owner.locator(".admin-nav li a:visible")
   await staffLinks.last().waitFor()
   for (let at = 0; at < await staffLinks.count(); at++) {
     await staffLinks.nth(at).click()
-    await owner.locator("main :is(.setting, section, form, .state):visible").first().waitFor()
+    await owner.locator(".admin-page :is(.setting, section, form, .state, table, .figures, .sanction):visible").first()
+      .waitFor()
     await soon(async () => assert.strictEqual(await owner.locator(".skeleton:visible").count(), 0))
     assert.deepStrictEqual(await seriousProblems(owner), [], owner.url())
     await owner.goBack()

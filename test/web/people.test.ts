@@ -135,7 +135,7 @@ describe("a report", () => {
 
     const mona = await visitAs(site(), "mona", "/moderation")
     const { page } = mona
-    await page.locator(".menu").getByLabel("1 open report").waitFor()
+    await page.locator(".menu").getByLabel("1 waiting").waitFor()
     await page.getByText("Again and again").click()
     await page.getByRole("button", { name: "Assign to me" }).click()
     await page.getByText("Assigned to mona").waitFor()
@@ -150,7 +150,8 @@ describe("a report", () => {
     await page.getByRole("dialog").getByRole("button", { name: "Resolve" }).click()
     await page.getByRole("button", { name: "Reopen" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Reopen" }).click()
-    await page.locator(".menu").getByLabel("1 open report").click()
+    await page.locator(".menu").getByLabel("1 waiting").click()
+    await page.getByRole("link", { name: "Reports 1 Review" }).click()
     await page.getByRole("checkbox", { name: "Select all" }).check()
     await page.getByRole("button", { name: "Resolve selected (1)" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Resolve selected (1)" }).click()
@@ -212,7 +213,7 @@ describe("the staff", () => {
     await sam.close()
 
     await page.goto("/moderation?show=appeals")
-    await page.locator(".menu .badge[aria-label$='Appeals (1)']").waitFor()
+    await page.getByRole("link", { name: "Appeals 1 waiting" }).waitFor()
     await page.getByText("They are free").waitFor()
     await page.getByRole("button", { name: "Approve appeal" }).click()
     await page.getByRole("dialog").getByRole("button", { name: "Approve appeal" }).click()
@@ -255,9 +256,10 @@ const allPaths = async (): Promise<ReadonlyArray<string>> => {
     "reports/:id": `reports/${report["id"]}`,
     "people/:id": `people/${kenji}`
   }
-  // Those of the staff have a fifth line, and owner.test.ts checks them.
-  const sections = await namesIn("settings/Sections.ts", /name: "([\w-]+)",\n.*\n.*\n.*\n {2}\}/g)
+  // owner.test.ts checks the sections of the administration area.
+  const sections = await namesIn("settings/Sections.ts", /name: "([\w-]+)"/g)
   const paths = (await namesIn("Routes.ts", /"(\/[^"]*)",\s+\(\) => import/g))
+    .filter((pattern) => pattern !== "/admin/:section")
     .flatMap((pattern) => pattern.endsWith(":section") ? sections.map((name) => `/settings/${name}`) : [pattern])
     .map((pattern) => Object.entries(examples).reduce((path, [part, example]) => path.replace(part, example), pattern))
   assert.deepStrictEqual(paths.filter((path) => path.includes(":")), [], "these routes need an example")
@@ -286,7 +288,10 @@ describe("axe finds nothing serious in either theme", () => {
   it("on any page of the app", async () => {
     const paths = (await allPaths()).filter((path) => path !== "/signed-in")
     for (
-      const [name, own] of Map.groupBy(paths, (path) => /^\/(?:moderation|operations)/.test(path) ? "mona" : "ada")
+      const [name, own] of Map.groupBy(
+        paths,
+        (path) => /^\/(?:admin|moderation|operations)/.test(path) ? "mona" : "ada"
+      )
     ) {
       const person = await visitAs(site(), name, "/about")
       assert.deepStrictEqual(await problemsOf(person.page, own), [])

@@ -19,8 +19,8 @@ const dressUp = async (page: Page): Promise<void> => {
   const field = (name: string) => main.getByLabel(name, { exact: true })
   const press = (name: string) => main.getByRole("button", { name, exact: true }).first().click()
   const open = async (name: RegExp) => {
-    await page.getByRole("navigation").getByRole("link", { name: "Settings" }).click()
-    await main.getByRole("link", { name }).click()
+    await page.getByRole("navigation").getByRole("link", { name: /^Administration/ }).click()
+    await page.getByRole("navigation", { name: "Administration" }).getByRole("link", { name }).click()
   }
   const buffer = await sharp({ create: { width: 64, height: 64, channels: 3, background: "teal" } }).png().toBuffer()
   const file = { name: "rook.png", mimeType: "image/png", buffer }
@@ -101,8 +101,9 @@ const setUp = async (browser: Browser, url: string, link: string): Promise<void>
     .click()
   await page.getByRole("main").getByRole("heading", { name: "Who to follow" }).waitFor({ state: "detached" })
 
-  await page.goto("/settings")
-  await page.getByRole("link", { name: /^Server/ }).click()
+  await page.goto("/admin")
+  await page.getByLabel("Find a page").fill("contact email")
+  await page.keyboard.press("Enter")
   await assertDescriptionIsLocked()
   await page.getByLabel("Server name").fill("Crow Hill")
   await page.getByLabel("Contact email").fill("office@rookery.example")

@@ -36,6 +36,15 @@ const states = new Set<State>()
 /** A singleton is among them only on the runner that holds it. */
 export const running = (): ReadonlyArray<State> => [...states]
 
+/** Grace before a round counts as overdue, as in the alert rules. */
+const graceMillis = 300_000
+
+/** The jobs whose last round failed with a warning, or whose round is long overdue. */
+export const failing = (): ReadonlyArray<State> =>
+  running().filter(({ dueAt, everyMillis, isIdle, now, warning }) =>
+    warning !== undefined || (!isIdle && now() - dueAt > (everyMillis === Infinity ? 0 : 2 * everyMillis) + graceMillis)
+  )
+
 /** Reports the job while `rounds` runs. */
 export const during = <R>(state: State, rounds: Effect.Effect<never, never, R>): Effect.Effect<never, never, R> =>
   Effect.acquireUseRelease(

@@ -30,6 +30,7 @@ import * as ReportFeature from "./moderation/reports/ReportFeature.ts"
 import * as SanctionFeature from "./moderation/sanctions/SanctionFeature.ts"
 import * as NotificationFeature from "./notifications/NotificationFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
+import * as OverviewFeature from "./operations/OverviewFeature.ts"
 import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
@@ -107,6 +108,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* LogInFeature.make({ ...deps, ...auth.shared }),
       yield* InsightFeature.make(deps, remoteCounts),
       yield* ModerationFeature.make(deps),
+      yield* OverviewFeature.make({ ...deps, readiness: operations.readiness }),
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),
       PollFeature.make(deps),

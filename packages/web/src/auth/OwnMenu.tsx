@@ -12,7 +12,7 @@ import { say } from "../parts/Messages.tsx"
 import { logInPath, nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { useWords, type Words } from "../words/Words.ts"
 import { type SignedIn, switchTo, useAccounts, useMe } from "./Accounts.ts"
-import { isAdmin, isModerator } from "./Roles.ts"
+import { isModerator } from "./Roles.ts"
 
 /** Phones have no room for these in the bar at the bottom. */
 const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
@@ -27,11 +27,7 @@ const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
 ]
 
 const moderatorPages = (words: Words): ReadonlyArray<MenuItem> => [
-  { id: "moderation", icon: "shield", label: words.moderation.title, href: "/moderation", startsGroup: true }
-]
-
-const adminPages = (words: Words): ReadonlyArray<MenuItem> => [
-  { id: "operations", icon: "pulse", label: words.operations.title, href: "/operations" }
+  { id: "admin", icon: "shield", label: words.setup.administration, href: "/admin", startsGroup: true }
 ]
 
 /** Opens the start page first, since the other account may not see this one. */
@@ -59,7 +55,6 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
       : []),
     ...pages(words, me),
     ...(isModerator(own) ? moderatorPages(words) : []),
-    ...(isAdmin(own) ? adminPages(words) : []),
     ...others.map((account, i) => ({
       id: account.id,
       picture: account.avatar,

@@ -10,7 +10,7 @@ import { useTexts } from "../words/Areas.ts"
 import { insights } from "../words/en/insights.ts"
 import { useLocale } from "../words/Words.ts"
 
-const keys = ["members", "new_users", "active_users", "statuses", "interactions", "opened_reports"] as const
+const allKeys = ["members", "new_users", "active_users", "statuses", "interactions", "opened_reports"] as const
 const lengths = [7, 30, 90, 365]
 /** Retention covers the last six months. */
 const retentionMonths = 6
@@ -52,11 +52,16 @@ const Chart = (
   )
 }
 
-const Charts = ({ days }: { readonly days: number }): ReactNode => {
+interface ChartsProps {
+  readonly days: number
+  readonly keys?: ReadonlyArray<(typeof allKeys)[number]>
+}
+
+export const Charts = ({ days, keys = allKeys }: ChartsProps): ReactNode => {
   const texts = useTexts("insights", insights)
   const api = useApi()
   const query = useQuery({
-    queryKey: ["admin", "measures", days],
+    queryKey: ["admin", "measures", days, keys],
     queryFn: () =>
       api.v1.admin.measures.create({
         // masto's type lacks the keys that only Rookery has.

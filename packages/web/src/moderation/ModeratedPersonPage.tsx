@@ -5,15 +5,14 @@ import "../styles/moderation.css"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
+import { Frame } from "../admin/Frame.tsx"
 import { logQuery, type ModeratedAccount, moderatedAccountQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
 import type { PageProps } from "../navigation/Page.ts"
 import { Loaded } from "../parts/Loaded.tsx"
-import { PageHeader } from "../parts/PageHeader.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import { ForModerators } from "./ForModerators.tsx"
-import { LogRow } from "./LogRow.tsx"
+import { LogTable } from "./LogTable.tsx"
 import { ReportRow } from "./reports/ReportRow.tsx"
 import { AccountSanctions } from "./sanctions/AccountSanctions.tsx"
 import { SanctionButton } from "./sanctions/SanctionButton.tsx"
@@ -24,7 +23,7 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
   const open = useInfiniteQuery(reportsQuery(call, { resolved: false, targetAccountId: id }))
   const resolved = useInfiniteQuery(reportsQuery(call, { resolved: true, targetAccountId: id }))
   const log = useInfiniteQuery(logQuery(call, { accountId: id }))
-  // The newest page of each is enough here. Everything is in the lists of the moderation page.
+  // The newest page of each is enough here. Everything is in the sections for reports and the log.
   const reports = [open, resolved].flatMap(({ data }) => data?.pages[0]?.items ?? [])
   const entries = log.data?.pages[0]?.items ?? []
   return (
@@ -38,7 +37,7 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
       {entries.length > 0 && (
         <section>
           <h2 className="section-title">{texts.show.log}</h2>
-          {entries.map((entry) => <LogRow key={entry.id} entry={entry} />)}
+          <LogTable entries={entries} />
         </section>
       )}
     </>
@@ -87,11 +86,8 @@ export default function ModeratedPersonPage({ params }: PageProps): ReactNode {
   const id = params["id"]!
   const { data } = useQuery({ ...moderatedAccountQuery(useAdmin(), id), enabled: false })
   return (
-    <>
-      <PageHeader title={data === undefined ? texts.about : nameOf(data.account)} hasBack />
-      <ForModerators>
-        <Person id={id} />
-      </ForModerators>
-    </>
+    <Frame section="people" title={data === undefined ? texts.about : nameOf(data.account)} isDetail>
+      <Person id={id} />
+    </Frame>
   )
 }

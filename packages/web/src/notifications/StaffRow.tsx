@@ -21,7 +21,7 @@ const Text = ({ group: { count, kind, report }, who }: Omit<StaffRowProps, "chil
   if (report === undefined) return <a href="/settings/sanctions">{texts.warned}</a>
   const name = <bdi className="name">{nameOf(report.targetAccount)}</bdi>
   return (
-    <a href={`/moderation/reports/${report.id}`}>
+    <a href={`/admin/reports/${report.id}`}>
       <Sentence text={texts.newReport}>{name}</Sentence>
     </a>
   )

@@ -63,13 +63,13 @@ const UnreadChats = (): ReactNode => <Badge count={useChats().filter(({ isUnread
 const currentOf = (path: string, target: string): "page" | "true" | undefined =>
   path === target ? "page" : path.startsWith(`${target}/`) ? "true" : undefined
 
-const ModerationItem = lazy(() => import("../moderation/ModerationItem.tsx"))
+const AdminItem = lazy(() => import("../admin/AdminItem.tsx"))
 
 /** `useFreshProfiles` keeps the own account current. */
 const StaffItem = ({ path }: { readonly path: string }): ReactNode =>
   isModerator(useQuery({ ...ownAccountQuery(useApi()), enabled: false }).data) && (
     <Suspense>
-      <ModerationItem current={currentOf(path, "/moderation")} />
+      <AdminItem current={currentOf(path, "/admin")} />
     </Suspense>
   )
 

@@ -1,4 +1,5 @@
 /** The texts of the app in Arabic. Actions are nouns, so that they fit men and women. */
+import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
@@ -8,6 +9,7 @@ import { log } from "./ar/log.ts"
 import { moderation } from "./ar/moderation.ts"
 import { notified } from "./ar/notified.ts"
 import { operations } from "./ar/operations.ts"
+import { pictures } from "./ar/pictures.ts"
 import { preferences } from "./ar/preferences.ts"
 import { push } from "./ar/push.ts"
 import { quotes } from "./ar/quotes.ts"
@@ -488,5 +490,19 @@ export const ar: Required<Words> = {
   threads,
   transfer,
   viewer,
-  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
+  areas: {
+    pictures,
+    admin,
+    community,
+    forYou,
+    insights,
+    log,
+    push,
+    quotes,
+    reports,
+    sanctions,
+    secondFactor,
+    signUp,
+    video
+  }
 }

@@ -2,6 +2,7 @@
  * The texts of the app in German. People are addressed with "du". Terms: post = Beitrag, repost = teilen, like =
  * Gefällt mir, notification = Mitteilung, mute = stummschalten, block = blockieren, report = melden, suspend = sperren.
  */
+import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
@@ -11,6 +12,7 @@ import { log } from "./de/log.ts"
 import { moderation } from "./de/moderation.ts"
 import { notified } from "./de/notified.ts"
 import { operations } from "./de/operations.ts"
+import { pictures } from "./de/pictures.ts"
 import { preferences } from "./de/preferences.ts"
 import { push } from "./de/push.ts"
 import { quotes } from "./de/quotes.ts"
@@ -394,5 +396,19 @@ export const de: Required<Words> = {
   threads,
   transfer,
   viewer,
-  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
+  areas: {
+    pictures,
+    admin,
+    community,
+    forYou,
+    insights,
+    log,
+    push,
+    quotes,
+    reports,
+    sanctions,
+    secondFactor,
+    signUp,
+    video
+  }
 }

@@ -1,4 +1,5 @@
 /** The texts of the app in English. Other languages have the same fields. */
+import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
@@ -8,6 +9,7 @@ import type { log } from "./en/log.ts"
 import { moderation } from "./en/moderation.ts"
 import { notified } from "./en/notified.ts"
 import { operations } from "./en/operations.ts"
+import type { pictures } from "./en/pictures.ts"
 import { preferences } from "./en/preferences.ts"
 import type { push } from "./en/push.ts"
 import type { quotes } from "./en/quotes.ts"
@@ -384,6 +386,8 @@ export const en = {
 
 /** The texts that load with their pages (Areas.ts). */
 export type AreaTexts = WordsOf<{
+  admin: typeof admin
+  pictures: typeof pictures
   community: typeof community
   forYou: typeof forYou
   insights: typeof insights

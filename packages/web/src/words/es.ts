@@ -4,6 +4,7 @@
  * a million on, Spanish says "1.000.000 de publicaciones": the form `many`.
  */
 import type { Words } from "./en.ts"
+import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
@@ -13,6 +14,7 @@ import { log } from "./es/log.ts"
 import { moderation } from "./es/moderation.ts"
 import { notified } from "./es/notified.ts"
 import { operations } from "./es/operations.ts"
+import { pictures } from "./es/pictures.ts"
 import { preferences } from "./es/preferences.ts"
 import { push } from "./es/push.ts"
 import { quotes } from "./es/quotes.ts"
@@ -394,5 +396,19 @@ export const es: Required<Words> = {
   threads,
   transfer,
   viewer,
-  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
+  areas: {
+    pictures,
+    admin,
+    community,
+    forYou,
+    insights,
+    log,
+    push,
+    quotes,
+    reports,
+    sanctions,
+    secondFactor,
+    signUp,
+    video
+  }
 }

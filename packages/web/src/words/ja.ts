@@ -1,6 +1,7 @@
 /** The texts of the app in Japanese. Names stand without `さん`, since a name can also be a group of people. */
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
+import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
@@ -10,6 +11,7 @@ import { log } from "./ja/log.ts"
 import { moderation } from "./ja/moderation.ts"
 import { notified } from "./ja/notified.ts"
 import { operations } from "./ja/operations.ts"
+import { pictures } from "./ja/pictures.ts"
 import { preferences } from "./ja/preferences.ts"
 import { push } from "./ja/push.ts"
 import { quotes } from "./ja/quotes.ts"
@@ -385,5 +387,19 @@ export const ja: Required<Words> = {
   threads,
   transfer,
   viewer,
-  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
+  areas: {
+    pictures,
+    admin,
+    community,
+    forYou,
+    insights,
+    log,
+    push,
+    quotes,
+    reports,
+    sanctions,
+    secondFactor,
+    signUp,
+    video
+  }
 }

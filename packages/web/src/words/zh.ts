@@ -1,6 +1,7 @@
 /** The texts of the app in Simplified Chinese. */
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
+import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
@@ -10,6 +11,7 @@ import { log } from "./zh/log.ts"
 import { moderation } from "./zh/moderation.ts"
 import { notified } from "./zh/notified.ts"
 import { operations } from "./zh/operations.ts"
+import { pictures } from "./zh/pictures.ts"
 import { preferences } from "./zh/preferences.ts"
 import { push } from "./zh/push.ts"
 import { quotes } from "./zh/quotes.ts"
@@ -380,5 +382,19 @@ export const zh: Required<Words> = {
   threads,
   transfer,
   viewer,
-  areas: { community, forYou, insights, log, push, quotes, reports, sanctions, secondFactor, signUp, video }
+  areas: {
+    pictures,
+    admin,
+    community,
+    forYou,
+    insights,
+    log,
+    push,
+    quotes,
+    reports,
+    sanctions,
+    secondFactor,
+    signUp,
+    video
+  }
 }

@@ -92,6 +92,7 @@ moderator admin:read                         GET    x/log
 owner     admin:write                        PUT    x/logo
 owner     admin:write                        DELETE x/logo
 moderator admin:write                        DELETE x/posts/:id
+moderator admin:read                         GET    x/overview
 moderator admin:read:reports                 GET    x/reports
 moderator admin:read:reports                 GET    x/reports/:id
 moderator admin:write:reports                PATCH  x/reports/:id

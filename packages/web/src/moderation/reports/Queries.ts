@@ -22,8 +22,6 @@ interface Keyword {
 const adminQuery = <T>(call: CallAdmin, path: string) =>
   queryOptions({ queryKey: ["admin", path], queryFn: async () => (await call("GET", path)).data as T })
 
-export const openCountQuery = (call: CallAdmin) => adminQuery<{ readonly count: number }>(call, "reports/count")
-
 export const notesQuery = (call: CallAdmin, id: string) => adminQuery<ReadonlyArray<Note>>(call, `reports/${id}/notes`)
 
 export const keywordsQuery = (call: CallAdmin) => adminQuery<ReadonlyArray<Keyword>>(call, "keywords")

@@ -4,13 +4,13 @@ import "../../styles/moderation.css"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../../accounts/PersonRow.tsx"
+import { Frame } from "../../admin/Frame.tsx"
 import { moderatedAccountQuery, type ModeratedReport, reportQuery, useAdmin } from "../../api/Admin.ts"
 import type { Account } from "../../api/Api.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import type { PageProps } from "../../navigation/Page.ts"
 import { openDialog } from "../../parts/Dialogs.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
-import { PageHeader } from "../../parts/PageHeader.tsx"
 import { Time } from "../../parts/Time.tsx"
 import { nameOf, pathOfAccount } from "../../posts/Addresses.ts"
 import { directionOf } from "../../posts/Direction.ts"
@@ -18,7 +18,6 @@ import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
 import { useWords } from "../../words/Words.ts"
 import { ActionButton } from "../Actions.tsx"
-import { ForModerators } from "../ForModerators.tsx"
 import { SanctionButton } from "../sanctions/SanctionButton.tsx"
 import { CategoryForm } from "./CategoryForm.tsx"
 import { KeptContent } from "./KeptContent.tsx"
@@ -32,7 +31,7 @@ const Target = ({ account }: { readonly account: Account }): ReactNode => {
   const facts = data && [texts.openReports(data.openReports), ...(data.suspendedAt === null ? [] : [texts.suspended])]
   return (
     <PersonRow account={account} reason={facts?.join(" · ") ?? "…"}>
-      <a className="button" href={`/moderation/people/${account.id}`}>{texts.person}</a>
+      <a className="button" href={`/admin/people/${account.id}`}>{texts.person}</a>
     </PersonRow>
   )
 }
@@ -102,11 +101,8 @@ export default function ReportPage({ params }: PageProps): ReactNode {
   const target = data && targetOf(data)
   const name = target && nameOf(target)
   return (
-    <>
-      <PageHeader title={name === undefined ? texts.title : texts.reportAbout(name)} hasBack />
-      <ForModerators>
-        <Report id={id} />
-      </ForModerators>
-    </>
+    <Frame section="reports" title={name === undefined ? texts.title : texts.reportAbout(name)} isDetail>
+      <Report id={id} />
+    </Frame>
   )
 }

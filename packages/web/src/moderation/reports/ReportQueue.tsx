@@ -43,7 +43,7 @@ const OpenReports = (): ReactNode => {
           <span>{texts.onlyMine}</span>
         </label>
         {ids.length > 0
-          ? (
+          && (
             <ActionButton
               action={{
                 title: texts.resolveSelected(ids.length),
@@ -52,8 +52,7 @@ const OpenReports = (): ReactNode => {
                 onDone: () => setTicked([])
               }}
             />
-          )
-          : <a className="button" href="/settings/keywords">{moderation.keywords}</a>}
+          )}
       </div>
       <PagedList
         query={query}
@@ -95,5 +94,16 @@ const ResolvedReports = (): ReactNode => (
   </PagedList>
 )
 
-export const ReportQueue = ({ resolved }: { readonly resolved: boolean }): ReactNode =>
-  resolved ? <ResolvedReports /> : <OpenReports />
+export default function ReportQueue({ query }: { readonly query: URLSearchParams }): ReactNode {
+  const { moderation: texts } = useWords()
+  const isResolved = query.get("show") === "resolved"
+  return (
+    <>
+      <nav className="tabs" aria-label={texts.show.open}>
+        <a href="/admin/reports" aria-current={isResolved ? undefined : "page"}>{texts.open}</a>
+        <a href="/admin/reports?show=resolved" aria-current={isResolved ? "page" : undefined}>{texts.show.resolved}</a>
+      </nav>
+      {isResolved ? <ResolvedReports /> : <OpenReports />}
+    </>
+  )
+}

@@ -20,7 +20,7 @@ export const ReportRow = ({ report }: { readonly report: ModeratedReport }): Rea
   const { account, assignedAccount, automatic, category, comment, createdAt, id, statuses } = report
   const targetAccount = targetOf(report)
   return (
-    <a className="report" href={`/moderation/reports/${id}`}>
+    <a className="report" href={`/admin/reports/${id}`}>
       {targetAccount ? <Avatar account={targetAccount} /> : <span />}
       <span className="report-text">
         <span className="report-title">

@@ -39,7 +39,7 @@ const Actions = ({ account }: { readonly account: mastodon.v1.admin.Account }): 
     hint: texts.deleteAccountHint,
     isDangerous: true,
     send: (reason: string) => actOn(api, id, "remove", reason),
-    onDone: () => navigate("/moderation?show=log")
+    onDone: () => navigate("/admin/log")
   }
   return (
     <>

@@ -13,7 +13,6 @@ import { ActionButton } from "../Actions.tsx"
 import { appealsQuery, type Sanction } from "./Queries.ts"
 import { SanctionCard } from "./SanctionCard.tsx"
 import { useOwnRole } from "./useOwnRole.ts"
-import { usePendingAppeals } from "./usePendingAppeals.ts"
 
 /** The buttons for a pending appeal. */
 export const Decision = ({ sanction: { appeal, id, targetAccount } }: { readonly sanction: Sanction }): ReactNode => {
@@ -27,7 +26,7 @@ export const Decision = ({ sanction: { appeal, id, targetAccount } }: { readonly
   )
 }
 
-export const Appeals = (): ReactNode => {
+export default function Appeals(): ReactNode {
   const texts = useTexts("sanctions", sanctions)
   const query = useInfiniteQuery({ ...appealsQuery(useAdmin()), staleTime: 0 })
   return (
@@ -36,9 +35,7 @@ export const Appeals = (): ReactNode => {
         <SanctionCard
           key={sanction.id}
           sanction={sanction}
-          header={
-            <a href={`/moderation/people/${sanction.targetAccount.id}`} dir="ltr">@{sanction.targetAccount.acct}</a>
-          }
+          header={<a href={`/admin/people/${sanction.targetAccount.id}`} dir="ltr">@{sanction.targetAccount.acct}</a>}
         >
           <Decision sanction={sanction} />
         </SanctionCard>
@@ -46,5 +43,3 @@ export const Appeals = (): ReactNode => {
     </PagedList>
   )
 }
-
-export const AppealsLabel = (): ReactNode => usePendingAppeals().label

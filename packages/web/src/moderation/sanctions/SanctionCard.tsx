@@ -39,7 +39,7 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
       )}
       {(statusIds.length > 0 || Boolean(reportId)) && (
         <p className="sanction-links">
-          {reportId && <a href={`/moderation/reports/${reportId}`}>{texts.report}</a>}
+          {reportId && <a href={`/admin/reports/${reportId}`}>{texts.report}</a>}
           {statusIds.map((id, i) => (
             <a key={id} href={pathOfPost({ account: sanction.targetAccount, id })}>{texts.post(String(i + 1))}</a>
           ))}

@@ -24,7 +24,7 @@ export const useStaffItems = (account: Account, post?: Post): ReadonlyArray<Menu
   if (own === "none") return []
   const target = roleOf(account.roles[0])
   const items: Array<MenuItem> = [
-    { id: "moderate", icon: "shield", label: texts.open, href: `/moderation/people/${account.id}`, startsGroup: true }
+    { id: "moderate", icon: "shield", label: texts.open, href: `/admin/people/${account.id}`, startsGroup: true }
   ]
   if (Roles.maySanction(own, target)) {
     const label = texts.sanctionOf(`@${account.acct}`)

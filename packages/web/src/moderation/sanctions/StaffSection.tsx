@@ -20,7 +20,7 @@ export default function StaffSection(): ReactNode {
         {(staff) =>
           staff.map(({ account, id }) => (
             <PersonRow key={id} account={account}>
-              <a className="button" href={`/moderation/people/${id}`}>{words.moderation.person}</a>
+              <a className="button" href={`/admin/people/${id}`}>{words.moderation.person}</a>
             </PersonRow>
           ))}
       </Loaded>

@@ -33,6 +33,5 @@ export const setup = {
   membersOnly: "هذا الخادم للأعضاء فقط",
   administration: "الإدارة",
   notForRole: "دورك لا يسمح بعرض هذه الصفحة",
-  adminsOnly: "هذه الصفحة للإدارة فقط",
   roles: { owner: "المالك", admin: "مدير", moderator: "مشرف" }
 }

@@ -33,6 +33,5 @@ export const setup = {
   membersOnly: "Dieser Server ist nur für Mitglieder",
   administration: "Verwaltung",
   notForRole: "Deine Rolle erlaubt diese Seite nicht",
-  adminsOnly: "Nur Admins können diese Seite sehen",
   roles: { owner: "Inhaber", admin: "Admin", moderator: "Moderator" }
 }

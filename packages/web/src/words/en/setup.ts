@@ -33,6 +33,5 @@ export const setup = {
   membersOnly: "This server is for members only",
   administration: "Administration",
   notForRole: "Your role does not allow this page",
-  adminsOnly: "Only admins can see this page",
   roles: { owner: "Owner", admin: "Admin", moderator: "Moderator" }
 }

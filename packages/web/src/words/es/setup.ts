@@ -33,6 +33,5 @@ export const setup = {
   membersOnly: "Este servidor es solo para miembros",
   administration: "Administración",
   notForRole: "Tu rol no permite ver esta página",
-  adminsOnly: "Solo la administración puede ver esta página",
   roles: { owner: "Propietario", admin: "Administrador", moderator: "Moderador" }
 }

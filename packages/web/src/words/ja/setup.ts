@@ -31,6 +31,5 @@ export const setup = {
   membersOnly: "このサーバーはメンバー限定です",
   administration: "管理",
   notForRole: "あなたの役割ではこのページを表示できません",
-  adminsOnly: "このページは管理者だけが見られます",
   roles: { owner: "オーナー", admin: "管理者", moderator: "モデレーター" }
 }

@@ -1,13 +1,12 @@
-/** Live figures of the server, for operators. */
+/** The status of the server, live, for operators. */
 import "../styles/moderation.css"
 import { queryOptions, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
-import { ForAdmins } from "../moderation/ForModerators.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
-import { PageHeader } from "../parts/PageHeader.tsx"
 import * as Times from "../words/Times.ts"
-import { useLocale, useWords } from "../words/Words.ts"
+import { useLocale } from "../words/Words.ts"
+import { FailingJobs } from "./FailingJobs.tsx"
 import { type Figures, figuresBetween, type Sample } from "./Figures.ts"
 
 const intervalMillis = 2_000
@@ -113,6 +112,7 @@ const Board = ({ samples }: { readonly samples: ReadonlyArray<Sample> }): ReactN
       {away.length > 0 && (
         <p className="prose field-error" role="alert">{texts.away(new Intl.ListFormat(code).format(away))}</p>
       )}
+      <FailingJobs />
       <div className="figures">
         {figure(texts.requests, "rate", ({ figures }) => figures.requests)}
         {figure(texts.answers, "seconds", ({ figures }) => figures.answerSeconds)}
@@ -133,18 +133,6 @@ const Board = ({ samples }: { readonly samples: ReadonlyArray<Sample> }): ReactN
   )
 }
 
-const Live = (): ReactNode => (
-  <Loaded query={useQuery(samplesQuery(useAdmin()))}>{(samples) => <Board samples={samples} />}</Loaded>
-)
-
-export default function OperationsPage(): ReactNode {
-  const words = useWords()
-  return (
-    <>
-      <PageHeader title={words.operations.title} />
-      <ForAdmins>
-        <Live />
-      </ForAdmins>
-    </>
-  )
+export default function StatusSection(): ReactNode {
+  return <Loaded query={useQuery(samplesQuery(useAdmin()))}>{(samples) => <Board samples={samples} />}</Loaded>
 }

@@ -1,11 +1,14 @@
-/** An entry of the log: who did what, to whom, and why. */
+/** Entries of the log: who did what, to whom, and why. */
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { Table } from "../admin/Table.tsx"
 import { accountByIdQuery, type LogEntry } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { Time } from "../parts/Time.tsx"
 import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
 import { log } from "../words/en/log.ts"
+import { sanctions } from "../words/en/sanctions.ts"
 import { useWords } from "../words/Words.ts"
 
 const useName = (id: string | null): string | undefined => {
@@ -13,28 +16,32 @@ const useName = (id: string | null): string | undefined => {
   return data && `@${data.acct}`
 }
 
-export const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
+const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const { moderation: texts } = useWords()
   const sentences = useTexts("log", log)
   const by = useName(entry.by) ?? (entry.by === null ? texts.terminal : texts.deletedAccount)
   const target = useName(entry.accountId) ?? texts.deletedAccount
   return (
-    <div className="line log-entry">
-      <span>
+    <tr className="log-entry">
+      <td>
         {/* A later version may have written an action that this one does not know. */}
         {Object.hasOwn(sentences, entry.action) ? sentences[entry.action](by) : `${by} ${entry.action}`}{" "}
-        {entry.accountId !== null && <a href={`/moderation/people/${entry.accountId}`} dir="auto">{target}</a>}{" "}
+        {entry.accountId !== null && <a href={`/admin/people/${entry.accountId}`} dir="auto">{target}</a>}{" "}
         {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
-        {entry.reason !== "" && (
-          <span className="quiet" dir="auto">
-            <br />
-            {entry.reason}
-          </span>
-        )}
-      </span>
-      <span className="post-time">
+      </td>
+      <td className="quiet">{entry.reason !== "" && <bdi>{entry.reason}</bdi>}</td>
+      <td className="quiet table-short">
         <Time at={entry.at} />
-      </span>
-    </div>
+      </td>
+    </tr>
+  )
+}
+
+export const LogTable = ({ entries }: { readonly entries: ReadonlyArray<LogEntry> }): ReactNode => {
+  const { columns } = useTexts("admin", admin)
+  return (
+    <Table columns={[useTexts("sanctions", sanctions).action, columns.reason, columns.when]}>
+      {entries.map((entry) => <LogRow key={entry.id} entry={entry} />)}
+    </Table>
   )
 }

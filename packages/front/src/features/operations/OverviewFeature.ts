@@ -1,0 +1,51 @@
+/** What waits for the staff, in one response: the administration area asks for it once a minute. */
+import * as Roles from "@rookery/domain/accounts/Roles"
+import type { State } from "@rookery/observe/Dependencies"
+import * as JobStates from "@rookery/observe/JobStates"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import type { Feature } from "../Feature.ts"
+import { moderating } from "../moderation/AdminAccess.ts"
+
+interface Needs extends Pick<Deps, "accounts"> {
+  readonly readiness: Effect.Effect<State>
+}
+
+const newest = { before: undefined, after: undefined, limit: 100 }
+
+const doc = {
+  summary: "What waits for the staff",
+  answer:
+    `The counts \`reports\`, \`applications\` and \`appeals\`; the last two stop at ${newest.limit}. Admins also get ` +
+    "`away`, the servers that do not respond, and `failing_jobs` of the process that answers: a list of " +
+    "`{name, reason, succeeded_at}`. `reason` is null for a job that is overdue"
+}
+
+const jobOf = ({ name, succeededAt, warning }: JobStates.State) => ({
+  name,
+  reason: warning?.reason ?? null,
+  succeeded_at: succeededAt === 0 ? null : new Date(succeededAt).toISOString()
+})
+
+export const make = (deps: Needs): Effect.Effect<Feature, never, ModerationStore | SanctionStore | SignUpStore> =>
+  Effect.gen(function*() {
+    const moderation = yield* ModerationStore
+    const sanctions = yield* SanctionStore
+    const { applications } = yield* SignUpStore
+    const overview = moderating(deps, "GET", "overview", "admin:read", doc, (_, me, role) =>
+      Effect.gen(function*() {
+        const { degraded, missing } = yield* deps.readiness
+        return Answer.json({
+          reports: yield* moderation.openReportCount(me.id),
+          applications: (yield* applications.undecided(newest)).length,
+          appeals: (yield* sanctions.appealed("pending", newest)).length,
+          ...(Roles.isAtLeast(role, "admin") &&
+            { failing_jobs: JobStates.failing().map(jobOf), away: [...missing, ...degraded] })
+        })
+      }))
+    return { routes: [overview] }
+  })

@@ -1,0 +1,177 @@
+/** The sections of the administration area. To add one, write its component and add it to `sections`. */
+import { type ComponentType, lazy } from "react"
+import { isAdmin, isModerator, isOwner } from "../auth/Roles.ts"
+import type { OwnAccount } from "../settings/useOwnAccount.ts"
+import { signUpTexts } from "../signUp/Texts.ts"
+import { textsOf } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
+import { community } from "../words/en/community.ts"
+import { insights } from "../words/en/insights.ts"
+import { sanctions } from "../words/en/sanctions.ts"
+import { secondFactor } from "../words/en/secondFactor.ts"
+import type { Words } from "../words/Words.ts"
+
+export const groups = ["moderation", "members", "community", "server"] as const
+
+export interface Section {
+  /** Its path is `/admin/NAME`. */
+  readonly name: string
+  readonly group: (typeof groups)[number]
+  /** Whether a person's role allows it. The server checks each request, too. */
+  readonly may: (own: OwnAccount | undefined) => boolean
+  /** The hint is one line that says what is in it. */
+  readonly texts: (words: Words) => { readonly title: string; readonly hint: string }
+  readonly Content: ComponentType<{ readonly query: URLSearchParams }>
+}
+
+const hintsOf = (words: Words) => textsOf(words, "admin", admin).hints
+
+const pair = (title: string, hint: string) => ({ title, hint })
+
+/** In the order of the navigation. Each section's code loads when it is first opened. */
+export const sections: ReadonlyArray<Section> = [
+  {
+    name: "reports",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) => pair(words.moderation.show.open, hintsOf(words).reports),
+    Content: lazy(() => import("../moderation/reports/ReportQueue.tsx"))
+  },
+  {
+    name: "appeals",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) => pair(textsOf(words, "sanctions", sanctions).appealsTab, hintsOf(words).appeals),
+    Content: lazy(() => import("../moderation/sanctions/Appeals.tsx"))
+  },
+  {
+    name: "trends",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) =>
+      pair(textsOf(words, "insights", insights).trends, textsOf(words, "insights", insights).trendsHint),
+    Content: lazy(() => import("../insights/TrendsSection.tsx"))
+  },
+  {
+    name: "keywords",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) => pair(words.moderation.keywords, words.moderation.keywordsHint),
+    Content: lazy(() => import("../moderation/reports/KeywordSection.tsx"))
+  },
+  {
+    name: "log",
+    group: "moderation",
+    may: isModerator,
+    texts: (words) => pair(words.moderation.show.log, hintsOf(words).log),
+    Content: lazy(() => import("../moderation/LogSection.tsx"))
+  },
+  {
+    name: "people",
+    group: "members",
+    may: isModerator,
+    texts: (words) => pair(words.moderation.show.people, hintsOf(words).people),
+    Content: lazy(() => import("../moderation/PeopleSection.tsx"))
+  },
+  {
+    name: "applications",
+    group: "members",
+    may: isModerator,
+    texts: (words) => signUpTexts(words).applications,
+    Content: lazy(() => import("../signUp/ApplicationsSection.tsx"))
+  },
+  {
+    name: "invitations",
+    group: "members",
+    may: isModerator,
+    texts: (words) => signUpTexts(words).invitations,
+    Content: lazy(() => import("../signUp/InvitationsSection.tsx"))
+  },
+  {
+    name: "roles",
+    group: "members",
+    may: isAdmin,
+    texts: (words) =>
+      pair(textsOf(words, "sanctions", sanctions).staff, textsOf(words, "sanctions", sanctions).staffHint),
+    Content: lazy(() => import("../moderation/sanctions/StaffSection.tsx"))
+  },
+  {
+    name: "sign-up-blocks",
+    group: "members",
+    may: isAdmin,
+    texts: (words) => signUpTexts(words).blocks,
+    Content: lazy(() => import("../signUp/BlocksSection.tsx"))
+  },
+  {
+    name: "announcements",
+    group: "community",
+    may: isAdmin,
+    texts: (words) => textsOf(words, "community", community).announcements,
+    Content: lazy(() => import("../community/admin/AnnouncementsSection.tsx"))
+  },
+  {
+    name: "rules",
+    group: "community",
+    may: isAdmin,
+    texts: (words) => textsOf(words, "community", community).rules,
+    Content: lazy(() => import("../community/admin/RulesSection.tsx"))
+  },
+  {
+    name: "emoji",
+    group: "community",
+    may: isAdmin,
+    texts: (words) => textsOf(words, "community", community).emoji,
+    Content: lazy(() => import("../community/admin/EmojiSection.tsx"))
+  },
+  {
+    name: "documents",
+    group: "community",
+    may: isAdmin,
+    texts: (words) => textsOf(words, "community", community).documents,
+    Content: lazy(() => import("../community/admin/DocumentsSection.tsx"))
+  },
+  {
+    name: "look",
+    group: "community",
+    may: isOwner,
+    texts: (words) => textsOf(words, "community", community).look,
+    Content: lazy(() => import("../community/admin/LookSection.tsx"))
+  },
+  {
+    name: "server",
+    group: "server",
+    may: isOwner,
+    texts: (words) => words.setup.server,
+    Content: lazy(() => import("../settings/sections/Server.tsx"))
+  },
+  {
+    name: "sign-up",
+    group: "server",
+    may: isOwner,
+    texts: (words) => signUpTexts(words).mode,
+    Content: lazy(() => import("../signUp/ModeSection.tsx"))
+  },
+  {
+    name: "log-in",
+    group: "server",
+    may: isOwner,
+    texts: (words) =>
+      pair(textsOf(words, "secondFactor", secondFactor).logIn, textsOf(words, "secondFactor", secondFactor).logInHint),
+    Content: lazy(() => import("../logIn/LogInSection.tsx"))
+  },
+  {
+    name: "analytics",
+    group: "server",
+    may: isAdmin,
+    texts: (words) =>
+      pair(textsOf(words, "insights", insights).charts, textsOf(words, "insights", insights).chartsHint),
+    Content: lazy(() => import("../insights/ChartsSection.tsx"))
+  },
+  {
+    name: "status",
+    group: "server",
+    may: isAdmin,
+    texts: (words) => pair(words.operations.title, hintsOf(words).status),
+    Content: lazy(() => import("../operations/StatusSection.tsx"))
+  }
+]

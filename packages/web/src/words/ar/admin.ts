@@ -1,0 +1,93 @@
+/** Texts of the administration area. */
+export const admin = {
+  overview: "نظرة عامة",
+  overviewHint: "ما ينتظرك وما حدث",
+  find: "ابحث عن صفحة",
+  notFound: "لا توجد صفحة مطابقة",
+  groups: {
+    moderation: "الإشراف",
+    members: "الأعضاء",
+    community: "المجتمع",
+    server: "الإعدادات والحالة"
+  },
+  hints: {
+    reports: "ما أبلغ عنه الأعضاء وقواعد الكلمات",
+    appeals: "أعضاء يطلبون رفع عقوبة",
+    people: "كل الحسابات مع بلاغاتها وعقوباتها",
+    log: "من فعل ماذا ولماذا",
+    status: "الطلبات والتسليم والذاكرة مباشرة"
+  },
+  waiting: (count: string) => `${count} في الانتظار`,
+  nothingWaits: "لا شيء ينتظر",
+  review: "مراجعة",
+  seeAll: "عرض الكل",
+  lastMonth: "آخر 30 يومًا",
+  jobs: {
+    title: "المهام المتعثرة",
+    fine: "كلها تعمل",
+    hint: "مهام الخلفية للعملية التي استجابت. تُعاد المحاولة تلقائيًا، والتفاصيل في سجل الخادم.",
+    name: "المهمة",
+    problem: "المشكلة",
+    overdue: "تستغرق أطول بكثير من المتوقع",
+    succeeded: "آخر نجاح"
+  },
+  columns: {
+    status: "الحالة",
+    when: "الوقت",
+    reason: "السبب"
+  },
+  panels: {
+    identity: "الاسم والتواصل",
+    identityHint: "كيف يعرّف الخادم بنفسه للزوار والتطبيقات.",
+    reading: "القراءة",
+    readingHint: "من يرى المنشورات، وفي أي خطوط زمنية.",
+    joining: "الأعضاء الجدد",
+    atOnce: "يسري التغيير فورًا.",
+    invitations: "الدعوات والبريد",
+    staff: "فريق الإدارة",
+    ssoHint: "يسجّل الناس الدخول بحساب مدرستك أو شركتك عبر OpenID Connect."
+  },
+  editor: {
+    preview: "معاينة",
+    empty: "يظهر هنا ما تكتبه كما سيراه الأعضاء.",
+    bold: "عريض",
+    italic: "مائل",
+    link: "رابط",
+    list: "قائمة",
+    useMarkdown: "التنسيق بـ Markdown"
+  },
+  announcements: {
+    shown: "معروض",
+    planned: "مجدول",
+    ended: "منتهٍ"
+  },
+  emoji: {
+    pictures: "الصور",
+    hint: "أضف عدة صور معًا. يُسمّى كل رمز باسم ملفه.",
+    shortcodeOf: (file: string) => `الرمز القصير للملف ⁨${file}⁩`,
+    leaveOut: (file: string) => `استبعاد ⁨${file}⁩`,
+    taken: "هذا الرمز القصير مستخدم.",
+    invalid: "استخدم من 2 إلى 64 من الحروف a إلى z والأرقام والشرطة السفلية.",
+    tooMany: (max: string) => `أضف ${max} على الأكثر في المرة الواحدة. استُبعد الباقي.`,
+    noCategory: "بلا فئة"
+  },
+  colour: {
+    code: "رمز اللون",
+    light: "فاتح",
+    dark: "داكن",
+    names: {
+      violet: "بنفسجي",
+      blue: "أزرق",
+      teal: "فيروزي",
+      green: "أخضر",
+      amber: "كهرماني",
+      pink: "وردي",
+      slate: "رمادي"
+    }
+  },
+  invitation: {
+    qrCode: "رمز QR",
+    scan: "امسحه بكاميرا الهاتف للانضمام.",
+    download: "تنزيل للطباعة"
+  }
+}

@@ -1,0 +1,94 @@
+/** Texts of the administration area. */
+export const admin = {
+  overview: "Übersicht",
+  overviewHint: "Was auf dich wartet und was passiert ist",
+  find: "Seite finden",
+  notFound: "Keine Seite passt",
+  groups: {
+    moderation: "Moderation",
+    members: "Mitglieder",
+    community: "Community",
+    server: "Einstellungen und Status"
+  },
+  hints: {
+    reports: "Was Mitglieder und Stichwortregeln gemeldet haben",
+    appeals: "Mitglieder, die um das Aufheben einer Maßnahme bitten",
+    people: "Alle Konten mit ihren Meldungen und Maßnahmen",
+    log: "Wer was getan hat und warum",
+    status: "Anfragen, Zustellungen und Speicher, live"
+  },
+  waiting: (count: string) => `${count} offen`,
+  nothingWaits: "Nichts offen",
+  review: "Ansehen",
+  seeAll: "Alle ansehen",
+  lastMonth: "Die letzten 30 Tage",
+  jobs: {
+    title: "Gestörte Jobs",
+    fine: "Alle laufen",
+    hint:
+      "Hintergrundjobs des Prozesses, der geantwortet hat. Sie werden von selbst wiederholt; Einzelheiten stehen im Log des Servers.",
+    name: "Job",
+    problem: "Problem",
+    overdue: "Er dauert viel länger als erwartet",
+    succeeded: "Letzter Erfolg"
+  },
+  columns: {
+    status: "Status",
+    when: "Wann",
+    reason: "Grund"
+  },
+  panels: {
+    identity: "Name und Kontakt",
+    identityHint: "So stellt sich der Server Besuchern und Apps vor.",
+    reading: "Lesen",
+    readingHint: "Wer Beiträge sieht, und in welchen Timelines.",
+    joining: "Neue Mitglieder",
+    atOnce: "Eine Änderung gilt sofort.",
+    invitations: "Einladungen und E-Mail",
+    staff: "Team",
+    ssoHint: "Leute melden sich über OpenID Connect mit dem Konto deiner Schule oder Firma an."
+  },
+  editor: {
+    preview: "Vorschau",
+    empty: "Was du schreibst, erscheint hier so, wie Mitglieder es sehen.",
+    bold: "Fett",
+    italic: "Kursiv",
+    link: "Link",
+    list: "Liste",
+    useMarkdown: "Mit Markdown formatieren"
+  },
+  announcements: {
+    shown: "Sichtbar",
+    planned: "Geplant",
+    ended: "Beendet"
+  },
+  emoji: {
+    pictures: "Bilder",
+    hint: "Füge viele auf einmal hinzu. Jedes heißt wie seine Datei.",
+    shortcodeOf: (file: string) => `Kürzel für ${file}`,
+    leaveOut: (file: string) => `${file} weglassen`,
+    taken: "Ein anderes Emoji hat dieses Kürzel.",
+    invalid: "Nimm 2 bis 64 Buchstaben von a bis z, Ziffern und Unterstriche.",
+    tooMany: (max: string) => `Höchstens ${max} auf einmal. Die übrigen wurden weggelassen.`,
+    noCategory: "Ohne Kategorie"
+  },
+  colour: {
+    code: "Farbcode",
+    light: "Hell",
+    dark: "Dunkel",
+    names: {
+      violet: "Violett",
+      blue: "Blau",
+      teal: "Petrol",
+      green: "Grün",
+      amber: "Bernstein",
+      pink: "Pink",
+      slate: "Schiefer"
+    }
+  },
+  invitation: {
+    qrCode: "QR-Code",
+    scan: "Zum Beitreten mit der Handykamera scannen.",
+    download: "Zum Drucken herunterladen"
+  }
+}

@@ -1,0 +1,94 @@
+/** Texts of the administration area. */
+export const admin = {
+  overview: "Overview",
+  overviewHint: "What waits for you, and what has happened",
+  find: "Find a page",
+  notFound: "No page matches",
+  groups: {
+    moderation: "Moderation",
+    members: "Members",
+    community: "Community",
+    server: "Settings and status"
+  },
+  hints: {
+    reports: "What members and keyword rules have flagged",
+    appeals: "Members who ask to lift a sanction",
+    people: "Every account, with its reports and sanctions",
+    log: "Who did what, and why",
+    status: "Requests, deliveries and memory, live"
+  },
+  waiting: (count: string) => `${count} waiting`,
+  nothingWaits: "Nothing waits",
+  review: "Review",
+  seeAll: "See all",
+  lastMonth: "The last 30 days",
+  jobs: {
+    title: "Failing jobs",
+    fine: "All are running",
+    hint:
+      "Background jobs of the process that responded. They are retried by themselves, and the server’s log has the details.",
+    name: "Job",
+    problem: "Problem",
+    overdue: "It takes much longer than expected",
+    succeeded: "Last success"
+  },
+  columns: {
+    status: "Status",
+    when: "When",
+    reason: "Reason"
+  },
+  panels: {
+    identity: "Name and contact",
+    identityHint: "How the server introduces itself to visitors and apps.",
+    reading: "Reading",
+    readingHint: "Who sees posts, and in which timelines.",
+    joining: "New members",
+    atOnce: "A change applies at once.",
+    invitations: "Invitations and email",
+    staff: "Staff",
+    ssoHint: "People log in with the account of your school or company, through OpenID Connect."
+  },
+  editor: {
+    preview: "Preview",
+    empty: "What you write appears here as members will see it.",
+    bold: "Bold",
+    italic: "Italic",
+    link: "Link",
+    list: "List",
+    useMarkdown: "Format with Markdown"
+  },
+  announcements: {
+    shown: "Shown",
+    planned: "Scheduled",
+    ended: "Ended"
+  },
+  emoji: {
+    pictures: "Pictures",
+    hint: "Add many at once. Each is named after its file.",
+    shortcodeOf: (file: string) => `Shortcode for ${file}`,
+    leaveOut: (file: string) => `Leave out ${file}`,
+    taken: "Another emoji has this shortcode.",
+    invalid: "Use 2 to 64 letters from a to z, digits and underscores.",
+    tooMany: (max: string) => `Add at most ${max} at a time. The others were left out.`,
+    noCategory: "Without a category"
+  },
+  colour: {
+    code: "Colour code",
+    light: "Light",
+    dark: "Dark",
+    names: {
+      violet: "Violet",
+      blue: "Blue",
+      teal: "Teal",
+      green: "Green",
+      amber: "Amber",
+      pink: "Pink",
+      slate: "Slate"
+    }
+  },
+  invitation: {
+    qrCode: "QR code",
+    scan: "Scan it with a phone’s camera to join.",
+    download: "Download for printing"
+  }
+}

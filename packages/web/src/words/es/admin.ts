@@ -1,0 +1,94 @@
+/** Texts of the administration area. */
+export const admin = {
+  overview: "Resumen",
+  overviewHint: "Lo que te espera y lo que ha pasado",
+  find: "Buscar una página",
+  notFound: "Ninguna página coincide",
+  groups: {
+    moderation: "Moderación",
+    members: "Miembros",
+    community: "Comunidad",
+    server: "Ajustes y estado"
+  },
+  hints: {
+    reports: "Lo que han señalado los miembros y las reglas de palabras clave",
+    appeals: "Miembros que piden levantar una sanción",
+    people: "Todas las cuentas, con sus denuncias y sanciones",
+    log: "Quién hizo qué y por qué",
+    status: "Peticiones, entregas y memoria, en vivo"
+  },
+  waiting: (count: string) => `${count} en espera`,
+  nothingWaits: "Nada pendiente",
+  review: "Revisar",
+  seeAll: "Ver todo",
+  lastMonth: "Los últimos 30 días",
+  jobs: {
+    title: "Tareas con fallos",
+    fine: "Todas funcionan",
+    hint:
+      "Tareas en segundo plano del proceso que respondió. Se reintentan solas, y el registro del servidor tiene los detalles.",
+    name: "Tarea",
+    problem: "Problema",
+    overdue: "Tarda mucho más de lo previsto",
+    succeeded: "Último éxito"
+  },
+  columns: {
+    status: "Estado",
+    when: "Cuándo",
+    reason: "Motivo"
+  },
+  panels: {
+    identity: "Nombre y contacto",
+    identityHint: "Cómo se presenta el servidor a visitantes y aplicaciones.",
+    reading: "Lectura",
+    readingHint: "Quién ve las publicaciones y en qué cronologías.",
+    joining: "Nuevos miembros",
+    atOnce: "Los cambios se aplican al instante.",
+    invitations: "Invitaciones y correo",
+    staff: "Equipo",
+    ssoHint: "La gente entra con la cuenta de tu centro o empresa, mediante OpenID Connect."
+  },
+  editor: {
+    preview: "Vista previa",
+    empty: "Lo que escribas aparece aquí tal como lo verán los miembros.",
+    bold: "Negrita",
+    italic: "Cursiva",
+    link: "Enlace",
+    list: "Lista",
+    useMarkdown: "Dar formato con Markdown"
+  },
+  announcements: {
+    shown: "Visible",
+    planned: "Programado",
+    ended: "Finalizado"
+  },
+  emoji: {
+    pictures: "Imágenes",
+    hint: "Añade muchos a la vez. Cada uno toma el nombre de su archivo.",
+    shortcodeOf: (file: string) => `Código de ${file}`,
+    leaveOut: (file: string) => `Omitir ${file}`,
+    taken: "Otro emoji tiene este código.",
+    invalid: "Usa de 2 a 64 letras de la a a la z, dígitos y guiones bajos.",
+    tooMany: (max: string) => `Añade como máximo ${max} a la vez. Los demás se omitieron.`,
+    noCategory: "Sin categoría"
+  },
+  colour: {
+    code: "Código de color",
+    light: "Claro",
+    dark: "Oscuro",
+    names: {
+      violet: "Violeta",
+      blue: "Azul",
+      teal: "Turquesa",
+      green: "Verde",
+      amber: "Ámbar",
+      pink: "Rosa",
+      slate: "Pizarra"
+    }
+  },
+  invitation: {
+    qrCode: "Código QR",
+    scan: "Escanéalo con la cámara del móvil para unirte.",
+    download: "Descargar para imprimir"
+  }
+}

@@ -1,0 +1,93 @@
+/** Texts of the administration area. */
+export const admin = {
+  overview: "概要",
+  overviewHint: "対応待ちの項目と最近の動き",
+  find: "ページを検索",
+  notFound: "該当するページはありません",
+  groups: {
+    moderation: "モデレーション",
+    members: "メンバー",
+    community: "コミュニティ",
+    server: "設定と状態"
+  },
+  hints: {
+    reports: "メンバーやキーワードルールからの通報",
+    appeals: "措置の解除を求めているメンバー",
+    people: "すべてのアカウントと、その通報・措置",
+    log: "だれが何をなぜ行ったか",
+    status: "リクエスト、配信、メモリの現在の状況"
+  },
+  waiting: (count: string) => `${count}件が対応待ち`,
+  nothingWaits: "対応待ちなし",
+  review: "確認する",
+  seeAll: "すべて見る",
+  lastMonth: "過去30日間",
+  jobs: {
+    title: "失敗中のジョブ",
+    fine: "すべて正常",
+    hint: "応答したプロセスのバックグラウンドジョブです。自動的に再試行されます。詳細はサーバーのログにあります。",
+    name: "ジョブ",
+    problem: "問題",
+    overdue: "想定より大幅に時間がかかっています",
+    succeeded: "最後の成功"
+  },
+  columns: {
+    status: "状態",
+    when: "日時",
+    reason: "理由"
+  },
+  panels: {
+    identity: "名前と連絡先",
+    identityHint: "訪問者やアプリに表示されるサーバーの情報です。",
+    reading: "閲覧",
+    readingHint: "だれがどのタイムラインで投稿を見られるかを決めます。",
+    joining: "新しいメンバー",
+    atOnce: "変更はすぐに反映されます。",
+    invitations: "招待とメール",
+    staff: "スタッフ",
+    ssoHint: "OpenID Connectを使い、学校や会社のアカウントでログインできます。"
+  },
+  editor: {
+    preview: "プレビュー",
+    empty: "入力した内容が、メンバーに見える形でここに表示されます。",
+    bold: "太字",
+    italic: "斜体",
+    link: "リンク",
+    list: "リスト",
+    useMarkdown: "Markdownで書式を設定"
+  },
+  announcements: {
+    shown: "表示中",
+    planned: "予約済み",
+    ended: "終了"
+  },
+  emoji: {
+    pictures: "画像",
+    hint: "まとめて追加できます。ファイル名がショートコードになります。",
+    shortcodeOf: (file: string) => `${file}のショートコード`,
+    leaveOut: (file: string) => `${file}を除外`,
+    taken: "このショートコードは使われています。",
+    invalid: "英数字とアンダースコアで2〜64文字にしてください。",
+    tooMany: (max: string) => `一度に追加できるのは${max}個までです。残りは除外しました。`,
+    noCategory: "カテゴリーなし"
+  },
+  colour: {
+    code: "カラーコード",
+    light: "ライト",
+    dark: "ダーク",
+    names: {
+      violet: "紫",
+      blue: "青",
+      teal: "青緑",
+      green: "緑",
+      amber: "琥珀",
+      pink: "ピンク",
+      slate: "グレー"
+    }
+  },
+  invitation: {
+    qrCode: "QRコード",
+    scan: "スマートフォンのカメラで読み取ると参加できます。",
+    download: "印刷用にダウンロード"
+  }
+}

@@ -1,0 +1,93 @@
+/** Texts of the administration area. */
+export const admin = {
+  overview: "概览",
+  overviewHint: "待处理的事项和最近的动态",
+  find: "查找页面",
+  notFound: "没有匹配的页面",
+  groups: {
+    moderation: "审核",
+    members: "成员",
+    community: "社区",
+    server: "设置与状态"
+  },
+  hints: {
+    reports: "成员和关键词规则举报的内容",
+    appeals: "请求解除处罚的成员",
+    people: "所有账号及其举报和处罚",
+    log: "谁做了什么，以及原因",
+    status: "请求、投递和内存的实时情况"
+  },
+  waiting: (count: string) => `${count} 项待处理`,
+  nothingWaits: "无待处理",
+  review: "去处理",
+  seeAll: "查看全部",
+  lastMonth: "最近 30 天",
+  jobs: {
+    title: "失败的任务",
+    fine: "全部正常",
+    hint: "作出响应的进程的后台任务。它们会自动重试，详情见服务器日志。",
+    name: "任务",
+    problem: "问题",
+    overdue: "耗时远超预期",
+    succeeded: "上次成功"
+  },
+  columns: {
+    status: "状态",
+    when: "时间",
+    reason: "原因"
+  },
+  panels: {
+    identity: "名称与联系方式",
+    identityHint: "服务器向访客和应用展示的信息。",
+    reading: "阅读",
+    readingHint: "谁能看到帖子，以及在哪些时间线中。",
+    joining: "新成员",
+    atOnce: "更改会立即生效。",
+    invitations: "邀请与邮箱",
+    staff: "管理团队",
+    ssoHint: "成员可通过 OpenID Connect 用学校或公司的账号登录。"
+  },
+  editor: {
+    preview: "预览",
+    empty: "你写的内容会按成员看到的样子显示在这里。",
+    bold: "粗体",
+    italic: "斜体",
+    link: "链接",
+    list: "列表",
+    useMarkdown: "使用 Markdown 排版"
+  },
+  announcements: {
+    shown: "显示中",
+    planned: "已排期",
+    ended: "已结束"
+  },
+  emoji: {
+    pictures: "图片",
+    hint: "可一次添加多个，每个都以文件名命名。",
+    shortcodeOf: (file: string) => `${file} 的短代码`,
+    leaveOut: (file: string) => `不添加 ${file}`,
+    taken: "此短代码已被其他表情使用。",
+    invalid: "请使用 2 到 64 个英文字母、数字或下划线。",
+    tooMany: (max: string) => `一次最多添加 ${max} 个，其余的未添加。`,
+    noCategory: "未分类"
+  },
+  colour: {
+    code: "颜色代码",
+    light: "浅色",
+    dark: "深色",
+    names: {
+      violet: "紫色",
+      blue: "蓝色",
+      teal: "青色",
+      green: "绿色",
+      amber: "琥珀色",
+      pink: "粉色",
+      slate: "灰色"
+    }
+  },
+  invitation: {
+    qrCode: "二维码",
+    scan: "用手机相机扫描即可加入。",
+    download: "下载以便打印"
+  }
+}
