@@ -8,6 +8,8 @@
 import { Bus } from "@rookery/bus/Bus"
 import { Clock, Context, Duration, Effect, Equal, FiberHandle, Latch, Layer, Option, Schedule, Stream } from "effect"
 import { type ClusterError, RunnerStorage, type ShardId, ShardingConfig } from "effect/cluster"
+import * as PatientClock from "./PatientClock.ts"
+import * as ReadOnlyShards from "./ReadOnlyShards.ts"
 import { needsFixedWeights, ownEntry, takesShards } from "./RunnerWeights.ts"
 import * as ShardingClock from "./ShardingClock.ts"
 
@@ -118,7 +120,7 @@ export const layer = (millis: number | undefined) =>
       yield* goTo(STEPS)
     })
 
-    // After a long pause, a runner refuses reads for two refreshes of its locks (`PauseGuard.ts`). Until then, the
+    // After a long pause, a runner refuses reads for up to two refreshes of its locks (`PauseGuard.ts`). Until then, the
     // others keep its shards.
     const rejoin = Effect.gen(function*() {
       if ((yield* others).some(takesShards)) yield* Effect.sleep(2 * Duration.toMillis(config.shardLockRefreshInterval))
@@ -160,7 +162,11 @@ export const layer = (millis: number | undefined) =>
       setRunnerHealth: (address, healthy) =>
         Effect.tap(storage.setRunnerHealth(address, healthy), Equal.equals(address, self) ? Effect.void : announce)
     })
-    const clock = ShardingClock.make(yield* Clock.Clock, {
+    const limits = ReadOnlyShards.limitsOf({
+      lockRefreshMillis: Duration.toMillis(config.shardLockRefreshInterval),
+      lockExpirationMillis: Duration.toMillis(config.shardLockExpiration)
+    })
+    const clock = ShardingClock.make(PatientClock.make(yield* Clock.Clock, [limits.cluster, limits.own]), {
       membersInterval: config.refreshAssignmentsInterval,
       membersChanged,
       lockRetryMillis

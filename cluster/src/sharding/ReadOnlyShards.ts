@@ -13,6 +13,13 @@ type Refresh = RunnerStorage.RunnerStorage["Service"]["refresh"]
 
 /** Share of the cluster's own time limit for a refresh that we use. We must answer before it ends. */
 const timeShare = 0.95
+
+/** The time limits of a refresh in milliseconds. The cluster computes its own in the same way, but does not export it. */
+export const limitsOf = (knobs: Pick<Knobs, "lockExpirationMillis" | "lockRefreshMillis">) => {
+  const cluster = Math.min(knobs.lockRefreshMillis, knobs.lockExpirationMillis / 3)
+  return { cluster, own: cluster * timeShare }
+}
+
 const retries = Schedule.spaced("100 millis")
 
 /**
@@ -41,10 +48,17 @@ export const keepInOutage = (refresh: Refresh, millisMax: number): Refresh => (a
       state.locksLostAt = undefined
       return []
     })
+    const confirm = Effect.suspend(() => {
+      const began = performance.now()
+      return Effect.map(refresh(address, shards), (held) => {
+        if (held.length === shards.length) state.locksConfirmedAt = began
+        return held
+      })
+    })
     const attempt = state.locksLostAt === undefined
       // A short restart of Postgres costs no shards: this runner's heartbeat is valid for longer than these retries
       // take.
-      ? Effect.retry(refresh(address, shards), retries)
+      ? Effect.retry(confirm, retries)
       : Effect.andThen(Effect.retry(probe, retries), giveUp)
     return Effect.timeoutOrElse(attempt, { duration: millisMax * timeShare, orElse: () => keep })
   })
@@ -54,7 +68,6 @@ export const layer = (knobs: Knobs): Layer.Layer<RunnerStorage.RunnerStorage, ne
     RunnerStorage.RunnerStorage,
     Effect.map(RunnerStorage.RunnerStorage, (storage) => ({
       ...storage,
-      // The cluster computes its limit in the same way, but does not export it.
-      refresh: keepInOutage(storage.refresh, Math.min(knobs.lockRefreshMillis, knobs.lockExpirationMillis / 3))
+      refresh: keepInOutage(storage.refresh, limitsOf(knobs).cluster)
     }))
   )

@@ -2,10 +2,10 @@
  * Detects that this process was paused (SIGSTOP, or a machine that swaps) for so long that its shard locks may be lost.
  *
  * Postgres advisory locks give no fencing token. After a long pause, another runner may own our shards. So reads are
- * refused until the locks are confirmed or lost. While Postgres is away the locks are lost too, but then the runner may
+ * refused until a refresh has confirmed the locks, or the cluster has had time to take lost shards away. While Postgres is away the locks are lost too, but then the runner may
  * still read.
  */
-import type { ShardAccess } from "@rookery/observe/ClusterHealth"
+import { type ShardAccess, state } from "@rookery/observe/ClusterHealth"
 import { Effect, type Scope } from "effect"
 
 export interface PauseGuard {
@@ -30,12 +30,15 @@ export const make = (options: {
   Effect.gen(function*() {
     let lastBeat = options.now()
     let untrustedUntil = 0
+    /** A refresh that began after this time began after the last pause. */
+    let pauseNoticeableAt = 0
     let access: ShardAccess = "all"
 
     const beat = () => {
       const now = options.now()
       if (now - lastBeat > options.pauseMaxMillis) {
         untrustedUntil = now + options.confirmMillis
+        pauseNoticeableAt = lastBeat + options.pauseMaxMillis
         options.onPause()
       }
       lastBeat = now
@@ -51,7 +54,7 @@ export const make = (options: {
 
     const mayRead = () => {
       beat()
-      return lastBeat >= untrustedUntil && access !== "none"
+      return (lastBeat >= untrustedUntil || state.locksConfirmedAt > pauseNoticeableAt) && access !== "none"
     }
     return { mayRead, trusted: () => mayRead() && access === "all" }
   })

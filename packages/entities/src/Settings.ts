@@ -35,7 +35,7 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
   /** How often a runner checks for bulk imports. After one, it drops its caches. */
   readonly importsIntervalMillis: number
   /**
-   * After a pause longer than this, a runner drops its caches and refuses reads for `confirmMillis`. Must be below the
+   * After a pause longer than this, a runner drops its caches and refuses reads for up to `confirmMillis`. Must be below the
    * expiration of shard locks.
    */
   readonly pauseMaxMillis: number

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { ShardAccess } from "@rookery/observe/ClusterHealth"
+import { type ShardAccess, state } from "@rookery/observe/ClusterHealth"
 import { Effect } from "effect"
 import * as PauseGuard from "../src/PauseGuard.ts"
 
@@ -8,6 +8,7 @@ describe("PauseGuard", () => {
     Effect.gen(function*() {
       let now = 1_000
       let pauses = 0
+      state.locksConfirmedAt = -Infinity
       const guard = yield* PauseGuard.make({
         pauseMaxMillis: 500,
         confirmMillis: 2_000,
@@ -28,6 +29,13 @@ describe("PauseGuard", () => {
       now += 101
       assert.isTrue(guard.trusted())
       assert.strictEqual(pauses, 1)
+
+      yield* Effect.addFinalizer(() => Effect.sync(() => void (state.locksConfirmedAt = -Infinity)))
+      state.locksConfirmedAt = now + 100
+      now += 900
+      assert.isFalse(guard.trusted(), "a refresh from before the pause proves nothing")
+      state.locksConfirmedAt = now
+      assert.isTrue(guard.trusted())
     }))
 
   it.effect("allows only reads while Postgres is away, and nothing once it is back", () =>

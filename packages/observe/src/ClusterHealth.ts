@@ -10,11 +10,13 @@ interface State {
    * `performance.now()`.
    */
   locksLostAt: number | undefined
+  /** When the last refresh began that found all locks of this runner, by `performance.now()`. */
+  locksConfirmedAt: number
   /** Runners at which the messages of this front wait too long (`RunnerBreaker` in `cluster`). */
   overloadedRunners: number
 }
 
-export const state: State = { locksLostAt: undefined, overloadedRunners: 0 }
+export const state: State = { locksLostAt: undefined, locksConfirmedAt: -Infinity, overloadedRunners: 0 }
 
 /** What a runner may do with its shards. */
 export type ShardAccess = "all" | "read" | "none"

@@ -111,6 +111,8 @@ export const layer = (settings: Settings): PoolLayer =>
 
 /** A statement that waits this long at the closed gate has the reason. It is below the limit of a health check. */
 const heldMillisMax = 1_500
+/** A probe that has waited this long for the pool also tries a session of its own. */
+const overdueMillis = 750
 
 export interface WatchedPool {
   readonly sql: PgClient.PgClient
@@ -126,10 +128,13 @@ export const makeWatched = (settings: Settings): Outcome<WatchedPool> =>
     yield* PrimaryWatch.start(primary)
     const held = Effect.suspend(() =>
       primary.gate.isOpen()
-        ? Effect.never
+        ? Effect.void
         : Effect.fail(Session.connectionError(`${Durability.unconfirmed}, or the primary does not answer`))
     )
-    return { sql, probe: Effect.raceFirst(sql`SELECT 1`, Effect.delay(held, heldMillisMax)) }
+    // All connections may wait for a lock, as during a migration. That is no outage, and a new session shows it.
+    const opens = Effect.catch(Effect.scoped(primary.open), () => Effect.never)
+    const beside = Effect.all([Effect.delay(held, heldMillisMax), Effect.delay(opens, overdueMillis)], { concurrency: 2 })
+    return { sql, probe: Effect.raceFirst(sql`SELECT 1`, beside) }
   })
 
 /** A pool for reads, on any server that the URL allows. With `hasLimits: false`, statements may take any time. */
