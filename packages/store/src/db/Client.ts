@@ -133,7 +133,9 @@ export const makeWatched = (settings: Settings): Outcome<WatchedPool> =>
     )
     // All connections may wait for a lock, as during a migration. That is no outage, and a new session shows it.
     const opens = Effect.catch(Effect.scoped(primary.open), () => Effect.never)
-    const beside = Effect.all([Effect.delay(held, heldMillisMax), Effect.delay(opens, overdueMillis)], { concurrency: 2 })
+    const beside = Effect.all([Effect.delay(held, heldMillisMax), Effect.delay(opens, overdueMillis)], {
+      concurrency: 2
+    })
     return { sql, probe: Effect.raceFirst(sql`SELECT 1`, beside) }
   })
 
