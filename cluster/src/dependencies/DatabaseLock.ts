@@ -3,6 +3,7 @@
  * owner of every timeline. A single process holds an exclusive lock. Members of a cluster share it.
  */
 import * as Jobs from "@rookery/observe/Jobs"
+import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
 import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Data, Deferred, Effect, Layer, Schedule } from "effect"
@@ -15,7 +16,8 @@ export class DatabaseInUse extends Data.TaggedError("DatabaseInUse")<{ readonly 
 export const LOCK = 7_215_030_002n
 /** The session also holds a shared lock with this number and the id of its process's encryption key, if it has one. */
 const KEY_LOCKS = 72_150_300
-const LOOK_INTERVAL = "1 second"
+/** A closed connection is noticed at once. */
+const LOOK_INTERVAL = "5 seconds"
 /** The pool closes the connections to a lost primary much sooner. This is for one that alone falls silent. */
 const ANSWER_LIMIT = "10 seconds"
 /** After a failover, running servers have their lock again within this time. */
@@ -86,7 +88,9 @@ export const layer = (
       }
       earlier = { session, generation }
       yield* Deferred.succeed(first, undefined)
-      yield* Effect.repeat(Effect.tap(run("SELECT 1"), Jobs.progress), Schedule.spaced(LOOK_INTERVAL))
+      const look = Effect.tap(run("SELECT 1"), Jobs.progress)
+      const ended = sessionOf(connection)?.ended ?? Effect.never
+      yield* Effect.raceFirst(Effect.repeat(look, Schedule.spaced(LOOK_INTERVAL)), Effect.andThen(ended, look))
     }))
     const keep = hold.pipe(
       // Postgres may notice only after a moment that a killed predecessor is gone. Until then its lock remains.

@@ -25,6 +25,8 @@ export interface Watched<R, E = unknown> {
   readonly breaker?: Breaker
   /** For a server that the process can work without: it is slow if probes take longer than this, in milliseconds. */
   readonly slowMillis?: number
+  /** Any answered call shows that it is up, so it is probed only when there are none. */
+  readonly trustsCalls?: boolean
   /** Milliseconds between probes while the server is up, and the time limit of one. */
   readonly lookMillis?: number
   readonly probeMillis?: number
@@ -41,6 +43,8 @@ const slowProbesMin = 2
  * late.
  */
 const idleShareMin = 0.1
+/** How much later than a probe a regular call may come, and still take its place. */
+const callSlackMillis = 200
 const firstReminderMillis = 10_000
 
 const seconds = (millis: number): number => Math.round(millis / 1_000)
@@ -131,9 +135,18 @@ export const layer = <R>(watched: Watched<R>): Layer.Layer<never, never, R> => {
         state.goneSince = undefined
       })
     )
+    const look = makeLook(watched)
     yield* Jobs.start(
       { name: `dependency:${name}`, everyMillis, isDelayed: true, due: state.due },
-      Effect.map(makeLook(watched), () => state.goneSince === undefined ? undefined : Jobs.after(lookMillisDefault))
+      Effect.suspend(() => {
+        const millisLeft = state.answeredAt + everyMillis + callSlackMillis - performance.now()
+        const hasDoubt = state.goneSince !== undefined || state.checkRequested
+        if (watched.trustsCalls === true && !hasDoubt && millisLeft > 0) {
+          dependencyUp.at(watched.part).value = 1
+          return Effect.succeed(Jobs.after(millisLeft))
+        }
+        return Effect.map(look, () => state.goneSince === undefined ? undefined : Jobs.after(lookMillisDefault))
+      })
     )
   }))
 }

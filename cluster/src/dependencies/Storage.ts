@@ -75,6 +75,7 @@ export const layerPostgres = (options: Options) => {
       part: "postgres",
       url: options.postgresUrl,
       probe,
+      trustsCalls: true,
       breaker: Outages.breakers.Postgres,
       meanwhile: "writes, and reads that are not in memory, get status 503"
     })

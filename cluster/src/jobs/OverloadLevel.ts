@@ -4,6 +4,7 @@
  */
 import { isLevel, type Level } from "@rookery/front/admission/Levels"
 import * as Jobs from "@rookery/observe/Jobs"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 
@@ -24,10 +25,10 @@ export const write = (level: Level) =>
       sql`INSERT INTO cluster_settings (name, value) VALUES (${name}, ${level}) ON CONFLICT (name) DO UPDATE SET value = excluded.value`
   )
 
-/** Emits the level every two seconds. Emits nothing while Postgres is away, so that fronts keep the last one. */
+/** Emits the level within two seconds of a change. Emits nothing while Postgres is away, so that fronts keep the last one. */
 export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.callback((levels) =>
   Jobs.run(
-    { name: "overload-level", everyMillis: lookMillis, isQuiet: true },
+    { name: "overload-level", everyMillis: lookMillis, sign: WorkSigns.clusterSetting(name), isQuiet: true },
     Effect.flatMap(read, (level) => Queue.offer(levels, level))
   ), { bufferSize: 1, strategy: "sliding" })
 

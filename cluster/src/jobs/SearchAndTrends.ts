@@ -6,6 +6,7 @@ import * as Jobs from "@rookery/observe/Jobs"
 import * as Metrics from "@rookery/observe/Metrics"
 import { SearchStore } from "@rookery/store/search/SearchStore"
 import { TrendStore } from "@rookery/store/trends/TrendStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Clock, Effect, Layer } from "effect"
 
 /** Times in milliseconds. */
@@ -46,6 +47,7 @@ export const layer = (options: Options): Layer.Layer<never, never, SearchStore |
       {
         name: "search-index",
         everyMillis: options.searchIndexMillis,
+        sign: WorkSigns.unindexedPosts,
         failure: "Indexing posts for search failed; trying again later"
       },
       catchUp

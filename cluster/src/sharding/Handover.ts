@@ -18,11 +18,14 @@ export class Handover extends Context.Service<Handover, {
   readonly join: Effect.Effect<void, ClusterError.PersistenceError>
   /** Gives all shards to the other runners while this one still works. The last runner keeps them. */
   readonly leave: Effect.Effect<void>
+  /** The members and their health, if sharding has just read them. */
+  readonly recentMembers: () => Members | undefined
   /** The clock that sharding must use. */
   readonly clock: Clock.Clock
 }>()("rookery/cluster/Handover") {}
 
 type Storage = RunnerStorage.RunnerStorage["Service"]
+type Members = Effect.Success<Storage["getRunners"]>
 
 const SUBJECT = "members"
 /** The pause between attempts to lock shards grows by `step` milliseconds with each attempt that gets none. */
@@ -152,9 +155,18 @@ export const layer = (millis: number | undefined) =>
       )
     )
 
+    let lastRead: { readonly members: Members; readonly at: number } | undefined
+    const recentMillis = 2 * Duration.toMillis(config.refreshAssignmentsInterval)
+    const recentMembers = () =>
+      lastRead && performance.now() - lastRead.at < recentMillis ? lastRead.members : undefined
+
     const wrapped = RunnerStorage.RunnerStorage.of({
       ...storage,
       ...operations,
+      getRunners: Effect.map(storage.getRunners, (members) => {
+        lastRead = { members, at: performance.now() }
+        return members
+      }),
       register: () => Effect.andThen(standByAfterPause, register),
       refresh: (address, shards) => Effect.andThen(standByAfterPause, storage.refresh(address, shards)),
       // Without healthy members, Effect marks itself healthy after each read. An announcement would start the next read
@@ -171,7 +183,9 @@ export const layer = (millis: number | undefined) =>
       membersChanged,
       lockRetryMillis
     })
-    return Context.make(RunnerStorage.RunnerStorage, wrapped).pipe(Context.add(Handover, { join, leave, clock }))
+    return Context.make(RunnerStorage.RunnerStorage, wrapped).pipe(
+      Context.add(Handover, { join, leave, recentMembers, clock })
+    )
   }))
 
 /** Provide this to sharding. */

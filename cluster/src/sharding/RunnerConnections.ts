@@ -10,6 +10,7 @@ import { Effect, Equal, Layer } from "effect"
 import { type RunnerAddress, Runners, RunnerStorage } from "effect/cluster"
 import { RpcClient, RpcSerialization } from "effect/rpc"
 import { Socket } from "effect/socket"
+import * as RunnerProbe from "./RunnerProbe.ts"
 
 const OPEN_LIMIT_MS = 1000
 /** A client closes an idle connection after this time. Runners ping much more often. */
@@ -40,6 +41,10 @@ const makeProtocol = (connections: Connections) =>
         })
         return yield* RpcClient.makeProtocolSocket().pipe(
           Effect.provideService(Socket.Socket, socket),
+          Effect.provideService(RpcClient.ConnectionHooks, {
+            onConnect: Effect.void,
+            onDisconnect: RunnerProbe.suspect
+          }),
           Effect.provideService(RpcSerialization.RpcSerialization, serialization)
         )
       }, Effect.orDie)

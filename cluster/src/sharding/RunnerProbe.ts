@@ -6,21 +6,34 @@
  */
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
-import { Effect, Layer, Schedule } from "effect"
+import { Effect, Latch, Layer, Option, Schedule } from "effect"
 import { type RunnerAddress, RunnerHealth, RunnerStorage } from "effect/cluster"
 import { connect } from "node:net"
+import { Handover } from "./Handover.ts"
 import { takesShards } from "./RunnerWeights.ts"
 
 /** Time limit for a connection to a host that does not answer, and the number of attempts. */
 const CONNECT_LIMIT_MS = 1000
 const ATTEMPTS = 3
 const BETWEEN_ATTEMPTS = "100 millis"
+/** Pauses between two looks: usually, and for as long after a suspicion. */
+const REST_MS = 5000
 const WATCH_INTERVAL_MS = 400
 /**
  * Number of neighbours that each runner watches. It is constant, so the work does not grow with the square of the
  * runners.
  */
 const WATCHED_MAX = 3
+
+const due = Latch.makeUnsafe()
+let suspectedAt = Number.NEGATIVE_INFINITY
+export const isSuspicious = (): boolean => performance.now() - suspectedAt < REST_MS
+
+/** Makes this runner look at once. Run it when a connection to a runner breaks, or a ping is late. */
+export const suspect: Effect.Effect<void> = Effect.sync(() => {
+  if (!isSuspicious()) due.openUnsafe()
+  suspectedAt = performance.now()
+})
 
 const connects = (address: RunnerAddress.RunnerAddress): Effect.Effect<void, Error> =>
   Effect.callback((resume) => {
@@ -66,15 +79,17 @@ export const layerWatch = (self: RunnerAddress.RunnerAddress): Layer.Layer<never
         }
       )
       yield* Effect.forEach(gone, report, { discard: true })
+      return isSuspicious() ? undefined : Jobs.after(REST_MS)
     })
     // Without the database, leases decide.
     const failure = "Checking the runners failed"
-    yield* Jobs.start({ name: "ended-runners", everyMillis: WATCH_INTERVAL_MS, isQuiet: true, failure }, look)
+    yield* Jobs.start({ name: "ended-runners", everyMillis: WATCH_INTERVAL_MS, due, isQuiet: true, failure }, look)
   }))
 
 /** Returns the runners that `self` watches. None if it counts as gone itself: then its own network may be at fault. */
 export const neighboursOf = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddress) {
-  const members = yield* (yield* RunnerStorage.RunnerStorage).getRunners
+  const known = Option.getOrUndefined(yield* Effect.serviceOption(Handover))?.recentMembers()
+  const members = known ?? (yield* (yield* RunnerStorage.RunnerStorage).getRunners)
   const healthy = members.flatMap(([member, isHealthy]) => isHealthy ? [member] : [])
   if (!healthy.some(({ address }) => nameOf(address) === nameOf(self))) return []
   return neighbours(self, healthy.filter(takesShards).map(({ address }) => address))

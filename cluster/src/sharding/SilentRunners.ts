@@ -1,6 +1,8 @@
 /**
  * Logs runners that hang. Their ports still accept connections, so only a message shows it. Their shards stay until
  * their locks expire, since a short pause costs less than loading all their timelines elsewhere.
+ *
+ * The pings also keep a connection open, whose end tells `RunnerProbe` of a crash.
  */
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
@@ -8,11 +10,11 @@ import { Effect, FiberMap } from "effect"
 import { type RunnerAddress, Runners } from "effect/cluster"
 import * as RunnerProbe from "./RunnerProbe.ts"
 
-const PING_INTERVAL_MS = 300
+const PING_INTERVAL_MS = 500
 const LIST_INTERVAL_MS = 1000
 
 /** Waits 1.2 s in several steps. If this process itself was paused, it reads the answer before the last step. */
-const patience = Effect.repeat(Effect.sleep(200), { times: 5 })
+const patience = Effect.repeat(Effect.delay(RunnerProbe.suspect, 200), { times: 5 })
 
 const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.RunnerAddress) => {
   let silentSince: number | undefined
@@ -39,15 +41,17 @@ const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.Ru
 }
 
 /**
- * Watches the next few runners after `self` until the scope closes. Fronts do it too, since a cluster may have only one
- * runner.
+ * Watches the next runner after `self` until the scope closes, and the next few while there is reason to: a runner that
+ * hangs watches nobody. Fronts do it too, since a cluster may have only one runner.
  */
 export const watch = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddress) {
   const runners = yield* Runners.Runners
   const watched = yield* FiberMap.make<string>()
   const update = Effect.gen(function*() {
     const wanted = new Map(
-      (yield* RunnerProbe.neighboursOf(self)).map((address) => [RunnerProbe.nameOf(address), address])
+      (yield* RunnerProbe.neighboursOf(self)).slice(0, RunnerProbe.isSuspicious() ? undefined : 1).map((
+        address
+      ) => [RunnerProbe.nameOf(address), address])
     )
     for (const [name] of [...watched]) if (!wanted.has(name)) yield* FiberMap.remove(watched, name)
     for (const [name, address] of wanted) {

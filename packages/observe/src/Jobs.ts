@@ -9,6 +9,7 @@ import * as Logs from "./Logs.ts"
 import * as Metrics from "./Metrics.ts"
 import * as Outages from "./Outages.ts"
 import { reasonOf } from "./ReasonOf.ts"
+import * as WorkCheck from "./WorkCheck.ts"
 
 export interface Job {
   /** In kebab-case. Several jobs of one kind add what they work on after a colon: `gossip-apply:eu`. */
@@ -21,6 +22,11 @@ export interface Job {
   readonly hasJitter?: boolean
   /** Open it to end the pause. If that happens during a round, another one follows. */
   readonly due?: Latch.Latch
+  /**
+   * Leaves out rounds while the database shows no work. A round that fails or returns a `Pause` is followed by another
+   * in any case. It has no effect on a job that runs more often than the check.
+   */
+  readonly sign?: WorkCheck.Sign
   /** A pause after a failure that `due` does not end. `backoff` is 200, 400 … ms, at most 5 s. */
   readonly retryMillis?: number | "backoff"
   /** The message that a failure is logged with. */
@@ -100,10 +106,27 @@ const failed = (job: Job, state: JobStates.State, cause: Cause.Cause<unknown>): 
 
 const jittered = (millis: number): number => millis * (0.8 + 0.4 * Math.random())
 
+/** A job with a sign runs about this often without it, for work that the sign does not show. */
+const safetyMillis = 120_000
+
+/** Ends like a pause of `everyMillis` if there is work, and otherwise when a check finds some. */
+const awaitSign = (watcher: WorkCheck.Watcher, state: JobStates.State): Effect.Effect<unknown> => {
+  const { due, everyMillis } = state
+  const wait = Effect.suspend(() => {
+    watcher.isWaiting = state.isIdle = true
+    return Effect.map(Effect.timeoutOption(due.await, jittered(safetyMillis)), () => void (watcher.isWaiting = false))
+  })
+  state.dueAt = Infinity
+  if (everyMillis === WorkCheck.everyMillis) return wait
+  // Until the check that is nearest to the end of the usual pause.
+  return Effect.andThen(Effect.timeoutOption(due.await, everyMillis - WorkCheck.everyMillis / 2), wait)
+}
+
 /** Runs the job in this fiber, until it is interrupted. */
 export const run = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>): Effect.Effect<never, never, R> =>
   Effect.gen(function*() {
-    const { due = Latch.makeUnsafe(), everyMillis, name, retryMillis } = job
+    const { due = Latch.makeUnsafe(), everyMillis, name, retryMillis, sign } = job
+    const watcher = sign && everyMillis >= WorkCheck.everyMillis ? yield* WorkCheck.watch(sign, due) : undefined
     const state = JobStates.make(name, everyMillis, due, yield* Clock.Clock)
 
     const pause = (wanted: number): Effect.Effect<unknown> => {
@@ -113,6 +136,7 @@ export const run = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>): Effect
       state.isIdle = millis === Infinity
       return state.isIdle ? due.await : Effect.timeoutOption(due.await, millis)
     }
+    const usualPause = () => watcher === undefined ? pause(everyMillis) : awaitSign(watcher, state)
     const pauseAfterFailure = (): Effect.Effect<unknown> =>
       retryMillis === undefined ? pause(everyMillis) : Effect.sleep(
         retryMillis === "backoff" ? jittered(Math.min(5_000, 100 * 2 ** state.failures)) : retryMillis
@@ -126,12 +150,12 @@ export const run = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>): Effect
       return wrapped
     }).pipe(Effect.matchCauseEffect({
       onSuccess: (next) =>
-        Effect.flatMap(succeeded(state), () => pause(next instanceof Pause ? next.millis : everyMillis)),
+        Effect.flatMap(succeeded(state), () => next instanceof Pause ? pause(next.millis) : usualPause()),
       onFailure: (cause) => Effect.flatMap(failed(job, state, cause), pauseAfterFailure)
     }))
     const rounds = Effect.andThen(job.isDelayed === true ? pause(everyMillis) : Effect.void, Effect.forever(once))
     return yield* JobStates.during(state, Effect.provideService(rounds, Current, state))
-  })
+  }).pipe(Effect.scoped)
 
 /** Runs the job in the background, until the scope closes. */
 export const start = <E, R>(

@@ -4,6 +4,7 @@ import { TestClock } from "effect/testing"
 import * as Jobs from "../src/Jobs.ts"
 import * as Prometheus from "../src/Prometheus.ts"
 import * as QueueWorker from "../src/QueueWorker.ts"
+import * as WorkCheck from "../src/WorkCheck.ts"
 
 /** Runs a test with the lines that it logs, from the level Info on. */
 const logged = (test) => () => {
@@ -33,6 +34,63 @@ const timesOf = Effect.fnUntraced(function*(job, round: (count: number) => Effec
 
 const broken = Effect.sync(() => {
   throw new Error("broken")
+})
+
+describe("a job with a sign", () => {
+  /** Starts a check whose signs have the given values. Set `values.fault` to replace its query. */
+  const checked = (test) => () =>
+    Effect.gen(function*() {
+      const [watchers, values] = [new Set<WorkCheck.Watcher>(), Object.create(null)]
+      const read = (names) => values.fault ?? Effect.succeed(names.map((name) => values[name] ?? null))
+      const job = { name: "check", everyMillis: 1_000, isDelayed: true, isQuiet: true }
+      yield* Jobs.start(job, WorkCheck.round(watchers, read))
+      yield* pass(500)
+      yield* Effect.provideService(Effect.gen(() => test(values)), WorkCheck.Watchers, watchers)
+    })
+  const seconds = (count) => Effect.repeat(pass(500), { times: 2 * count - 1 })
+
+  it.effect(
+    "runs only while there is work, no more often than its interval, and rarely without",
+    checked(function*(values) {
+      const times = yield* timesOf({ name: "signed", everyMillis: 3_000, sign: { sql: "work" } }, () => Effect.void)
+      const fast = yield* timesOf({ name: "fast", everyMillis: 500, sign: { sql: "none" } }, () => Effect.void)
+      yield* seconds(10)
+      assert.isAtLeast(fast.length, 20)
+      values.work = "true"
+      yield* seconds(7)
+      values.work = "false"
+      yield* seconds(10)
+      assert.strictEqual(yield* metric("overdue_seconds", "signed"), 0)
+      assert.deepStrictEqual(times, [500, 11_000, 14_000, 17_000])
+      yield* pass(140_000)
+      assert.strictEqual(times.length, 5)
+    })
+  )
+
+  it.effect(
+    "runs once for each version, also for one that came during a round, and again after a failure",
+    checked(function*(values) {
+      const rounds = { 3: Effect.delay(Effect.sync(() => void (values.version = "c")), 200), 4: Effect.fail("away") }
+      const job = { name: "versioned", everyMillis: 1_000, isQuiet: true, sign: { sql: "version", isVersion: true } }
+      const times = yield* timesOf(job, (count) => rounds[count] ?? Effect.void)
+      yield* seconds(5)
+      values.version = "b"
+      yield* seconds(10)
+      assert.deepStrictEqual(times, [500, 1_000, 6_000, 7_000, 8_000])
+    })
+  )
+
+  it.effect(
+    "runs as without it while the check fails or hangs",
+    checked(function*(values) {
+      const times = yield* timesOf({ name: "alone", everyMillis: 1_000, sign: { sql: "work" } }, () => Effect.void)
+      values.fault = Effect.fail("away")
+      yield* seconds(2)
+      values.fault = Effect.never
+      yield* seconds(3)
+      assert.deepStrictEqual(times, [500, 1_000, 2_000, 4_000, 5_000])
+    })
+  )
 })
 
 describe("a job", () => {

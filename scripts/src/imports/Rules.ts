@@ -60,7 +60,8 @@ const OTHER_PORTS = new Set([
   "RateLimits",
   "SharedResults",
   "ShownTo",
-  "StoreError"
+  "StoreError",
+  "WorkSigns"
 ])
 
 /**

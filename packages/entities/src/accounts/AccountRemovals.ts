@@ -5,6 +5,7 @@
 import { Bus } from "@rookery/bus/Bus"
 import * as Jobs from "@rookery/observe/Jobs"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 
@@ -23,6 +24,7 @@ export const start = Effect.gen(function*() {
   yield* Jobs.singleton({
     name: "account-removals",
     everyMillis: intervalMillis,
+    sign: WorkSigns.accountRemovals,
     failure: "deleting an account failed; trying again"
   }, round)
 })

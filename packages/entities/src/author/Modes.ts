@@ -2,6 +2,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import type { ModeRow } from "@rookery/store/author/AuthorStore"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
@@ -66,6 +67,8 @@ const readAgain = (runner: Needs) =>
     const rows = yield* (yield* AuthorStore).notInPushMode
     yield* apply(runner, rows)
     yield* stopPullingUnlisted(runner, new Set(rows.map((row) => row.authorNo)))
+    const hasUnlisted = runner.pulled.byNo.size > rows.length
+    return hasUnlisted ? Jobs.after(runner.settings.modesIntervalMillis) : undefined
   })
 
 /** Reads the modes before the runner serves anything, and again every `modesIntervalMillis`. */
@@ -74,7 +77,7 @@ export const keepFresh = (runner: Needs) =>
     yield* readAgain(runner)
     const failure = "the authors' modes could not be read"
     yield* Jobs.start(
-      { name: "author-modes", everyMillis: runner.settings.modesIntervalMillis, failure },
+      { name: "author-modes", everyMillis: runner.settings.modesIntervalMillis, sign: WorkSigns.authorModes, failure },
       readAgain(runner)
     )
   })

@@ -5,6 +5,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import type { PostDelivery } from "../author/PostDelivery.ts"
 import type { PostInvalidations } from "../Invalidations.ts"
@@ -43,19 +44,22 @@ export const watch = (runner: Needs) =>
     const { importVersion } = yield* AuthorStore
     let handled = yield* importVersion
     let latest = handled
+    const everyMillis = runner.settings.importsIntervalMillis
     let handledAt = runner.now()
 
     const check = Effect.gen(function*() {
       const version = yield* importVersion
       const isSettled = version === latest
       latest = version
-      if (version === handled || !(isSettled || runner.now() - handledAt >= ongoingMillis)) return
+      if (version === handled) return undefined
+      if (!isSettled && runner.now() - handledAt < ongoingMillis) return Jobs.after(everyMillis)
       handled = version
       handledAt = runner.now()
       forgetAll(runner)
       yield* runner.imported
       yield* Effect.logInfo(Logs.names.importSeen)
+      return undefined
     })
     const failure = "could not check for bulk imports"
-    yield* Jobs.start({ name: "bulk-imports", everyMillis: runner.settings.importsIntervalMillis, failure }, check)
+    yield* Jobs.start({ name: "bulk-imports", everyMillis, sign: WorkSigns.imports, failure }, check)
   })

@@ -5,6 +5,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import { type PostRemoval, SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 
@@ -26,5 +27,5 @@ export const start = (runner: Runtime) =>
       yield* Effect.forEach(yield* sanctions.postRemovals(batchMax), removePost, { discard: true })
     })
     const failure = "carrying out decisions of the staff failed; trying again"
-    yield* Jobs.singleton({ name: "sanctions", everyMillis: intervalMillis, failure }, round)
+    yield* Jobs.singleton({ name: "sanctions", everyMillis: intervalMillis, sign: WorkSigns.sanctions, failure }, round)
   })

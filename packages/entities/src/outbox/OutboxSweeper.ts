@@ -10,6 +10,7 @@ import * as Jobs from "@rookery/observe/Jobs"
 import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/Metrics"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
@@ -108,6 +109,7 @@ const makeTakeover = (runner: Needs, sharding: Sharding.Sharding["Service"]) => 
     if (pending.length === 0) return
     yield* (yield* OutboxStore).releaseClaims(pending)
     pending = []
+    wake(runner)
   })
 }
 
@@ -123,10 +125,13 @@ const keepClaims = (runner: Needs) =>
     }
   })
 
+const measureMillis = 5_000
+
 const measure = Effect.gen(function*() {
   const backlog = yield* (yield* OutboxStore).backlog
   outboxRows.value = backlog.rows
   outboxOldestSeconds.value = backlog.oldestMillis / 1_000
+  return backlog.rows > 0 ? Jobs.after(measureMillis) : undefined
 })
 
 /** Starts a sweep now. Call it after writing outbox rows that no runner processes yet. */
@@ -143,11 +148,21 @@ export const start = (runner: Needs) =>
       {
         name: "outbox-sweep",
         everyMillis: sweepMillis,
+        sign: WorkSigns.dueIn("outbox", "claimed_until"),
         isDelayed: true,
         due: runner.outboxDue,
         failure: "the outbox sweep failed; retrying"
       },
-      Effect.andThen(takeOver, sweep)
+      sweep
+    )
+    yield* Jobs.start(
+      {
+        name: "outbox-takeover",
+        everyMillis: sweepMillis,
+        isDelayed: true,
+        failure: "taking over outbox rows failed; retrying"
+      },
+      takeOver
     )
     yield* Jobs.start(
       {
@@ -158,7 +173,12 @@ export const start = (runner: Needs) =>
       keepClaims(runner)
     )
     yield* Jobs.start(
-      { name: "outbox-backlog", everyMillis: 5_000, failure: "measuring the outbox failed; retrying" },
+      {
+        name: "outbox-backlog",
+        everyMillis: measureMillis,
+        sign: WorkSigns.outboxRows,
+        failure: "measuring the outbox failed; retrying"
+      },
       measure
     )
   })

@@ -4,6 +4,7 @@
  */
 import * as Jobs from "@rookery/observe/Jobs"
 import { PollStore } from "@rookery/store/polls/PollStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 
@@ -15,7 +16,7 @@ export const start = (runner: NotificationDelivery.NotificationSignal) =>
     const step = Effect.tap(notifyEnded, (count) => Effect.sync(() => count > 0 && NotificationDelivery.wake(runner)))
     const failure = "notifying people of ended polls failed; trying again"
     yield* Jobs.singleton(
-      { name: "poll-endings", everyMillis: intervalMillis, failure },
+      { name: "poll-endings", everyMillis: intervalMillis, sign: WorkSigns.endedPolls, failure },
       Effect.repeat(step, { while: (count) => count > 0 })
     )
   })

@@ -10,6 +10,7 @@ import * as Jobs from "@rookery/observe/Jobs"
 import { scheduledPosts } from "@rookery/observe/Metrics"
 import { type NotFound, Refused } from "@rookery/protocol/Errors"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Runtime } from "../Runtime.ts"
@@ -72,8 +73,12 @@ export const start = (runner: Needs) =>
         ? yield* store.claim(inFlightMax - inFlight, claimMillis)
         : []
       for (const post of posts) publishLater(post)
-      return Jobs.after(Math.min(pauseMillisMax, Math.max(pauseMillisMin, due ?? pauseMillisMax)))
+      if (due === undefined || due > WorkSigns.scheduledSoonMillis) return undefined
+      return Jobs.after(Math.min(pauseMillisMax, Math.max(pauseMillisMin, due)))
     })
     const failure = "looking for scheduled posts failed; trying again"
-    yield* Jobs.start({ name: "scheduled-posts", everyMillis: pauseMillisMax, failure }, publishDue)
+    yield* Jobs.start(
+      { name: "scheduled-posts", everyMillis: pauseMillisMax, sign: WorkSigns.scheduledPosts, failure },
+      publishDue
+    )
   })

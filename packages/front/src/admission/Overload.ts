@@ -34,6 +34,9 @@ export interface Overload {
  * arrived meanwhile.
  */
 const measureMillis = 20
+/** After this many measurements without a request, the next ones are `restMillis` apart. */
+const quietMeasurementsMax = 50
+const restMillis = 1_000
 /** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */
 const holdMillis = 3_000
 /**
@@ -154,17 +157,34 @@ export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.
     const lineFor = makeLog()
     let last = performance.now()
     let lastUse = performance.eventLoopUtilization()
-    const timer = setInterval(() => {
+    let quietMeasurements = 0
+    let pauseMillis = measureMillis
+    const measure = () => {
       const now = performance.now()
       const use = performance.eventLoopUtilization()
-      state.observe(now - last - measureMillis, performance.eventLoopUtilization(use, lastUse).utilization, now)
+      state.observe(now - last - pauseMillis, performance.eventLoopUtilization(use, lastUse).utilization, now)
       if (Number.isFinite(waitMillisMax)) state.observeRunners(ClusterHealth.state.overloadedRunners > 0, now)
       const line = lineFor(state.level(), state.isByHand(), now)
       if (line !== undefined) run(line)
       last = now
       lastUse = use
-    }, measureMillis)
+      if (++quietMeasurements > quietMeasurementsMax && !state.isSaving()) measureEvery(restMillis)
+    }
+    let timer = setInterval(measure, pauseMillis)
+    const measureEvery = (millis: number): void => {
+      if (millis === pauseMillis) return
+      clearInterval(timer)
+      pauseMillis = millis
+      last = performance.now()
+      lastUse = performance.eventLoopUtilization()
+      timer = setInterval(measure, millis)
+    }
+    const mustDecide = (running: number): boolean => {
+      quietMeasurements = 0
+      measureEvery(measureMillis)
+      return state.mustDecide(running)
+    }
     yield* Effect.addFinalizer(() => Effect.sync(() => clearInterval(timer)))
     yield* Effect.forkScoped(Stream.runForEach(levelsByHand, (level) => Effect.sync(() => state.setByHand(level))))
-    return state
+    return { ...state, mustDecide }
   })

@@ -5,6 +5,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
 import type { StoreError } from "@rookery/store/StoreError"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Cause, Effect, Schedule, type Scope, Semaphore } from "effect"
 
 const checkMillis = 1_000
@@ -57,7 +58,13 @@ export const start = (
       if (reasons.length > 0) yield* Effect.failCause(Cause.fromReasons(reasons))
     })
     const failure = "changes of the staff could not be loaded"
-    yield* Jobs.start({ name: "watched-tables", everyMillis: checkMillis, isDelayed: true, failure }, check)
+    yield* Jobs.start({
+      name: "watched-tables",
+      everyMillis: checkMillis,
+      sign: WorkSigns.replicatedTables,
+      isDelayed: true,
+      failure
+    }, check)
 
     return {
       watch: (tables, load, onChange) =>

@@ -10,6 +10,7 @@ import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import { type GraphPhase, GraphRunStore, type GraphScores } from "@rookery/store/graph/GraphRunStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Clock, Data, Deferred, Effect, Schedule } from "effect"
 import * as GraphThread from "./GraphThread.ts"
 import { latestStart, minuteOf } from "./Schedule.ts"
@@ -146,7 +147,7 @@ export const start = (settings: Settings) =>
     })
     const failure = "looking for work on the follow graph failed; trying again"
     yield* Jobs.singleton(
-      { name: "graph-job", everyMillis: lookMillis, failure },
+      { name: "graph-job", everyMillis: lookMillis, sign: WorkSigns.graphRuns, failure },
       Effect.provideService(Effect.andThen(askDaily, work(settings)), GraphRunStore, store)
     )
   })

@@ -3,9 +3,9 @@ import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { type Mode, modes, type Override, overrides } from "@rookery/domain/timelines/FanoutMode"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import * as Moments from "../db/Moments.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
+import * as WorkSigns from "../WorkSigns.ts"
 import { authorColumns, authorOf, headings, type StoredAuthor } from "./AuthorRows.ts"
 
 export interface ModeRow {
@@ -123,16 +123,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     (rows) => rows.map(modeOf)
   )
 
-  /**
-   * Rises with every batch of rows that an import writes without the actors, in commit order, and when an operator
-   * rebuilds all timelines.
-   */
   const importVersion = Effect.map(
-    sql<{ mark: bigint }>`
-      SELECT (coalesce(sum(next_line), 0) + count(*) FILTER (WHERE finished))::bigint + ${
-        sql.literal(Moments.millisOf("timelinesRebuiltAt"))
-      } AS mark
-      FROM imports`,
+    sql<{ mark: bigint }>`SELECT ${sql.literal(WorkSigns.imports.sql)} AS mark`,
     ([row]) => row!.mark
   )
 

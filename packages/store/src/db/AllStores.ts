@@ -46,9 +46,11 @@ import { TimelineStore } from "../timelines/TimelineStore.ts"
 import { TrendReviewStore } from "../trends/TrendReviewStore.ts"
 import { TrendStore } from "../trends/TrendStore.ts"
 import { ConversionStore } from "../video/ConversionStore.ts"
+import * as WorkSigns from "../WorkSigns.ts"
 
 /** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
 export const layer = Layer.mergeAll(
+  WorkSigns.layer,
   Layer.effect(AccountStore, AccountStore.make),
   Layer.effect(StreamEventStore, StreamEventStore.make),
   Layer.effect(AttachmentStore, AttachmentStore.make),

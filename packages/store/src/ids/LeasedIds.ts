@@ -46,12 +46,19 @@ export const defaults = {
 /** Minimum pauses between renewals in milliseconds: after a failure, and after a success. */
 const failedPauseMillis = 200
 const pauseMillis = 10
+/**
+ * After this many renewals without an id, the process only keeps its lease, and renews it after this share of its time.
+ * The next id may then wait for a renewal.
+ */
+const idleRounds = 10
+const idleLeaseShare = 0.4
 
 interface State {
   readonly mint: IdGenerator.IdGenerator
   readonly clock: LeaseClock.LeaseClock
   readonly wanted: Latch.Latch
   round: Deferred.Deferred<void>
+  roundsWithoutId: number
   /** Set while renewals fail. */
   failure: IdsUnavailable["reason"] | undefined
 }
@@ -126,7 +133,9 @@ const keepLeased = (options: LeasedIdsOptions, state: State, round: Effect.Effec
       state.round = Deferred.makeUnsafe()
       yield* Effect.sleep(state.failure === undefined ? pauseMillis : failedPauseMillis)
       // The round has logged it.
-      if (state.failure !== undefined) yield* Effect.fail(state.failure)
+      if (state.failure !== undefined) return yield* Effect.fail(state.failure)
+      const isIdle = ++state.roundsWithoutId > idleRounds
+      return isIdle ? Jobs.after(Math.max(options.renewMillis, idleLeaseShare * options.leaseMillis)) : undefined
     })
   )
 
@@ -162,6 +171,8 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
   const mintMany = (count: number) =>
     Effect.suspend(() => {
       if (count > idsPerCallMax) return Effect.die(new RangeError(`${count} ids at once`))
+      if (state.roundsWithoutId > idleRounds) state.wanted.openUnsafe()
+      state.roundsWithoutId = 0
       const ids: Array<bigint> = []
       if (fill(state, ids, count) === undefined) return Effect.succeed(ids)
       // The renewals go on in the background.
@@ -180,7 +191,14 @@ const make = (
   Effect.gen(function*() {
     const clock = LeaseClock.make(yield* Clock.Clock)
     const wanted = yield* Latch.make()
-    const state: State = { mint: IdGenerator.make(), clock, wanted, round: Deferred.makeUnsafe(), failure: undefined }
+    const state: State = {
+      mint: IdGenerator.make(),
+      clock,
+      wanted,
+      round: Deferred.makeUnsafe(),
+      roundsWithoutId: 0,
+      failure: undefined
+    }
     const { release, round } = yield* makeLeasing(options, state)
     yield* Effect.addFinalizer(() => release)
     yield* keepLeased(options, state, round)

@@ -55,6 +55,17 @@ describe("LeasedIds", () => {
       assert.isTrue(Snowflake.millisOf(yield* (yield* open(table)).mint) > highWater)
     }))
 
+  test("renews rarely while it makes no ids, and often again after one", (table) =>
+    Effect.gen(function*() {
+      const ids = yield* open(table)
+      yield* TestClock.adjust("60 seconds")
+      assert.isBelow(table.calls.renew, 25)
+      assert.strictEqual(yield* meanwhile(machineOf(ids), "1 seconds"), 4)
+      const before = table.calls.renew
+      yield* TestClock.adjust("3 seconds")
+      assert.isAtLeast(table.calls.renew - before, 4)
+    }))
+
   test("gives two processes different machine ids, and a third one none until one is free", (table) =>
     Effect.gen(function*() {
       const scope = yield* Scope.make()

@@ -9,6 +9,7 @@ import * as SignUp from "@rookery/domain/signUp/SignUp"
 import * as Jobs from "@rookery/observe/Jobs"
 import type { InstanceStore, SavedSettings } from "@rookery/store/instance/InstanceStore"
 import type { StoreError } from "@rookery/store/StoreError"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
@@ -95,7 +96,13 @@ export const start = (
     )
 
     yield* Effect.catch(reload, (error) => Effect.logWarning(failure, error))
-    yield* Jobs.start({ name: "settings-reload", everyMillis: reloadMillis, isDelayed: true, failure }, reload)
+    yield* Jobs.start({
+      name: "settings-reload",
+      everyMillis: reloadMillis,
+      sign: WorkSigns.instanceSettings,
+      isDelayed: true,
+      failure
+    }, reload)
     yield* Jobs.start({ name: "settings-exchange", everyMillis: exchangeMillis, failure }, exchange)
     return {
       settings,

@@ -6,6 +6,7 @@ import type { Post } from "@rookery/domain/posts/Post"
 import * as QueueWorker from "@rookery/observe/QueueWorker"
 import type { LinkJob, LinkStore } from "@rookery/store/links/LinkStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
@@ -91,6 +92,7 @@ export const start = (needs: Needs): Effect.Effect<void, never, Scope.Scope> =>
   Effect.asVoid(QueueWorker.start({
     name: "link-previews",
     everyMillis: pollMillis,
+    sign: WorkSigns.dueIn("link_jobs", "due_at"),
     retryMillis: 10 * pollMillis,
     atOnce,
     claim: (_, underWay: ReadonlyArray<LinkJob>) =>

@@ -6,6 +6,7 @@ import * as Logs from "@rookery/observe/Logs"
 import * as QueueWorker from "@rookery/observe/QueueWorker"
 import type { DueMail, MailStore } from "@rookery/store/mail/MailStore"
 import type { StoreError } from "@rookery/store/StoreError"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Clock, Effect, type Scope } from "effect"
 import * as Mails from "./Mails.ts"
 import type * as Smtp from "./Smtp.ts"
@@ -60,6 +61,7 @@ export const start = (deps: Needs, settings: Smtp.MailSettings): Effect.Effect<M
     const wake = yield* QueueWorker.start({
       name: "mail",
       everyMillis: pauseMillis,
+      sign: WorkSigns.dueIn("mails", "attempt_at"),
       retryMillis: pauseMillis,
       atOnce: mailsAtOnce,
       claim: (free) => deps.mails.claim(free, claimMillis),

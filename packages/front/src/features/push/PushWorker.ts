@@ -3,10 +3,10 @@
  * expires, so a message can arrive twice.
  */
 import * as WebPush from "@rookery/domain/push/WebPush"
-import * as Jobs from "@rookery/observe/Jobs"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as QueueWorker from "@rookery/observe/QueueWorker"
 import type { Message } from "@rookery/store/push/PushStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as PushDelivery from "./PushDelivery.ts"
@@ -19,9 +19,8 @@ const perAccount = 4
 
 const claimSeconds = 60
 const busySeconds = 5
-/** How often an idle front looks for messages, and for the first subscription. In milliseconds. */
+/** How often an idle front looks for messages, in milliseconds. */
 const pollMillis = 1_000
-const unusedPollMillis = 10_000
 /** Sends that end within this time share the next claim. */
 const gatherMillis = 20
 
@@ -48,17 +47,15 @@ const work = Effect.fnUntraced(function*(needs: Needs, message: Message) {
 /** Works until the scope closes. Returns a function that tells the worker of a new subscription. */
 export const start = (needs: Needs): Effect.Effect<() => void, never, Scope.Scope> =>
   Effect.gen(function*() {
-    let isUsed = false
     const claim = Effect.fnUntraced(function*(free: number, underWay: ReadonlyArray<Message>) {
       if (needs.overload.isSaving()) return []
-      isUsed ||= yield* needs.push.isUsed
-      if (!isUsed) return Jobs.after(unusedPollMillis)
       const exceptAccounts = underWay.map(({ account }) => account)
       return yield* needs.push.claim({ count: free, perAccount, exceptAccounts, seconds: claimSeconds })
     })
-    const wake = yield* QueueWorker.start({
+    return yield* QueueWorker.start({
       name: "push",
       everyMillis: pollMillis,
+      sign: WorkSigns.dueIn("push_messages", "due_at"),
       atOnce,
       gatherMillis,
       claim,
@@ -66,8 +63,4 @@ export const start = (needs: Needs): Effect.Effect<() => void, never, Scope.Scop
       failure: "looking for push messages failed",
       itemFailure: "sending a push message failed; trying again"
     })
-    return () => {
-      isUsed = true
-      wake()
-    }
   })

@@ -9,6 +9,7 @@ import * as QueueWorker from "@rookery/observe/QueueWorker"
 import type { MediaStore } from "@rookery/store/media/MediaStore"
 import { StoreError } from "@rookery/store/StoreError"
 import type { Conversion, ConversionStore } from "@rookery/store/video/ConversionStore"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect, type Scope } from "effect"
 import { createWriteStream } from "node:fs"
 import { pipeline } from "node:stream/promises"
@@ -110,6 +111,7 @@ export const start = (needs: Needs): Effect.Effect<() => void, never, Scope.Scop
   QueueWorker.start({
     name: "video",
     everyMillis: pollMillis,
+    sign: WorkSigns.dueIn("media_conversions", "claimed_until"),
     atOnce: needs.video.atOnce,
     claim: () =>
       Effect.map(needs.conversions.claim(needs.video.programs !== undefined, claimMillis), (job) => job ? [job] : []),

@@ -1,0 +1,79 @@
+/**
+ * The signs of work that jobs wait for (`WorkCheck.ts`), and the job that reads them all in one statement. A sign may
+ * be true without work. If it is false with work, that waits for minutes.
+ */
+import * as Jobs from "@rookery/observe/Jobs"
+import * as WorkCheck from "@rookery/observe/WorkCheck"
+import { Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Moments from "./db/Moments.ts"
+import { operation } from "./db/Statement.ts"
+import { hasBacklog } from "./search/SearchReindex.ts"
+
+const anyRow = (from: string): WorkCheck.Sign => ({ sql: `EXISTS (SELECT FROM ${from})` })
+const version = (query: string): WorkCheck.Sign => ({ sql: `(${query})`, isVersion: true })
+
+/** For a queue of `Claims.ts`: a row is due. */
+export const dueIn = (table: string, due: string): WorkCheck.Sign => anyRow(`${table} WHERE ${due} <= now()`)
+
+export const outboxRows = anyRow("outbox")
+export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
+export const accountRemovals = anyRow("account_removals")
+export const graphRuns = anyRow("graph_runs WHERE published_at IS NULL AND retry_at <= now()")
+
+/** A post is due before the check after the next. */
+export const scheduledSoonMillis = 2 * WorkCheck.everyMillis
+export const scheduledPosts = anyRow(`scheduled_posts WHERE attempt_at <= now() + interval '${scheduledSoonMillis} ms'`)
+
+export const sanctions: WorkCheck.Sign = {
+  sql: `${dueIn("restrictions", "review_at").sql} OR ${anyRow("post_removals WHERE NOT is_remote(post)").sql}`
+}
+
+/** The index passes a post only when no earlier one can still be committed. */
+export const unindexedPosts: WorkCheck.Sign = {
+  sql: `EXISTS (SELECT FROM posts WHERE id > (SELECT posts_to FROM search_progress))
+    OR EXISTS (SELECT FROM post_changes WHERE arrived >= (SELECT changes_from FROM search_progress)) OR ${hasBacklog}`
+}
+
+/**
+ * Rises with every batch of rows that an import writes without the actors, in commit order, and when an operator
+ * rebuilds all timelines.
+ */
+export const imports = version(`
+  SELECT (coalesce(sum(next_line), 0) + count(*) FILTER (WHERE finished))::bigint + ${
+    Moments.millisOf("timelinesRebuiltAt")
+  } FROM imports`)
+
+/** Each change of a mode raises the author's epoch. */
+export const authorModes = version("SELECT bit_xor(hashint8extended(account, epoch)) FROM authors WHERE mode <> 0")
+
+/** A change has position 0 until somebody reads the positions. */
+export const replicatedTables = version(`
+  SELECT concat(sum(position), CASE WHEN bool_or(first = 0) THEN now() END) FROM replicated_tables t
+  LEFT JOIN LATERAL (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY 1 LIMIT 1) r (first) ON true`)
+
+export const instanceSettings = version("SELECT xmin FROM instance_settings")
+export const clusterSetting = (name: "overloadLevel"): WorkCheck.Sign =>
+  version(`SELECT xmin FROM cluster_settings WHERE name = '${name}'`)
+
+/** Runs the check for the jobs that start with this layer in their context. */
+export const layer: Layer.Layer<never, never, SqlClient.SqlClient> = Layer.effect(
+  WorkCheck.Watchers,
+  Effect.gen(function*() {
+    const sql = yield* SqlClient.SqlClient
+    const watchers = new Set<WorkCheck.Watcher>()
+    const read = (expressions: ReadonlyArray<string>) =>
+      expressions.length === 0 ? Effect.succeed([]) : operation(
+        "WorkSigns.read",
+        Effect.map(
+          sql.unsafe(`SELECT ${expressions.map((one) => `(${one})::text`).join()}`).values,
+          ([row]) => row as ReadonlyArray<string | null>
+        )
+      )
+    yield* Jobs.start(
+      { name: "work-check", everyMillis: WorkCheck.everyMillis, isDelayed: true, failure: "looking for work failed" },
+      WorkCheck.round(watchers, read)
+    )
+    return watchers
+  })
+)
