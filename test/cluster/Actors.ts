@@ -5,6 +5,7 @@ import type { Settings } from "@rookery/entities/Settings"
 import { Author } from "@rookery/protocol/Author"
 import * as EventBatch from "@rookery/protocol/EventBatch"
 import * as PageBatch from "@rookery/protocol/PageBatch"
+import * as PostBatches from "@rookery/protocol/PostBatches"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import { Session } from "@rookery/protocol/Session"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
@@ -34,6 +35,7 @@ const makePeople = Effect.gen(function*() {
   const ids = yield* IdSource
   const directory = yield* ShardDirectory.make
   const author = yield* Author.client
+  const sendPost = yield* PostBatches.makeSender(directory, 30_000)
   const owner = yield* PostOwner.client
   const outbox = yield* OutboxStore
   let keys = 0
@@ -47,7 +49,7 @@ const makePeople = Effect.gen(function*() {
   type Person = Effect.Success<ReturnType<typeof signUp>>
 
   const publish = (by: Person, text = "hello") =>
-    author(String(by.id)).Publish({ requestKey: `key-${keys++}`, draft: draft(text) })
+    sendPost({ author: by.id, requestKey: `key-${keys++}`, draft: draft(text) })
   const lock = (person: Person) => accounts.update(person.id, { locked: true })
   const modeOf = (person: Person) => Effect.map(author(String(person.id)).Describe(), ({ mode }) => mode.mode)
   const becomes = (person: Person, mode: "push" | "pull") => soon(modeOf(person), (now) => now === mode)

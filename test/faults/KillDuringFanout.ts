@@ -59,17 +59,17 @@ const runnerOfAuthor = (fixture: Fixture.Fixture, stage: Stage) =>
   })
 
 /**
- * Commits a post without its fan-out, as a runner does that is killed right after the commit. The outbox row stays
+ * Commits two posts without their fan-out, as a runner does that is killed right after the commit. Their outbox row stays
  * claimed until the claim expires.
  */
 const commitWithoutFanout = ({ acknowledged, crowd: { author } }: Stage) =>
   Effect.gen(function*() {
     const { version } = (yield* (yield* AuthorStore).load(author.id))!
-    const id = PostId.make(yield* (yield* IdSource).mint)
-    const row = { id, author: author.id, version, requestKey: `left ${id}`, draft: draft("left behind") }
-    const [result] = yield* (yield* PostStore).publish([{ ...row, claimMillis: defaults.claimMillis }])
-    if (result?._tag !== "Published") yield* violated("a post is committed", { result })
-    acknowledged.push(id)
+    const ids = (yield* (yield* IdSource).mintMany(2)).map((id) => PostId.make(id))
+    const row = { author: author.id, version, draft: draft("left behind"), claimMillis: defaults.claimMillis }
+    const results = yield* (yield* PostStore).publishTogether(ids.map((id) => ({ ...row, id, requestKey: `left ${id}` })))
+    if (results.some(({ _tag }) => _tag !== "Published")) yield* violated("the posts are committed", { results })
+    acknowledged.push(...ids)
   })
 
 const backlog = Effect.flatMap(OutboxStore, (outbox) => Effect.map(outbox.backlog, ({ rows }) => rows))

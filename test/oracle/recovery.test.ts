@@ -1,6 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { authorStarts, followerCacheLoads } from "@rookery/observe/Metrics"
+import { Publisher } from "@rookery/protocol/Publisher"
 import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { importPosts } from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
@@ -28,7 +30,7 @@ const commitWithoutFanout = (
     const { version } = (yield* (yield* AuthorStore).load(author.id))!
     const id = PostId.make(yield* (yield* IdSource).mint)
     const row = { id, author: author.id, version, requestKey, claimMillis }
-    const [result] = yield* (yield* PostStore).publish([{ ...row, draft: draft("hello", { visibility }) }])
+    const [result] = yield* (yield* PostStore).publishTogether([{ ...row, draft: draft("hello", { visibility }) }])
     assert.strictEqual(result?._tag, "Published")
     return id
   })
@@ -65,6 +67,23 @@ describe("after a crash between a post's commit and its fan-out", () => {
       })
     ))
 
+  it.live("all posts of the commit reach their windows", () =>
+    withPeople((scenario) =>
+      Effect.gen(function*() {
+        const [author, follower] = scenario.people
+        yield* scenario.client.setFollow(follower.id, author.id, true)
+        for (const person of scenario.people) assert.deepStrictEqual(yield* homeOf(scenario, person), [])
+        const ids = (yield* (yield* IdSource).mintMany(3)).map((id) => PostId.make(id))
+        const row = { version: undefined, draft: draft("hello"), claimMillis: 50 }
+        yield* (yield* PostStore).publishTogether(
+          [follower, author, author].map((by, i) => ({ ...row, id: ids[i], author: by.id, requestKey: `key ${i}` }))
+        )
+        yield* quiesce(10_000)
+        assert.deepStrictEqual(yield* homeOf(scenario, follower), ids.toReversed())
+        assert.deepStrictEqual(yield* homeOf(scenario, author), ids.slice(1).toReversed())
+      })
+    ))
+
   it.live("authors find their direct posts in their own windows", () =>
     withPeople((scenario) =>
       Effect.gen(function*() {
@@ -85,6 +104,39 @@ describe("after a crash between a post's commit and its fan-out", () => {
         const repeated = yield* scenario.client.publish(author.id, "key", draft("hello"))
         assert.strictEqual(repeated.id, id)
         assert.deepStrictEqual(yield* homeOf(scenario, author), [id])
+      })
+    ))
+})
+
+describe("an author's actor that an envelope has started", () => {
+  it.live("keeps the order of its posts, and learns what another owner did meanwhile", () =>
+    withPeople((scenario) =>
+      Effect.gen(function*() {
+        const [author, follower] = scenario.people
+        const publisher = (yield* Publisher.client)(scenario.client.directory.timelineShardId(1))
+        const send = (keys: Array<string>) =>
+          Effect.map(
+            publisher.PublishAll({ posts: keys.map((key) => ({ author: author.id, requestKey: key, draft: draft(key) })) }),
+            (posts) => posts.map((post) => post.id)
+          )
+        assert.deepStrictEqual(yield* homeOf(scenario, follower), [])
+        const startsBefore = authorStarts.value
+        yield* Effect.repeat(publisher.Shards(), { until: (held) => held.length === scenario.client.directory.shardCount })
+        yield* send(["first"])
+        yield* quiesce(10_000)
+        // The actor hears neither of this follow nor of the direct post, as if its shard had been on another runner.
+        const follows = yield* FollowStore
+        const { followVersion } = (yield* follows.reader(follower.id))!
+        const edge = { follower: follower.id, followee: author.id, following: true, followVersion, claimMillis: 600_000 }
+        yield* follows.set(edge)
+        const loadsBefore = followerCacheLoads.value
+        yield* send(["second"])
+        const isLoaded = Effect.sync(() => followerCacheLoads.value > loadsBefore)
+        assert.isTrue(yield* Effect.repeat(Effect.delay(isLoaded, 10), { until: (is) => is, times: 1_000 }))
+        yield* commitWithoutFanout(author, "elsewhere", "direct", 600_000)
+        const ids = yield* send(["a", "b", "c"])
+        assert.deepStrictEqual((yield* homeOf(scenario, author)).slice(0, 3), ids.toReversed())
+        assert.strictEqual(authorStarts.value - startsBefore, 1)
       })
     ))
 })

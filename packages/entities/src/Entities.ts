@@ -5,10 +5,9 @@ import { RelationshipsLive } from "@rookery/graph/RelationshipsLive"
 import { Effect, Layer } from "effect"
 import * as AccountRemovals from "./accounts/AccountRemovals.ts"
 import { AuthorLive } from "./author/AuthorLive.ts"
+import * as Authors from "./author/Authors.ts"
 import * as Modes from "./author/Modes.ts"
-import type { RunningAuthors } from "./author/NewPosts.ts"
 import { PublisherLive } from "./author/PublisherLive.ts"
-import * as Publishing from "./author/Publishing.ts"
 import * as BulkImports from "./graph/BulkImports.ts"
 import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as Invalidations from "./Invalidations.ts"
@@ -40,7 +39,7 @@ export const layer = <R = never>(
   Layer.unwrap(
     Effect.gen(function*() {
       const runner = yield* Runner.make({ ...defaults, ...settings }, replication.followeesElsewhere)
-      const publishing = yield* Publishing.make(runner.settings.claimMillis, {
+      const authors = yield* Authors.make(runner, {
         onCommit: () => replication.committed(),
         onNotified: () => NotificationDelivery.wake(runner),
         onPosted: (posts) => Invalidations.published(runner, posts)
@@ -64,15 +63,14 @@ export const layer = <R = never>(
         OutboxSweeper.wake(runner)
       }
       const replicationActors = yield* replication.start({ wake, publicTimelines: runner.publicTimelines })
-      const runningAuthors: RunningAuthors = new Map()
       return Layer.mergeAll(
         replicationActors,
         TimelineShardLive(runner),
         UserTimelineLive(runner),
         RelationshipsLive(runner.graph),
         RecommendationsLive({ ...runner, settings: { ...defaults, ...settings } }),
-        AuthorLive(runner, publishing, runningAuthors),
-        PublisherLive(runner, publishing, runningAuthors),
+        AuthorLive(runner, authors),
+        PublisherLive(runner, authors),
         PostOwnerLive(runner, interactions),
         SessionLive(runner)
       )

@@ -7,7 +7,10 @@ type Stale = { readonly _tag: "Stale" } | undefined
 
 export type Current<A> = Exclude<A, Stale>
 
-const retriesMax = 5
+export const retriesMax = 5
+
+/** The error after the last retry. */
+export const exhausted = (): Unavailable => new Unavailable({ reason: "another owner is writing" })
 
 const isCurrent = <A extends object | undefined>(result: A): result is Current<A> =>
   result !== undefined && !("_tag" in result && result._tag === "Stale")
@@ -23,5 +26,5 @@ export const retry = <A extends object | undefined, E>(
     forget?.()
     return retries > 0
       ? retry(write, forget, retries - 1)
-      : Effect.fail(new Unavailable({ reason: "another owner is writing" }))
+      : Effect.fail(exhausted())
   })

@@ -117,6 +117,7 @@ export const searchIndexed = counter(
   "Posts added to the search index, or updated in it"
 )
 export const published = counter("rookery_published_total", "Posts acknowledged")
+export const authorStarts = counter("rookery_author_starts_total", "Author actors started")
 export const scheduledPosts = counters("rookery_scheduled_posts_total", "Attempts to publish scheduled posts", [
   "result"
 ])

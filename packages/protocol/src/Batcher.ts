@@ -9,7 +9,7 @@
  * callers that still wait.
  */
 import * as Tracing from "@rookery/observe/Tracing"
-import { Effect, Exit, FiberSet, type Scope } from "effect"
+import { Effect, Exit, FiberSet, Function, type Scope } from "effect"
 
 export interface KeyedOptions<K, A, B, E> {
   /** Sends one batch. Returns one result for each item, in order. If it fails, only the callers of this batch fail. */
@@ -34,6 +34,8 @@ export interface Options<A, B, E> extends Omit<KeyedOptions<void, A, B, E>, "sen
 export interface KeyedBatcher<K, A, B, E> {
   /** Sends `item` in a batch with others of the same key, and returns its result. */
   readonly request: (key: K, item: A) => Effect.Effect<B, E>
+  /** Like `request`, for a caller that needs no result and no fiber. It ignores `limit`. */
+  readonly add: (key: K, item: A) => void
   /** The number of items that wait or are in flight. */
   readonly pending: () => number
 }
@@ -41,6 +43,7 @@ export interface KeyedBatcher<K, A, B, E> {
 export interface Batcher<A, B, E> {
   /** Sends `item` in a batch with others, and returns its result. */
   readonly request: (item: A) => Effect.Effect<B, E>
+  readonly add: (item: A) => void
 }
 
 interface Caller<A, B, E> {
@@ -141,8 +144,17 @@ export const makeKeyed = <K, A, B, E>(
       return queue
     }
 
+    const enqueue = (key: K, queue: Queue<A, B, E>, item: A, resume: Caller<A, B, E>["resume"]): Caller<A, B, E> => {
+      const caller: Caller<A, B, E> = { item, trace: Tracing.current(), resume, isSent: false }
+      queue.waiting.push(caller)
+      pending++
+      collect(key, queue)
+      return caller
+    }
+
     return {
       pending: () => pending,
+      add: (key, item) => void enqueue(key, queueOf(key), item, Function.constVoid),
       request: (key, item) =>
         Effect.callback<B, E>((resume) => {
           const queue = queueOf(key)
@@ -150,10 +162,7 @@ export const makeKeyed = <K, A, B, E>(
             resume(Effect.fail(limit.full(key)))
             return
           }
-          const caller: Caller<A, B, E> = { item, trace: Tracing.current(), resume, isSent: false }
-          queue.waiting.push(caller)
-          pending++
-          collect(key, queue)
+          const caller = enqueue(key, queue, item, resume)
           return Effect.sync(() => leave(queue, caller))
         })
     }
@@ -161,6 +170,7 @@ export const makeKeyed = <K, A, B, E>(
 
 /** Makes a batcher for one receiver, such as a table. */
 export const make = <A, B, E>(options: Options<A, B, E>): Effect.Effect<Batcher<A, B, E>, never, Scope.Scope> =>
-  Effect.map(makeKeyed<void, A, B, E>({ ...options, send: (_, items) => options.send(items) }), ({ request }) => ({
+  Effect.map(makeKeyed<void, A, B, E>({ ...options, send: (_, items) => options.send(items) }), ({ add, request }) => ({
+    add: (item) => add(undefined, item),
     request: (item) => request(undefined, item)
   }))

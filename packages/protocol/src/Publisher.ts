@@ -1,5 +1,5 @@
 /**
- * Messages of the Publisher actor, which takes the new posts of many authors at once (docs/decisions/0192). Each shard
+ * Messages of Publisher, an envelope for new posts to many `Author` actors (docs/decisions/0192). Each shard
  * has one, with the entity id of its TimelineShard, and any of them serves all shards of its runner.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"

@@ -9,6 +9,7 @@ import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
 import * as PageBatch from "@rookery/protocol/PageBatch"
+import * as PostBatches from "@rookery/protocol/PostBatches"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
@@ -18,7 +19,7 @@ import { FollowedTagStore } from "@rookery/store/hashtags/FollowedTagStore"
 import { ListStore } from "@rookery/store/lists/ListStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { QuoteStore } from "@rookery/store/quotes/QuoteStore"
-import { Cause, Data, Effect, Schedule } from "effect"
+import { Cause, Data, Effect, Option, Schedule, Scope } from "effect"
 import * as HomeReader from "./HomeReader.ts"
 
 export type Person = HomeReader.Person
@@ -80,6 +81,9 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   const lists = yield* ListStore
   const quotes = yield* QuoteStore
   const author = yield* Author.client
+  // A caller needs no scope: an idle sender holds nothing.
+  const scope = Option.getOrElse(yield* Effect.serviceOption(Scope.Scope), () => Scope.makeUnsafe())
+  const sendPost = yield* Scope.provide(PostBatches.makeSender(directory, options.attemptMillis), scope)
   const userTimeline = yield* UserTimeline.client
   const timelineShard = yield* TimelineShard.client
   const postOwner = yield* PostOwner.client
@@ -103,7 +107,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     ) as Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "StoreError" | "Unavailable" }>>
 
   const publish = (by: AccountId, requestKey: string, draft: PostDraft) =>
-    withRetries(`publish of ${by}`, author(String(by)).Publish({ requestKey, draft }))
+    withRetries(`publish of ${by}`, sendPost({ author: by, requestKey, draft }))
 
   const setOverride = (account: AccountId, override: Override) =>
     withRetries(`override of ${account}`, author(String(account)).SetOverride({ override }))

@@ -10,10 +10,11 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
 import * as PageBatch from "@rookery/protocol/PageBatch"
+import * as PostBatches from "@rookery/protocol/PostBatches"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
-import { Effect, Latch, Layer, Redacted, Schedule } from "effect"
+import { Duration, Effect, Latch, Layer, Redacted, Schedule } from "effect"
 import { lockMillis } from "./BenchCluster.ts"
 
 /** Limit for one attempt, which may load hundreds of timelines. */
@@ -46,10 +47,12 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   const [directory, author, postOwner, shard] = yield* Effect.all(clients).pipe(
     Effect.provide(context)
   )
+  const sendPost = yield* Effect.provide(PostBatches.makeSender(directory, Duration.toMillis(writeLimit)), context)
 
   /** Publishes a post. Ends when the post is committed. */
   const publish = (by: bigint, requestKey: string, text: string) =>
-    author(String(by)).Publish({
+    sendPost({
+      author: by as AccountId,
       requestKey,
       draft: {
         text,

@@ -1,6 +1,6 @@
 /**
- * Implements the `Author` actor. It answers as soon as a post is committed and in its author's own window. Fan-out
- * continues afterwards.
+ * The address of an `Author` actor in the cluster. It handles the messages for one author, with the state of the actor
+ * that `Authors.ts` runs. New posts go into the actor's mailbox, as those from a `Publisher` do.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
@@ -9,29 +9,17 @@ import { AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import { orUnavailable } from "../Unavailability.ts"
+import type { Authors } from "./Authors.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
 import * as ModeTransitions from "./ModeTransitions.ts"
-import * as NewPosts from "./NewPosts.ts"
-import type { Publishing } from "./Publishing.ts"
 
-/** Each actor is in `running` while it lives. */
-export const AuthorLive = (
-  runner: FanoutDriver.Needs,
-  publishing: Publishing,
-  running: NewPosts.RunningAuthors = new Map()
-) =>
+export const AuthorLive = (runner: FanoutDriver.Needs, running: Authors) =>
   Author.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress
       const authors = yield* AuthorStore
-      const state = AuthorState.make(AccountId.make(BigInt(entityId)), runner.followerCache)
-      running.set(state.account, state)
-      yield* Effect.addFinalizer(() =>
-        Effect.sync(() => {
-          if (running.get(state.account) === state) running.delete(state.account)
-        })
-      )
+      const state = yield* running.hold(AccountId.make(BigInt(entityId)))
 
       const reconsiderLater = Effect.sync(() =>
         runner.runFork(
@@ -46,7 +34,11 @@ export const AuthorLive = (
         runner.withOutboxRow(outboxId, (row) => FanoutDriver.drive(runner, state, authors, row))
 
       return Author.of({
-        Publish: ({ payload }) => NewPosts.publish(runner, authors, publishing, state, payload),
+        Publish: ({ payload }) =>
+          Effect.flatMap(
+            running.publish([{ ...payload, author: state.account }]),
+            ([answer]) => "_tag" in answer! ? Effect.fail(answer) : Effect.succeed(answer!)
+          ),
         ApplyEdge: ({ payload }) =>
           orUnavailable(Effect.gen(function*() {
             yield* AuthorState.followers(state)

@@ -37,12 +37,23 @@ export const make = (account: AccountId, source: FollowerCache): AuthorState => 
   backlog: 0
 })
 
+/** The next use loads the row again, and checks the followers against it. */
+export const forget = (state: AuthorState): void => {
+  state.row = undefined
+  state.cachedFollowers = undefined
+}
+
+/** Forgets what `row` shows to be stale. */
+export const forgetOlderThan = (state: AuthorState, row: AuthorRow): void => {
+  if (state.row !== undefined && state.row.version <= row.version) state.row = undefined
+  if (state.cachedFollowers?.edgeSequence !== row.edgeSequence) state.cachedFollowers = undefined
+}
+
 const forgetOutdated = (state: AuthorState): void => {
   const generation = state.source.generation()
   if (state.generation === generation) return
   state.generation = generation
-  state.row = undefined
-  state.cachedFollowers = undefined
+  forget(state)
 }
 
 const newer = (known: AuthorRow | undefined, other: AuthorRow): AuthorRow =>
@@ -78,8 +89,10 @@ const readRow = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | NotF
 
 const readFollowers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, StoreError | NotFound> =>
   Effect.gen(function*() {
-    state.cachedFollowers ??= yield* state.source.followers(state.account, (yield* readRow(state)).edgeSequence)
-    return state.cachedFollowers.followers
+    if (state.cachedFollowers !== undefined) return state.cachedFollowers.followers
+    const loaded = yield* state.source.followers(state.account, (yield* readRow(state)).edgeSequence)
+    // A set that arrived during the load may have got edges already.
+    return (state.cachedFollowers ??= loaded).followers
   })
 
 /** Returns the row, and loads it if needed. */
@@ -88,6 +101,13 @@ export const row = (state: AuthorState): Effect.Effect<AuthorRow, StoreError | N
     forgetOutdated(state)
     return state.row !== undefined ? Effect.succeed(state.row) : state.loading.withPermits(1)(readRow(state))
   })
+
+/** Returns the followers if that needs no query. */
+export const followersInMemory = (state: AuthorState): FollowerSet.FollowerSet | undefined => {
+  forgetOutdated(state)
+  if (state.row !== undefined) state.cachedFollowers ??= state.source.current(state.account, state.row.edgeSequence)
+  return state.cachedFollowers?.followers
+}
 
 /** Returns the followers, and loads them if needed. */
 export const followers = (state: AuthorState): Effect.Effect<FollowerSet.FollowerSet, StoreError | NotFound> =>
@@ -102,11 +122,7 @@ export const followers = (state: AuthorState): Effect.Effect<FollowerSet.Followe
 export const applyEdge = (state: AuthorState, edge: Edge): void => {
   const { cachedFollowers } = state
   if (cachedFollowers === undefined || edge.sequence <= cachedFollowers.edgeSequence) return
-  if (edge.sequence > cachedFollowers.edgeSequence + 1) {
-    state.cachedFollowers = undefined
-    state.row = undefined
-    return
-  }
+  if (edge.sequence > cachedFollowers.edgeSequence + 1) return forget(state)
   cachedFollowers.edgeSequence = edge.sequence
   if (edge.active) FollowerSet.add(cachedFollowers.followers, edge.followerShard, edge.followerNo)
   else FollowerSet.remove(cachedFollowers.followers, edge.followerShard, edge.followerNo)

@@ -1,7 +1,10 @@
-/** Processes the outbox rows of an author: fan-out of posts, edits and deletions, and fan-out mode changes. */
+/**
+ * Processes the outbox rows of an author: edits, deletions, fan-out mode changes, and posts whose first fan-out
+ * (`NewPosts.ts`) did not finish.
+ */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { parentsOf, type Post, reachesFollowers, visibilities } from "@rookery/domain/posts/Post"
+import { parentsOf, reachesFollowers, visibilities } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import * as Fanout from "@rookery/fanout/Fanout"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
@@ -10,7 +13,7 @@ import { fanoutSeconds } from "@rookery/observe/Metrics"
 import * as Tracing from "@rookery/observe/Tracing"
 import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
 import type { CallError, NotFound } from "@rookery/protocol/Errors"
-import type { AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
 import type { OutboxRow } from "@rookery/store/outbox/OutboxStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Deferred, Effect } from "effect"
@@ -36,12 +39,7 @@ export type Needs =
 type DriveError = StoreError | NotFound | CallError | Busy | Fanout.FanoutIncomplete
 
 /** `progress` is updated while the row is processed. */
-type Task = Pick<OutboxRow, "id" | "task" | "progress"> & {
-  /** Only for a post that this runner has just committed. */
-  readonly post?: Post
-  /** The result of {@link startOwnDelivery}, if the caller has started it. */
-  readonly inOwnWindow?: Effect.Effect<boolean>
-}
+type Task = Pick<OutboxRow, "id" | "task" | "progress">
 
 /** The `progress` of a new row. */
 export const noProgress = new Uint8Array(0)
@@ -57,28 +55,36 @@ const shardsWithoutReaders = (followers: FollowerSet.FollowerSet): Fanout.Recipi
   FollowerSet.forEachShard(followers, (shard, numbers, from) => visit(shard, numbers, from, from))
 
 /**
- * Delivers a post, or a change of one, to the followers. A change goes to the same followers as a new post of the
- * author would.
+ * The author's decision about a post: push, pull, or both while the mode changes. A change of a post goes to the same
+ * followers as a new post would.
  */
-const deliverToFollowers = (
+export const jobOf = (
+  { authorNo, epoch, mode }: AuthorRow,
+  followers: FollowerSet.FollowerSet,
+  progress: Uint8Array,
+  postId: bigint,
+  change?: "remove" | "edit"
+): Fanout.FanoutJob => ({
+  postId,
+  authorNo,
+  epoch,
+  how: change ?? mode,
+  recipients: change !== undefined && mode === "pull" ? shardsWithoutReaders(followers) : allFollowers(followers),
+  progress
+})
+
+/** Delivers a post, or a change of one, to the followers. */
+export const deliverToFollowers = (
   runner: Needs,
   state: AuthorState.AuthorState,
-  row: Task,
+  progress: Uint8Array,
   postId: bigint,
   change?: "remove" | "edit"
 ) =>
   Effect.gen(function*() {
     const author = yield* AuthorState.row(state)
     const followers = yield* AuthorState.followers(state)
-    const { mode } = state.row ?? author
-    yield* Fanout.run(runner.deliveryQueues, {
-      postId,
-      authorNo: author.authorNo,
-      epoch: author.epoch,
-      how: change ?? mode,
-      recipients: change !== undefined && mode === "pull" ? shardsWithoutReaders(followers) : allFollowers(followers),
-      progress: row.progress
-    })
+    yield* Fanout.run(runner.deliveryQueues, jobOf(state.row ?? author, followers, progress, postId, change))
   })
 
 /**
@@ -87,37 +93,55 @@ const deliverToFollowers = (
  */
 const toPublicTimelines = (runner: Needs, row: Task, postId: PostId) =>
   Effect.gen(function*() {
-    const post = row.post ?? (yield* runner.readPost(postId))
+    const post = yield* runner.readPost(postId)
     if (post === undefined || post.absent === true) return
     yield* runner.publicTimelines.toCaches(post.id, PublicTimelines.forPost(post))
     if (row.task._tag === "Fanout") yield* runner.publicTimelines.toStreams(post)
   })
 
 /**
- * Tells the fronts about the new post and the counters of its parent, if the row comes from the outbox. The runner that
- * committed it may have died before it did so.
+ * Tells the fronts about the new post and the counters of its parent. The runner that committed it may have died before
+ * it did so.
  */
 const invalidate = (
   runner: Needs,
   { account: author }: AuthorState.AuthorState,
-  row: Task,
   task: Extract<Task["task"], { readonly _tag: "Fanout" }>
 ) =>
-  row.post === undefined
-    ? Effect.andThen(
-      runner.authorsPosted([{ id: task.postId, author }]),
-      Invalidations.parentsChanged(runner, [{ ...task, author }])
-    )
-    : Effect.void
+  Effect.andThen(
+    runner.authorsPosted([{ id: task.postId, author }]),
+    Invalidations.parentsChanged(runner, [{ ...task, author }])
+  )
 
 /**
- * Starts to deliver a post, or a change of one, to the author's own home timeline. This timeline gets all their posts,
- * also direct posts and posts of pulled authors. The returned effect only waits for the result: false if the author's
- * shard did not accept the delivery.
+ * Delivers a post, or a change of one, to the author's own home timeline. This timeline gets all their posts, also
+ * direct posts and posts of pulled authors. `done` gets false if the author's shard did not accept the delivery.
  *
  * The shard is usually on this runner and needs no message. If it is not (it is moving, or its lock is uncertain), a
  * delivery queue finds it.
  */
+export const toOwnShard = (
+  runner: Needs,
+  kind: Kind,
+  author: bigint,
+  authorNo: number,
+  postId: bigint,
+  done: (isDelivered: boolean) => void
+): void => {
+  const lo = Snowflake.low(postId)
+  const hi = Snowflake.high(postId)
+  const self = Uint32Array.of(authorNo)
+  const shardNo = runner.directory.shardOf(String(author))
+  const shard = runner.shards.get(shardNo)
+  if (shard !== undefined && runner.guard.trusted()) {
+    ShardWindows.deliverOne(shard, { kind, lo, hi, authorNo, epoch: 0, words: self, from: 0, to: 1 })
+    return done(true)
+  }
+  const header: RecordHeader = { kind, lo, hi, authorNo, epoch: 0 }
+  runner.deliveryQueues.offer(shardNo, header, self, 0, 1, (_, accepted) => done(accepted))
+}
+
+/** Starts {@link toOwnShard}. The returned effect only waits for the result. */
 export const startOwnDelivery = (
   runner: Needs,
   kind: Kind,
@@ -125,18 +149,8 @@ export const startOwnDelivery = (
   authorNo: number,
   postId: bigint
 ): Effect.Effect<boolean> => {
-  const header: RecordHeader = { kind, lo: Snowflake.low(postId), hi: Snowflake.high(postId), authorNo, epoch: 0 }
-  const self = Uint32Array.of(authorNo)
-  const shardNo = runner.directory.shardOf(String(author))
-  const shard = runner.shards.get(shardNo)
-  if (shard !== undefined && runner.guard.trusted()) {
-    ShardWindows.deliverOne(shard, { ...header, words: self, from: 0, to: 1 })
-    return Effect.succeed(true)
-  }
   const delivered = Deferred.makeUnsafe<boolean>()
-  runner.deliveryQueues.offer(shardNo, header, self, 0, 1, (_, accepted) => {
-    Deferred.doneUnsafe(delivered, Effect.succeed(accepted))
-  })
+  toOwnShard(runner, kind, author, authorNo, postId, (is) => void Deferred.doneUnsafe(delivered, Effect.succeed(is)))
   return Deferred.await(delivered)
 }
 
@@ -147,16 +161,6 @@ const toOwnWindow = (runner: Needs, state: AuthorState.AuthorState, kind: Kind, 
     const delivered = yield* startOwnDelivery(runner, kind, state.account, author.authorNo, postId)
     if (!delivered) return yield* Effect.fail(new Fanout.FanoutIncomplete())
   })
-
-/**
- * Makes sure that a new post is in its author's own window. Writes there only if the first delivery failed, or if the
- * row comes from the outbox: the runner that committed the post may have died before it wrote there.
- */
-const ensureInOwnWindow = (runner: Needs, state: AuthorState.AuthorState, row: Task, postId: PostId) =>
-  Effect.flatMap(
-    row.inOwnWindow ?? Effect.succeed(false),
-    (isThere) => isThere ? Effect.void : toOwnWindow(runner, state, kinds.push, postId)
-  )
 
 /** Runs all effects at the same time and waits for all of them. Fails if one has failed. */
 const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
@@ -171,10 +175,10 @@ const deliverPost = (
   row: Task,
   task: Extract<Task["task"], { readonly _tag: "Fanout" }>
 ) => {
-  const others = [ensureInOwnWindow(runner, state, row, task.postId), toPublicTimelines(runner, row, task.postId)]
+  const others = [toOwnWindow(runner, state, kinds.push, task.postId), toPublicTimelines(runner, row, task.postId)]
   return runAll(
     reachesFollowers(visibilities[task.visibility]!)
-      ? [deliverToFollowers(runner, state, row, task.postId), ...others]
+      ? [deliverToFollowers(runner, state, row.progress, task.postId), ...others]
       : others
   )
 }
@@ -190,7 +194,7 @@ const deliverChange = (
   const own = toOwnWindow(runner, state, kinds[change], postId)
   // Rows for posts of other datacenters have no visibility.
   const isForFollowers = visibility === null || reachesFollowers(visibilities[visibility]!)
-  return isForFollowers ? runAll([own, deliverToFollowers(runner, state, row, postId, change)]) : own
+  return isForFollowers ? runAll([own, deliverToFollowers(runner, state, row.progress, postId, change)]) : own
 }
 
 const perform = (
@@ -204,7 +208,7 @@ const perform = (
   const author = state.account
   switch (row.task._tag) {
     case "Fanout":
-      return Effect.andThen(invalidate(runner, state, row, row.task), deliverPost(runner, state, row, row.task))
+      return Effect.andThen(invalidate(runner, state, row.task), deliverPost(runner, state, row, row.task))
     case "Removed":
       return Effect.andThen(
         runner.postEvent("delete", { id: row.task.postId, author }, parentsOf(row.task)),

@@ -5,9 +5,6 @@
  * An Author actor stops some seconds after its last message. Its follower set takes only a few bytes for each follower,
  * while loading it again costs more than the post. A cached set is used only if its sequence equals that of the
  * author's row.
- *
- * An idle actor takes as much memory as thousands of followers, mostly for Effect's latches, scopes and contexts.
- * Keeping actors longer instead costs memory and saves no CPU time.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as ClockCache from "@rookery/domain/structures/ClockCache"
@@ -30,6 +27,8 @@ export interface FollowerCache {
   readonly row: (author: AccountId) => Effect.Effect<AuthorRow | undefined, StoreError>
   /** Returns the followers as of `edgeSequence` or later. `edgeSequence` must just have been read from the database. */
   readonly followers: (author: AccountId, edgeSequence: number) => Effect.Effect<CachedFollowers, StoreError | NotFound>
+  /** Like `followers`, but loads nothing. */
+  readonly current: (author: AccountId, edgeSequence: number) => CachedFollowers | undefined
   /** Returns the set in memory, which may be stale. Loads nothing. */
   readonly peek: (author: AccountId) => CachedFollowers | undefined
   /** Stores a follower set again after a change, with its new size. */
@@ -88,15 +87,21 @@ export const make = (bytesMax: number) =>
       return slot === -1 ? undefined : cache.valueAt(slot)
     }
 
+    const current = (author: AccountId, edgeSequence: number): CachedFollowers | undefined => {
+      const known = peek(author)
+      if (known?.edgeSequence !== edgeSequence) return undefined
+      followerCacheHits.value++
+      return known
+    }
+
     return {
       row: rows.request,
       peek,
+      current,
       followers: (author, edgeSequence) =>
         Effect.suspend(() => {
-          const known = peek(author)
-          if (known?.edgeSequence !== edgeSequence) return load(author)
-          followerCacheHits.value++
-          return Effect.succeed(known)
+          const known = current(author, edgeSequence)
+          return known === undefined ? load(author) : Effect.succeed(known)
         }),
       put,
       generation: () => generation,

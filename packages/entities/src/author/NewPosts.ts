@@ -1,40 +1,130 @@
-/** Publishes a post: commits it, puts it into its author's own window, and starts its fan-out. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import { type Post, type PostDraft, visibilityNumber } from "@rookery/domain/posts/Post"
-import { kinds } from "@rookery/protocol/DeliveryBatch"
-import type { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
-import type { AuthorStore } from "@rookery/store/author/AuthorStore"
-import { Effect } from "effect"
-import type * as AuthorState from "./AuthorState.ts"
-import * as FanoutDriver from "./FanoutDriver.ts"
-import type { Publishing } from "./Publishing.ts"
-
-/** The states of the Author actors that run in this process. */
-export type RunningAuthors = Map<AccountId, AuthorState.AuthorState>
-
 /**
- * Ends when the author can read the post. If their shard does not accept it now, the fan-out tries again. A repeated
- * request delivers to the author again, since the first answer and the window may have been lost.
+ * Delivers the posts of one commit, and then deletes their shared outbox row. Effect runs once for the commit. A post
+ * gets a fiber only if it must wait for its author's followers, or for a public timeline on another runner.
  */
-export const publish = (
-  runner: FanoutDriver.Needs,
-  authors: AuthorStore["Service"],
-  publishing: Publishing,
-  state: AuthorState.AuthorState,
-  { draft, requestKey }: { readonly requestKey: string; readonly draft: PostDraft }
-): Effect.Effect<Post, Unavailable | NotFound | Refused> =>
-  Effect.flatMap(publishing.commit(state, requestKey, draft), (committed) => {
-    const { post } = committed
-    const inOwnWindow = FanoutDriver.startOwnDelivery(runner, kinds.push, state.account, post.authorNo, post.id)
-    if (committed._tag === "Published") {
-      const { id: postId, replyTo, repostOf } = post
-      FanoutDriver.driveLater(runner, state, authors, {
-        id: committed.outboxId,
-        task: { _tag: "Fanout", postId, replyTo, repostOf, visibility: visibilityNumber(post.visibility) },
-        progress: FanoutDriver.noProgress,
-        post,
-        inOwnWindow
-      })
-    }
-    return Effect.as(inOwnWindow, post)
+import { type Post, reachesFollowers } from "@rookery/domain/posts/Post"
+import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import * as Fanout from "@rookery/fanout/Fanout"
+import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
+import { fanoutSeconds } from "@rookery/observe/Metrics"
+import * as Tracing from "@rookery/observe/Tracing"
+import { kinds } from "@rookery/protocol/DeliveryBatch"
+import type { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { Effect, Exit } from "effect"
+import * as AuthorState from "./AuthorState.ts"
+import * as FanoutDriver from "./FanoutDriver.ts"
+
+export type Needs = FanoutDriver.Needs
+
+export interface NewPost {
+  readonly state: AuthorState.AuthorState
+  readonly post: Post
+  /** Undefined for a repeated request. Its post goes only to the author again, whose window may have been lost. */
+  readonly outboxId: bigint | undefined
+  readonly trace: Tracing.Parent | undefined
+  /** Called when the author can read the post, or when their shard has not accepted it and the outbox takes over. */
+  readonly answer: (post: Post) => void
+}
+
+/** A post on its way. Its parts are the author's own window, the followers, and the public timelines. */
+interface Delivery {
+  readonly of: NewPost
+  readonly progress: Uint8Array
+  /** Parts that have not ended. */
+  open: number
+  hasFailed: boolean
+}
+
+type Done = (isDelivered: boolean) => void
+
+const toAuthor = (runner: Needs, { answer, post }: NewPost, done?: Done): void =>
+  FanoutDriver.toOwnShard(runner, kinds.push, post.author, post.authorNo, post.id, (isDelivered) => {
+    answer(post)
+    done?.(isDelivered)
   })
+
+const later = (runner: Needs, part: Effect.Effect<void, unknown>, done: Done): void =>
+  runner.runFork(part.pipe(
+    Effect.onExit((exit) => Effect.sync(() => done(Exit.isSuccess(exit)))),
+    Effect.catch((error) => Effect.logDebug("a fan-out failed; the outbox will retry it", error))
+  ))
+
+const toFollowers = (runner: Needs, { of: { post, state }, progress }: Delivery, done: Done): void => {
+  if (!reachesFollowers(post.visibility)) return done(true)
+  const followers = AuthorState.followersInMemory(state)
+  if (followers === undefined || state.row === undefined) {
+    later(runner, FanoutDriver.deliverToFollowers(runner, state, progress, post.id), done)
+  } else Fanout.start(runner.deliveryQueues, FanoutDriver.jobOf(state.row, followers, progress, post.id), done)
+}
+
+/** Returns true if the post is in all its timelines already. Its live event is then left to the caller. */
+const toPublicTimelines = (runner: Needs, post: Post, done: Done): boolean => {
+  const { toCaches, toLocalCaches, toStreams } = runner.publicTimelines
+  const elsewhere = toLocalCaches(post.id, PublicTimelines.forPost(post))
+  if (elsewhere.length === 0) done(true)
+  else later(runner, Effect.andThen(toCaches(post.id, elsewhere), toStreams(post)), done)
+  return elsewhere.length === 0
+}
+
+/** Ends when every part of every post has ended. With `isFull`, only the authors get their posts now. */
+const deliverAll = (runner: Needs, deliveries: ReadonlyArray<Delivery>, isFull: boolean) =>
+  Effect.callback<void>((resume) => {
+    const startedAt = runner.now()
+    let open = deliveries.length
+    const ends = deliveries.map((delivery): Done => (isDelivered) => {
+      delivery.hasFailed ||= !isDelivered
+      if (--delivery.open > 0) return
+      delivery.of.state.backlog--
+      if (!delivery.hasFailed) fanoutSeconds.observe((runner.now() - startedAt) / 1_000)
+      if (--open === 0) resume(Effect.void)
+    })
+    deliveries.forEach((delivery, i) => {
+      delivery.of.state.backlog++
+      toAuthor(runner, delivery.of, ends[i])
+    })
+    if (isFull) return
+    const streamed = deliveries.filter((delivery, i) => {
+      toFollowers(runner, delivery, ends[i]!)
+      return toPublicTimelines(runner, delivery.of.post, ends[i]!)
+    })
+    runner.runFork(Effect.forEach(streamed, ({ of }) => runner.publicTimelines.toStreams(of.post), { discard: true }))
+  })
+
+/** Returns the function that starts the delivery of the posts of one commit, which must be in the order of their ids. */
+export const make = (runner: Needs, outbox: Pick<OutboxStore["Service"], "splitForRetry">) => {
+  /** Posts on their way, other than the one that each row in `driving` stands for. */
+  let sharing = 0
+
+  const drive = (outboxId: bigint, posts: ReadonlyArray<NewPost>) => {
+    const isFull = runner.driving.size + sharing >= runner.settings.fanoutsMax
+    const deliveries = posts.map((of): Delivery => ({
+      of,
+      progress: ShardBitmap.make(runner.directory.shardCount, FanoutDriver.noProgress),
+      open: isFull ? 1 : 3,
+      hasFailed: isFull
+    }))
+    const finish = () => {
+      const left = deliveries.filter(({ hasFailed }) => hasFailed)
+      if (left.length === 0) return runner.finishOutboxRow(outboxId)
+      const rows = left.map(({ of, progress }) => ({ postId: of.post.id, progress }))
+      return outbox.splitForRetry(outboxId, rows, runner.settings.retryMillis)
+    }
+    runner.driving.set(outboxId, deliveries[0]!.progress)
+    sharing += posts.length - 1
+    return deliverAll(runner, deliveries, isFull).pipe(
+      Effect.flatMap(finish),
+      Effect.catch((error) => Effect.logDebug("an outbox row is left until its claim expires", error)),
+      Effect.ensuring(Effect.sync(() => {
+        runner.driving.delete(outboxId)
+        sharing -= posts.length - 1
+      }))
+    )
+  }
+
+  return (posts: ReadonlyArray<NewPost>): void => {
+    for (const [outboxId, shared] of Map.groupBy(posts, (one) => one.outboxId)) {
+      if (outboxId === undefined) { for (const repeated of shared) toAuthor(runner, repeated) }
+      else runner.runFork(Tracing.batch("fan-out", shared, drive(outboxId, shared)))
+    }
+  }
+}

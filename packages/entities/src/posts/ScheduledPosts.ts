@@ -9,6 +9,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import { scheduledPosts } from "@rookery/observe/Metrics"
 import { type NotFound, Refused } from "@rookery/protocol/Errors"
+import * as PostBatches from "@rookery/protocol/PostBatches"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
@@ -39,10 +40,15 @@ const isFinal = (error: unknown): error is NotFound | Refused =>
   typeof error === "object" && error !== null && "_tag" in error &&
   (error._tag === "NotFound" || error._tag === "Refused")
 
-const publish = (runner: Needs, store: ScheduledPostStore["Service"], { account, draft, id, isFrozen }: DuePost) =>
+const publish = (
+  runner: Needs,
+  send: PostBatches.Sender,
+  store: ScheduledPostStore["Service"],
+  { account, draft, id, isFrozen }: DuePost
+) =>
   Effect.gen(function*() {
     if (isFrozen === true) return yield* new Refused({ reason: "The account is frozen" })
-    return yield* runner.actors.author(String(account)).Publish({ requestKey: `s:${id}`, draft })
+    return yield* send({ author: account, requestKey: `s:${id}`, draft })
   }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({
@@ -62,10 +68,11 @@ const publish = (runner: Needs, store: ScheduledPostStore["Service"], { account,
 export const start = (runner: Needs) =>
   Effect.gen(function*() {
     const store = yield* ScheduledPostStore
+    const send = yield* PostBatches.makeSender(runner.directory, runner.settings.messageTimeoutMillis)
     let inFlight = 0
     const publishLater = (post: DuePost) => {
       inFlight++
-      runner.runFork(Effect.ensuring(publish(runner, store, post), Effect.sync(() => void inFlight--)))
+      runner.runFork(Effect.ensuring(publish(runner, send, store, post), Effect.sync(() => void inFlight--)))
     }
     const publishDue = Effect.gen(function*() {
       const due = yield* store.untilNext

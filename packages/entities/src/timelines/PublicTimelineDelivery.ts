@@ -23,6 +23,8 @@ const waitingMax = 65_536
 export interface PublicTimelineDelivery {
   /** Adds a post to the cached timelines. Ends when every shard has it. Repeats are harmless. */
   readonly toCaches: (postId: bigint, timelines: ReadonlyArray<string>) => Effect.Effect<void, CallError | Busy>
+  /** Adds a post to those of the timelines whose caches are on this runner. Returns the others. */
+  readonly toLocalCaches: (postId: bigint, timelines: ReadonlyArray<string>) => ReadonlyArray<string>
   /** Sends the live event for a new post. Best effort. */
   readonly toStreams: (post: Post) => Effect.Effect<void>
 }
@@ -48,24 +50,25 @@ export const make = (
           Effect.as(posts.map(() => undefined))
         )
     }),
-    (shards) => ({
-      toCaches: (postId, timelines) =>
-        Effect.suspend(() => {
-          const byShard = new Map<number, Array<string>>()
-          for (const timeline of timelines) {
-            const shard = PublicTimelines.shardOf(timeline, directory.shardCount)
-            byShard.set(shard, [...(byShard.get(shard) ?? []), timeline])
-          }
-          const send = (
-            [shard, own]: readonly [number, ReadonlyArray<string>]
-          ): Effect.Effect<void, CallError | Busy> => {
-            const cache = localCache(shard)
-            return cache === undefined
-              ? shards.request(shard, { postId, topics: own })
-              : Effect.sync(() => PublicTimelineCache.publish(cache, own, postId))
-          }
-          return Effect.forEach(byShard, send, { concurrency: "unbounded", discard: true })
-        }),
-      toStreams: (post) => Invalidations.sendPostEvent(bus, "update", post)
-    })
+    (shards) => {
+      const shardOf = (timeline: string): number => PublicTimelines.shardOf(timeline, directory.shardCount)
+      const toLocalCaches: PublicTimelineDelivery["toLocalCaches"] = (postId, timelines) =>
+        timelines.filter((timeline) => {
+          const cache = localCache(shardOf(timeline))
+          if (cache !== undefined) PublicTimelineCache.publish(cache, [timeline], postId)
+          return cache === undefined
+        })
+      return {
+        toLocalCaches,
+        toCaches: (postId, timelines) =>
+          Effect.suspend(() =>
+            Effect.forEach(
+              Map.groupBy(toLocalCaches(postId, timelines), shardOf),
+              ([shard, topics]) => shards.request(shard, { postId, topics }),
+              { concurrency: "unbounded", discard: true }
+            )
+          ),
+        toStreams: (post) => Invalidations.sendPostEvent(bus, "update", post)
+      }
+    }
   )

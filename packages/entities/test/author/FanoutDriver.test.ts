@@ -12,6 +12,7 @@ import { Effect } from "effect"
 import * as AuthorState from "../../src/author/AuthorState.ts"
 import * as FanoutDriver from "../../src/author/FanoutDriver.ts"
 import type { FollowerCache } from "../../src/author/FollowerCache.ts"
+import * as NewPosts from "../../src/author/NewPosts.ts"
 import type { NewPost } from "../../src/Invalidations.ts"
 import type { Runner } from "../../src/Runner.ts"
 
@@ -147,61 +148,68 @@ describe("a fan-out beyond the limit of a runner", () => {
     }))
 })
 
+const ownDelivery: Reached = [kinds.push, ownShard, [7]]
+
 describe("a post whose row comes from the outbox", () => {
-  it.effect("is announced to the fronts again, but a post that was just committed is not", () =>
+  const task = { _tag: "Fanout", postId: PostId.make(9n), replyTo: null, repostOf: null, visibility: 3 } as const
+
+  it.effect("is announced to the fronts again, and stays in the outbox until it is in its author's window", () =>
     Effect.gen(function*() {
-      const { posted, runner } = makeRunner(() => 0)
-      const task = { _tag: "Fanout", postId: PostId.make(9n), replyTo: null, repostOf: null, visibility: 0 } as const
-      const row = { id: 5n, task, progress: new Uint8Array(0) }
-      const drive = (post?: Post) =>
-        Effect.exit(
-          FanoutDriver.drive(
-            runner,
-            AuthorState.make(ann, source),
-            {} as AuthorStore["Service"],
-            post === undefined ? row : { ...row, post }
-          )
-        )
-      yield* drive({ id: task.postId } as Post)
-      assert.deepStrictEqual(posted, [])
-      yield* drive()
+      let lost = ownShard
+      const { finished, posted, reached, released, runner } = makeRunner(() => lost)
+      yield* Effect.exit(drive(runner, new Uint8Array(0), task))
+      assert.deepStrictEqual([reached, finished, released.map(({ id }) => id)], [[ownDelivery], [], [5n]])
       assert.deepStrictEqual(posted, [{ id: task.postId, author: ann }])
+      lost = 0
+      yield* drive(runner, new Uint8Array(0), task)
+      assert.deepStrictEqual([reached, finished, released.length], [[ownDelivery, ownDelivery], [5n], 1])
     }))
 })
 
-describe("a new post", () => {
-  const task = { _tag: "Fanout", postId: PostId.make(9n), replyTo: null, repostOf: null, visibility: 3 } as const
+describe("the posts of one commit", () => {
+  /** Delivers a direct post, 8, and a public one, 9. `left` has the posts that stay in the outbox, with their shards. */
+  const deliver = (lost: number, { fanoutsMax = 10, isRepeated = false, mode = "push" as Mode } = {}) => {
+    const { finished, posted, reached, runner } = makeRunner(() => lost)
+    const [answered, streamed, left] = [[], [], []] as Array<Array<unknown>>
+    const more = {
+      settings: { fanoutsMax },
+      runFork: Effect.runSync,
+      publicTimelines: { toLocalCaches: () => [], toStreams: ({ id }) => Effect.sync(() => streamed.push(id)) }
+    }
+    const shardsOf = (progress) => [2, 3, 4].filter((shard) => ShardBitmap.has(progress, shard))
+    const splitForRetry = (_, rows) =>
+      Effect.sync(() => void left.push(...rows.map(({ postId, progress }) => [postId, shardsOf(progress)])))
+    const state = AuthorState.make(ann, sourceOf(mode))
+    NewPosts.make({ ...runner, ...more } as unknown as Runner, { splitForRetry })(
+      [[8n, "direct"], [9n, "public"]].map(([id, visibility]) => ({
+        state,
+        post: { id, author: ann, authorNo: 7, visibility, text: "", replyTo: null, repostOf: null, media: [] } as Post,
+        outboxId: isRepeated ? undefined : 5n,
+        trace: undefined,
+        answer: (post) => answered.push(post.id)
+      }))
+    )
+    assert.deepStrictEqual([answered, posted, runner.driving.size, state.backlog], [[8n, 9n], [], 0, 0])
+    return { reached, streamed, finished, left }
+  }
+  const own = [ownDelivery, ownDelivery]
 
-  const driveWith = (inOwnWindow: boolean | undefined, lost = 0) =>
-    Effect.gen(function*() {
-      const { finished, reached, released, runner } = makeRunner(() => lost)
-      const row = { id: 5n, task, progress: new Uint8Array(0) }
-      const first = inOwnWindow === undefined ? {} : { inOwnWindow: Effect.succeed(inOwnWindow) }
-      yield* Effect.exit(
-        FanoutDriver.drive(runner, AuthorState.make(ann, source), {} as AuthorStore["Service"], { ...row, ...first })
-      )
-      return { reached, finished, released: released.map(({ id }) => id) }
-    })
-  const ownDelivery: Reached = [kinds.push, ownShard, [7]]
+  it("go once to their author, then to the followers by the author's mode, and finish their row together", () => {
+    const pushed = [[kinds.push, 2, [20, 21]], [kinds.push, 3, [30]], [kinds.push, 4, [40]]]
+    const pulled = [2, 3, 4].map((shard) => [kinds.refresh, shard, []])
+    const done = { streamed: [8n, 9n], finished: [5n], left: [] }
+    assert.deepStrictEqual(deliver(0), { reached: [...own, ...pushed], ...done })
+    assert.deepStrictEqual(deliver(0, { mode: "pull" }), { reached: [...own, ...pulled], ...done })
+  })
 
-  it.effect("that is in its author's own window is not written there again", () =>
-    Effect.gen(function*() {
-      assert.deepStrictEqual(yield* driveWith(true), { reached: [], finished: [5n], released: [] })
-    }))
+  it("stay in the outbox with their progress if they miss a shard, and only those", () => {
+    assert.deepInclude(deliver(3), { finished: [], left: [[9n, [2, 4]]] })
+    assert.deepInclude(deliver(ownShard), { finished: [], left: [[8n, []], [9n, [2, 3, 4]]] })
+  })
 
-  it.effect("is written there if the first delivery failed, or if its row comes from the outbox", () =>
-    Effect.gen(function*() {
-      for (const first of [false, undefined]) {
-        assert.deepStrictEqual(yield* driveWith(first), { reached: [ownDelivery], finished: [5n], released: [] })
-      }
-    }))
-
-  it.effect("stays in the outbox until it is there", () =>
-    Effect.gen(function*() {
-      assert.deepStrictEqual(yield* driveWith(false, ownShard), {
-        reached: [ownDelivery],
-        finished: [],
-        released: [5n]
-      })
-    }))
+  it("go only to their author beyond the limit of a runner, or if they are repeated", () => {
+    const nothing = { reached: own, streamed: [], finished: [] }
+    assert.deepStrictEqual(deliver(0, { fanoutsMax: 0 }), { ...nothing, left: [[8n, []], [9n, []]] })
+    assert.deepStrictEqual(deliver(0, { isRepeated: true }), { ...nothing, left: [] })
+  })
 })

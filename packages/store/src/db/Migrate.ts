@@ -55,6 +55,7 @@ import push from "./migrations/0067_push.ts"
 import forYou from "./migrations/0068_for_you.ts"
 import confirmationStaysOff from "./migrations/0069_confirmation_stays_off.ts"
 import oneNotification from "./migrations/0072_one_notification.ts"
+import sharedFanouts from "./migrations/0073_shared_fanouts.ts"
 import quotesWithPosts from "./migrations/0075_quotes_with_posts.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
@@ -113,6 +114,7 @@ const migrations = {
   "0068_for_you": forYou,
   "0069_confirmation_stays_off": confirmationStaysOff,
   "0072_one_notification": oneNotification,
+  "0073_shared_fanouts": sharedFanouts,
   "0075_quotes_with_posts": quotesWithPosts
 }
 

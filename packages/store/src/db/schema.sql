@@ -921,6 +921,7 @@ CREATE TABLE outbox (
 ALTER TABLE outbox ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
 CREATE INDEX outbox_notices ON outbox USING btree (id) WHERE kind = 5;
 CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
+CREATE TRIGGER split_fanouts BEFORE UPDATE OF claimed_until ON outbox FOR EACH ROW WHEN (old.kind = 0 AND (old.payload -> 'more'::text) IS NOT NULL AND (new.attempts <> old.attempts OR new.claimed_until <= clock_timestamp())) EXECUTE FUNCTION split_fanouts();
 
 CREATE TABLE past_changes (
   id bigint NOT NULL

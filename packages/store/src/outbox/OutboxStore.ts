@@ -146,6 +146,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       )
       UPDATE outbox o SET claimed_until = clock_timestamp() FROM locked WHERE locked.id = o.id`)
 
+  /**
+   * Replaces the row that the posts of a commit share by one row for each of `left`, which can be claimed after
+   * `waitMillis`.
+   */
+  const splitForRetry = (
+    id: bigint,
+    left: ReadonlyArray<{ readonly postId: PostId; readonly progress: Uint8Array }>,
+    waitMillis: number
+  ) =>
+    Effect.asVoid(sql`
+      WITH shared AS (DELETE FROM outbox WHERE id = ${id} RETURNING created_at)
+      SELECT FROM shared, insert_fanouts(${int8s(left.map((one) => one.postId))},
+        ${byteas(left.map((one) => one.progress))}, ${until(waitMillis)}, shared.created_at)`)
+
   const complete = (ids: ReadonlyArray<bigint>) =>
     Effect.asVoid(sql`
       WITH locked AS MATERIALIZED (SELECT id FROM outbox WHERE id = ANY(${int8s(ids)}) ORDER BY id FOR UPDATE)
@@ -180,6 +194,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         claim(limit, claimMillis, `kind = ${taskKinds.Notify}`),
       claimByIds,
       releaseClaims,
+      splitForRetry,
       /** Saves progress and renews the claims. At most 512 rows. */
       saveProgress: (rows: ReadonlyArray<Progress>, claimMillis: number) => write(rows, until(claimMillis)),
       /**

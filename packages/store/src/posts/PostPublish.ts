@@ -71,6 +71,8 @@ interface Rules {
   readonly mayRepost: string
   /** Whether to add rows to `quotes`. */
   readonly hasQuotes: boolean
+  /** Whether all posts share one outbox row (db/migrations/0073_shared_fanouts.ts). */
+  readonly sharesOutboxRow: boolean
 }
 
 /** The CTE `reposted`, with a trailing comma. */
@@ -102,6 +104,11 @@ const countTargets = `
       WHERE named IS NOT NULL GROUP BY target ORDER BY target
       ON CONFLICT (post_id) DO UPDATE SET reposts = n.reposts + excluded.reposts, replies = n.replies + excluded.replies
     ),`
+
+/** For a shared outbox row: the post that it stands for, and what its payload gets for the others. */
+const oldestPost = "(SELECT * FROM accepted ORDER BY id LIMIT 1) oldest"
+const otherPosts = `|| (
+  SELECT jsonb_strip_nulls(jsonb_build_object('more', jsonb_agg(a.id))) FROM accepted a WHERE a.id <> oldest.id)`
 
 const refersToOthers = ({ draft }: PublishRow): boolean =>
   draft.replyTo !== null || draft.repostOf !== null || (draft.mentions?.length ?? 0) > 0
@@ -160,13 +167,17 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
     }, told AS (
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
       SELECT author, ${taskKinds.Fanout}, id,
-        jsonb_build_object('replyTo', answered::text, 'repostOf', wrapped::text, 'visibility', visibility),
+        jsonb_build_object('replyTo', answered::text, 'repostOf', wrapped::text, 'visibility', visibility)
+          ${rules.sharesOutboxRow ? sql.literal(otherPosts) : nothing},
         clock_timestamp() + claim * interval '1 millisecond'
-      FROM accepted ORDER BY ord RETURNING id, post_id
+      FROM ${sql.literal(rules.sharesOutboxRow ? oldestPost : "accepted ORDER BY ord")} RETURNING id, post_id
     )
     SELECT a.ord, b.*, told.id AS "outboxId", a.answered AS "replyTo", a.answered_author AS "replyToAuthor",
       a.wrapped AS "repostOf", n.mentions, m.media, EXISTS (SELECT FROM fresh_notices) AS "mayHaveNotified"
-    FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord JOIN told ON told.post_id = a.id JOIN bumped b ON b.author = a.author`
+    FROM accepted a LEFT JOIN named_of n ON n.post_id = a.id LEFT JOIN media_of m ON m.ord = a.ord 
+    JOIN told ON ${
+      sql.literal(rules.sharesOutboxRow ? "true" : "told.post_id = a.id")
+    } JOIN bumped b ON b.author = a.author`
 }
 
 const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
@@ -208,7 +219,8 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
 
 const publishAllowed = (
   sql: SqlClient.SqlClient,
-  rows: ReadonlyArray<PublishRow>
+  rows: ReadonlyArray<PublishRow>,
+  sharesOutboxRow: boolean
 ): Effect.Effect<ReadonlyArray<PublishResult>, SqlError.SqlError> =>
   Effect.gen(function*() {
     if (rows.length === 0) return []
@@ -220,7 +232,8 @@ const publishAllowed = (
       mayReply,
       original: sql.literal(target),
       mayRepost,
-      hasQuotes: rows.some(isQuote)
+      hasQuotes: rows.some(isQuote),
+      sharesOutboxRow
     }
     for (const row of yield* insert(sql, rows, rules)) {
       const at = Number(row.ord) - 1
@@ -232,16 +245,21 @@ const publishAllowed = (
     return results.map((result) => result ?? refusals[next++]!)
   })
 
-export const publish = (
-  sql: SqlClient.SqlClient,
-  rows: ReadonlyArray<PublishRow>
-): Effect.Effect<ReadonlyArray<PublishResult>, SqlError.SqlError> =>
-  Effect.gen(function*() {
-    const forbidden = yield* forbiddenAmong(sql, rows.filter(isQuote))
-    const results = yield* publishAllowed(sql, rows.filter((row) => !forbidden.has(row)))
-    let next = 0
-    return rows.map((row): PublishResult => forbidden.has(row) ? { _tag: "NotFound" } : results[next++]!)
-  })
+const publishAll =
+  (sharesOutboxRow: boolean) =>
+  (
+    sql: SqlClient.SqlClient,
+    rows: ReadonlyArray<PublishRow>
+  ): Effect.Effect<ReadonlyArray<PublishResult>, SqlError.SqlError> =>
+    Effect.gen(function*() {
+      const forbidden = yield* forbiddenAmong(sql, rows.filter(isQuote))
+      const results = yield* publishAllowed(sql, rows.filter((row) => !forbidden.has(row)), sharesOutboxRow)
+      let next = 0
+      return rows.map((row): PublishResult => forbidden.has(row) ? { _tag: "NotFound" } : results[next++]!)
+    })
+
+export const publish = publishAll(false)
+export const publishTogether = publishAll(true)
 
 /**
  * Publishes a post that the database has lost. It was allowed at its time, so later blocks and suspensions do not
@@ -260,5 +278,6 @@ export const republish = (
     original: sql`JOIN posts p ON p.id = c.repost_of AND p.deleted_at IS NULL`,
     mayRepost: "true",
     // The caller adds the row, unless a revocation has brought it back already.
-    hasQuotes: false
+    hasQuotes: false,
+    sharesOutboxRow: false
   }).pipe(Effect.map((published) => published.length > 0))

@@ -16,7 +16,7 @@ import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
 import { setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
-import { publish } from "./PostPublish.ts"
+import { publish, publishTogether } from "./PostPublish.ts"
 import { postsOf } from "./PostRows.ts"
 import {
   type EditChange,
@@ -130,6 +130,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
        * the rows. A failure of one author does not affect the others. At most 512 rows.
        */
       publish: (rows: ReadonlyArray<PublishRow>) => publish(sql, rows),
+      /** Like `publish`, but the posts share one outbox row. Finish it when all of them are delivered. */
+      publishTogether: (rows: ReadonlyArray<PublishRow>) => publishTogether(sql, rows),
       /** Returns posts with their counters, in any order. Leaves out deleted and unknown ones. At most 1,000. */
       byIds: (ids: ReadonlyArray<PostId>) => postsOf(sql, ids, sql`AND p.deleted_at IS NULL`),
       /** Returns the ids of all posts and reposts of an account, newest first. `before` is exclusive. */

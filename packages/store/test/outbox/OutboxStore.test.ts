@@ -2,6 +2,7 @@ import { assert, layer } from "@effect/vitest"
 import { Deferred, Effect, Fiber } from "effect"
 import { SqlClient } from "effect/sql"
 import { type OutboxRow, OutboxStore } from "../../src/outbox/OutboxStore.ts"
+import { PostStore } from "../../src/posts/PostStore.ts"
 import type { StoreError } from "../../src/StoreError.ts"
 import * as Database from "../Database.ts"
 
@@ -123,6 +124,50 @@ layer(Database.layer, { excludeTestServices: true })("OutboxStore", (it) => {
         bob!.id,
         inherited.id
       ]])
+      yield* clear
+    }))
+
+  it.effect("keeps one row for the posts of a commit, and gives each its own when the writer loses or returns it", () =>
+    Effect.gen(function*() {
+      const [sql, outbox, posts] = [yield* SqlClient.SqlClient, yield* OutboxStore, yield* PostStore]
+      const [ann, bob] = yield* people(2)
+      yield* sql`UPDATE accounts SET shard = 7 WHERE id = ${ann!.id}`
+      const parent = yield* post(ann!)
+      yield* clear
+      const commit = Effect.gen(function*() {
+        const drafts = [[ann, {}], [bob, { replyTo: parent.id, visibility: "private" }], [bob, {}]] as const
+        const results = yield* posts.publishTogether(drafts.map(([by, draft]) => Database.row(by, undefined, draft)))
+        const [id, ids] = [results[0].outboxId, results.map((result) => result.post.id)]
+        yield* outbox.saveProgress([{ id, progress: Uint8Array.of(5) }], 60_000)
+        assert.deepInclude(yield* outbox.backlog, { rows: 1, lowestFanout: ids[0] })
+        const task = { _tag: "Fanout", replyTo: null, repostOf: null, visibility: 0 }
+        const rows = [
+          [ann.id, { ...task, postId: ids[0] }, [5]],
+          [bob.id, { ...task, postId: ids[1], replyTo: parent.id, visibility: 2 }, []],
+          [bob.id, { ...task, postId: ids[2] }, []]
+        ]
+        return { id, ids, rows }
+      })
+      const sweep = Effect.map(
+        outbox.claim(10, 60_000),
+        (rows) => rows.map(({ owner, progress, task }) => [owner, task, [...progress]])
+      )
+
+      const moved = yield* commit
+      yield* outbox.releaseClaims([7])
+      assert.deepStrictEqual(yield* sweep, moved.rows)
+      yield* clear
+
+      const expired = yield* commit
+      yield* outbox.saveProgress([{ id: expired.id, progress: Uint8Array.of(5) }], 50)
+      const first = yield* Effect.repeat(sweep, { until: (rows) => rows.length > 0 })
+      assert.deepStrictEqual([...first, ...yield* sweep], expired.rows)
+      yield* clear
+
+      const failed = yield* commit
+      yield* outbox.splitForRetry(failed.id, [{ postId: failed.ids[1], progress: Uint8Array.of(6) }], 0)
+      assert.deepStrictEqual(yield* sweep, [failed.rows[1].with(2, [6])])
+      assert.strictEqual((yield* outbox.backlog).rows, 1)
       yield* clear
     }))
 

@@ -1,12 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId } from "@rookery/domain/ids/Ids"
 import { Refused, Unavailable } from "@rookery/protocol/Errors"
+import * as PostBatches from "@rookery/protocol/PostBatches"
 import { type NewPost, type Outcome, Publisher } from "@rookery/protocol/Publisher"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { draft } from "@rookery/testkit/Drafts"
 import { Effect, Layer, Schedule } from "effect"
 import { ShardingConfig, TestRunner } from "effect/cluster"
-import * as PostBatches from "../../../src/features/posts/PostBatches.ts"
 import { withFront } from "../../fixtures/FrontFixture.ts"
 
 const postOf = (author: number, requestKey: string): NewPost => ({

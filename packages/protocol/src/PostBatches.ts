@@ -1,18 +1,19 @@
 /**
- * Sends the new posts for one runner in one message (protocol/Publisher.ts). Whatever does not succeed at once is left
- * to the author's own actor, with the same request key: posts for shards whose runner is not known yet, for runners of
- * earlier versions, and for shards that have moved.
+ * Sends the new posts for one runner in one message (Publisher.ts). Whatever does not succeed at once goes to its `Author`
+ * alone, with the same request key: posts for shards whose runner is not known yet, for runners of earlier versions,
+ * and for shards that have moved. Either way, a post ends in the same mailbox.
  */
 import type { Post } from "@rookery/domain/posts/Post"
-import * as Batcher from "@rookery/protocol/Batcher"
-import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
-import { type NewPost, type Outcome, postsMax, Publisher } from "@rookery/protocol/Publisher"
-import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
-import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { type Cause, Effect, FiberSet, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
+import { Author } from "./Author.ts"
+import * as Batcher from "./Batcher.ts"
+import { NotFound, Refused, Unavailable } from "./Errors.ts"
+import { type NewPost, type Outcome, postsMax, Publisher } from "./Publisher.ts"
+import * as RunnerRoutes from "./RunnerRoutes.ts"
+import type { ShardDirectory } from "./ShardDirectory.ts"
 
-/** Returns undefined if the post must be sent to its author's actor. After a timeout it may have been published. */
+/** Returns undefined if the post must be sent alone. After a timeout it may have been published. */
 export type PostBatches = (post: NewPost) => Effect.Effect<Post | undefined, NotFound | Refused | Cause.TimeoutError>
 
 /** A message is answered after its commit. Meanwhile others bring the posts of the next one. */
@@ -73,3 +74,15 @@ export const make = (
         })
       })
   })
+
+/** Returns a function that makes one attempt to publish a post: in a batch, or else alone. */
+export const makeSender = Effect.fnUntraced(function*(directory: ShardDirectory, millisMax: number) {
+  const [batches, author] = [yield* make(directory, millisMax), yield* Author.client]
+  return (post: NewPost) =>
+    Effect.flatMap(batches(post), (published) =>
+      published === undefined
+        ? author(String(post.author)).Publish({ requestKey: post.requestKey, draft: post.draft })
+        : Effect.succeed(published))
+})
+
+export type Sender = Effect.Success<ReturnType<typeof makeSender>>

@@ -1,0 +1,147 @@
+/**
+ * The `Author` actors of one runner. An actor starts with its first message and stops when it is idle. Actors with new
+ * posts take their turns together, and share one commit.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { authorStarts } from "@rookery/observe/Metrics"
+import * as Tracing from "@rookery/observe/Tracing"
+import * as Batcher from "@rookery/protocol/Batcher"
+import { Unavailable } from "@rookery/protocol/Errors"
+import type { NewPost } from "@rookery/protocol/Publisher"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { PostStore, type PublishResult } from "@rookery/store/posts/PostStore"
+import { Cause, Duration, Effect, type Scope } from "effect"
+import { ShardingConfig } from "effect/cluster"
+import * as AuthorActor from "./AuthorActor.ts"
+import * as AuthorState from "./AuthorState.ts"
+import * as Commits from "./Commits.ts"
+import * as NewPosts from "./NewPosts.ts"
+
+type Actor = AuthorActor.AuthorActor
+type Submission = AuthorActor.Submission
+
+/** How often idle actors are stopped, in milliseconds. */
+const stopMillis = 3_000
+
+export interface Authors {
+  /** Returns the state of an author's actor, which runs at least until the scope closes. */
+  readonly hold: (account: AccountId) => Effect.Effect<AuthorState.AuthorState, never, Scope.Scope>
+  /**
+   * Puts each post into the mailbox of its author, whose shard this runner must have. Returns the answers in order,
+   * when each post is refused, or committed and in its author's own window.
+   */
+  readonly publish: (posts: ReadonlyArray<NewPost>) => Effect.Effect<ReadonlyArray<AuthorActor.Answer>>
+}
+
+const failAll = (submissions: ReadonlyArray<Submission>, cause: Cause.Cause<unknown>) =>
+  Effect.suspend(() => {
+    const error = new Unavailable({ reason: String(Cause.squash(cause)) })
+    for (const submission of submissions) AuthorActor.onFailure(submission, error)
+    return Cause.hasDies(cause) ? Effect.logError("a commit of posts failed", cause) : Effect.void
+  })
+
+/** Returns the function that commits the next posts of some actors. Each gets the same share of the commit. */
+const makeTurn = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
+  Effect.gen(function*() {
+    const commit = yield* Commits.make((yield* PostStore).publishTogether, runner.settings.claimMillis, hooks)
+    const deliver = NewPosts.make(runner, yield* OutboxStore)
+
+    const settle = (submissions: ReadonlyArray<Submission>, results: ReadonlyArray<PublishResult>, since: number) => {
+      const committed: Array<NewPosts.NewPost> = []
+      const stale: Array<Submission> = []
+      results.forEach((result, i) => {
+        if (result._tag === "Stale") return void stale.push(submissions[i]!)
+        const post = AuthorActor.onResult(submissions[i]!, result, since)
+        if (post !== undefined) committed.push(post)
+      })
+      stale.toReversed().forEach(AuthorActor.onStale)
+      deliver(committed)
+    }
+
+    return (actors: ReadonlyArray<Actor>): Effect.Effect<void> => {
+      const share = Math.floor(Commits.postsMax / actors.length)
+      const submissions = actors.flatMap(({ mailbox }) => mailbox.splice(0, share))
+      if (submissions.length === 0) return Effect.void
+      const generation = runner.followerCache.generation()
+      return commit(submissions).pipe(
+        Effect.map((results) => settle(submissions, results, generation)),
+        Effect.catchCause((cause) => failAll(submissions, cause))
+      )
+    }
+  })
+
+export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
+  Effect.gen(function*() {
+    const running = new Map<AccountId, Actor>()
+    const takeTurn = yield* makeTurn(runner, hooks)
+    const turns: Batcher.Batcher<Actor, void, never> = yield* Batcher.make({
+      batchMax: Commits.postsMax,
+      send: (actors: ReadonlyArray<Actor>) => Effect.map(takeTurn(actors), () => actors.map(endTurn))
+    })
+    const endTurn = (actor: Actor): void => {
+      actor.isBusy = actor.mailbox.length > 0
+      if (actor.isBusy) turns.add(actor)
+    }
+
+    const actorOf = (account: AccountId): Actor => {
+      const known = running.get(account)
+      if (known !== undefined) return known
+      const actor = AuthorActor.make(account, runner.followerCache)
+      running.set(account, actor)
+      authorStarts.value++
+      return actor
+    }
+    const stopIfIdle = (actor: Actor): void => {
+      if (!actor.isBusy && actor.entities === 0) running.delete(actor.account)
+    }
+
+    const idleMillis = Duration.toMillis((yield* ShardingConfig.ShardingConfig).entityMaxIdleTime)
+    yield* Jobs.start(
+      { name: "idle-authors", everyMillis: stopMillis, isDelayed: true },
+      Effect.sync(() => {
+        const before = runner.now() - idleMillis
+        for (const actor of running.values()) if (actor.usedAt < before) stopIfIdle(actor)
+      })
+    )
+
+    const hold: Authors["hold"] = (account) =>
+      Effect.acquireRelease(
+        Effect.sync(() => {
+          const actor = actorOf(account)
+          // It may have missed edges. From now on it gets them all, since the entity ends with its shard.
+          AuthorState.forget(actor)
+          actor.entities++
+          return actor
+        }),
+        (actor) =>
+          Effect.sync(() => {
+            actor.entities--
+            stopIfIdle(actor)
+          })
+      )
+
+    const publish: Authors["publish"] = (posts) =>
+      posts.length === 0 ? Effect.succeed([]) : Effect.callback((resume) => {
+        const [trace, now] = [Tracing.current(), runner.now()]
+        const answers: Array<AuthorActor.Answer> = []
+        let open = posts.length
+        const submissions = posts.map(({ author, draft, requestKey }, i) => {
+          const state = actorOf(author)
+          const answer = (one: AuthorActor.Answer): void => {
+            if (answers[i] !== undefined) return
+            answers[i] = one
+            if (--open === 0) resume(Effect.succeed(answers))
+          }
+          const submission: Submission = { state, requestKey, draft, trace, answer, retries: 0 }
+          state.usedAt = now
+          state.mailbox.push(submission)
+          if (!state.isBusy) turns.add(state)
+          state.isBusy = true
+          return submission
+        })
+        return Effect.sync(() => submissions.forEach(AuthorActor.withdraw))
+      })
+
+    return { hold, publish } satisfies Authors
+  })

@@ -1,0 +1,65 @@
+/**
+ * Commits the posts of many authors in one transaction. Post ids are created when it starts, so that an id is never
+ * much older than its commit.
+ */
+import { PostId } from "@rookery/domain/ids/Ids"
+import * as Media from "@rookery/domain/media/Media"
+import type { Post, PostDraft } from "@rookery/domain/posts/Post"
+import { published, publishGroupSize } from "@rookery/observe/Metrics"
+import { NotFound, Refused } from "@rookery/protocol/Errors"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import type { PostStore, PublishResult } from "@rookery/store/posts/PostStore"
+import { Effect } from "effect"
+import * as AuthorState from "./AuthorState.ts"
+
+/** Maximum posts in one transaction. */
+export const postsMax = 256
+
+export interface Proposal {
+  readonly state: AuthorState.AuthorState
+  readonly requestKey: string
+  readonly draft: PostDraft
+}
+
+/** Callbacks after each write. They must not fail. */
+export interface PublishHooks {
+  readonly onCommit: () => void
+  /** Called if there may be new notifications. Most posts cause none, and looking for them costs a query. */
+  readonly onNotified: () => void
+  /** Called with new posts, but not with those of repeated requests. */
+  readonly onPosted: (posts: ReadonlyArray<Post>) => Effect.Effect<void>
+}
+
+export const refusalOf = ({ _tag }: { readonly _tag: "NotFound" | "Unknown" | "NoMedia" }): NotFound | Refused =>
+  _tag === "NotFound"
+    ? new NotFound({ what: "the post replied to, reposted or quoted" })
+    : new Refused({ reason: _tag === "Unknown" ? "the account is not there or is disabled" : Media.unusable })
+
+const mayHaveNotified = (result: PublishResult): boolean =>
+  result._tag === "Repeated" || (result._tag === "Published" && result.mayHaveNotified)
+
+/**
+ * Returns a function that commits each draft once for its request key, and only if the row version that its author
+ * knows is current. An actor that has just started knows no version. Then the commit reads the row itself, which saves
+ * a query for nearly every post, since most people post rarely.
+ */
+export const make = (write: PostStore["Service"]["publish"], claimMillis: number, hooks: PublishHooks) =>
+  Effect.map(IdSource, (ids) =>
+    Effect.fnUntraced(function*(proposals: ReadonlyArray<Proposal>) {
+      const minted = yield* ids.mintMany(proposals.length)
+      const results = yield* write(proposals.map(({ draft, requestKey, state }, i) => ({
+        id: PostId.make(minted[i]!),
+        author: state.account,
+        version: AuthorState.versionOf(state),
+        requestKey,
+        draft,
+        claimMillis
+      })))
+      hooks.onCommit()
+      if (results.some(mayHaveNotified)) hooks.onNotified()
+      const posts = results.filter((result) => result._tag === "Published").map((result) => result.post)
+      if (posts.length > 0) yield* hooks.onPosted(posts)
+      published.value += posts.length
+      publishGroupSize.observe(proposals.length)
+      return results
+    }))
