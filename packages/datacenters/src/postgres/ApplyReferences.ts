@@ -6,13 +6,13 @@ import type { ReplicatedPost, ReplicatedTombstone } from "../messages/Replicated
 
 const idsOf = (changes: ReadonlyArray<ReplicatedPost | ReplicatedTombstone>) => int8s(changes.map(({ id }) => id))
 
-/** A row that exists already may be revoked. The order is that in which publishing locks the counts. */
+/** A row that exists already may be revoked. */
 const addQuotes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     INSERT INTO quotes (post_id, quoted, is_open)
     SELECT i.id, i.quoted, p.visibility <= 1
     FROM unnest(${idsOf(changes)}, ${int8s(changes.map(({ quoted }) => quoted!))}) AS i (id, quoted)
     CROSS JOIN LATERAL (SELECT visibility FROM posts WHERE id = i.id AND deleted_at IS NULL LIMIT 1) p
-    ORDER BY i.quoted ON CONFLICT DO NOTHING`
+    ORDER BY i.id ON CONFLICT DO NOTHING`
 
 const setLinks = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     WITH latest AS MATERIALIZED (

@@ -115,7 +115,9 @@ it.live("they travel as rows before an upgrade has ended, and again after a roll
     yield* quote
     assert.deepStrictEqual(yield* copied, [first])
 
-    yield* query(south, "INSERT INTO machine_leases (machine, holder, expires_at) VALUES (20, 'earlier', 9e15)")
+    yield* query(south, "INSERT INTO machine_leases (machine) VALUES (20)")
+    yield* query(south, "UPDATE machine_leases SET holder = 'earlier', expires_at = 9e15")
+    assert.isEmpty(yield* query(south, "SELECT name FROM gossip_datacenters WHERE reads_references"))
     assert.isFalse(yield* south.run(Effect.flatMap(TableRows.make, (rows) => rows.readsReferences)))
     yield* hears(south, true)
     const last = yield* quote

@@ -158,12 +158,13 @@ AS $function$
     SELECT FROM machine_leases WHERE holder <> coalesce(marked_holder, '') AND expires_at > millis_of(now()))
 $function$;
 
--- Numbers the waiting changes for a process that cannot do so itself.
+-- Prepares for a process of an earlier version: numbers the waiting changes, and copies quotes and links as rows again.
 CREATE FUNCTION earlier_process_started()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
+  UPDATE gossip_datacenters SET reads_references = false WHERE reads_references;
   PERFORM FROM replicated_positions();
   RETURN NULL;
 END $function$;

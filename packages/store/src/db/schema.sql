@@ -1230,7 +1230,9 @@ ALTER TABLE quotes ADD CONSTRAINT quotes_pkey PRIMARY KEY (post_id);
 CREATE INDEX quotes_quoted ON quotes USING btree (quoted, post_id) WHERE NOT revoked;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR UPDATE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.revoked OR current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text AND is_copied_by_table('quotes'::text, new.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
 CREATE CONSTRAINT TRIGGER replicated_deletion AFTER DELETE ON quotes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (is_copied_by_table('quotes'::text, old.post_id)) EXECUTE FUNCTION replicated_changed('post_id');
-CREATE TRIGGER quote_changed AFTER INSERT OR DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
+CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
+CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
+CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION quotes_added();
 
 CREATE TABLE readers (
   account bigint NOT NULL,

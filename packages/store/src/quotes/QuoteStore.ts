@@ -1,6 +1,6 @@
 /**
- * The quotes of posts, from all datacenters. Publishing and deleting a post add and remove them. The triggers of the
- * migration `0066_quotes` keep counts and notifications.
+ * The quotes of posts, from all datacenters. Publishing and deleting a post add and remove them. The triggers in
+ * `functions.sql` keep counts and notifications.
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"

@@ -37,9 +37,9 @@ export const forbiddenAmong = (
     (found) => new Set(found.map(({ ord }) => quotes[Number(ord) - 1]!))
   )
 
-/** A CTE, with its comma, that records the quotes in `accepted`. Its triggers lock their counts in this order. */
+/** A CTE, with its comma, that records the quotes in `accepted`. */
 export const insertQuotes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`quoting AS (
       INSERT INTO quotes (post_id, quoted, is_open)
       SELECT id, (parts::jsonb ->> 'quote')::bigint, visibility <= 1 FROM accepted
-      WHERE parts::jsonb ->> 'quote' IS NOT NULL ORDER BY 2
+      WHERE parts::jsonb ->> 'quote' IS NOT NULL
     ),`

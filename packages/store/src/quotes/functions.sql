@@ -1,7 +1,7 @@
 -- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
 -- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
 
--- Counts a quote, notifies the quoted person, and announces a revoked quote as a change of its post.
+-- Lowers the count for a deleted or revoked quote, and announces a revoked one as a change of its post.
 CREATE FUNCTION quote_changed()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -30,7 +30,8 @@ BEGIN
   END IF;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER quote_changed AFTER INSERT OR DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
+CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (new.revoked) EXECUTE FUNCTION quote_changed();
+CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 
 -- Removes the quote of a deleted post.
 CREATE FUNCTION quote_deleted()
@@ -48,18 +49,17 @@ CREATE FUNCTION notify_of_quotes(ids bigint[])
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
-DECLARE
-  one record;
 BEGIN
   LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
-  FOR one IN SELECT post_id, quoted FROM quotes WHERE post_id = ANY (ids) AND NOT revoked ORDER BY post_id LOOP
-    PERFORM quote_notify(11, p.author, p.visibility = 3, ARRAY[o.author], ARRAY[p.id]) FROM posts p, posts o
-    WHERE p.id = one.post_id AND o.id = one.quoted AND p.deleted_at IS NULL AND o.deleted_at IS NULL
-      AND (p.visibility <= 1
-  OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = p.id)
-  OR (p.visibility = 2
-    AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active)));
-  END LOOP;
+  PERFORM quote_notify_each(11, array_agg(p.author), array_agg(p.visibility = 3), array_agg(o.author), array_agg(q.post_id))
+  FROM quotes q
+  CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
+  CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
+  WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (p.visibility <= 1
+    OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = q.post_id OFFSET 0)
+    OR (p.visibility = 2
+      AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
+  HAVING count(*) > 0;
 END $function$;
 
 -- Notifies of an edit those who quoted the post and may still see it.
@@ -79,30 +79,61 @@ BEGIN
 END $function$;
 CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
 
--- Writes notifications about quotes by each reader's policy, with the outbox rows.
+-- Like quote_notify_each, for one sender.
 CREATE FUNCTION quote_notify(what integer, other bigint, private boolean, hearers bigint[], objects bigint[])
  RETURNS void
  LANGUAGE sql
 AS $function$
+  SELECT quote_notify_each(what, array_fill(other, ARRAY[cardinality(hearers)]),
+    array_fill(private, ARRAY[cardinality(hearers)]), hearers, objects)
+$function$;
+
+-- Writes notifications about quotes by each reader's policy, with the outbox rows.
+CREATE FUNCTION quote_notify_each(what integer, others bigint[], privates boolean[], hearers bigint[], objects bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
   WITH noticed AS (
     INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
-    SELECT c.account, what, c.object, other, v.verdict = 1 FROM unnest(hearers, objects) AS c (account, object)
+    SELECT c.account, what, c.object, c.other, v.verdict = 1
+    FROM unnest(hearers, objects, others, privates) AS c (account, object, other, private)
     CROSS JOIN LATERAL notice_verdict(
-      c.account, other, CASE what WHEN 11 THEN 4 ELSE 5 END::smallint, private) AS usual (verdict)
+      c.account, c.other, CASE what WHEN 11 THEN 4 ELSE 5 END::smallint, c.private) AS usual (verdict)
     CROSS JOIN LATERAL (SELECT greatest(usual.verdict, CASE
-      WHEN what = 11 AND EXISTS (SELECT FROM restrictions r WHERE r.account = other AND r.limited)
-      THEN limited_verdict(c.account, other) END)) AS v (verdict)
+      WHEN what = 11 AND EXISTS (SELECT FROM restrictions r WHERE r.account = c.other AND r.limited)
+      THEN limited_verdict(c.account, c.other) END)) AS v (verdict)
     WHERE v.verdict < 2 ORDER BY c.account, c.object
     ON CONFLICT (account, kind, object, from_account) DO UPDATE
       SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
       WHERE n.kind = 12
-    RETURNING n.id, n.account, n.filtered
+    RETURNING n.id, n.account, n.from_account, n.filtered
   ), requested AS (
-    INSERT INTO notification_requests (account, from_account) SELECT DISTINCT account, other FROM noticed WHERE filtered
+    INSERT INTO notification_requests (account, from_account)
+    SELECT DISTINCT account, from_account FROM noticed WHERE filtered ORDER BY 1, 2
     ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
   )
   INSERT INTO outbox (owner, kind, payload, claimed_until)
-  SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_agg(n.id::text ORDER BY n.id)),
-    clock_timestamp()
-  FROM noticed n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
-$function$;
+  SELECT n.account, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
+  FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM noticed WHERE NOT filtered GROUP BY account) n
+  CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
+END $function$;
+
+-- Counts new quotes, and notifies the quoted people.
+CREATE FUNCTION quotes_added()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  WITH counted AS (
+    INSERT INTO quote_counts AS c SELECT quoted, count(*) FROM added WHERE is_open AND NOT revoked GROUP BY 1 ORDER BY 1
+    ON CONFLICT (post_id) DO UPDATE SET quotes = c.quotes + excluded.quotes RETURNING post_id
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT min(p.author), 7, jsonb_build_object('posts', jsonb_agg(post_id::text)), clock_timestamp()
+  FROM counted CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = post_id AND deleted_at IS NULL LIMIT 1) p
+  HAVING count(*) > 0;
+  PERFORM notify_of_quotes(array_agg(post_id)) FROM added HAVING count(*) > 0;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION quotes_added();

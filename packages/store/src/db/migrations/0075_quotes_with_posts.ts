@@ -1,6 +1,6 @@
 /**
  * Takes the database-wide lock out of the commits to replicated tables, and sends the quote and the link of a post with
- * its announcement (decision 195). Both fall back to the ways of `86ea595e` while one of its processes runs.
+ * its announcement (decision 189). Both fall back to the ways of `86ea595e` while one of its processes runs.
  */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -63,9 +63,11 @@ BEGIN
   IF earlier_process_runs() THEN PERFORM replicated_number(of_table); END IF;
 END $$`
 
+/** After a rollback, no process may be left that would do this. */
 const earlierStarted = [
   `CREATE FUNCTION earlier_process_started() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
+  UPDATE gossip_datacenters SET reads_references = false WHERE reads_references;
   PERFORM FROM replicated_positions();
   RETURN NULL;
 END $$`,
@@ -144,6 +146,86 @@ CREATE OR REPLACE FUNCTION gossip_post(id bigint, author bigint, version integer
     || CASE WHEN repost_of IS NULL AND gossip_has_references() THEN gossip_references(id, version, visibility) ELSE '{}' END
 $$`
 
+/** Numbers of notifications and of outbox tasks. */
+const [mention, update, quote, quotedUpdate] = [4, 5, 11, 12]
+const [notifyTask, accountTask] = [5, 7]
+
+/** Notification policies treat a quote like a mention, and an edit of a quoted post like other edits. */
+const notifyEach = `
+CREATE FUNCTION quote_notify_each(what integer, others bigint[], privates boolean[], hearers bigint[], objects bigint[])
+RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  WITH noticed AS (
+    INSERT INTO notifications AS n (account, kind, object, from_account, filtered)
+    SELECT c.account, what, c.object, c.other, v.verdict = 1
+    FROM unnest(hearers, objects, others, privates) AS c (account, object, other, private)
+    CROSS JOIN LATERAL notice_verdict(
+      c.account, c.other, CASE what WHEN ${quote} THEN ${mention} ELSE ${update} END::smallint, c.private) AS usual (verdict)
+    CROSS JOIN LATERAL (SELECT greatest(usual.verdict, CASE
+      WHEN what = ${quote} AND EXISTS (SELECT FROM restrictions r WHERE r.account = c.other AND r.limited)
+      THEN limited_verdict(c.account, c.other) END)) AS v (verdict)
+    WHERE v.verdict < 2 ORDER BY c.account, c.object
+    ON CONFLICT (account, kind, object, from_account) DO UPDATE
+      SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
+      WHERE n.kind = ${quotedUpdate}
+    RETURNING n.id, n.account, n.from_account, n.filtered
+  ), requested AS (
+    INSERT INTO notification_requests (account, from_account)
+    SELECT DISTINCT account, from_account FROM noticed WHERE filtered ORDER BY 1, 2
+    ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT n.account, ${notifyTask}, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', n.ids), clock_timestamp()
+  FROM (SELECT account, jsonb_agg(id::text ORDER BY id) AS ids FROM noticed WHERE NOT filtered GROUP BY account) n
+  CROSS JOIN LATERAL (SELECT no, shard FROM accounts WHERE id = n.account LIMIT 1) a;
+END $$`
+
+const notify = `
+CREATE OR REPLACE FUNCTION quote_notify(what integer, other bigint, private boolean, hearers bigint[], objects bigint[])
+RETURNS void LANGUAGE sql AS $$
+  SELECT quote_notify_each(what, array_fill(other, ARRAY[cardinality(hearers)]),
+    array_fill(private, ARRAY[cardinality(hearers)]), hearers, objects)
+$$`
+
+/** The lock stops nobody but a runner that copies rows from another datacenter: a post and its row may arrive apart. */
+const notifyOfQuotes = `
+CREATE OR REPLACE FUNCTION notify_of_quotes(ids bigint[]) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
+  PERFORM quote_notify_each(${quote}, array_agg(p.author), array_agg(p.visibility = 3), array_agg(o.author), array_agg(q.post_id))
+  FROM quotes q
+  CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
+  CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
+  WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (p.visibility <= 1
+    OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = q.post_id OFFSET 0)
+    OR (p.visibility = 2
+      AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
+  HAVING count(*) > 0;
+END $$`
+
+/** A batch of new quotes has one outbox row, which makes fronts drop the posts whose counts changed. */
+const added = [
+  `CREATE FUNCTION quotes_added() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  WITH counted AS (
+    INSERT INTO quote_counts AS c SELECT quoted, count(*) FROM added WHERE is_open AND NOT revoked GROUP BY 1 ORDER BY 1
+    ON CONFLICT (post_id) DO UPDATE SET quotes = c.quotes + excluded.quotes RETURNING post_id
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT min(p.author), ${accountTask}, jsonb_build_object('posts', jsonb_agg(post_id::text)), clock_timestamp()
+  FROM counted CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = post_id AND deleted_at IS NULL LIMIT 1) p
+  HAVING count(*) > 0;
+  PERFORM notify_of_quotes(array_agg(post_id)) FROM added HAVING count(*) > 0;
+  RETURN NULL;
+END $$`,
+  `CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT
+   EXECUTE FUNCTION quotes_added()`,
+  "DROP TRIGGER quote_changed ON quotes",
+  "CREATE TRIGGER quote_changed AFTER UPDATE OR DELETE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed()",
+  `CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (NEW.revoked)
+   EXECUTE FUNCTION quote_changed()`
+]
+
 const statements = [
   ...columns,
   earlierProcess,
@@ -155,7 +237,11 @@ const statements = [
   ...triggers,
   references,
   mayAnnounce,
-  post
+  post,
+  notifyEach,
+  notify,
+  notifyOfQuotes,
+  ...added
 ]
 
 export default Effect.flatMap(
