@@ -34,7 +34,14 @@ describe("a backup of the running server", () => {
         yield* Effect.promise(() => fetch(setupLink, { method: "POST", body: new URLSearchParams(setup) }))
         const picture = yield* upload(url, token)
         yield* ask(`${url}/api/v1/statuses`, token, { "status": "saved", "media_ids[]": picture.id })
+        const staff = yield* Program.run("rookery", ["accounts", "token", "ada"], { DATA_DIR: dataDir })
+        const isTicked = Effect.map(
+          ask(`${url}/api/x/admin/checklist`, staff.stdout.trim()),
+          ({ body }) => body.done.backup
+        )
+        assert.isFalse(yield* isTicked)
         yield* rookery(["backup", file], 0, /wrote and checked .* 2 files of pictures/)
+        assert.isTrue(yield* isTicked)
         yield* rookery(["backup", file], 1, /lacks 2 files of pictures that were not found/, {
           MEDIA_FOLDER: join(dataDir, "wrong")
         })

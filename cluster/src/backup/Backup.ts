@@ -4,6 +4,7 @@ import * as Paths from "@rookery/config/Paths"
 import * as Media from "@rookery/domain/media/Media"
 import { reasonOf } from "@rookery/observe/ReasonOf"
 import * as dump from "@rookery/store/backup/Dump"
+import * as LastBackup from "@rookery/store/backup/LastBackup"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import { Clock, Effect, Stream } from "effect"
 import { open, rename, rm, stat } from "node:fs/promises"
@@ -130,6 +131,10 @@ export const backup = Effect.fnUntraced(
     const { keys = [] } = yield* BackupFile.check(draft, (share) => options.onStep("check", share))
     const target = counts.missing === 0 ? path : `${path}.incomplete`
     yield* attempt(() => rename(draft, target))
+    if (counts.missing === 0) {
+      // The file is complete, also if the database may only be read.
+      yield* Effect.catch(LastBackup.note, (error) => Effect.logWarning("the backup's time could not be saved", error))
+    }
     return { ...counts, keys, path: target, bytes: (yield* attempt(() => file.stat())).size }
   },
   Effect.scoped

@@ -43,6 +43,22 @@ const wholeNumber = (fallback: number, max: number, doc: string): Option<number>
   }
 })
 
+export const suggestedAccountsMax = 20
+
+const isId = (value: unknown): value is string =>
+  typeof value === "string" && /^[1-9][0-9]{0,18}$/.test(value) && BigInt(value) < 2n ** 63n
+
+/** A form sends an empty list as an empty text. */
+const accountIds = (max: number, doc: string): Option<ReadonlyArray<string>> => ({
+  doc: `${doc}, at most ${max}`,
+  allowed: `a list of at most ${max} account ids, as strings`,
+  fallback: [],
+  read: (value) => {
+    const ids = [value].flat().filter((id) => id !== "")
+    return ids.length <= max && ids.every(isId) ? [...new Set(ids)] : undefined
+  }
+})
+
 export const definitions = {
   staff_second_factor: flag(false, "Whether the staff needs a second factor to use its routes"),
   report_evidence_days: wholeNumber(90, 3_650, "Days that reported content is kept after its report is resolved"),
@@ -52,7 +68,9 @@ export const definitions = {
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
   for_you: flag(true, 'Whether members have the ranked timeline "For you"'),
   trends_need_review: flag(false, "Whether only what a moderator has approved may trend"),
-  members_only: flag(false, "Whether nothing is readable without logging in")
+  members_only: flag(false, "Whether nothing is readable without logging in"),
+  suggested_accounts: accountIds(suggestedAccountsMax, "Ids of the accounts that are suggested first, in this order"),
+  owner_checklist: flag(true, "Whether the owner's Home shows the steps that a new server needs")
 } satisfies Record<string, Option<unknown>>
 
 export type Name = keyof typeof definitions

@@ -2,6 +2,23 @@
 import type { Texts } from "./en.ts"
 import { isolated } from "./Languages.ts"
 
+export const signUpModes = {
+  question: "من يمكنه إنشاء حساب؟",
+  names: {
+    open: "مفتوح",
+    approval: "بالموافقة",
+    invitation: "بالدعوة",
+    closed: "مغلق"
+  },
+  hints: {
+    open: "يمكن لأي شخص التسجيل.",
+    approval: "يراجع المشرفون كل طلب، ولا ينتظر المدعوون.",
+    invitation: "من لديهم رابط دعوة فقط.",
+    closed: "لا أحد، ولا حتى بدعوة."
+  },
+  limited: "يستبعد متغير البيئة REGISTRATIONS_OPEN الخيارين الأولين."
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -167,6 +184,8 @@ export const ar: Texts = {
 
   joining: {
     invited: "لقد تلقيت دعوة.",
+    invitedBy: (name) => `تلقيت دعوة من ${isolated(name)}.`,
+    followInviter: (name) => `متابعة ${isolated(name)}`,
     byApproval: "يراجع مشرف كل حساب جديد قبل استخدامه.",
     reason: "لماذا تريد الانضمام؟",
     rules: "القواعد",
@@ -207,6 +226,7 @@ export const ar: Texts = {
     },
     fixed: (variable) => `يحدّد متغير البيئة ${variable} هذه القيمة.`,
     finish: "إنهاء الإعداد",
+    chooseMode: "اختر من يمكنه إنشاء حساب.",
     busy: "هناك إعداد آخر جارٍ. يُرجى المحاولة بعد لحظات.",
     elsewhere: "هذا الحساب تابع لمركز بيانات آخر. يلزم تشغيل الأمر «rookery accounts role NAME owner» هناك.",
     expiredHint: "يعمل رابط الإعداد مرة واحدة ولمدة 24 ساعة. ما دام الخادم بلا مالك، فإنه يعرض رابطًا جديدًا عند تشغيله.",
@@ -223,6 +243,7 @@ export const ar: Texts = {
   },
 
   sanctions,
+  signUpModes,
 
   accountStatus: {
     logOut: "تسجيل الخروج",

@@ -1,6 +1,23 @@
 /** The texts of the server's pages, mails and push messages in German. */
 import type { Texts } from "./en.ts"
 
+export const signUpModes = {
+  question: "Wer darf ein Konto erstellen?",
+  names: {
+    open: "Offen",
+    approval: "Nach Freigabe",
+    invitation: "Auf Einladung",
+    closed: "Geschlossen"
+  },
+  hints: {
+    open: "Alle können sich registrieren.",
+    approval: "Die Moderation prüft jede Anfrage. Eingeladene müssen nicht warten.",
+    invitation: "Nur Leute mit einem Einladungslink.",
+    closed: "Niemand, auch nicht mit Einladung."
+  },
+  limited: "Die Umgebungsvariable REGISTRATIONS_OPEN schließt die ersten beiden aus."
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -189,6 +206,8 @@ export const de: Texts = {
 
   joining: {
     invited: "Du wurdest eingeladen.",
+    invitedBy: (name) => `${name} hat dich eingeladen.`,
+    followInviter: (name) => `${name} folgen`,
     byApproval: "Die Moderation prüft jedes neue Konto, bevor es nutzbar ist.",
     reason: "Warum möchtest du beitreten?",
     rules: "Regeln",
@@ -229,6 +248,7 @@ export const de: Texts = {
     },
     fixed: (variable) => `Die Umgebungsvariable ${variable} legt das fest.`,
     finish: "Einrichtung abschließen",
+    chooseMode: "Wähle, wer ein Konto erstellen darf.",
     busy: "Gerade läuft eine andere Einrichtung. Versuch es gleich noch einmal.",
     elsewhere: "Dieses Konto gehört zu einem anderen Rechenzentrum. Führe dort „rookery accounts role NAME owner“ aus.",
     expiredHint:
@@ -246,6 +266,7 @@ export const de: Texts = {
   },
 
   sanctions,
+  signUpModes,
 
   accountStatus: {
     logOut: "Abmelden",

@@ -11,6 +11,24 @@ export interface MailFacts {
   readonly link: string
 }
 
+/** Who may join. The set-up page and the web app both ask it. */
+export const signUpModes = {
+  question: "Who can create an account?",
+  names: {
+    open: "Open",
+    approval: "By approval",
+    invitation: "By invitation",
+    closed: "Closed"
+  },
+  hints: {
+    open: "Anyone can sign up.",
+    approval: "Moderators review each application. Invited people skip the queue.",
+    invitation: "Only people with an invitation link.",
+    closed: "Nobody, not even with an invitation."
+  },
+  limited: "The environment variable REGISTRATIONS_OPEN rules out the first two."
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions = {
   kinds: {
@@ -192,6 +210,8 @@ export const en = {
   /** Invitations, approval and the confirmation of addresses. */
   joining: {
     invited: "You have been invited.",
+    invitedBy: (name: string) => `${name} has invited you.`,
+    followInviter: (name: string) => `Follow ${name}`,
     byApproval: "A moderator reviews each new account before it can be used.",
     reason: "Why do you want to join?",
     rules: "Rules",
@@ -233,6 +253,7 @@ export const en = {
     },
     fixed: (variable: string) => `The environment variable ${variable} sets this.`,
     finish: "Finish setup",
+    chooseMode: "Choose who can create an account.",
     busy: "Another setup is under way. Try again in a moment.",
     elsewhere: "This account belongs to another datacenter. Run “rookery accounts role NAME owner” there.",
     expiredHint:
@@ -251,6 +272,7 @@ export const en = {
   },
 
   sanctions,
+  signUpModes,
 
   /** The page and the mail that tell a person about their sanctions. */
   accountStatus: {

@@ -1,6 +1,23 @@
 /** The texts of the server's pages, mails and push messages in Spanish. */
 import type { Texts } from "./en.ts"
 
+export const signUpModes = {
+  question: "¿Quién puede crear una cuenta?",
+  names: {
+    open: "Abierto",
+    approval: "Con aprobación",
+    invitation: "Por invitación",
+    closed: "Cerrado"
+  },
+  hints: {
+    open: "Cualquiera puede registrarse.",
+    approval: "Los moderadores revisan cada solicitud. Las personas invitadas no esperan.",
+    invitation: "Solo quienes tengan un enlace de invitación.",
+    closed: "Nadie, ni siquiera con invitación."
+  },
+  limited: "La variable de entorno REGISTRATIONS_OPEN excluye las dos primeras."
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -188,6 +205,8 @@ export const es: Texts = {
 
   joining: {
     invited: "Has recibido una invitación.",
+    invitedBy: (name) => `${name} te ha invitado.`,
+    followInviter: (name) => `Seguir a ${name}`,
     byApproval: "Un moderador revisa cada cuenta nueva antes de que pueda usarse.",
     reason: "¿Por qué quieres unirte?",
     rules: "Normas",
@@ -228,6 +247,7 @@ export const es: Texts = {
     },
     fixed: (variable) => `Lo fija la variable de entorno ${variable}.`,
     finish: "Terminar la configuración",
+    chooseMode: "Elige quién puede crear una cuenta.",
     busy: "Hay otra configuración en curso. Inténtalo de nuevo en un momento.",
     elsewhere: "Esta cuenta pertenece a otro centro de datos. Ejecuta allí «rookery accounts role NAME owner».",
     expiredHint:
@@ -245,6 +265,7 @@ export const es: Texts = {
   },
 
   sanctions,
+  signUpModes,
 
   accountStatus: {
     logOut: "Cerrar sesión",

@@ -1,6 +1,23 @@
 /** The texts of the server's pages, mails and push messages in Japanese. */
 import type { Texts } from "./en.ts"
 
+export const signUpModes = {
+  question: "アカウントを作成できる人",
+  names: {
+    open: "誰でも",
+    approval: "承認制",
+    invitation: "招待制",
+    closed: "受付停止"
+  },
+  hints: {
+    open: "誰でも登録できます。",
+    approval: "モデレーターが申請を確認します。招待された人は承認不要です。",
+    invitation: "招待リンクを持つ人だけです。",
+    closed: "招待があっても登録できません。"
+  },
+  limited: "環境変数 REGISTRATIONS_OPEN により、最初の2つは選べません。"
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -172,6 +189,8 @@ export const ja: Texts = {
 
   joining: {
     invited: "招待されています。",
+    invitedBy: (name) => `${name}さんから招待されています。`,
+    followInviter: (name) => `${name}さんをフォローする`,
     byApproval: "新しいアカウントは、モデレーターの承認後に使えるようになります。",
     reason: "参加したい理由",
     rules: "ルール",
@@ -212,6 +231,7 @@ export const ja: Texts = {
     },
     fixed: (variable) => `環境変数 ${variable} で設定されています。`,
     finish: "設定を完了する",
+    chooseMode: "アカウントを作成できる人を選んでください。",
     busy: "別の初期設定が進行中です。少し待ってからもう一度お試しください。",
     elsewhere:
       "このアカウントは別のデータセンターにあります。そちらで「rookery accounts role NAME owner」を実行してください。",
@@ -230,6 +250,7 @@ export const ja: Texts = {
   },
 
   sanctions,
+  signUpModes,
 
   accountStatus: {
     logOut: "ログアウト",

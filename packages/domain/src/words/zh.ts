@@ -1,6 +1,23 @@
 /** The texts of the server's pages, mails and push messages in Simplified Chinese. */
 import type { Texts } from "./en.ts"
 
+export const signUpModes = {
+  question: "谁可以创建账号？",
+  names: {
+    open: "开放",
+    approval: "需审核",
+    invitation: "仅限邀请",
+    closed: "关闭"
+  },
+  hints: {
+    open: "任何人都可以注册。",
+    approval: "版主审核每份申请，受邀者无需审核。",
+    invitation: "仅限持有邀请链接的人。",
+    closed: "任何人都不能注册，受邀者也不行。"
+  },
+  limited: "环境变量 REGISTRATIONS_OPEN 禁用了前两项。"
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -164,6 +181,8 @@ export const zh: Texts = {
 
   joining: {
     invited: "你已收到邀请。",
+    invitedBy: (name) => `${name} 邀请你加入。`,
+    followInviter: (name) => `关注 ${name}`,
     byApproval: "新账号需经版主审核后才能使用。",
     reason: "你为什么想加入？",
     rules: "规则",
@@ -204,6 +223,7 @@ export const zh: Texts = {
     },
     fixed: (variable) => `此项由环境变量 ${variable} 设定。`,
     finish: "完成设置",
+    chooseMode: "请选择谁可以创建账号。",
     busy: "另一次设置正在进行，请稍后再试。",
     elsewhere: "这个账号属于另一个数据中心。请在那里运行“rookery accounts role NAME owner”。",
     expiredHint: "设置链接只能使用一次，24 小时内有效。只要服务器还没有所有者，它就会在启动时显示新的链接。",
@@ -220,6 +240,7 @@ export const zh: Texts = {
   },
 
   sanctions,
+  signUpModes,
 
   accountStatus: {
     logOut: "退出登录",

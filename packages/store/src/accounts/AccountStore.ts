@@ -77,6 +77,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         INSERT INTO sign_ups (account, approved, confirmed, username, email, reason, invited_by, ip, locale)
         SELECT id, ${signUp.isApproved}, ${signUp.isConfirmed}, username, CASE WHEN ${isPending} THEN email END,
           ${storable(signUp.reason)}, ${signUp.invitedBy}::bigint, ${signUp.ip}::text::inet, ${signUp.locale} FROM made
+      ), queued AS (
+        INSERT INTO inviter_follows (account, inviter)
+        SELECT id, ${signUp.invitedBy}::bigint FROM made WHERE ${signUp.followsInviter === true}
       ), mailed AS (
         INSERT INTO mails (kind, login, language, recipient)
         SELECT 'confirm-address', username, ${signUp.locale}, email FROM made WHERE NOT ${signUp.isConfirmed}

@@ -95,6 +95,8 @@ export interface SignUpFacts {
   readonly isConfirmed: boolean
   readonly reason: string
   readonly invitedBy: AccountId | null
+  /** Whether the account follows `invitedBy` once it is open. */
+  readonly followsInviter?: boolean
   readonly ip: string | null
   readonly locale: string
 }

@@ -36,8 +36,12 @@ export const allTables = `SELECT oid, relname FROM pg_class WHERE ${
   isOurs("oid", "relnamespace")
 } AND relkind IN ('r', 'p') AND NOT relispartition`
 
-/** Leaves out Effect's list of running processes, and the unfinished copy of a month that is being archived. */
-const dataTables = `${allTables} AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed)$'`
+/**
+ * Leaves out Effect's list of running processes, the unfinished copy of a month that is being archived, and the note
+ * that a backup of this database exists.
+ */
+const dataTables =
+  `${allTables} AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup)$'`
 
 export interface Table {
   readonly name: string

@@ -57,6 +57,7 @@ import confirmationStaysOff from "./migrations/0069_confirmation_stays_off.ts"
 import oneNotification from "./migrations/0072_one_notification.ts"
 import sharedFanouts from "./migrations/0073_shared_fanouts.ts"
 import quotesWithPosts from "./migrations/0075_quotes_with_posts.ts"
+import firstSteps from "./migrations/0077_first_steps.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -115,7 +116,8 @@ const migrations = {
   "0069_confirmation_stays_off": confirmationStaysOff,
   "0072_one_notification": oneNotification,
   "0073_shared_fanouts": sharedFanouts,
-  "0075_quotes_with_posts": quotesWithPosts
+  "0075_quotes_with_posts": quotesWithPosts,
+  "0077_first_steps": firstSteps
 }
 
 const table = "rookery_migrations"

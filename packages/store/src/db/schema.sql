@@ -574,6 +574,14 @@ CREATE INDEX invitations_account ON invitations USING btree (account, id);
 CREATE INDEX invitations_code ON invitations USING btree (code);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+CREATE TABLE inviter_follows (
+  account bigint NOT NULL,
+  inviter bigint NOT NULL,
+  due_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE inviter_follows ADD CONSTRAINT inviter_follows_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE inviter_follows ADD CONSTRAINT inviter_follows_pkey PRIMARY KEY (account);
+
 CREATE TABLE ip_blocks (
   id bigint DEFAULT global_id() NOT NULL,
   ip cidr NOT NULL,
@@ -616,6 +624,13 @@ CREATE TABLE known_places (
 ALTER TABLE known_places ADD CONSTRAINT known_places_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE known_places ADD CONSTRAINT known_places_pkey PRIMARY KEY (account, place_hash);
 CREATE INDEX known_places_time ON known_places USING btree (seen_at);
+
+CREATE TABLE last_backup (
+  single boolean DEFAULT true NOT NULL,
+  written_at timestamp with time zone NOT NULL
+);
+ALTER TABLE last_backup ADD CONSTRAINT last_backup_pkey PRIMARY KEY (single);
+ALTER TABLE last_backup ADD CONSTRAINT last_backup_single_check CHECK (single);
 
 CREATE TABLE late_posts (
   until bigint NOT NULL,

@@ -20,6 +20,8 @@ export interface SavedSettings extends Readonly<Record<Name, string | null>> {
 /** `Busy`: another set-up is under way. `Invalid`: the link is unknown or has expired, or the server has an owner. */
 export type Reservation = "Reserved" | "Busy" | "Invalid"
 
+export type SetupChoices = Partial<InstanceSettings & Pick<Options, "sign_up">>
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
   const fromNow = (millis: number) => sql`clock_timestamp() + ${millis}::int * interval '1 millisecond'`
@@ -54,14 +56,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     (rows) => Object.fromEntries(rows.map(({ name, value }) => [name, JSON.parse(value) as unknown]))
   )
 
+  /** Returns those that have changed, as text for the log. */
+  const saveOptions = (chosen: Partial<Options>) => sql<{ text: string }>`
+      INSERT INTO server_options AS o SELECT * FROM jsonb_each(${JSON.stringify(chosen)}::text::jsonb)
+      ON CONFLICT (name) DO UPDATE SET value = excluded.value WHERE o.value <> excluded.value
+      RETURNING name || ' = ' || value::text AS text`
+
   const saveChanges = Effect.fnUntraced(
     function*(texts: Partial<InstanceSettings>, chosen: Partial<Options>, audit: AuditInfo) {
       const names = Object.keys(texts)
       if (names.length > 0) yield* saveSettings(texts)
-      const changed = yield* sql<{ text: string }>`
-        INSERT INTO server_options AS o SELECT * FROM jsonb_each(${JSON.stringify(chosen)}::text::jsonb)
-        ON CONFLICT (name) DO UPDATE SET value = excluded.value WHERE o.value <> excluded.value
-        RETURNING name || ' = ' || value::text AS text`
+      const changed = yield* saveOptions(chosen)
       const subject = [...names, ...changed.map(({ text }) => text)].join(", ")
       if (subject !== "") yield* ModerationLog.record(sql, audit, "change_settings", { subject })
     }
@@ -125,12 +130,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const completeSetup = Effect.fnUntraced(function*(
     keyHash: string,
     owner: AccountId,
-    change: Partial<InstanceSettings>
+    { sign_up: mode, ...change }: SetupChoices
   ) {
     const isOwn = isFound(yield* sql`SELECT 1 FROM accounts WHERE id = ${owner} AND NOT remote`)
     if (!isOwn || !(yield* isSetupLink(keyHash))) return false
     yield* RoleWrites.setRole(sql, owner, "owner", { by: null, reason: "" })
     yield* saveSettings(change)
+    if (mode !== undefined) yield* saveOptions({ sign_up: mode })
     return true
   })
 
@@ -150,6 +156,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       adoptSettings,
       hasOwner,
       isSetupLink,
+      /** What the owner's checklist needs from the database. Other accounts show that people have been told. */
+      progress: (owner: AccountId) =>
+        Effect.map(
+          sql<{ hasInvited: boolean; hasBackup: boolean }>`
+            SELECT EXISTS (SELECT FROM invitations) OR EXISTS (SELECT FROM accounts WHERE id <> ${owner}) AS "hasInvited",
+              EXISTS (SELECT FROM last_backup) AS "hasBackup"`,
+          ([row]) => row!
+        ),
       /** Whether a `rookery doctor` on this database holds this key now (`DoctorKey.ts`). */
       isDoctorKey: (key: string) => DoctorKey.isHeld(sql, key),
       releaseSetup: (keyHash: string) =>
@@ -167,7 +181,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * Makes the account the owner and saves the settings, in one transaction. Returns false and changes nothing if the
      * link is invalid.
      */
-    completeSetup: (keyHash: string, owner: AccountId, change: Partial<InstanceSettings>): Stored<boolean> =>
+    completeSetup: (keyHash: string, owner: AccountId, change: SetupChoices): Stored<boolean> =>
       inTurn("InstanceStore.completeSetup", completeSetup(keyHash, owner, change))
   }
 })

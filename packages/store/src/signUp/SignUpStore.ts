@@ -6,6 +6,7 @@ import * as Addresses from "./Addresses.ts"
 import * as Applications from "./Applications.ts"
 import * as EmailBlocks from "./EmailBlocks.ts"
 import * as Invitations from "./Invitations.ts"
+import * as InviterFollows from "./InviterFollows.ts"
 import * as IpBlocks from "./IpBlocks.ts"
 
 export type { AddressState } from "./Addresses.ts"
@@ -13,6 +14,7 @@ export type { Application } from "./Applications.ts"
 export type { BlockList } from "./BlockList.ts"
 export type { CanonicalBlock, DomainBlock } from "./EmailBlocks.ts"
 export type { Invitation, Invitations, InvitationUse } from "./Invitations.ts"
+export type { InviterFollow } from "./InviterFollows.ts"
 export type { IpBlock, NewIpBlock } from "./IpBlocks.ts"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
@@ -20,6 +22,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
   applications: Applications.make(sql),
   emailBlocks: EmailBlocks.make(sql),
   invitations: Invitations.make(sql),
+  inviterFollows: InviterFollows.make(sql),
   ipBlocks: IpBlocks.make(sql)
 }))
 

@@ -4,7 +4,7 @@ import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
 import type { SignUpStore } from "@rookery/store/signUp/SignUpStore"
-import { Effect } from "effect"
+import { Effect, type Scope } from "effect"
 import * as FairQueue from "../../admission/FairQueue.ts"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"
@@ -35,7 +35,11 @@ export interface Shared {
 export const make = (
   deps: Deps & MailFeature.Shared,
   hasWebApp: boolean
-): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | OAuthStore | RateLimits | SignUpStore> =>
+): Effect.Effect<
+  Feature & { readonly shared: Shared },
+  never,
+  IdSource | OAuthStore | RateLimits | Scope.Scope | SignUpStore
+> =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const rateLimits = yield* RateLimits

@@ -1,4 +1,5 @@
 /** Suggests people to follow, with the reason. */
+import { AccountId } from "@rookery/domain/ids/Ids"
 import type { Suggestion } from "@rookery/protocol/Relationships"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { GraphStore } from "@rookery/store/graph/GraphStore"
@@ -8,6 +9,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, extra, personal, type Route } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
@@ -25,8 +27,11 @@ const sparePeople = 40
 
 const decode = Input.decoder(Schema.Struct({ limit: Schema.optionalKey(Input.WholeNumber) }))
 
+type Reason = Suggestion["reason"] | "featured"
+
 /** The contract's names for the reasons. */
-const sources: Readonly<Record<Suggestion["reason"], string>> = {
+const sources: Readonly<Record<Reason, string>> = {
+  featured: "featured",
   friends: "friends_of_friends",
   similar: "similar_to_recently_followed",
   tags: "most_interactions",
@@ -35,7 +40,7 @@ const sources: Readonly<Record<Suggestion["reason"], string>> = {
 
 interface Found {
   readonly row: AccountRow
-  readonly reason: Suggestion["reason"]
+  readonly reason: Reason
   readonly followedBy: FollowGraph.FoundPeople
 }
 
@@ -46,6 +51,19 @@ const strangersAmong = (deps: Needs, me: Account, rows: ReadonlyArray<AccountRow
     (relations) => new Set(relations.filter(({ following, requested }) => !following && !requested).map(({ id }) => id))
   )
 
+/** Suggests accounts in the order of `ids`, except the viewer and those whom they have dismissed. */
+const inOrder = <R extends Reason>(deps: Needs, me: Account, ids: ReadonlyArray<AccountId>, reason: R) =>
+  Effect.gen(function*() {
+    if (ids.length === 0) return []
+    const rows = (yield* deps.accounts.byIds(ids)).toSorted((one, other) => ids.indexOf(one.id) - ids.indexOf(other.id))
+    const [dismissed] = yield* deps.graph.lists("dismissed", [me.no])
+    return rows.filter(({ no }) => no !== me.no && dismissed?.numbers.includes(no) !== true)
+      .map(({ no }) => ({ no, reason, followedBy: { count: 0, people: [] } }))
+  })
+
+const featured = (deps: Needs, me: Account) =>
+  inOrder(deps, me, optionsOf(deps.settings).suggested_accounts.map((id) => AccountId.make(BigInt(id))), "featured")
+
 /**
  * The same active people for everybody, since a busy server ranks nothing for a single person. Returns spare ones, as
  * the viewer may follow some.
@@ -53,14 +71,8 @@ const strangersAmong = (deps: Needs, me: Account, rows: ReadonlyArray<AccountRow
 const popular = (deps: Needs, me: Account, limit: number) =>
   Effect.gen(function*() {
     const ids = yield* deps.searchAndTrends.directory("active", true)
-    const first = ids.slice(0, limit + sparePeople)
-    const rows = (yield* deps.accounts.byIds(first)).toSorted((one, other) =>
-      first.indexOf(one.id) - first.indexOf(other.id)
-    )
-    const [dismissed] = yield* deps.graph.lists("dismissed", [me.no])
-    return rows.filter(({ no }) => no !== me.no && dismissed?.numbers.includes(no) !== true).map((
-      { no }
-    ): Suggestion => ({ no, reason: "popular", followedBy: { count: 0, people: [] } }))
+    const found: ReadonlyArray<Suggestion> = yield* inOrder(deps, me, ids.slice(0, limit + sparePeople), "popular")
+    return found
   })
 
 const forPerson = (deps: Needs, me: Account, limit: number) =>
@@ -71,7 +83,9 @@ const forPerson = (deps: Needs, me: Account, limit: number) =>
 
 const find = (deps: Needs, me: Account, limit: number) =>
   Effect.gen(function*() {
-    const suggested = yield* deps.overload.isSaving() ? popular(deps, me, limit) : forPerson(deps, me, limit)
+    const first = yield* featured(deps, me)
+    const ranked = yield* deps.overload.isSaving() ? popular(deps, me, limit) : forPerson(deps, me, limit)
+    const suggested = [...first, ...ranked.filter(({ no }) => !first.some((one) => one.no === no))]
     const rows = yield* FollowGraph.load(
       deps,
       me,
@@ -110,7 +124,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   list(deps, "/api/v1/suggestions", ({ row }) => entity(deps, row)),
   list(deps, "/api/v2/suggestions", ({ reason, row }) => ({
     account: entity(deps, row),
-    source: "global",
+    source: reason === "featured" ? "staff" : "global",
     sources: [sources[reason]]
   })),
   documented(
@@ -125,7 +139,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       fields: { limit: `How many, from 1 to ${pageMost}; the default is ${pageDefault}` },
       answer:
         'A list of `{"account", "reason", "count", "followed_by"}`. `count` says how many people whom you follow also follow this one, and ' +
-        "`followed_by` has up to three of them. `reason`: `friends` for these people, `similar` for people who follow the same accounts as you, `tags` for " +
+        "`followed_by` has up to three of them. `reason`: `featured` for the owner's choice, `friends` for these people, `similar` for people who follow the same accounts as you, `tags` for " +
         "posts with hashtags that you follow, `popular` for the number of followers"
     }
   ),

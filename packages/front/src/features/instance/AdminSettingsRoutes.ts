@@ -1,4 +1,5 @@
 /** Lets the owner read and change the server's name, description, contact address and options. */
+import { AccountId } from "@rookery/domain/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
 import * as Options from "@rookery/domain/instance/Options"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
@@ -52,6 +53,17 @@ const fixed = (variable: string): Detail => ({
   description: `is set by the environment variable ${variable}`
 })
 
+const noAccount = (id: string): Detail => ({ error: "ERR_INVALID", description: `names ${id}, which is no account` })
+
+/** An account that was deleted after it was saved does not keep the list from being changed. */
+const unknownAmong = ({ accounts, settings }: Needs, ids: ReadonlyArray<string>) => {
+  const added = ids.filter((id) => !optionsOf(settings).suggested_accounts.includes(id))
+  return Effect.map(
+    added.length === 0 ? Effect.succeed([]) : accounts.byIds(added.map((id) => AccountId.make(BigInt(id)))),
+    (rows) => added.filter((id) => !rows.some((row) => String(row.id) === id))
+  )
+}
+
 const update = (deps: Needs) =>
   forRole("owner")(deps, "PATCH", "settings", "admin:write", {
     summary: "Change the server's settings, as its owner. Fields that are left out stay as they are",
@@ -73,7 +85,9 @@ const update = (deps: Needs) =>
       const options = readOptions(request.fields)
       const isTooOpen = deps.instance.isSignUpLimited === true &&
         SignUp.admitsStrangers(options.change.sign_up ?? "closed")
+      const unknown = yield* unknownAmong(deps, options.change.suggested_accounts ?? [])
       const refused = [
+        ...unknown.slice(0, 1).map((id) => ["suggested_accounts", [noAccount(id)]] as const),
         ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),
         ...options.problems.map(({ detail, name }) => [name, [detail]] as const)

@@ -6,6 +6,7 @@ import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
 import * as AdminSettingsRoutes from "./AdminSettingsRoutes.ts"
+import * as ChecklistRoutes from "./ChecklistRoutes.ts"
 import type { Instance } from "./Instance.ts"
 import * as InstanceRoutes from "./InstanceRoutes.ts"
 import * as SetupRoutes from "./SetupRoutes.ts"
@@ -30,6 +31,7 @@ export const make = (
       routes: [
         ...InstanceRoutes.routes(needs),
         ...AdminSettingsRoutes.routes(needs),
+        ...ChecklistRoutes.routes(needs),
         ...SetupRoutes.routes(needs, hasWebApp),
         ...WellKnownRoutes.routes(needs),
         ...UnsupportedRoutes.routes

@@ -1,5 +1,6 @@
 /** The pages of a set-up link. They work without scripts. */
 import { type InstanceSettings, lengthMax, type Name } from "@rookery/domain/instance/InstanceSettings"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { Words } from "@rookery/domain/words/Words"
 import type { Answer } from "../../http/Answer.ts"
 import type { FrontSettings } from "../../Settings.ts"
@@ -18,6 +19,11 @@ export interface Form {
   readonly hasAccount: boolean
   readonly username: string
   readonly email: string
+  /** Of a new account. Only for the browser that has just sent it. */
+  readonly password: string
+  /** Who may join, and what can be chosen. */
+  readonly mode: SignUp.Mode
+  readonly modes: ReadonlyArray<SignUp.Mode>
 }
 
 /** Why the form is shown again. */
@@ -55,7 +61,11 @@ const settingField = (settings: FrontSettings, words: Words, name: Name, value: 
 ${problem && html`<p class="error" id="${id}-problem">${problem}</p>`}`
 }
 
-const accountFields = (words: Words, { email, hasAccount, key, username }: Form, problems: Problems): Markup => {
+const accountFields = (
+  words: Words,
+  { email, hasAccount, key, password, username }: Form,
+  problems: Problems
+): Markup => {
   const texts = words.setup
   const address = `${path}?${new URLSearchParams({ key }).toString()}`
   if (hasAccount) {
@@ -66,10 +76,27 @@ ${AuthorizePages.hidden("account", "existing")}${AuthorizePages.loginFields(word
   const fields = [
     { name: "username", label: words.username, hint: words.usernameHint, value: username, autocomplete: "username" },
     { name: "email", label: words.email, value: email, type: "email", autocomplete: "email" },
-    { name: "password", label: words.password, hint: passwordHint, type: "password", autocomplete: "new-password" }
+    {
+      name: "password",
+      label: words.password,
+      hint: passwordHint,
+      value: password,
+      type: "password",
+      autocomplete: "new-password"
+    }
   ]
   return html`<p><a href="${address}&amp;account=existing">${texts.useAccount}</a></p>
 ${fields.map((one) => field(one, problems))}`
+}
+
+const modeField = ({ signUpModes: texts }: Words, { mode, modes }: Form): Markup => {
+  const choices = SignUp.modes.map((one) =>
+    html`<label class="check"><input type="radio" name="sign_up" value="${one}"${one === mode ? " checked" : ""}${
+      modes.includes(one) ? "" : " disabled"
+    }> <span>${texts.names[one]}<span class="hint">${texts.hints[one]}</span></span></label>`
+  )
+  const note = modes.length < SignUp.modes.length ? html`<p class="hint">${texts.limited}</p>` : undefined
+  return html`<fieldset><legend>${texts.question}</legend>${choices}${note}</fieldset>`
 }
 
 /** `typed` has the settings of the last attempt. */
@@ -94,6 +121,7 @@ ${AuthorizePages.problemLine(refusal.problem)}
 ${accountFields(words, values, problems)}${refusal.needsCode === true ? codeField(words, true) : undefined}
 <h2>${texts.server}</h2>
 ${setting("title")}${setting("description")}${setting("contactEmail")}
+${modeField(words, values)}
 <button class="first">${texts.finish}</button></form>`,
     refusal
   )

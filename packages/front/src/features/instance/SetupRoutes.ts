@@ -1,12 +1,14 @@
 /**
- * The page of a set-up link. It gives the server its owner, name, description and contact address. The link's key is
- * the only proof that the form needs: other sites do not know it.
+ * The page of a set-up link. It gives the server its owner, name, description, contact address and mode of sign-up.
+ * The link's key is the only proof that the form needs: other sites do not know it.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
+import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { Words } from "@rookery/domain/words/Words"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
+import type { SetupChoices } from "@rookery/store/instance/InstanceStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
@@ -26,14 +28,14 @@ import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
 import { enter, firstSteps } from "../logIn/WebLogInRoutes.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import { problemsOf } from "../signUp/FieldProblems.ts"
-import type { Joining } from "../signUp/Joining.ts"
+import { type Joining, modeOf } from "../signUp/Joining.ts"
 import { makeSignUp } from "../signUp/SignUpRoutes.ts"
 import type { Instance } from "./Instance.ts"
 import * as SettingsInput from "./SettingsInput.ts"
 import * as SetupLink from "./SetupLink.ts"
 import * as SetupPages from "./SetupPages.ts"
 
-const readForm = Input.texts("key", "account", "username", "email", "password", "otp")
+const readForm = Input.texts("key", "account", "username", "email", "password", "otp", "sign_up")
 const readSettings = Input.texts(...Object.values(SettingsInput.fieldNames))
 const sentCode = Input.has("otp")
 
@@ -52,9 +54,18 @@ interface Needs
 /** Longer than a request may take. If its front dies, the link works again after this time. */
 const reservationMillis = 30_000
 
-const formOf = (request: Request): SetupPages.Form => {
-  const { account, email, key, username } = readForm(request.fields)
-  return { key, hasAccount: account === "existing", username: username.trim(), email: email.trim() }
+const formOf = ({ instance, settings }: Needs, request: Request): SetupPages.Form => {
+  const { account, email, key, password, sign_up: chosen, username } = readForm(request.fields)
+  const modes = SignUp.modes.filter((mode) => instance.isSignUpLimited !== true || !SignUp.admitsStrangers(mode))
+  return {
+    key,
+    hasAccount: account === "existing",
+    username: username.trim(),
+    email: email.trim(),
+    password: request.method === "POST" ? password : "",
+    mode: modes.find((mode) => mode === chosen) ?? modeOf(settings),
+    modes
+  }
 }
 
 /** Whoever has the link runs the server, so the mode of sign-up, blocks and reserved names do not apply. */
@@ -102,7 +113,7 @@ const settingsProblems = (words: Words, { problems }: SettingsInput.SettingsInpu
 const claim = (
   { instance: { store } }: Needs,
   key: string,
-  change: Partial<InstanceSettings.InstanceSettings>,
+  change: SetupChoices,
   getOwner: Effect.Effect<AccountId, ApiError | StoreError>
 ): Effect.Effect<AccountId | "Busy" | "Invalid", ApiError | StoreError> =>
   Effect.gen(function*() {
@@ -121,19 +132,23 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
   Effect.gen(function*() {
     const { instance, settings } = deps
     const words = wordsFor(request)
-    const form = formOf(request)
+    const form = formOf(deps, request)
     if (!(yield* SetupLink.isValid(instance, form.key))) return SetupPages.expired(settings, words)
     const input = SettingsInput.read((name) =>
       settings.fixedBy?.[name] === undefined ? readSettings(request.fields)[SettingsInput.fieldNames[name]] : undefined
     )
     const again = (refusal: SetupPages.Refusal) => SetupPages.form(settings, words, form, input.change, refusal)
     if (input.problems.length > 0) return again({ status: 422, problems: settingsProblems(words, input) })
+    // A program that was written before the page asked sends no mode.
+    const chosen = readForm(request.fields).sign_up
+    if (chosen !== "" && chosen !== form.mode) return again({ status: 422, problem: words.setup.chooseMode })
+    const change = chosen === "" ? input.change : { ...input.change, sign_up: form.mode }
 
     const browser = yield* BrowserSession.read(deps, request)
     const getOwner = form.hasAccount
       ? findOwner(deps, request, words, form.username, browser.device)
       : createOwner(deps, request, form)
-    const owner = yield* Effect.catchTag(claim(deps, form.key, input.change, getOwner), "ApiError", Effect.succeed)
+    const owner = yield* Effect.catchTag(claim(deps, form.key, change, getOwner), "ApiError", Effect.succeed)
     if (owner === "Invalid") return SetupPages.expired(settings, words)
     if (owner === "Busy") return again({ status: 409, problem: words.setup.busy })
     if (typeof owner === "object") return again(refusalOf(words, owner, sentCode(request.fields)))
@@ -151,9 +166,9 @@ export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> =>
     SetupLink.path,
     open,
     (request) =>
-      Effect.map(SetupLink.isValid(deps.instance, formOf(request).key), (isValid) =>
+      Effect.map(SetupLink.isValid(deps.instance, readForm(request.fields).key), (isValid) =>
         isValid
-          ? SetupPages.form(deps.settings, wordsFor(request), formOf(request))
+          ? SetupPages.form(deps.settings, wordsFor(request), formOf(deps, request))
           : SetupPages.expired(deps.settings, wordsFor(request)))
   ),
   withRateClass("log-in", route("POST", SetupLink.path, open, submit(deps, hasWebApp)))

@@ -79,6 +79,11 @@ ${hint === undefined ? html`` : html`<p class="hint" id="${name}-hint">${hint}</
 ${problem === undefined ? html`` : html`<p class="error" id="${name}-problem">${problem}</p>`}`
 }
 
+export const checkbox = (name: string, label: Markup | string, isChecked: boolean, isRequired = false): Markup =>
+  html`<label class="check"><input name="${name}" type="checkbox" value="1"${isRequired ? " required" : ""}${
+    isChecked ? " checked" : ""
+  }> <span>${label}</span></label>`
+
 export interface SignUpPage extends FormPage {
   /** Stand above the form, and above its checkbox. */
   readonly intro?: Markup
@@ -88,13 +93,31 @@ export interface SignUpPage extends FormPage {
   readonly problems?: Problems
   readonly username?: string
   readonly email?: string
+  /** Only for the browser that has just sent it. No cache keeps the page. */
+  readonly password?: string
+  readonly hasAgreed?: boolean
+  /** Other ways to sign up, below the form. */
+  readonly ways?: Markup | undefined
 }
 
 export const signUp = (
   server: Server,
   words: Words,
   browser: BrowserSession,
-  { email = "", headers = [], intro, more, next, problem, problems = {}, status = 200, username = "" }: SignUpPage
+  {
+    email = "",
+    hasAgreed = false,
+    headers = [],
+    intro,
+    more,
+    next,
+    password = "",
+    problem,
+    problems = {},
+    status = 200,
+    username = "",
+    ways
+  }: SignUpPage
 ): Answer =>
   page({
     server: server.title,
@@ -121,19 +144,20 @@ ${
     name: "password",
     label: words.password,
     hint: words.passwordHint(PasswordRules.lengthMin),
+    value: password,
     type: "password",
     autocomplete: "new-password"
   }, problems)
 }
 ${more}
-<label class="check"><input name="agreement" type="checkbox" value="1" required> ${words.agreement}</label>
+${checkbox("agreement", words.agreement, hasAgreed, true)}
 ${
   problems["agreement"] ===
     undefined
     ? html``
     : html`<p class="error">${problems["agreement"]}</p>`
 }
-<button class="first">${words.create}</button></form>
+<button class="first">${words.create}</button></form>${ways}
 <p>${words.haveAccount} <a href="${linkTo(logInPath, next)}">${words.logIn}</a></p>
 <p><a href="/">${words.backTo(server.title)}</a></p>`
   })

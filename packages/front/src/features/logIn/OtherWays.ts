@@ -22,3 +22,15 @@ export const links = ({ settings, ssoProvider }: Needs, request: Request, to: st
     Passkeys.areOffered(settings, request) ? link(Paths.passkey, texts.withPasskey) : undefined
   }`
 }
+
+/** The link of the sign-up page to single sign-on. It takes the invitation along. */
+export const toSignUp = (
+  { ssoProvider }: Needs,
+  request: Request,
+  to: string,
+  inviteCode: string
+): Markup | undefined => {
+  const provider = ssoProvider?.current()
+  const text = provider && wordsFor(request).steps.withProvider(provider.name)
+  return provider && html`<p><a class="way" href="${Paths.ssoStart(to, inviteCode)}">${text}</a></p>`
+}

@@ -14,3 +14,6 @@ export const keyed: ReadonlyArray<string> = [proceed, passkey, ssoSignUp]
 
 export const withQuery = (path: string, query: Readonly<Record<string, string>>): string =>
   `${path}?${new URLSearchParams(query).toString()}`
+
+export const ssoStart = (to: string, inviteCode: string): string =>
+  withQuery(sso, inviteCode === "" ? { to } : { to, invite_code: inviteCode })

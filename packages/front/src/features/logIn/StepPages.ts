@@ -5,7 +5,7 @@ import type { FrontSettings } from "../../Settings.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
 import { html, type Markup, type Page, page } from "../pages/Html.ts"
 import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
-import { field, type Problems } from "./AccountPages.ts"
+import { checkbox, field, type Problems } from "./AccountPages.ts"
 import * as Paths from "./Paths.ts"
 
 interface Server {
@@ -111,19 +111,23 @@ interface NewMember {
   readonly provider: string
   readonly username: string
   readonly problems?: Problems
+  readonly hasAgreed?: boolean
+  /** Stand above the form, and below its field. */
+  readonly intro?: Markup | undefined
+  readonly more?: Markup
 }
 
 export const username = (server: FrontSettings, words: Words, member: NewMember, refusal: Refusal = {}): Answer => {
-  const { key, problems = {}, provider, username: value } = member
+  const { hasAgreed = false, intro, key, more, problems = {}, provider, username: value } = member
   const { isNew, linkInstead } = words.steps
   const conditions = conditionsOf(server, words.joining)
   const { agreement } = conditions === undefined ? words : words.joining
   const input = { name: "username", label: words.username, hint: words.usernameHint, value, autocomplete: "username" }
   return titled(server, words, refusal, {
     title: words.join(server.title),
-    body: html`<p>${isNew(provider)}</p>
-<form method="post" action="${Paths.withQuery(Paths.ssoSignUp, { key })}">${field(input, problems)}${conditions}
-<label class="check"><input name="agreement" type="checkbox" value="1" required> ${agreement}</label>
+    body: html`${intro}<p>${isNew(provider)}</p>
+<form method="post" action="${Paths.withQuery(Paths.ssoSignUp, { key })}">${field(input, problems)}${more}${conditions}
+${checkbox("agreement", agreement, hasAgreed, true)}
 ${problemLine(problems["agreement"])}
 <button class="first">${words.create}</button></form>
 <p>${words.haveAccount} ${linkInstead(provider)}</p>`

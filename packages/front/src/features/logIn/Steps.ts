@@ -28,6 +28,8 @@ interface OfBrowser {
     readonly verifier: string
     readonly nonce: string
     readonly tokenHash: string
+    /** The id of the invitation with which the person came. Its code is a secret. */
+    readonly invitation?: string
   }
   /** The provider has named somebody who has no account. */
   readonly username: {
@@ -37,6 +39,7 @@ interface OfBrowser {
     readonly username: string
     readonly email: string
     readonly isEmailVerified: string
+    readonly invitation?: string
   }
 }
 

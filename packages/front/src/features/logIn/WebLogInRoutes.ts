@@ -168,7 +168,11 @@ const logOut = (deps: Needs) => personal("POST", "/log-out", "read", (request) =
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   ...logInPages(deps).map(core),
-  ...SignUpPageRoutes.routes(deps, { nextOf, welcome: (next, headers) => enter(firstSteps(next), headers) }),
+  ...SignUpPageRoutes.routes(deps, {
+    nextOf,
+    waysFor: (request, inviteCode) => OtherWays.toSignUp(deps, request, entranceTo(nextOf(request)), inviteCode),
+    welcome: (next, headers) => enter(firstSteps(next), headers)
+  }),
   core(withRateClass("log-in", exchange(deps))),
   alsoFor("lockedOut")(logOut(deps))
 ]

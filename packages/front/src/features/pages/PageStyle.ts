@@ -53,6 +53,10 @@ label { display: block; margin-top: 20px; font-weight: 600; }
 label.check {
   display: flex; gap: 12px; align-items: center; min-height: var(--target); font-weight: 400; cursor: pointer;
 }
+label.check + label.check, legend + label.check { margin-top: 8px; }
+label.check .hint { display: block; margin: 0; }
+fieldset { margin: 32px 0 0; padding: 0; border: 0; }
+legend { padding: 0; font-size: 1.0625rem; font-weight: 700; }
 input, textarea, select, button { font: inherit; color: inherit; }
 input, textarea, select { width: 100%; min-height: var(--target); margin-top: 6px; padding: 8px 16px;
   background: var(--soft); border: 1px solid var(--line); border-radius: var(--radius); }

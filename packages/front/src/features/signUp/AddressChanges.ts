@@ -65,7 +65,7 @@ export const make = (deps: Needs): ChangeAddress => {
         tellsOldAddress: isMember && settings.mail !== undefined && email !== account.unconfirmed
       })
       if (result === "Taken") return yield* refuse(emailDetails.taken)
-      joining.sendMails()
+      joining.proceed()
       if (!isMember) yield* AccountChanges.access(deps, account)
     })
 }

@@ -38,7 +38,7 @@ const decide = (deps: Needs, isApproved: boolean) => {
         return yield* Effect.fail(forbidden("This account does not wait for approval"))
       }
       yield* AccountChanges.access(deps, row)
-      deps.joining.sendMails()
+      deps.joining.proceed()
       return Answer.json({ ...before, approved: isApproved })
     }))
 }

@@ -117,9 +117,15 @@ const link = (deps: Needs, hasWebApp: boolean) =>
     if (hasWebApp && wantsPage(request)) {
       return Effect.succeed(goTo(`${signUpPath}?${new URLSearchParams({ invite_code: inviteCode }).toString()}`))
     }
-    return Effect.as(
-      Joining.termsFor(deps, { address: request.address(), inviteCode }),
-      Answer.json({ invite_code: inviteCode, instance_api_url: `${deps.settings.publicUrl}/api/v2/instance` })
+    return Joining.termsFor(deps, { address: request.address(), inviteCode }).pipe(
+      Effect.flatMap(({ invitation }) => Joining.inviterOf(deps, invitation)),
+      Effect.map((inviter) =>
+        Answer.json({
+          invite_code: inviteCode,
+          instance_api_url: `${deps.settings.publicUrl}/api/v2/instance`,
+          inviter: inviter === undefined ? null : { username: inviter.username, display_name: inviter.displayName }
+        })
+      )
     )
   })
 

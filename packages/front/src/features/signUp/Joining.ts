@@ -1,9 +1,10 @@
 /** Decides who may join, and on which terms. Every way of signing up goes through `makeJoin` (SignUpRoutes.ts). */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { type Invitation, SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Effect } from "effect"
+import { Effect, type Scope } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
 import type { Deps } from "../../Deps.ts"
 import { isAmong, networkOf } from "../../http/ClientAddress.ts"
@@ -13,6 +14,7 @@ import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import * as BlockedNetworks from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
+import * as InviterFollows from "./InviterFollows.ts"
 
 export interface Joining {
   readonly store: SignUpStore["Service"]
@@ -21,15 +23,19 @@ export interface Joining {
   readonly hasNoAccess: (address: string) => boolean
   /** Sends queued mails now. */
   readonly sendMails: () => void
+  /** Does now what waits for an account that was made, confirmed or approved: mails, and following the inviter. */
+  readonly proceed: () => void
 }
 
 export const make = (
-  { mailSender, settings, tables }: Pick<Deps, "settings" | "tables"> & {
+  deps: InviterFollows.Needs & Pick<Deps, "settings" | "tables"> & {
     readonly mailSender: { readonly wake: () => void } | undefined
   }
-): Effect.Effect<Joining, never, SignUpStore> =>
+): Effect.Effect<Joining, never, Scope.Scope | SignUpStore> =>
   Effect.gen(function*() {
+    const { mailSender, settings, tables } = deps
     const store = yield* SignUpStore
+    const followInviters = yield* InviterFollows.start(deps, store)
     const load = Effect.map(store.ipBlocks.all, (blocks) => BlockedNetworks.make(blocks))
     const networks = yield* tables.watch(["ip_blocks"], load)
     const isExempt = isAmong(settings.exemptAddresses ?? [])
@@ -37,7 +43,11 @@ export const make = (
       store,
       networks,
       hasNoAccess: (address) => networks.current().severityOf(address) === "no_access" && !isExempt(address),
-      sendMails: () => mailSender?.wake()
+      sendMails: () => mailSender?.wake(),
+      proceed: () => {
+        mailSender?.wake()
+        followInviters()
+      }
     }
   })
 
@@ -79,6 +89,13 @@ export const termsFor = (
     if (isInvited && invitation?.state !== "valid") return yield* Effect.fail(refusals.BadInvitation)
     return { needsApproval: verdict === "NeedsApproval", invitation }
   })
+
+/** Who made an invitation. Undefined if their account has not arrived from another datacenter yet. */
+export const inviterOf = (
+  { accounts }: Pick<Deps, "accounts">,
+  invitation: Invitation | undefined
+): Effect.Effect<AccountRow | undefined, StoreError> =>
+  invitation === undefined ? Effect.undefined : Effect.map(accounts.byIds([invitation.account]), ([row]) => row)
 
 /** Compares a valid e-mail address with the blocks. `address` is the client's, for the history of a domain's block. */
 export const judgeEmail = (

@@ -1,6 +1,7 @@
 /** The sign-up page, in each mode. */
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { Words } from "@rookery/domain/words/Words"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Answer } from "../../http/Answer.ts"
@@ -16,6 +17,7 @@ import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import { html, type Markup } from "../pages/Html.ts"
 import { problemsOf } from "./FieldProblems.ts"
+import * as InviterFields from "./InviterFields.ts"
 import * as Joining from "./Joining.ts"
 import { makeJoin, type Needs } from "./SignUpRoutes.ts"
 import * as StatusLink from "./StatusLink.ts"
@@ -24,6 +26,7 @@ import { notice } from "./StatusPages.ts"
 /** How the log-in pages lead on. */
 export interface Onward {
   readonly nextOf: (request: Request) => string
+  readonly waysFor: (request: Request, inviteCode: string) => Markup | undefined
   /** Opens the app for a new member. `headers` set the cookies. */
   readonly welcome: (next: string, headers: ReadonlyArray<string>) => Answer
 }
@@ -38,8 +41,12 @@ const refusedPage = (settings: FrontSettings, words: Words, error: ApiError): An
   return notice({ settings, words }, title, body, { status: 403 })
 }
 
-const introOf = (texts: Words["joining"], { invitation, needsApproval }: Joining.Terms): Markup =>
-  html`${invitation === undefined ? html`` : html`<p>${texts.invited}</p>`}${
+const introOf = (
+  texts: Words["joining"],
+  { invitation, needsApproval }: Joining.Terms,
+  inviter: AccountRow | undefined
+): Markup =>
+  html`${invitation && InviterFields.intro(texts, inviter)}${
     needsApproval ? html`<p class="note">${texts.byApproval}</p>` : html``
   }`
 
@@ -68,7 +75,8 @@ const readForm = Input.texts("username", "email", "password", "agreement", "reas
 
 const inputOf = (request: Request) => {
   const { agreement, email, invite_code: inviteCode, password, reason, username } = readForm(request.fields)
-  return { username: username.trim(), email: email.trim(), password, agreement: agreement === "1", reason, inviteCode }
+  const ticked = { agreement: agreement === "1", followsInviter: InviterFields.wantsToFollow(request) }
+  return { username: username.trim(), email: email.trim(), password, reason, inviteCode, ...ticked }
 }
 
 type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" | "status">
@@ -88,23 +96,30 @@ interface Visit {
 
 /** Runs `step` if the visitor may sign up, and otherwise says why not. */
 const visit =
-  (deps: Needs, { nextOf }: Onward, step: (visit: Visit) => Effect.Effect<Answer, StoreError>): Handler => (request) =>
+  (deps: Needs, { nextOf, waysFor }: Onward, step: (visit: Visit) => Effect.Effect<Answer, StoreError>): Handler =>
+  (request) =>
     Effect.gen(function*() {
       const words = wordsFor(request)
       const texts = words.joining
-      const { email, inviteCode, reason, username } = inputOf(request)
+      const { agreement, email, inviteCode, password, reason, username } = inputOf(request)
       const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
       const browser = yield* BrowserSession.read(deps, request)
+      const inviter = yield* Joining.inviterOf(deps, terms.invitation)
       const conditions = conditionsOf(deps.settings, texts)
       const form = (refusal: Refusal = {}) =>
         AccountPages.signUp(deps.settings, conditions ? { ...words, agreement: texts.agreement } : words, browser, {
           ...refusal,
           ...request.method === "POST" ? { username, email } : {},
+          // Another site must not tick the box, or choose the password.
+          ...request.method === "POST" && BrowserSession.hasCsrfToken(browser, request)
+            ? { password, hasAgreed: agreement }
+            : {},
+          ways: waysFor(request, inviteCode),
           next: nextOf(request),
-          intro: introOf(texts, terms),
+          intro: introOf(texts, terms, inviter),
           more: html`${inviteCode === "" ? html`` : hidden("invite_code", inviteCode)}${
             terms.needsApproval ? reasonField(texts, reason, refusal.problems?.["reason"]) : html``
-          }${conditions}`
+          }${InviterFields.choice(texts, inviter, request)}${conditions}`
         })
       return yield* step({ request, words, browser, form })
     }).pipe(

@@ -42,6 +42,7 @@ const decodeSignUp = Input.decoder(Schema.Struct({
   agreement: Schema.optionalKey(Input.Flag),
   reason: Input.maybe(Input.Text),
   invite_code: Input.maybe(Input.shortText(200)),
+  follow_inviter: Schema.optionalKey(Input.Flag),
   locale: Input.maybe(Input.Text)
 }))
 
@@ -87,6 +88,8 @@ export interface SignUp extends Omit<Joining.Visitor, "address"> {
   /** Why the person wants to join, for the moderators. */
   readonly reason?: string | undefined
   readonly locale?: string | undefined
+  /** Whether the person wants to follow the maker of their invitation. */
+  readonly followsInviter?: boolean | undefined
 }
 
 /** Checks the fields of a sign-up. `words` are names of the server that a password should not consist of. */
@@ -175,6 +178,7 @@ const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Te
       !Joining.needsConfirmation(deps.settings),
     reason: terms.needsApproval ? input.reason?.trim() ?? "" : "",
     invitedBy: terms.invitation?.account ?? null,
+    followsInviter: terms.invitation !== undefined && input.followsInviter === true,
     ip: isIP(address) === 0 ? null : address,
     locale: Input.languageOf(input.locale ?? "") ?? wordsFor(request).language.code
   }
@@ -213,7 +217,7 @@ export const makeJoin = (deps: Needs): Create<Joined> => {
         // Another sign-up took the name or address after the check above.
         return yield* Effect.fail(refusal({ [created]: [taken] }))
       }
-      joining?.sendMails()
+      joining?.proceed()
       yield* rememberNetwork(deps, id, request.address())
       if (!signUp.isConfirmed) return { id, waitsFor: "confirmation" }
       return { id, waitsFor: signUp.isApproved ? undefined : "approval" }
@@ -237,7 +241,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
           const { agreement = false, email = "", password = "", username = "", ...more } = yield* decodeSignUp(
             request.fields
           )
-          const optional = { reason: more.reason ?? "", inviteCode: more.invite_code ?? "", locale: more.locale ?? "" }
+          const optional = {
+            reason: more.reason ?? "",
+            inviteCode: more.invite_code ?? "",
+            locale: more.locale ?? "",
+            followsInviter: more.follow_inviter
+          }
           const id = yield* signUp(request, { username, email, password, agreement, ...optional })
           const { appId, scopes } = request.identity!
           return Answer.json(yield* giveToken(deps, appId, id, [...scopes].join(" ")))

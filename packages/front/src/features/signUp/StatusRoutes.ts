@@ -50,7 +50,7 @@ const confirm = (deps: Needs): Step => ({ key, state, view }) =>
     if (after === "Invalid") return StatusPages.expired(view)
     if (after === "Taken") return StatusPages.taken(view)
     yield* AccountChanges.access(deps, after)
-    deps.joining.sendMails()
+    deps.joining.proceed()
     return state.waitsFor === null ? StatusPages.changed(view, after) : StatusPages.confirmed(view, after)
   })
 

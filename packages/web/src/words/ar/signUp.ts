@@ -1,4 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
+import { signUpModes } from "@rookery/domain/words/ar"
+
 export const signUp = {
   expiresAfter: "تنتهي بعد",
   never: "أبدًا",
@@ -6,20 +8,7 @@ export const signUp = {
   mode: {
     title: "التسجيل",
     hint: "من يمكنه الانضمام ومن يمكنه الدعوة",
-    question: "من يمكنه إنشاء حساب؟",
-    names: {
-      open: "مفتوح",
-      approval: "بالموافقة",
-      invitation: "بالدعوة",
-      closed: "مغلق"
-    },
-    hints: {
-      open: "يمكن لأي شخص التسجيل.",
-      approval: "يراجع المشرفون كل طلب، ولا ينتظر المدعوون.",
-      invitation: "من لديهم رابط دعوة فقط.",
-      closed: "لا أحد، ولا حتى بدعوة."
-    },
-    limited: "يستبعد متغير البيئة REGISTRATIONS_OPEN الخيارين الأولين.",
+    ...signUpModes,
     inviters: "من يمكنه الدعوة",
     roles: {
       member: "كل الأعضاء",

@@ -1,4 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
+import { signUpModes } from "@rookery/domain/words/de"
+
 export const signUp = {
   expiresAfter: "Läuft ab nach",
   never: "Nie",
@@ -6,20 +8,7 @@ export const signUp = {
   mode: {
     title: "Registrierung",
     hint: "Wer beitreten und wer einladen darf",
-    question: "Wer darf ein Konto erstellen?",
-    names: {
-      open: "Offen",
-      approval: "Nach Freigabe",
-      invitation: "Auf Einladung",
-      closed: "Geschlossen"
-    },
-    hints: {
-      open: "Alle können sich registrieren.",
-      approval: "Die Moderation prüft jede Anfrage. Eingeladene müssen nicht warten.",
-      invitation: "Nur Leute mit einem Einladungslink.",
-      closed: "Niemand, auch nicht mit Einladung."
-    },
-    limited: "Die Umgebungsvariable REGISTRATIONS_OPEN schließt die ersten beiden aus.",
+    ...signUpModes,
     inviters: "Wer einladen darf",
     roles: {
       member: "Alle Mitglieder",

@@ -1,4 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
+import { signUpModes } from "@rookery/domain/words/en"
+
 export const signUp = {
   expiresAfter: "Expires after",
   never: "Never",
@@ -6,20 +8,7 @@ export const signUp = {
   mode: {
     title: "Sign-up",
     hint: "Who can join, and who can invite",
-    question: "Who can create an account?",
-    names: {
-      open: "Open",
-      approval: "By approval",
-      invitation: "By invitation",
-      closed: "Closed"
-    },
-    hints: {
-      open: "Anyone can sign up.",
-      approval: "Moderators review each application. Invited people skip the queue.",
-      invitation: "Only people with an invitation link.",
-      closed: "Nobody, not even with an invitation."
-    },
-    limited: "The environment variable REGISTRATIONS_OPEN rules out the first two.",
+    ...signUpModes,
     inviters: "Who can invite",
     roles: {
       member: "All members",

@@ -1,4 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
+import { signUpModes } from "@rookery/domain/words/es"
+
 export const signUp = {
   expiresAfter: "Caduca tras",
   never: "Nunca",
@@ -6,20 +8,7 @@ export const signUp = {
   mode: {
     title: "Registro",
     hint: "Quién puede unirse y quién puede invitar",
-    question: "¿Quién puede crear una cuenta?",
-    names: {
-      open: "Abierto",
-      approval: "Con aprobación",
-      invitation: "Por invitación",
-      closed: "Cerrado"
-    },
-    hints: {
-      open: "Cualquiera puede registrarse.",
-      approval: "Los moderadores revisan cada solicitud. Las personas invitadas no esperan.",
-      invitation: "Solo quienes tengan un enlace de invitación.",
-      closed: "Nadie, ni siquiera con invitación."
-    },
-    limited: "La variable de entorno REGISTRATIONS_OPEN excluye las dos primeras.",
+    ...signUpModes,
     inviters: "Quién puede invitar",
     roles: {
       member: "Todos los miembros",

@@ -1,4 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
+import { signUpModes } from "@rookery/domain/words/ja"
+
 export const signUp = {
   expiresAfter: "有効期間",
   never: "無期限",
@@ -6,20 +8,7 @@ export const signUp = {
   mode: {
     title: "新規登録",
     hint: "参加できる人と招待できる人",
-    question: "アカウントを作成できる人",
-    names: {
-      open: "誰でも",
-      approval: "承認制",
-      invitation: "招待制",
-      closed: "受付停止"
-    },
-    hints: {
-      open: "誰でも登録できます。",
-      approval: "モデレーターが申請を確認します。招待された人は承認不要です。",
-      invitation: "招待リンクを持つ人だけです。",
-      closed: "招待があっても登録できません。"
-    },
-    limited: "環境変数 REGISTRATIONS_OPEN により、最初の2つは選べません。",
+    ...signUpModes,
     inviters: "招待できる人",
     roles: {
       member: "すべてのメンバー",

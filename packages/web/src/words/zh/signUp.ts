@@ -1,4 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
+import { signUpModes } from "@rookery/domain/words/zh"
+
 export const signUp = {
   expiresAfter: "有效期",
   never: "永久",
@@ -6,20 +8,7 @@ export const signUp = {
   mode: {
     title: "注册",
     hint: "谁可以加入，谁可以邀请",
-    question: "谁可以创建账号？",
-    names: {
-      open: "开放",
-      approval: "需审核",
-      invitation: "仅限邀请",
-      closed: "关闭"
-    },
-    hints: {
-      open: "任何人都可以注册。",
-      approval: "版主审核每份申请，受邀者无需审核。",
-      invitation: "仅限持有邀请链接的人。",
-      closed: "任何人都不能注册，受邀者也不行。"
-    },
-    limited: "环境变量 REGISTRATIONS_OPEN 禁用了前两项。",
+    ...signUpModes,
     inviters: "谁可以邀请",
     roles: {
       member: "所有成员",

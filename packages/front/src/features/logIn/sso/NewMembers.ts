@@ -2,6 +2,7 @@
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Provider } from "@rookery/store/logIn/LogInStore"
+import type { Invitation } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
@@ -11,6 +12,8 @@ import type { Route } from "../../../http/Route.ts"
 import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
+import * as InviterFields from "../../signUp/InviterFields.ts"
+import { inviterOf } from "../../signUp/Joining.ts"
 import { makeJoin, usernameMax } from "../../signUp/SignUpRoutes.ts"
 import * as Finish from "../Finish.ts"
 import * as Owners from "../Owners.ts"
@@ -48,18 +51,41 @@ const suggestionOf = ({ email, username }: Profile): string =>
   (username || email).split("@")[0]!.normalize("NFKD").replaceAll(/\p{M}/gu, "").replaceAll(/\W+/g, "_")
     .slice(0, usernameMax)
 
+/** The invitation with which a log-in began, if it is still valid. Without it, the person is a stranger like any other. */
+export const invitationOf = (
+  { joining }: Needs,
+  { invitation: id = "" }: { readonly invitation?: string }
+): Effect.Effect<Invitation | undefined, StoreError> =>
+  id === ""
+    ? Effect.undefined
+    : Effect.map(joining.store.invitations.byId(BigInt(id)), (found) => found?.state === "valid" ? found : undefined)
+
+const inviterFields = (deps: Needs, { request, words }: Finish.Visit, invitation: Invitation | undefined) =>
+  Effect.map(inviterOf(deps, invitation), (inviter) => ({
+    intro: invitation && InviterFields.intro(words.joining, inviter),
+    more: InviterFields.choice(words.joining, inviter, request)
+  }))
+
 /** Opens the page on which the person confirms a username. */
 export const begin = (
   deps: Needs,
   { browser }: Finish.Visit,
   { issuer, subject }: Identity,
   profile: Profile,
-  to: string
+  { invitation = "", to }: Steps.Step<"provider">["data"]
 ): Finish.Answering => {
   const { isEmailVerified } = profile
   // The person cannot correct an address that sign-up refuses, such as one of an internal host.
   const email = EmailAddress.isPublic(profile.email) ? profile.email : ""
-  const data = { to, issuer, subject, username: suggestionOf(profile), email, isEmailVerified: String(isEmailVerified) }
+  const data = {
+    to,
+    invitation,
+    issuer,
+    subject,
+    username: suggestionOf(profile),
+    email,
+    isEmailVerified: String(isEmailVerified)
+  }
   return Effect.map(
     Steps.save(deps, Steps.make("username", browser, null, data)),
     (key) => goTo(Paths.withQuery(Paths.ssoSignUp, { key }))
@@ -83,6 +109,15 @@ const create = (deps: Needs): Take => {
       return StepPages.stopped(deps.settings, words, 403, `${words.steps.mayNotJoin} ${help}`)
     }
     const username = readForm(request.fields).username.trim()
+    const hasAgreed = readForm(request.fields).agreement === "1"
+    const invitation = yield* invitationOf(deps, data)
+    const member = {
+      key,
+      provider: provider.name,
+      username,
+      hasAgreed,
+      ...yield* inviterFields(deps, visit, invitation)
+    }
     const again = (error: ApiError) => {
       const problems = problemsOf(words, error)
       const isAboutForm = "username" in problems || "agreement" in problems
@@ -93,14 +128,16 @@ const create = (deps: Needs): Take => {
         ? words.steps.addressTaken(data.email, provider.name)
         : `${reason} ${help}`
       const refusal = { status: error.status, ...(isAboutForm && !("email" in problems) ? {} : { problem }) }
-      return StepPages.username(deps.settings, words, { key, provider: provider.name, username, problems }, refusal)
+      return StepPages.username(deps.settings, words, { ...member, problems }, refusal)
     }
     const joined = yield* Effect.catchTag(
       join(request, {
         username,
         email: data.email,
         password: null,
-        agreement: readForm(request.fields).agreement === "1",
+        agreement: hasAgreed,
+        inviteCode: invitation?.code,
+        followsInviter: InviterFields.wantsToFollow(request),
         isVouchedFor: provider.admitsEverybody,
         isEmailVerified: data.isEmailVerified === "true"
       }),
@@ -132,10 +169,14 @@ const stepRoute = (deps: Needs, method: "GET" | "POST", take: Take): Route =>
   )
 
 /** A member who has not linked their identity yet learns that before they choose a name. */
-const show = (deps: Needs): Take => ({ words }, { data: { email, username }, key }, { name }) =>
-  Effect.map(email === "" ? Effect.undefined : deps.accounts.credentials(email), (member) => {
+const show = (deps: Needs): Take =>
+  Effect.fnUntraced(function*(visit, { data, key }, { name }) {
+    const { words } = visit
+    const { email, username } = data
+    const member = email === "" ? undefined : yield* deps.accounts.credentials(email)
+    const invited = yield* inviterFields(deps, visit, yield* invitationOf(deps, data))
     const refusal = member === undefined ? {} : { problem: words.steps.addressTaken(email, name) }
-    return StepPages.username(deps.settings, words, { key, provider: name, username }, refusal)
+    return StepPages.username(deps.settings, words, { key, provider: name, username, ...invited }, refusal)
   })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -19,7 +19,7 @@ import * as Steps from "../Steps.ts"
 import * as NewMembers from "./NewMembers.ts"
 import * as OpenId from "./OpenId.ts"
 
-const readForm = Input.texts("password", "error", "error_description")
+const readForm = Input.texts("password", "error", "error_description", "invite_code")
 const readKey = Input.tokens("state")
 
 type Needs = Confirmation.Needs & MethodChanges.Needs & NewMembers.Needs & { readonly openId: OpenId.OpenId }
@@ -50,8 +50,8 @@ const explained = (
   })
 
 /** Linking and confirming begin on the page to which they return. */
-const startOf = ({ purpose, to }: Pick<AtProvider["data"], "purpose" | "to">): string =>
-  purpose === "log in" ? Paths.withQuery(Paths.sso, { to }) : to
+const startOf = ({ purpose, to }: Pick<AtProvider["data"], "purpose" | "to">, inviteCode = ""): string =>
+  purpose === "log in" ? Paths.ssoStart(to, inviteCode) : to
 
 /** `hash` is that of the token or the browser for which the account is linked or confirmed. */
 interface Member {
@@ -70,13 +70,16 @@ const begin = (
   Effect.gen(function*() {
     const provider = deps.ssoProvider.current()
     if (provider === undefined) return yield* Effect.fail(notFound("This server has no single sign-on"))
+    const code = readForm(request.fields).invite_code
+    const invitation = code === "" ? undefined : yield* deps.joining.store.invitations.byCode(code)
     const data = {
       to: Finish.destinationOf(request),
       purpose,
       issuer: provider.issuer,
       verifier: Secrets.mint(),
       nonce: Secrets.mint(),
-      tokenHash: member?.hash ?? ""
+      tokenHash: member?.hash ?? "",
+      invitation: String(invitation?.id ?? "")
     }
     const state = yield* Steps.save(deps, Steps.make("provider", browser, member?.account ?? null, data))
     return yield* orRefuse(
@@ -85,13 +88,13 @@ const begin = (
     )
   })
 
-const logIn = (deps: Needs, visit: Finish.Visit, { data: { to } }: AtProvider, person: OpenId.Person) =>
+const logIn = (deps: Needs, visit: Finish.Visit, { data }: AtProvider, person: OpenId.Person) =>
   Effect.gen(function*() {
     const owner = yield* Owners.ofHandle(deps, OpenId.handleOf(person))
     if (owner === undefined) {
-      return yield* NewMembers.begin(deps, visit, person, yield* orRefuse(visit.request, person.profile), to)
+      return yield* NewMembers.begin(deps, visit, person, yield* orRefuse(visit.request, person.profile), data)
     }
-    const key = yield* Owners.saveStep(deps, owner, Steps.secondFactor(visit.browser, owner.account, way, to))
+    const key = yield* Owners.saveStep(deps, owner, Steps.secondFactor(visit.browser, owner.account, way, data.to))
     return goTo(Paths.withQuery(Paths.proceed, { key }))
   })
 
@@ -109,14 +112,20 @@ const declined = new Set(["access_denied", "consent_required", "interaction_requ
 
 const reasonMax = 300
 
-const finish = (deps: Needs, visit: Finish.Visit, step: AtProvider, provider: Provider): Finish.Answering =>
+const finish = (
+  deps: Needs,
+  visit: Finish.Visit,
+  step: AtProvider,
+  provider: Provider,
+  again: string
+): Finish.Answering =>
   Effect.gen(function*() {
     const { request, words } = visit
     const { purpose, to, tokenHash } = step.data
     const texts = words.steps
     const stop = (status: number, ...sentences: ReadonlyArray<(provider: string) => string>) => {
       const problem = sentences.map((sentence) => sentence(provider.name)).join(" ")
-      return StepPages.stopped(deps.settings, words, status, problem, startOf(step.data))
+      return StepPages.stopped(deps.settings, words, status, problem, again)
     }
     const { error, error_description: description } = readForm(request.fields)
     if (error !== "") {
@@ -147,7 +156,8 @@ const comeBack = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
     if (step === undefined || provider?.issuer !== step.data.issuer || !(yield* Steps.end(deps, step))) {
       return StepPages.expired(deps.settings, visit.words)
     }
-    return yield* explained(deps, visit, startOf(step.data), finish(deps, visit, step, provider))
+    const again = startOf(step.data, (yield* NewMembers.invitationOf(deps, step.data))?.code)
+    return yield* explained(deps, visit, again, finish(deps, visit, step, provider, again))
   })
 
 const fromPage = (
@@ -161,7 +171,12 @@ const fromPage = (
     return Effect.succeed(StepPages.stopped(deps.settings, words, 404, words.steps.noProvider))
   }
   const leave = Effect.map(begin(deps, request, browser, purpose, member), (url) => goTo(url, browser.headers))
-  return explained(deps, visit, startOf({ purpose, to: Finish.destinationOf(request) }), leave)
+  return explained(
+    deps,
+    visit,
+    startOf({ purpose, to: Finish.destinationOf(request) }, readForm(request.fields).invite_code),
+    leave
+  )
 }
 
 /** Suspended and frozen people get no token, so their browser is confirmed. */

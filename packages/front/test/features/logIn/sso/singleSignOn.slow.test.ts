@@ -26,6 +26,28 @@ const makeOwner = Effect.fnUntraced(function*(client: Client, sql: SqlClient.Sql
   return olga
 })
 
+it.live("takes an invitation along to the provider and back", () =>
+  withFront((client) =>
+    Effect.scoped(Effect.gen(function*() {
+      const provider = yield* startProvider(publicUrl, people)
+      const olga = yield* makeOwner(client, yield* SqlClient.SqlClient)
+      const staff = (method: string, path: string, json?: object) =>
+        client.ok(method, path, { token: olga.token, json })
+      yield* staff("PUT", "/api/x/admin/sso", provider.settings)
+      yield* staff("PATCH", "/api/x/admin/settings", { sign_up: "invitation" })
+      const { code } = yield* staff("POST", "/api/x/invitations", {})
+      const zoe = yield* makeVisitor(client)
+      const query = new URLSearchParams({ to: zoe.start, invite_code: code })
+      const { location } = yield* zoe.visit(`/log-in/sso?${query.toString()}`)
+      const form = yield* Effect.flatMap(zoe.visit(yield* provider.logIn(location!, "zoe")), zoe.follow)
+      assert.match(form.text, /@olga.* has invited you.*name="follow_inviter"[^>]* checked/s)
+      const refused = yield* zoe.send(form, { username: "olga", agreement: "1" })
+      assert.match(refused.text, /name="agreement"[^>]* checked/)
+      assert.notMatch(refused.text, /name="follow_inviter"[^>]* checked/)
+      yield* zoe.send(refused, { username: "zoe", agreement: "1", follow_inviter: "1" })
+      yield* eventually(staff("GET", `/api/v1/accounts/${olga.id}/followers`), (all) => all[0]?.username === "zoe")
+    })), { settings: { publicUrl } }))
+
 it.live("makes and links accounts by issuer and subject, and keeps the client secret to itself", () =>
   withLog((logged) =>
     withFront((client) =>
