@@ -10,7 +10,7 @@ const signUp = async (page: Page, username: string, domain = "rookery.example"):
   await page.getByLabel("Username").fill(username)
   await page.getByLabel("Email address").fill(`${username}@${domain}`)
   await page.getByLabel("Password").fill(password)
-  await page.getByRole("checkbox").check()
+  await page.getByRole("checkbox").last().check()
   await press(page, "Create account")
 }
 

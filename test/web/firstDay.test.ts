@@ -30,7 +30,7 @@ const back = async (page: Page, path: string): Promise<void> => {
   await isAt(page, path)
   await soon(async () => assert.strictEqual(await overlays(page).count(), 0))
   await rests(page)
-  await mainMenu(page).getByRole("link", { name: "Search" }).click({ trial: true })
+  await mainMenu(page).getByRole("link", { name: "Explore" }).click({ trial: true })
 }
 
 /** Opens an overlay, and closes it with Back. */
@@ -39,11 +39,6 @@ const peek = async (page: Page, opener: Locator): Promise<void> => {
   await opener.click()
   await overlays(page).first().waitFor()
   await back(page, pathname)
-}
-
-const showNewPosts = async (page: Page, text: string): Promise<void> => {
-  await shown(page, ".new-posts button").click()
-  await postWith(page, text).waitFor()
 }
 
 /** A screenshot of a long chat. */
@@ -111,7 +106,7 @@ describe("the first day of three people", () => {
   it("each finds and follows the others", async () => {
     const follow = async (page: Page, ...names: ReadonlyArray<string>): Promise<void> => {
       for (const name of names) {
-        await goTo(page, "Search")
+        await goTo(page, page.viewportSize()!.width < 700 ? "Explore" : "Search")
         await page.getByRole("main").getByRole("searchbox").fill(name)
         await page.keyboard.press("Enter")
         await page.getByRole("heading", { name: "People" }).waitFor()
@@ -121,7 +116,7 @@ describe("the first day of three people", () => {
         await followed
         await back(page, "/search")
         await button(shown(page, ".person").filter({ hasText: `@${name}` }), "Following").waitFor()
-        await back(page, "/search")
+        await back(page, page === bo ? "/explore" : "/search")
         await back(page, "/")
       }
     }
@@ -145,7 +140,7 @@ describe("the first day of three people", () => {
     await button(ada, "Post").click()
     await isAt(ada, "/")
     await postWith(ada, "How it all began").waitFor()
-    await Promise.all([showNewPosts(bo, "How it all began"), showNewPosts(cleo, "How it all began")])
+    await Promise.all([bo, cleo].map((page) => postWith(page, "How it all began").waitFor()))
   })
 
   it("Cleo reads it at a desk, and leaves the viewer in every way", async () => {
@@ -235,7 +230,9 @@ describe("the first day of three people", () => {
 
   it("Bo and Cleo like it, Bo reposts it, and Cleo replies", async () => {
     for (const page of [bo, cleo]) await button(postWith(page, "How it all began"), /^Like/).click()
+    await peek(bo, button(postWith(bo, "How it all began"), "Repost"))
     await button(postWith(bo, "How it all began"), "Repost").click()
+    await bo.getByRole("menuitem", { name: "Repost" }).click()
     const reply = postWith(cleo, "How it all began").getByRole("link", { name: "Reply" })
     await peek(cleo, reply)
     await reply.click()
@@ -253,7 +250,7 @@ describe("the first day of three people", () => {
     await hasTitle(ada, /^\(4\) Home$/)
     await button(postWith(ada, "How it all began"), "Like, 2").waitFor()
     await goTo(ada, "Notifications")
-    await shown(ada, ".list-end").getByText("You’ve reached the end").waitFor()
+    await ada.getByText("Bo reposted your post").waitFor()
     await postWith(ada, "I remember that day").waitFor()
     const lines = await shown(ada, ".notification p").allInnerTexts()
     assert.sameMembers(lines.map((line) => line.replace(/^(Bo|Cleo) and/, "Somebody and")), [

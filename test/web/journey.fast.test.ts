@@ -57,7 +57,7 @@ const signUp = async ({ page }: Visit, name: string): Promise<void> => {
 }
 
 const follow = async ({ page }: Visit, name: string): Promise<void> => {
-  await goTo(page, "Search")
+  await goTo(page, page.viewportSize()!.width < 700 ? "Explore" : "Search")
   await page.getByRole("main").getByRole("searchbox").fill(name)
   await page.keyboard.press("Enter")
   await page.getByRole("heading", { name: "People" }).waitFor()
@@ -103,10 +103,8 @@ describe("two people, one at a desk and one with a phone", () => {
     await ines.page.getByLabel("What’s in the picture?").fill("A river")
     await button(ines.page, "Done").click()
     await send(ines.page, "A heron by the river")
-    await button(theo.page, "1 new post").waitFor()
-    assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
-    await button(theo.page, "1 new post").click()
     await until(theo.page, "document.querySelector('img[alt=\"A river\"]')?.naturalWidth > 0")
+    assert.strictEqual(await button(theo.page, "1 new post").count(), 0, "an empty Home fills at once")
   })
 
   it("reply, like, and get notified", async () => {
@@ -128,8 +126,6 @@ describe("two people, one at a desk and one with a phone", () => {
     await send(ines.page, "Two herons by the river", "Save")
     await postWith(theo.page, "Two herons").waitFor()
     assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
-    await button(ines.page, "1 new post").click()
-    await button(theo.page, "Newer posts").click()
     await postWith(ines.page, "I saw it too").waitFor()
     await chooseForPost(theo.page, "I saw it too", "Delete")
     await button(theo.page, "Delete").click()
@@ -142,7 +138,6 @@ describe("two people, one at a desk and one with a phone", () => {
     await ines.page.getByLabel("Option 1").fill("Saturday")
     await ines.page.getByLabel("Option 2").fill("Sunday")
     await send(ines.page, "When do we go?")
-    await button(theo.page, "1 new post").click()
     await theo.page.getByLabel("Sunday").check()
     await button(theo.page, "Vote").click()
     assert.match(await theo.page.locator(".poll-option", { hasText: "Sunday" }).innerText(), /✓\s+100%/)
@@ -178,13 +173,11 @@ describe("two people, one at a desk and one with a phone", () => {
     // The returning network loses the first read. The offline copy must not take its place.
     await page.context().route(/timelines\/home/, (route) => route.abort("internetdisconnected"), { times: 1 })
     await page.context().setOffline(false)
-    await button(page, "1 new post").waitFor()
+    await postWith(page, "Sunday it is").waitFor()
     assert.deepStrictEqual(
       problems.splice(0).filter((problem) => !/net::ERR_(?:FAILED|INTERNET_DISCONNECTED)/.test(problem)),
       []
     )
-    await button(page, "1 new post").click()
-    await postWith(page, "Sunday it is").waitFor()
     assert.strictEqual(await page.getByText("Offline.").count(), 0)
   })
 

@@ -32,7 +32,7 @@ const begin = async (site: Site, link: string, name: string): Promise<Page> => {
 const join = async (site: Site, invitation: string, name: string): Promise<Page> => {
   const page = await begin(site, invitation, name)
   await page.getByText("No advertising").waitFor()
-  await page.getByRole("checkbox").check()
+  await page.getByRole("checkbox").last().check()
   await button(page, "Create account").click()
   await button(page, "Skip").click()
   return page

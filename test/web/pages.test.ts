@@ -45,8 +45,6 @@ describe("pages without scripts", () => {
     await page.getByRole("button", { name: "Create account" }).click()
     await page.getByText("This has already been taken.").waitFor()
     await page.getByLabel("Username").fill("newcomer")
-    await page.getByLabel("Password").fill("a quiet evening")
-    await page.getByRole("checkbox").check()
     await page.getByRole("button", { name: "Create account" }).click()
     await page.waitForURL("**/signed-in?**")
     assert.strictEqual(await page.getByRole("link", { name: "Explore" }).count(), 1)

@@ -14,6 +14,7 @@ import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
+import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
@@ -168,6 +169,7 @@ const isShow = (text: string | null): text is Show => text === "replies" || text
 
 export default function ProfilePage({ params, query }: PageProps): ReactNode {
   const words = useWords()
+  const me = useMe()
   const { data: account, error, refetch } = useQuery(accountQuery(useApi(), params["name"]!))
   if (isMissing(error)) return <Missing />
   if (account === undefined) return error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />
@@ -175,7 +177,9 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
     return (
       <>
         <PageHeader title={`@${account.acct}`} hasBack />
-        <Empty title={words.moderation.isSuspended} />
+        <Empty title={words.moderation.isSuspended}>
+          <NextStep to="home" />
+        </Empty>
       </>
     )
   }
@@ -199,7 +203,11 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
       {show === "posts" && <Pinned account={account} />}
       <Timeline
         name={{ kind: "account", id: account.id, show }}
-        empty={<Empty title={words.noPosts(nameOf(account))} />}
+        empty={
+          <Empty title={words.noPosts(nameOf(account))}>
+            <NextStep to={me?.id === account.id ? "write" : "explore"} />
+          </Empty>
+        }
       />
     </>
   )

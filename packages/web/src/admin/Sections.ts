@@ -88,6 +88,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../signUp/InvitationsSection.tsx"))
   },
   {
+    name: "new-members",
+    group: "members",
+    may: isOwner,
+    texts: (words) => textsOf(words, "admin", admin).suggested,
+    Content: lazy(() => import("../welcome/NewMembersSection.tsx"))
+  },
+  {
     name: "roles",
     group: "members",
     may: isAdmin,

@@ -6,7 +6,7 @@ import type { mastodon } from "masto"
 /** A person to follow, and why. */
 export interface Suggestion {
   readonly account: Account
-  readonly reason: "friends" | "similar" | "tags" | "popular"
+  readonly reason: "featured" | "friends" | "similar" | "tags" | "popular"
   /** How many people whom the viewer follows also follow this one. `followedBy` has up to three of them. */
   readonly count: number
   readonly followedBy: ReadonlyArray<Account>

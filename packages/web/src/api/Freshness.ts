@@ -86,7 +86,7 @@ export const showQuoted = (queries: QueryClient, post: Post): void => {
 /** Renews what a notification makes stale: the counts of a post, or who follows the viewer. */
 export const renewAfter = (queries: QueryClient, { account, status, type }: mastodon.v1.Notification): void => {
   if (type === "follow" || type === "follow_request") {
-    for (const queryKey of [["relationship", account.id], ["account"], ["own-account"], ["people"]]) {
+    for (const queryKey of [["relationship", account.id], ["account"], ["own-account"], ["people"], ["directory"]]) {
       void queries.invalidateQueries({ queryKey })
     }
   } else if ((type === "favourite" || type === "reblog") && status) {

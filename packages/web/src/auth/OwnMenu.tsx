@@ -17,7 +17,6 @@ import { isModerator } from "./Roles.ts"
 /** Phones have no room for these in the bar at the bottom. */
 const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   { id: "profile", icon: "user", label: words.profile, href: pathOfAccount(me) },
-  { id: "explore", icon: "compass", label: words.explore, href: "/explore" },
   { id: "lists", icon: "list", label: words.lists.title, href: "/lists" },
   { id: "tags", icon: "hash", label: words.lists.tags, href: "/followed-tags" },
   { id: "bookmarks", icon: "bookmark", label: words.bookmarks, href: "/bookmarks" },

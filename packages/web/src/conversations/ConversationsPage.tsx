@@ -94,17 +94,19 @@ export default function ConversationsPage(): ReactNode {
   const { conversations: texts } = useWords()
   const query = useInfiniteQuery(conversationsQuery(useApi()))
   const chats = useChats()
+  const isEmpty = query.data !== undefined && chats.length === 0 && !query.hasNextPage
   return (
     <>
       <PageHeader title={texts.title}>
-        <a className="button button-main" href="/conversations/new">{texts.write}</a>
+        {!isEmpty && <a className="button button-main" href="/conversations/new">{texts.write}</a>}
       </PageHeader>
       <Loaded query={query}>
         {() =>
-          chats.length === 0 && !query.hasNextPage
+          isEmpty
             ? (
               <Empty title={texts.empty}>
                 <p>{texts.emptyHint}</p>
+                <a className="button button-main" href="/conversations/new">{texts.write}</a>
               </Empty>
             )
             : (

@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { ListEnd, LongList } from "../parts/LongList.tsx"
+import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { PostView } from "../posts/PostView.tsx"
@@ -63,7 +64,13 @@ export default function ForYouPage(): ReactNode {
         </a>
       </PageHeader>
       <HomeTabs current="/for-you" />
-      {isOff ? <Empty title={texts.isOff} /> : <Ranked />}
+      {isOff
+        ? (
+          <Empty title={texts.isOff}>
+            <NextStep to="home" />
+          </Empty>
+        )
+        : <Ranked />}
     </>
   )
 }

@@ -6,7 +6,7 @@ import type { Suggestion } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { suggestionsQuery } from "../api/PeopleQueries.ts"
 import { Icon } from "../parts/Icon.tsx"
-import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { Failed, Loading } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { FollowButton } from "../relations/FollowButton.tsx"
 import { useWords, type Words } from "../words/Words.ts"
@@ -16,6 +16,7 @@ const reasonOf = ({ count, followedBy, reason }: Suggestion, { relations }: Word
     return relations.familiar(followedBy.map(nameOf), count - followedBy.length)
   }
   return {
+    featured: relations.featuredHere,
     friends: relations.follows,
     similar: relations.follows,
     tags: relations.sameTags,
@@ -66,11 +67,11 @@ export const SuggestionRow = ({ onDismiss, suggestion }: RowProps): ReactNode =>
 }
 
 /** The whole list, for a page. */
-export const Suggestions = (): ReactNode => {
+export const Suggestions = ({ empty }: { readonly empty: ReactNode }): ReactNode => {
   const { relations } = useWords()
   const { data, dismiss, isError, refetch } = useSuggestions()
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
-  if (data.length === 0) return <Empty title={relations.noSuggestions}>{relations.suggestionsHint}</Empty>
+  if (data.length === 0) return empty
   return (
     <section className="who-to-follow" aria-label={relations.suggestions}>
       {data.map((suggestion) => (

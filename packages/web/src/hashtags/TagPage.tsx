@@ -15,7 +15,14 @@ export default function TagPage({ params }: PageProps): ReactNode {
       <PageHeader title={`#${tag}`} hasBack>
         <FollowTagButton tag={tag} />
       </PageHeader>
-      <Timeline name={{ kind: "tag", tag }} empty={<Empty title={words.tagEmpty} />} />
+      <Timeline
+        name={{ kind: "tag", tag }}
+        empty={
+          <Empty title={words.tagEmpty}>
+            <a className="button" href={`/write?${new URLSearchParams({ text: `#${tag}` })}`}>{words.writePost}</a>
+          </Empty>
+        }
+      />
     </>
   )
 }

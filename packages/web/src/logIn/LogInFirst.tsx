@@ -1,27 +1,43 @@
 /** What visitors see instead of a page that needs a log-in. */
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { type ReactNode, useEffect } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { Logo } from "../parts/Logo.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
+import { setTitle } from "../parts/Title.ts"
 import { logInPath } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { useIsShutOut } from "./MembersOnly.ts"
 
+/** All that a members-only server shows to visitors. */
+const MembersOnly = ({ next }: { readonly next: string }): ReactNode => {
+  const words = useWords()
+  const { description, registrations, title } = useQuery(instanceQuery(useApi())).data!
+  useEffect(() => setTitle(title), [title])
+  return (
+    <section className="welcome">
+      <Logo />
+      <h1 dir="auto">{title}</h1>
+      <p dir="auto">{description}</p>
+      <p className="welcome-note">{words.setup.membersOnly}</p>
+      <p className="welcome-actions">
+        <a className="button button-main" href={logInPath(next)}>{words.logIn}</a>
+        {registrations.enabled && <a className="button" href="/sign-up">{words.signUp}</a>}
+      </p>
+    </section>
+  )
+}
+
 /** `next` is the page to open after the log-in. */
 export const LogInFirst = ({ next }: { readonly next: string }): ReactNode => {
   const words = useWords()
-  const { data: instance } = useQuery(instanceQuery(useApi()))
-  const isShutOut = useIsShutOut()
-  return (
+  return useIsShutOut() ? <MembersOnly next={next} /> : (
     <>
-      <PageHeader title={isShutOut && instance !== undefined ? instance.title : words.notSignedIn} />
-      <Empty title={isShutOut ? words.setup.membersOnly : words.logInFirst}>
+      <PageHeader title={words.notSignedIn} />
+      <Empty title={words.logInFirst}>
         <a className="button button-main" href={logInPath(next)}>{words.logIn}</a>
-        {isShutOut && instance?.registrations.enabled === true && (
-          <a className="button" href="/sign-up">{words.signUp}</a>
-        )}
       </Empty>
     </>
   )

@@ -1,8 +1,9 @@
 /** A video or an audio file, with the browser's own controls. Nothing but its preview loads until it plays. */
 /* oxlint-disable jsx-a11y/media-has-caption -- The API has no captions. The description is the label. */
-import { type ReactNode, useEffect, useRef } from "react"
+import { type ReactNode, useEffect, useRef, useState } from "react"
 import type { Picture } from "../api/Api.ts"
 import { wantsStillPictures } from "../Appearance.ts"
+import { clipLength } from "../words/Times.ts"
 import { useWords } from "../words/Words.ts"
 import { kindOf } from "./Kind.ts"
 
@@ -21,7 +22,12 @@ export const Clip = ({ children, clip }: { readonly clip: Picture; readonly chil
     // Pages stay in the document when the reader leaves them.
     return () => (inView.disconnect(), element.pause())
   }, [isLoop])
+  // The controls know the length only when the file has begun to load.
+  const [hasBegun, setBegun] = useState(false)
+  const seconds = (clip.meta?.original as { readonly duration?: number } | undefined)?.duration
+  const length = seconds !== undefined && !hasBegun && <span className="clip-length">{clipLength(seconds)}</span>
   const shared = {
+    "onPlay": () => setBegun(true),
     "ref": player,
     "src": clip.url ?? undefined,
     "controls": true,
@@ -33,12 +39,14 @@ export const Clip = ({ children, clip }: { readonly clip: Picture; readonly chil
       <div className="sound">
         <img src={clip.previewUrl ?? undefined} alt="" loading="lazy" />
         <audio {...shared} />
+        {length}
       </div>
     )
     : (
       <div className="picture">
         {children}
         <video {...shared} poster={clip.previewUrl ?? undefined} playsInline loop={isLoop} muted={isLoop} />
+        {length}
       </div>
     )
 }

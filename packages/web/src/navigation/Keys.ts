@@ -44,7 +44,7 @@ const actions: Readonly<Record<string, () => void>> = {
   o: open,
   l: () => press(".action-like"),
   f: () => press(".action-like"),
-  b: () => press(".action-repost"),
+  b: () => press(".repost-now, a.action-repost"),
   r: () => press(".action-reply"),
   n: () => navigate("/write"),
   ".": () =>

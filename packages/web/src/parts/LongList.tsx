@@ -41,18 +41,24 @@ export const LongList = <T,>({ children, items, ...more }: LongListProps<T>): Re
     ? items.map(children)
     : <WindowVirtualizer data={items} bufferSize={800} {...more}>{children}</WindowVirtualizer>
 
+/** Under fewer items, everybody sees that the list ends. */
+const longMin = 10
+
+type Paged = UseInfiniteQueryResult<InfiniteData<{ readonly items: ReadonlyArray<unknown> }, unknown>>
+
 /** Stands below a list: loads the next page, or says that this failed, or that the list ends. */
-export const ListEnd = ({ query }: { readonly query: UseInfiniteQueryResult }): ReactNode => {
+export const ListEnd = ({ query }: { readonly query: Paged }): ReactNode => {
   const words = useWords()
   const isOnline = useOnline()
-  const { dataUpdatedAt, fetchNextPage, hasNextPage, isFetchingNextPage, isFetchNextPageError } = query
+  const { data, dataUpdatedAt, fetchNextPage, hasNextPage, isFetchingNextPage, isFetchNextPageError } = query
   const loadMore = useCallback(() => void fetchNextPage({ cancelRefetch: false }), [fetchNextPage])
   useEffect(() => {
     if (!isFetchNextPageError) return
     window.addEventListener("online", loadMore)
     return () => window.removeEventListener("online", loadMore)
   }, [isFetchNextPageError, loadMore])
-  if (!hasNextPage) return <p className="list-end">{words.endOfList}</p>
+  const count = data?.pages.reduce((sum, { items }) => sum + items.length, 0) ?? 0
+  if (!hasNextPage) return count >= longMin && <p className="list-end">{words.endOfList}</p>
   if (isFetchingNextPage) return <p className="list-end">{words.loading}</p>
   if (isFetchNextPageError) return isOnline && <Failed onRetry={loadMore} />
   // After a short page the end is still near. Only a new marker reports that.

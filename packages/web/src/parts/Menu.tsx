@@ -38,7 +38,13 @@ export default function Menu({ children, items, label, onClose, trigger }: MenuP
       {children}
       <AriaMenu aria-label={label} autoFocus="first" className="menu-lines" onAction={choose}>
         {items.map((item) => (
-          <AriaMenuItem key={item.id} id={item.id} textValue={item.label} className={classOf(item)}>
+          <AriaMenuItem
+            key={item.id}
+            id={item.id}
+            textValue={item.label}
+            isDisabled={item.isDisabled === true}
+            className={classOf(item)}
+          >
             {item.icon !== undefined && <Icon name={item.icon} />}
             {item.picture !== undefined && <Avatar account={{ avatar: item.picture }} size={20} />}
             <span>{item.label}</span>

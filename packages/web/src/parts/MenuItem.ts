@@ -12,6 +12,7 @@ export interface MenuItem {
   readonly run?: () => void
   /** Whether it destroys or hides something. */
   readonly isDangerous?: boolean
+  readonly isDisabled?: boolean
   /** Whether a line separates it from the item before. */
   readonly startsGroup?: boolean
 }

@@ -44,3 +44,8 @@ export const Time = ({ at }: { readonly at: string }): ReactNode => {
     </time>
   )
 }
+
+/** Shows the day and the time. The server does not know the reader's time zone, so its pages have only the day. */
+export const FullTime = ({ at }: { readonly at: string }): ReactNode => (
+  <time dateTime={at}>{(isServer ? Times.date : Times.full)(Date.parse(at), useLocale().code)}</time>
+)

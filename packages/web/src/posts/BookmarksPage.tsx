@@ -1,5 +1,6 @@
 /** The posts that the reader bookmarked. */
 import type { ReactNode } from "react"
+import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { SavedPosts } from "../timelines/SavedPosts.tsx"
@@ -15,6 +16,7 @@ export default function BookmarksPage(): ReactNode {
         empty={
           <Empty title={words.bookmarksEmpty}>
             <p>{words.bookmarksEmptyHint}</p>
+            <NextStep to="explore" />
           </Empty>
         }
       />

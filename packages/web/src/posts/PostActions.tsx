@@ -10,6 +10,7 @@ import { logInPath, pathOfPost } from "./Addresses.ts"
 import { useToggle } from "./usePostActions.ts"
 
 const PostMenu = lazy(() => import("./PostMenu.tsx"))
+const RepostMenu = lazy(() => import("./RepostMenu.tsx"))
 
 interface ActionProps {
   readonly icon: IconName
@@ -22,15 +23,21 @@ interface ActionProps {
   readonly onPress?: () => void
 }
 
-const Action = ({ count = 0, href, icon, isOn, kind, label, onPress }: ActionProps): ReactNode => {
+const Count = ({ count }: { readonly count: number }): ReactNode => {
   const { code } = useLocale()
+  return count > 0 && <span className="count">{compactNumber(count, code)}</span>
+}
+
+const withCount = (label: string, count: number): string => count > 0 ? `${label}, ${count}` : label
+
+const Action = ({ count = 0, href, icon, isOn, kind, label, onPress }: ActionProps): ReactNode => {
   const content = (
     <>
       <Icon name={icon} />
-      {count > 0 && <span className="count">{compactNumber(count, code)}</span>}
+      <Count count={count} />
     </>
   )
-  const name = count > 0 ? `${label}, ${count}` : label
+  const name = withCount(label, count)
   const className = `action action-${kind}`
   return href === undefined
     ? (
@@ -39,6 +46,25 @@ const Action = ({ count = 0, href, icon, isOn, kind, label, onPress }: ActionPro
       </button>
     )
     : <a className={className} href={href} aria-label={name} title={label}>{content}</a>
+}
+
+const Repost = ({ onToggle, post }: { readonly post: Post; readonly onToggle: () => void }): ReactNode => {
+  const { words } = useLocale()
+  const isOn = post.reblogged === true
+  return (
+    <>
+      <MenuButton
+        className={`action action-repost${isOn ? " action-on" : ""}`}
+        label={withCount(isOn ? words.undoRepost : words.repost, post.reblogsCount)}
+        renderMenu={(frame) => <RepostMenu {...frame} post={post} />}
+      >
+        <Icon name={isOn ? "repostFill" : "repost"} />
+        <Count count={post.reblogsCount} />
+      </MenuButton>
+      {/* The keyboard shortcut presses this one, and so needs no menu. */}
+      <button type="button" className="repost-now" hidden aria-label={words.repost} onClick={onToggle} />
+    </>
+  )
 }
 
 interface PostActionsProps {
@@ -51,7 +77,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
   const me = useMe()
   const { words } = useLocale()
   const toggle = useToggle(post)
-  const { bookmarked, favourited, favouritesCount, reblogged, reblogsCount, repliesCount, visibility } = post
+  const { bookmarked, favourited, favouritesCount, reblogsCount, repliesCount, visibility } = post
   const path = pathOfPost(post)
   if (me === undefined) {
     const href = logInPath(path)
@@ -69,16 +95,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
     <div className="post-actions">
       <Action kind="reply" icon="chat" label={words.reply} count={repliesCount} href={`/write?reply=${post.id}`} />
       {mayRepost
-        ? (
-          <Action
-            kind="repost"
-            icon={reblogged === true ? "repostFill" : "repost"}
-            label={reblogged === true ? words.undoRepost : words.repost}
-            count={reblogsCount}
-            isOn={reblogged === true}
-            onPress={() => toggle("reblogged")}
-          />
-        )
+        ? <Repost post={post} onToggle={() => toggle("reblogged")} />
         : <span className="action">{visibility !== "direct" && <Icon name="lock" />}</span>}
       <Action
         kind="like"

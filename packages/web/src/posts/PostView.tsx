@@ -7,7 +7,7 @@ import { Pictures } from "../media/Pictures.tsx"
 import { StaffBadge } from "../moderation/sanctions/StaffBadge.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
-import { Time } from "../parts/Time.tsx"
+import { FullTime, Time } from "../parts/Time.tsx"
 import { PollView } from "../polls/PollView.tsx"
 import { QuoteView } from "../quotes/QuoteView.tsx"
 import { useWords } from "../words/Words.ts"
@@ -150,6 +150,11 @@ export const PostView = memo((
       <div className="post-body">
         <Byline post={post} />
         <Content post={post} isMain={isMain} />
+        {isMain && (
+          <p className="post-date">
+            <FullTime at={post.createdAt} />
+          </p>
+        )}
         <PostActions post={post} entry={entry} />
         {isMain && <ReactionLinks post={post} />}
       </div>

@@ -17,14 +17,21 @@ import { nameOf, pathOfPost } from "./Addresses.ts"
 import { type Reaction, reactionsQuery } from "./Reactions.ts"
 
 const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }): ReactNode => {
-  const words = useWords().threads
+  const { openPostPage, threads: words } = useWords()
   const query = useInfiniteQuery(reactionsQuery(useApi(), post.id, kind))
   // The counters include people whom the reader has blocked or muted.
   const [count, nobody] = kind === "likes"
     ? [post.favouritesCount, words.noLikes]
     : [post.reblogsCount, words.noReposts]
   return (
-    <PagedList query={query} empty={<Empty title={count > 0 ? words.hiddenPeople : nobody} />}>
+    <PagedList
+      query={query}
+      empty={
+        <Empty title={count > 0 ? words.hiddenPeople : nobody}>
+          <a className="button" href={pathOfPost(post)}>{openPostPage}</a>
+        </Empty>
+      }
+    >
       {(person) => <PersonRow key={person.id} account={person} />}
     </PagedList>
   )

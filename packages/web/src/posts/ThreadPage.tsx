@@ -16,7 +16,7 @@ import { nameOf } from "./Addresses.ts"
 import { PostView } from "./PostView.tsx"
 import { type Column, columnsOf } from "./Thread.ts"
 
-const ReplyBox = lazy(() => import("../write/ReplyBox.tsx"))
+const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
 
 /** Posts that answer one another, joined by a line. `above` is the id of the post that the first stands under. */
 const Joined = ({ above, posts }: { readonly posts: ReadonlyArray<Post>; readonly above: string }): ReactNode =>
@@ -59,7 +59,7 @@ const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: 
         <div className="reply-box">
           <Guard failed={<Failed onRetry={() => location.reload()} />}>
             <Suspense>
-              <ReplyBox me={me} post={post} />
+              <WriteBox me={me} post={post} />
             </Suspense>
           </Guard>
         </div>

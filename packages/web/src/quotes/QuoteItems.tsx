@@ -50,6 +50,12 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
   )
 }
 
+/** Undefined if the viewer may not quote the post. */
+export const quoteItem = ({ id, quoteApproval }: Post, label: string): MenuItem | undefined =>
+  quoteApproval?.currentUser === "automatic"
+    ? { id: "quote", icon: "quotes", label, href: `/write?quote=${id}` }
+    : undefined
+
 export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {
   const api = useApi()
   const queries = useQueryClient()
@@ -62,10 +68,7 @@ export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {
     changePost(queries, post.id, (current) => ({ ...current, quote: { state: "revoked" } }), true)
     for (const kind of ["one", "quotes"]) void queries.invalidateQueries({ queryKey: ["posts", kind, from.id] })
   }
-  const items: Array<MenuItem> = []
-  if (post.quoteApproval?.currentUser === "automatic") {
-    items.push({ id: "quote", icon: "quotes", label: texts.quote, href: `/write?quote=${post.id}` })
-  }
+  const items = [quoteItem(post, texts.quote)].filter((item) => item !== undefined)
   if (post.account.id === me && (post.visibility === "public" || post.visibility === "unlisted")) {
     const run = () => openDialog(texts.policy, (close) => <PolicyForm post={post} onClose={close} />)
     items.push({ id: "quote-policy", icon: "lock", label: texts.policy, run })

@@ -7,13 +7,16 @@ import { type Cursor, readPage } from "../api/Pages.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { Empty } from "../parts/States.tsx"
+import { pathOfPost } from "../posts/Addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"
+import { useWords } from "../words/Words.ts"
 
 type ReadPosts = Parameters<typeof readPage<Post>>[0]
 
 export const QuoteList = ({ post: { account, id, quotesCount } }: { readonly post: Post }): ReactNode => {
+  const words = useWords()
   const texts = useTexts("quotes", quotes)
   const isOwn = useMe()?.id === account.id
   // The types of the client lack the parameters for pages.
@@ -28,7 +31,14 @@ export const QuoteList = ({ post: { account, id, quotesCount } }: { readonly pos
   return (
     <>
       {isOwn && <p className="state quiet">{texts.ownHint}</p>}
-      <PagedList query={query} empty={<Empty title={quotesCount > 0 ? texts.hidden : texts.none} />}>
+      <PagedList
+        query={query}
+        empty={
+          <Empty title={quotesCount > 0 ? texts.hidden : texts.none}>
+            <a className="button" href={pathOfPost({ account, id })}>{words.openPostPage}</a>
+          </Empty>
+        }
+      >
         {(quote) => <PostView key={quote.id} post={quote} />}
       </PagedList>
     </>

@@ -11,7 +11,7 @@ import { useWords } from "../words/Words.ts"
 import { RequestButtons } from "./RequestButtons.tsx"
 
 export default function FollowRequestsPage(): ReactNode {
-  const { relations } = useWords()
+  const { preferences, relations } = useWords()
   const query = useInfiniteQuery(peopleQuery(useApi(), { kind: "requests" }))
   return (
     <>
@@ -21,6 +21,7 @@ export default function FollowRequestsPage(): ReactNode {
         empty={
           <Empty title={relations.noRequests}>
             <p>{relations.noRequestsHint}</p>
+            <a className="button" href="/settings/privacy">{preferences.privacy.title}</a>
           </Empty>
         }
       >

@@ -9,6 +9,7 @@ import { accountQuery } from "../api/Queries.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { PagedList } from "../parts/LongList.tsx"
+import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
@@ -29,7 +30,14 @@ const List = ({ account, kind }: { readonly account: Account; readonly kind: Kin
     ? texts.noFollowers(name)
     : texts.noFollowing(name)
   return (
-    <PagedList query={query} empty={<Empty title={title} />}>
+    <PagedList
+      query={query}
+      empty={
+        <Empty title={title}>
+          <NextStep to="people" />
+        </Empty>
+      }
+    >
       {(person) => <PersonRow key={person.id} account={person} />}
     </PagedList>
   )

@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import { useMe } from "../auth/Accounts.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { useWords } from "../words/Words.ts"
+import { SearchBox } from "./SearchBox.tsx"
 
 export const ExploreHeader = ({ current }: { readonly current: "/explore" | "/people" | "/public" }): ReactNode => {
   const words = useWords()
@@ -13,6 +14,7 @@ export const ExploreHeader = ({ current }: { readonly current: "/explore" | "/pe
   return (
     <>
       <PageHeader title={words.explore} />
+      <SearchBox className="explore-search" />
       <nav className="tabs" aria-label={words.explore}>
         {tab("/explore", words.trending)}
         {tab("/public", words.newest)}

@@ -8,6 +8,7 @@ import { useMe } from "../auth/Accounts.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { navigate } from "../navigation/History.ts"
 import type { PageProps } from "../navigation/Page.ts"
+import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { logInPath } from "../posts/Addresses.ts"
@@ -23,7 +24,13 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
   const { data, isError, refetch } = useQuery(searchQuery(useApi(), text))
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   const { accounts, hashtags, statuses } = data
-  if (accounts.length + hashtags.length + statuses.length === 0) return <Empty title={words.nothingFound(text)} />
+  if (accounts.length + hashtags.length + statuses.length === 0) {
+    return (
+      <Empty title={words.nothingFound(text)}>
+        <NextStep to="explore" />
+      </Empty>
+    )
+  }
   return (
     <>
       {accounts.length > 0 && (

@@ -7,6 +7,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { peopleQuery } from "../api/PeopleQueries.ts"
 import { relationshipQuery } from "../api/Queries.ts"
 import { PagedList } from "../parts/LongList.tsx"
+import { NextStep } from "../parts/NextStep.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useChangeRelation } from "../relations/useRelation.ts"
 import * as Times from "../words/Times.ts"
@@ -49,6 +50,7 @@ export const HiddenPeople = ({ kind }: { readonly kind: Kind }): ReactNode => {
       empty={
         <Empty title={texts.empty}>
           <p>{texts.emptyHint}</p>
+          <NextStep to="home" />
         </Empty>
       }
     >

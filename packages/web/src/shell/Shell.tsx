@@ -1,18 +1,20 @@
 /** The frame around every page: the menu, the main column, and on wide screens a column with search and trends. */
 import { useQuery } from "@tanstack/react-query"
-import { lazy, type MouseEvent, type ReactNode, type SubmitEvent, Suspense } from "react"
+import { lazy, type MouseEvent, type ReactNode, Suspense } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { AccountButton } from "../auth/AccountButton.tsx"
-import { useMe } from "../auth/Accounts.ts"
+import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { isModerator } from "../auth/Roles.ts"
 import { useChats } from "../conversations/Queries.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { useIsShutOut } from "../logIn/MembersOnly.ts"
-import { navigate } from "../navigation/History.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
+import { Logo } from "../parts/Logo.tsx"
+import { pathOfAccount } from "../posts/Addresses.ts"
+import { SearchBox } from "../search/SearchBox.tsx"
 import { Trends } from "../trends/Trends.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords, type Words } from "../words/Words.ts"
@@ -37,14 +39,15 @@ const visitorMenu = (words: Words, isShutOut: boolean): ReadonlyArray<MenuItem> 
   item("signIn", words.logIn, "/log-in", true)
 ]
 
-const memberMenu = (words: Words): ReadonlyArray<MenuItem> => [
+const memberMenu = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
-  item("search", words.search, "/search", true),
+  item("compass", words.explore, "/explore", true),
+  item("search", words.search, "/search"),
   item("bell", words.notifications, notificationsPath, true),
   item("envelope", words.conversations.title, messagesPath, true),
-  item("compass", words.explore, "/explore"),
   item("bookmark", words.bookmarks, "/bookmarks"),
   item("list", words.lists.title, "/lists"),
+  item("user", words.profile, pathOfAccount(me)),
   item("gear", words.settings, "/settings")
 ]
 
@@ -73,17 +76,24 @@ const StaffItem = ({ path }: { readonly path: string }): ReactNode =>
     </Suspense>
   )
 
+/** A longer name of the server needs more than two lines, and is set smaller. */
+const shortTitleMax = 28
+
 const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const words = useWords()
   const me = useMe()
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const isShutOut = useIsShutOut()
-  const items = me === undefined ? visitorMenu(words, isShutOut) : memberMenu(words)
+  const items = me === undefined ? visitorMenu(words, isShutOut) : memberMenu(words, me)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
-      <a className="menu-title" href="/" aria-label={instance?.title ?? words.home}>
+      <a
+        className={`menu-title${(instance?.title.length ?? 0) > shortTitleMax ? " menu-title-long" : ""}`}
+        href="/"
+        aria-label={instance?.title ?? words.home}
+      >
         <Logo />
-        <span>{instance?.title}</span>
+        <bdi>{instance?.title}</bdi>
       </a>
       {items.map(({ icon, isMain, label, path: target }) => (
         <a
@@ -110,31 +120,12 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   )
 }
 
-/** A rook's head, looking to the right. */
-const Logo = (): ReactNode => (
-  <svg className="logo" viewBox="0 0 32 32" aria-hidden="true">
-    <path d="M5 27c0-9 1-20 11-20 5 0 7 3 8 6l6 3c-3 1.500-6 2-9 1.500C20 22 16 25 12 27Z" fill="currentColor" />
-    <circle cx="18.500" cy="12.500" r="1.500" fill="var(--surface)" />
-  </svg>
-)
-
-const search = (event: SubmitEvent<HTMLFormElement>): void => {
-  event.preventDefault()
-  const q = String(new FormData(event.currentTarget).get("q")).trim()
-  event.currentTarget.reset()
-  navigate(`/search?${new URLSearchParams({ q })}`)
-}
-
 const Aside = (): ReactNode => {
   const words = useWords()
   const me = useMe()
   return (
     <aside className="aside">
-      <search>
-        <form action="/search" onSubmit={search}>
-          <input className="input" type="search" name="q" aria-label={words.searchFor} placeholder={words.search} />
-        </form>
-      </search>
+      <SearchBox />
       {me !== undefined && <WhoToFollow />}
       <Trends />
       <p className="aside-links">

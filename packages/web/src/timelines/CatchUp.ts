@@ -31,18 +31,30 @@ export const catchUpWithFollow = (api: Api, queries: QueryClient): void => {
   const { queryKey } = timelineQuery(api, home)
   const count = loadedPosts(queries, home)?.filter(isForHome).length ?? 0
   const isNearlyEmpty = count <= pageSizeOf(home) && queries.getQueryData(queryKey)?.pages.at(-1)?.next === undefined
-  // An empty home suggests people. They must stay while the reader chooses.
-  const isChoosing = count === 0 && location.pathname === "/"
-  void (isNearlyEmpty && !isChoosing ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home))
+  // An empty home on the screen takes waiting posts at once, without a moment of loading.
+  const isEmptyOnScreen = count === 0 && location.pathname === "/"
+  void (isNearlyEmpty && !isEmptyOnScreen ? queries.resetQueries({ queryKey }) : catchUp(api, queries, home))
 }
 
-/** Brings the reader's new post into home. It waits like any other, unless they are at the top and it is no answer. */
+const isPublicIn = (name: TimelineName, { tags, visibility }: Post): boolean =>
+  visibility === "public" &&
+  (name.kind === "public" ||
+    (name.kind === "tag" && tags.some((tag) => tag.name.toLowerCase() === name.tag.toLowerCase())))
+
+/**
+ * Brings the reader's new post into home, and into the public timeline on the screen. It waits like any other, unless
+ * they are at the top of home and it is no answer.
+ */
 export const addOwnPost = async (
   queries: QueryClient,
   post: Post,
   isAnswer = Boolean(post.inReplyToId)
 ): Promise<void> => {
   if (!isForHome(post)) return
+  for (const { queryKey } of queries.getQueryCache().findAll({ queryKey: ["posts"], type: "active" })) {
+    const name = queryKey[1] as TimelineName
+    if (queryKey.length === 2 && !isAnswer && isPublicIn(name, post)) addWaiting(queries, name, [post])
+  }
   const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
   await whenOpened(queries)
   addWaiting(queries, home, [post])

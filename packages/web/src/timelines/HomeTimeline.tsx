@@ -8,8 +8,8 @@ import { useApi } from "../api/ApiContext.ts"
 import { home } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
+import { NextStep } from "../parts/NextStep.tsx"
 import { Empty } from "../parts/States.tsx"
-import { FewPeople } from "../welcome/FirstPeople.tsx"
 import { useWords } from "../words/Words.ts"
 import { AwayCard } from "./AwayCard.tsx"
 import { openingQuery } from "./Opening.ts"
@@ -23,9 +23,12 @@ const FirstSteps = (): ReactNode => {
     <>
       <Empty title={words.homeEmpty}>
         <p>{words.homeEmptyHint}</p>
+        <p className="state-actions">
+          <NextStep to="people" />
+          <NextStep to="write" />
+        </p>
       </Empty>
-      <FewPeople />
-      <Popular />
+      <Popular isExtra />
     </>
   )
 }

@@ -4,6 +4,7 @@
  */
 import type { ReactNode } from "react"
 import { useMe } from "../auth/Accounts.ts"
+import { NextStep } from "../parts/NextStep.tsx"
 import { Empty, Loading } from "../parts/States.tsx"
 import { PostView } from "../posts/PostView.tsx"
 import { useWords } from "../words/Words.ts"
@@ -13,15 +14,18 @@ import { Timeline, useTimeline } from "./Timeline.tsx"
 /** Posts of the community that stand above the others. The rest have their own page. */
 const previewMax = 3
 
-export const Popular = (): ReactNode => {
+/** With `isExtra`, the page has its own words for a server without posts. */
+export const Popular = ({ isExtra = false }: { readonly isExtra?: boolean }): ReactNode => {
   const words = useWords()
   const community = useTimeline({ kind: "community" }, useMe() !== undefined)
   const popular = useTimeline({ kind: "popular" })
+  const newest = useTimeline({ kind: "public" }, isExtra)
   // Both appear together. Otherwise the first would push the second down.
   if (community.query.isLoading || popular.query.isLoading) return <Loading />
   const preview = community.posts.slice(0, previewMax)
   const isOther = ({ id }: { readonly id: string }): boolean => !preview.some((post) => post.id === id)
   const isQuiet = !popular.posts.some(isOther)
+  if (isExtra && isQuiet && preview.length + newest.posts.length === 0) return null
   return (
     <>
       {preview.length > 0 && (
@@ -38,7 +42,11 @@ export const Popular = (): ReactNode => {
         name={{ kind: isQuiet ? "public" : "popular" }}
         filter={isOther}
         isSection
-        empty={preview.length === 0 && <Empty title={words.publicEmpty} />}
+        empty={preview.length === 0 && (
+          <Empty title={words.publicEmpty}>
+            <NextStep to="write" />
+          </Empty>
+        )}
       />
     </>
   )

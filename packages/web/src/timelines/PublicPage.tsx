@@ -1,5 +1,6 @@
 /** The newest public posts of everybody. */
 import type { ReactNode } from "react"
+import { NextStep } from "../parts/NextStep.tsx"
 import { Empty } from "../parts/States.tsx"
 import { ExploreHeader } from "../search/ExploreHeader.tsx"
 import { useWords } from "../words/Words.ts"
@@ -10,7 +11,14 @@ export default function PublicPage(): ReactNode {
   return (
     <>
       <ExploreHeader current="/public" />
-      <Timeline name={{ kind: "public" }} empty={<Empty title={words.publicEmpty} />} />
+      <Timeline
+        name={{ kind: "public" }}
+        empty={
+          <Empty title={words.publicEmpty}>
+            <NextStep to="write" />
+          </Empty>
+        }
+      />
     </>
   )
 }

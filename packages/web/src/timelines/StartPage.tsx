@@ -2,26 +2,42 @@
  * The page at the server's address: the home timeline, or for visitors what the server is and what people talk about.
  */
 import { useQuery } from "@tanstack/react-query"
-import { type ReactNode, useEffect } from "react"
+import { lazy, type ReactNode, Suspense, useEffect } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { isOwner } from "../auth/Roles.ts"
 import { Announcements } from "../community/Announcements.tsx"
 import { HomeTabs } from "../forYou/HomeTabs.tsx"
+import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/Title.ts"
 import { SuggestionsAboveHome } from "../welcome/FirstPeople.tsx"
 import { useWords } from "../words/Words.ts"
+import { HomeBox } from "./HomeBox.tsx"
 import { HomeTimeline } from "./HomeTimeline.tsx"
 import { Popular } from "./Popular.tsx"
 
+const Checklist = lazy(() => import("../welcome/Checklist.tsx"))
+
 const Home = (): ReactNode => {
+  // `useFreshProfiles` keeps the own account current.
+  const { data: own } = useQuery({ ...ownAccountQuery(useApi()), enabled: false })
   const words = useWords()
   return (
     <>
       <PageHeader title={words.home} />
       <HomeTabs current="/" />
+      <HomeBox />
       <Announcements />
+      {isOwner(own) && (
+        <Guard failed={null}>
+          <Suspense>
+            <Checklist />
+          </Suspense>
+        </Guard>
+      )}
       <SuggestionsAboveHome />
       <HomeTimeline />
     </>

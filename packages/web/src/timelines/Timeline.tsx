@@ -1,6 +1,6 @@
 /** A timeline that loads older posts as one scrolls, and keeps new ones waiting until the reader wants them. */
 import { useInfiniteQuery } from "@tanstack/react-query"
-import { type ReactNode, useContext, useMemo } from "react"
+import { type ReactNode, useContext, useEffect, useEffectEvent, useMemo, useRef } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
@@ -43,13 +43,29 @@ export const useTimeline = (wanted: TimelineName, enabled = true) => {
  */
 const withConversations: ReadonlySet<TimelineName["kind"]> = new Set(["home", "list", "public", "tag", "account"])
 
+/** Most posts of a timeline that counts as short. */
+const shortMax = 5
+
+/**
+ * Reads a short timeline again when the reader comes back to it. They may have left to do what fills it, such as
+ * bookmarking a post.
+ */
+const useRefill = (isShort: boolean, refetch: () => unknown): void => {
+  const wasShown = useRef(false)
+  const refill = useEffectEvent(() => void (isShort && navigator.onLine && refetch()))
+  useEffect(() => {
+    if (wasShown.current) refill()
+    wasShown.current = true
+  }, [])
+}
+
 interface TimelineProps {
   readonly name: TimelineName
   /** Shown instead of an empty timeline. */
   readonly empty: ReactNode
   /** Shows only the posts that pass. Pages load until the screen is full. */
   readonly filter?: (post: Post) => boolean
-  /** Whether it is only a part of its page. It then offers no new posts. */
+  /** Whether it is only a part of its page. It then has no button for new posts. */
   readonly isSection?: boolean
   readonly onTopPost?: (id: string) => void
   /** The newest post that the reader saw at an earlier visit. */
@@ -67,10 +83,19 @@ export const Timeline = (
     if (!withConversations.has(name.kind)) return rowsAsTheyAre(passing(posts))
     return rowsOf(pages.map(passing), name.kind === "home" ? parents : [])
   }, [filter, name.kind, pages, parents, posts])
+  const isFew = query.data !== undefined && posts.length <= shortMax
+  const isShort = isFew && !query.hasNextPage
+  const isStuck = query.isFetchNextPageError || query.isPaused
+  useRefill(isShort && name.kind !== "home", query.refetch)
   if (query.data === undefined) return query.isError ? <Failed onRetry={() => void query.refetch()} /> : <Loading />
   return (
     <KindContext value={name.kind}>
-      {!isSection && <NewPosts name={name} newestRead={newestRead} />}
+      <NewPosts
+        name={name}
+        length={isShort ? "short" : isFew && !isStuck ? "unknown" : "long"}
+        hasButton={!isSection}
+        newestRead={newestRead}
+      />
       {rows.length > 0 && <PostList rows={rows} onTopPost={onTopPost} newestRead={newestRead} />}
       {rows.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : empty}
     </KindContext>

@@ -63,7 +63,9 @@ export const useWaiting = (name: TimelineName): Waiting =>
 export const showWaiting = (queries: QueryClient, name: TimelineName): void => {
   const { hasGap, items } = waitingOf(queries, name)
   const loaded = hasGap ? [] : loadedPosts(queries, name) ?? []
-  startWith(queries, name, [...items, ...loaded].sort(newestFirst).slice(0, postsMax))
+  // The timeline may have loaded again while they waited.
+  const byId = new Map([...items, ...loaded].map((post) => [post.id, post]))
+  startWith(queries, name, [...byId.values()].sort(newestFirst).slice(0, postsMax))
   clearWaiting(queries, name)
   if (name.kind === "home") queries.setQueryData(awayKey, null)
 }

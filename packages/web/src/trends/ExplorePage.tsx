@@ -9,7 +9,7 @@ export default function ExplorePage(): ReactNode {
   return (
     <>
       <ExploreHeader current="/explore" />
-      <Trends />
+      <Trends isUnderTab />
       <TrendingLinks />
       <Popular />
     </>

@@ -5,13 +5,14 @@ import { useApi } from "../api/ApiContext.ts"
 import { trendingTagsQuery } from "../api/Queries.ts"
 import { useWords } from "../words/Words.ts"
 
-export const Trends = (): ReactNode => {
+/** Under the tab "Trending", the title says only what trends. */
+export const Trends = ({ isUnderTab = false }: { readonly isUnderTab?: boolean }): ReactNode => {
   const words = useWords()
   const { data: tags = [] } = useQuery(trendingTagsQuery(useApi()))
   if (tags.length === 0) return null
   return (
     <section className="trending">
-      <h2 className="section-title">{words.trending}</h2>
+      <h2 className="section-title">{isUnderTab ? words.hashtags : words.trending}</h2>
       <ul className="trends">
         {tags.map(({ history, name }) => (
           <li key={name}>

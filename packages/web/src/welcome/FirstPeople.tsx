@@ -2,17 +2,29 @@
  * Whom a new member can follow. Suggestions come from follows, so a young server has few: its directory fills the list.
  */
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { type ReactNode, useState } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
+import type { Account, Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { accountQuery, home } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { shortLength, SuggestionRow, useSuggestions } from "../graph/Suggestions.tsx"
+import { NextStep } from "../parts/NextStep.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { useTimeline } from "../timelines/Timeline.tsx"
 import { useWords } from "../words/Words.ts"
 
 const longLength = 8
+
+/** The server keeps its directory for a while. The newest posts also name those who have only just arrived. */
+const readActivePeople = async (api: Api): Promise<ReadonlyArray<Account>> => {
+  const [listed, posts] = await Promise.all([
+    api.v1.directory.list({ order: "active", limit: 2 * longLength }),
+    api.v1.timelines.public.list({ limit: longLength })
+  ])
+  const authors = posts.map(({ account }) => account).filter(({ discoverable }) => discoverable === true)
+  return [...new Map([...listed, ...authors].map((account) => [account.id, account])).values()]
+}
 
 /** Returns at most `count` rows. They are undefined until all are known, so that the list does not jump. */
 const useRows = (count: number) => {
@@ -21,7 +33,7 @@ const useRows = (count: number) => {
   const { data: suggested, dismiss, isError, refetch } = useSuggestions()
   const directory = useQuery({
     queryKey: ["directory"],
-    queryFn: async () => await api.v1.directory.list({ order: "active", limit: 2 * longLength }),
+    queryFn: () => readActivePeople(api),
     enabled: suggested !== undefined && suggested.length < count
   })
   const shown = new Set([me.id, ...(suggested ?? []).map(({ account }) => account.id)])
@@ -32,7 +44,7 @@ const useRows = (count: number) => {
   return { rows, isError: isError || directory.isError, retry: () => void (isError ? refetch() : directory.refetch()) }
 }
 
-/** The list of the page that welcomes a new member. */
+/** The list of the page that welcomes a new member, and of the page of people while there are no suggestions. */
 export const FirstPeople = (): ReactNode => {
   const { relations, setup: { firstSteps } } = useWords()
   const { isError, retry, rows } = useRows(longLength)
@@ -43,17 +55,17 @@ export const FirstPeople = (): ReactNode => {
   return rows === undefined ? <Loading /> : (
     <Empty title={firstSteps.alone}>
       <p>{firstSteps.aloneHint}</p>
+      <NextStep to="write" />
     </Empty>
   )
 }
 
-/** The first few. An empty home timeline always shows them. */
-export const FewPeople = (): ReactNode => {
+const FewPeople = ({ onChoose }: { readonly onChoose: () => void }): ReactNode => {
   const { relations } = useWords()
   const { rows = [] } = useRows(shortLength)
   if (rows.length === 0) return null
   return (
-    <section className="who-to-follow">
+    <section className="who-to-follow" onClickCapture={onChoose}>
       <h2 className="section-title">{relations.suggestions}</h2>
       {rows}
       {rows.length === shortLength && <a className="section-more" href="/people">{relations.moreSuggestions}</a>}
@@ -61,9 +73,15 @@ export const FewPeople = (): ReactNode => {
   )
 }
 
-/** For a home timeline with posts, such as the reader's own. It stays until they follow somebody. */
+/**
+ * Shown while home is empty, or the reader follows nobody. If they choose somebody in an empty home, posts come in below,
+ * and the list stays for more choices until the app starts again. If it went earlier, Back would end at another line.
+ */
 export const SuggestionsAboveHome = (): ReactNode => {
   const { data: own } = useQuery(accountQuery(useApi(), useMe()!.acct))
-  const { posts } = useTimeline(home, false)
-  return posts.length > 0 && own?.followingCount === 0 && <FewPeople />
+  const { posts, query } = useTimeline(home, false)
+  const isEmpty = query.data !== undefined && posts.length === 0 && !query.hasNextPage
+  const [isChoosing, setChoosing] = useState(false)
+  const isShown = isEmpty || isChoosing || (posts.length > 0 && own?.followingCount === 0)
+  return isShown && <FewPeople onChoose={() => setChoosing(isEmpty || isChoosing)} />
 }

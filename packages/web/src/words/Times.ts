@@ -58,3 +58,11 @@ export const full = (time: number, language: string): string => formats.full(lan
 export const date = (time: number, language: string): string => formats.date(language).format(time)
 
 export const compactNumber = (count: number, language: string): string => formats.compact(language).format(count)
+
+/** The length of a clip, as players show it: `0:07`, `12:30`, `1:02:03`. */
+export const clipLength = (seconds: number): string => {
+  const whole = Math.max(1, Math.round(seconds))
+  const [hours, minutes] = [Math.floor(whole / 3_600), Math.floor(whole / 60) % 60]
+  const parts = hours > 0 ? [hours, minutes, whole % 60] : [minutes, whole % 60]
+  return parts.map((part, i) => String(part).padStart(i === 0 ? 1 : 2, "0")).join(":")
+}

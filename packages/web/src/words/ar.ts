@@ -226,6 +226,8 @@ export const ar: Required<Words> = {
   homeEmpty: "خطك الزمني فارغ",
   homeEmptyHint: "عند متابعة بعض الأشخاص، تظهر منشوراتهم هنا.",
   findPeople: "البحث عن أشخاص",
+  writePost: "كتابة منشور",
+  openPostPage: "العودة إلى المنشور",
   tagEmpty: "لم يُستخدم هذا الوسم بعد",
   publicEmpty: "لا توجد منشورات بعد",
   bookmarksEmpty: "لا توجد علامات مرجعية بعد",

@@ -149,6 +149,8 @@ export const de: Required<Words> = {
   homeEmpty: "Deine Timeline ist leer",
   homeEmptyHint: "Folge ein paar Leuten, dann erscheinen ihre Beiträge hier.",
   findPeople: "Leute finden",
+  writePost: "Beitrag schreiben",
+  openPostPage: "Zurück zum Beitrag",
   tagEmpty: "Diesen Hashtag hat noch niemand benutzt",
   publicEmpty: "Hier hat noch niemand etwas gepostet",
   bookmarksEmpty: "Noch keine Lesezeichen",

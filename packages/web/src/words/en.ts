@@ -137,6 +137,8 @@ export const en = {
   homeEmpty: "Your timeline is empty",
   homeEmptyHint: "Follow some people to see their posts here.",
   findPeople: "Find people",
+  writePost: "Write a post",
+  openPostPage: "Back to the post",
   tagEmpty: "No one has used this hashtag yet",
   publicEmpty: "No one has posted yet",
   bookmarksEmpty: "No bookmarks yet",

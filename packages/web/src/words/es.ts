@@ -150,6 +150,8 @@ export const es: Required<Words> = {
   homeEmpty: "Tu cronología está vacía",
   homeEmptyHint: "Sigue a algunas personas y verás aquí lo que publican.",
   findPeople: "Buscar personas",
+  writePost: "Escribir una publicación",
+  openPostPage: "Volver a la publicación",
   tagEmpty: "Aún nadie ha usado este hashtag",
   publicEmpty: "Aún nadie ha publicado nada",
   bookmarksEmpty: "Aún no hay marcadores",

@@ -143,6 +143,8 @@ export const ja: Required<Words> = {
   homeEmpty: "タイムラインはまだ空です",
   homeEmptyHint: "だれかをフォローすると、その人の投稿がここに表示されます。",
   findPeople: "ユーザーを探す",
+  writePost: "投稿を書く",
+  openPostPage: "投稿に戻る",
   tagEmpty: "このハッシュタグはまだ使われていません",
   publicEmpty: "投稿はまだありません",
   bookmarksEmpty: "ブックマークはまだありません",

@@ -138,6 +138,8 @@ export const zh: Required<Words> = {
   homeEmpty: "你的时间线还是空的",
   homeEmptyHint: "关注一些人，就能在这里看到他们的帖子。",
   findPeople: "找人",
+  writePost: "写帖子",
+  openPostPage: "返回帖子",
   tagEmpty: "还没有人用过这个话题",
   publicEmpty: "还没有人发过帖子",
   bookmarksEmpty: "还没有收藏",

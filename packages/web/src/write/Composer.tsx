@@ -38,8 +38,8 @@ interface ComposerProps {
   readonly address: string
   readonly draftKey: string
   readonly parent: Post | undefined
-  /** Makes it a form under `parent`, in place of a dialog. Called when the reply is sent. */
-  readonly onReplied?: () => void
+  /** Makes it a form in the page, in place of a dialog. Called when the post is sent. */
+  readonly onSent?: () => void
 }
 
 const labelOf = (
@@ -60,16 +60,16 @@ const titleOf = (words: Words["write"], { edit, scheduled }: Target, parent: Pos
     : words.replyTitle(nameOf(parent.account))
 
 export const Composer = (
-  { address, draftKey, isTargetGone, me, onReplied, parent, start, target }: ComposerProps
+  { address, draftKey, isTargetGone, me, onSent, parent, start, target }: ComposerProps
 ): ReactNode => {
   const allWords = useWords()
   const { threads, write: words } = allWords
   const limits = limitsOf(useQuery(instanceQuery(useApi())).data)
   const now = useNow()
-  const isInline = onReplied !== undefined
+  const isInline = onSent !== undefined
   const isPublished = target.edit !== undefined
   const { discard, draft, hasNoRoom, isRestored, update: updateDraft, wasAttempted } = useDraft(draftKey, start)
-  const { isSending, problem, question, send } = useSend(target, draftKey, address, onReplied)
+  const { isSending, problem, question, send } = useSend(target, draftKey, address, onSent)
   const update = (change: (draft: Draft) => Draft): void => {
     question?.onCancel()
     updateDraft(change)
@@ -116,7 +116,7 @@ export const Composer = (
   const notice = problem ?? pictures.notice ?? (hasNoRoom ? words.noRoom : undefined)
   const publishedCount = draft.published?.count ?? 0
   const firstHint = parent === undefined ? words.placeholder : words.replyPlaceholder
-  const firstLabel = isInline ? words.replyPlaceholder : words.text
+  const firstLabel = isInline ? firstHint : words.text
   const button = (
     <button className="button button-main" disabled={!mayPost} title="Ctrl+Enter">
       {isSending ? words.sending : labelOf(allWords, whole, target)}

@@ -9,8 +9,24 @@ import { directionOf, directionOfHtml, withDirections } from "../posts/Direction
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
 
-export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
+/** What the reader would have to uncover in the post is only named here. */
+const Previews = (
+  { post: { filtered, mediaAttachments, sensitive, spoilerText } }: { readonly post: Post }
+): ReactNode => {
   const words = useWords()
+  const isCovered = sensitive || spoilerText !== "" || (filtered ?? []).length > 0
+  return (
+    <div className="parent-media">
+      {mediaAttachments.map((one) =>
+        isCovered || !one.previewUrl
+          ? <span key={one.id} className="quiet">{kindOf(one, words)}</span>
+          : <img key={one.id} src={one.previewUrl} alt={one.description || kindOf(one, words)} />
+      )}
+    </div>
+  )
+}
+
+export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
   const { account, language, mediaAttachments, spoilerText } = post
   const content = withoutQuoteLink(post.content)
   return (
@@ -34,9 +50,7 @@ export const Parent = ({ post }: { readonly post: Post }): ReactNode => {
             />
           )
           : <p className="parent-text" dir={directionOf(spoilerText)}>{spoilerText}</p>}
-        {content === "" && mediaAttachments.length > 0 && (
-          <p className="quiet">{mediaAttachments[0]!.description || kindOf(mediaAttachments[0]!, words)}</p>
-        )}
+        {mediaAttachments.length > 0 && <Previews post={post} />}
       </div>
     </div>
   )

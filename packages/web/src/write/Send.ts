@@ -92,7 +92,11 @@ const countReply = (queries: QueryClient, { inReplyToId }: Post, difference: num
 /** Shows a new post everywhere at once. The later posts of a new thread are no answers. */
 export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boolean(post.inReplyToId)): void => {
   void addOwnPost(queries, post, isAnswer)
-  addNewest(queries, { kind: "account", id: post.account.id, show: isAnswer ? "replies" : "posts" }, post)
+  const tabs = { posts: !isAnswer, replies: true, media: post.mediaAttachments.length > 0 }
+  for (const show of ["posts", "replies", "media"] as const) {
+    if (tabs[show]) addNewest(queries, { kind: "account", id: post.account.id, show }, post)
+  }
+  void queries.invalidateQueries({ queryKey: ["admin", "checklist"] })
   addReply(queries, post)
   if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
   countReply(queries, post, 1)

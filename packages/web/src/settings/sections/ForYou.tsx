@@ -7,6 +7,7 @@ import { type Controls, controlsQuery, routesOf, timelineKey } from "../../forYo
 import { Icon } from "../../parts/Icon.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
+import { NextStep } from "../../parts/NextStep.tsx"
 import { Empty } from "../../parts/States.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { forYou } from "../../words/en/forYou.ts"
@@ -106,6 +107,10 @@ export default function ForYouSection(): ReactNode {
   const texts = useTexts("forYou", forYou)
   const query = useQuery(controlsQuery(useApi()))
   return useIsOff()
-    ? <Empty title={texts.isOff} />
+    ? (
+      <Empty title={texts.isOff}>
+        <NextStep to="home" />
+      </Empty>
+    )
     : <Loaded query={query}>{(controls) => <Choices controls={controls} />}</Loaded>
 }

@@ -10,6 +10,7 @@ import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
 import { Switch } from "../../parts/Switch.tsx"
 import { useTexts } from "../../words/Areas.ts"
+import { admin } from "../../words/en/admin.ts"
 import { forYou } from "../../words/en/forYou.ts"
 import { useWords } from "../../words/Words.ts"
 import { useOptions } from "../useOptions.ts"
@@ -93,6 +94,7 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
 
 export default function ServerSection(): ReactNode {
   const texts = useWords().setup.server
+  const { checklist } = useTexts("admin", admin)
   const ranking = useTexts("forYou", forYou)
   const { query, save } = useOptions()
   return (
@@ -114,6 +116,12 @@ export default function ServerSection(): ReactNode {
               hint={ranking.ownerHint}
               isOn={settings.forYou}
               onChange={(isOn) => void save({ for_you: isOn })}
+            />
+            <Switch
+              label={checklist.show}
+              hint={checklist.showHint}
+              isOn={settings.ownerChecklist}
+              onChange={(isOn) => void save({ owner_checklist: isOn })}
             />
           </section>
         </>

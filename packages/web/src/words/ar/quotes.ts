@@ -1,6 +1,7 @@
 /** Texts about quotes. */
 export const quotes = {
   quote: "اقتباس",
+  notAllowed: "لا يمكنك اقتباس هذا المنشور",
   remove: "إزالة المنشور المقتبس",
   policy: "من يمكنه الاقتباس",
   newPosts: "من يمكنه اقتباس المنشورات الجديدة",

@@ -14,12 +14,11 @@ const days = counted("ar", { many: "# يومًا", other: "# يوم" })
 export const relations: Words["relations"] = {
   // الاقتراحات
   suggestions: "اقتراحات للمتابعة",
-  suggestionsHint: "مصدرها الأشخاص والوسوم التي تتابعها.",
-  noSuggestions: "لا اقتراحات بعد",
   moreSuggestions: "المزيد من الأشخاص",
   follows: "يتابع الأشخاص أنفسهم الذين تتابعهم",
   sameTags: "يكتب عن وسومك",
   popular: "رائج هنا",
+  featuredHere: "يوصي به هذا الخادم",
   dismiss: (name) => `عدم اقتراح ${isolated(name)}`,
   connectedThrough: (names) => `يربطكما ${new Intl.ListFormat("ar").format(names.map(isolated))}`,
 

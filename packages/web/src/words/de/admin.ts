@@ -90,5 +90,43 @@ export const admin = {
     qrCode: "QR-Code",
     scan: "Zum Beitreten mit der Handykamera scannen.",
     download: "Zum Drucken herunterladen"
+  },
+  checklist: {
+    title: "Richte deinen Server ein",
+    dismiss: "Checkliste ausblenden",
+    isDone: "Erledigt",
+    show: "Checkliste auf der Startseite zeigen",
+    showHint: "Nur Inhaber sehen sie, bis alle Schritte erledigt sind.",
+    progress: (done: number, count: number): string => `${done} von ${count} erledigt`,
+    steps: {
+      logo: "Logo hinzufügen",
+      rules: "Regeln schreiben",
+      post: "Ersten Beitrag veröffentlichen",
+      invite: "Leute einladen",
+      mail: "E-Mail einrichten",
+      address: "Öffentliche Adresse einrichten",
+      backup: "Sicherung erstellen"
+    },
+    guides: {
+      mail:
+        "Mit E-Mail können Mitglieder ihr Passwort zurücksetzen und erfahren, was sie verpasst haben. Besorge ein SMTP-Konto, setze diese Umgebungsvariablen und starte den Server neu.",
+      address:
+        "Links und Einladungen haben jetzt eine Adresse, die nur auf diesem Rechner oder in diesem Netz funktioniert. Richte eine Domain auf den Server, schalte einen Proxy mit HTTPS davor, setze diese Umgebungsvariablen und starte den Server neu.",
+      backup:
+        "Führe diesen Befehl auf dem Server aus. Er schreibt im laufenden Betrieb alle Konten, Beiträge und Bilder in eine Datei. Bewahre sie auf einem anderen Rechner auf und wiederhole das regelmäßig."
+    },
+    manual: "Einzelheiten stehen im Handbuch:"
+  },
+  suggested: {
+    title: "Neue Mitglieder",
+    hint: "Wer ihnen zuerst zum Folgen angeboten wird",
+    heading: "Empfohlene Konten",
+    about:
+      "Diese Konten stehen in dieser Reihenfolge überall vorn, wo Mitglieder Vorschläge zum Folgen sehen. Niemand folgt ihnen automatisch.",
+    none: "Noch keine Konten",
+    addMe: "Mein Konto hinzufügen",
+    hidden: "Wird nicht gezeigt: Diese Person möchte nicht vorgeschlagen werden.",
+    gone: "Dieses Konto ist nicht mehr verfügbar",
+    full: "Die Liste ist voll. Entferne ein Konto, um ein anderes hinzuzufügen."
   }
 }

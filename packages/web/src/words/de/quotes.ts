@@ -1,6 +1,7 @@
 /** Texts about quotes. */
 export const quotes = {
   quote: "Zitieren",
+  notAllowed: "Du kannst diesen Beitrag nicht zitieren",
   remove: "Zitierten Beitrag entfernen",
   policy: "Wer zitieren darf",
   newPosts: "Wer neue Beiträge zitieren darf",

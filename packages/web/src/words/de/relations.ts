@@ -6,12 +6,11 @@ const others = counted("de", { one: "1 weiteren Person", other: "# weiteren" })
 export const relations = {
   // Vorschläge
   suggestions: "Wem folgen?",
-  suggestionsHint: "Sie kommen von den Menschen und Hashtags, denen du folgst.",
-  noSuggestions: "Noch keine Vorschläge",
   moreSuggestions: "Mehr Menschen",
   follows: "Folgt denselben Menschen wie du",
   sameTags: "Schreibt über deine Hashtags",
   popular: "Hier beliebt",
+  featuredHere: "Von diesem Server empfohlen",
   dismiss: (name: string) => `${name} nicht vorschlagen`,
   connectedThrough: (names: ReadonlyArray<string>) =>
     `Ihr seid verbunden über ${new Intl.ListFormat("de").format(names)}`,

@@ -90,5 +90,43 @@ export const admin = {
     qrCode: "QR code",
     scan: "Scan it with a phone’s camera to join.",
     download: "Download for printing"
+  },
+  checklist: {
+    title: "Set up your server",
+    dismiss: "Hide the checklist",
+    isDone: "Done",
+    show: "Show the checklist on Home",
+    showHint: "Only owners see it, until every step is done.",
+    progress: (done: number, count: number): string => `${done} of ${count} done`,
+    steps: {
+      logo: "Add a logo",
+      rules: "Write the rules",
+      post: "Publish your first post",
+      invite: "Invite people",
+      mail: "Set up email",
+      address: "Get a public address",
+      backup: "Make a backup"
+    },
+    guides: {
+      mail:
+        "With email, members can reset their password and hear what they missed. Get an SMTP account from a mail provider, set these environment variables, and restart the server.",
+      address:
+        "Links and invitations now have an address that works only on this machine or network. Point a domain at the server, put a proxy with HTTPS in front of it, set these environment variables, and restart the server.",
+      backup:
+        "Run this command on the server. It writes all accounts, posts and pictures into one file while the server keeps running. Keep the file on another machine, and repeat it regularly."
+    },
+    manual: "The manual has the details:"
+  },
+  suggested: {
+    title: "New members",
+    hint: "Who they are offered to follow first",
+    heading: "Suggested accounts",
+    about:
+      "These accounts come first wherever members are shown who to follow, in this order. Nobody follows them automatically.",
+    none: "No accounts yet",
+    addMe: "Add my account",
+    hidden: "Not shown: this person doesn’t want to be suggested.",
+    gone: "This account is no longer available",
+    full: "The list is full. Remove an account to add another."
   }
 }

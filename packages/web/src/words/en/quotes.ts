@@ -1,6 +1,7 @@
 /** Texts about quotes. */
 export const quotes = {
   quote: "Quote",
+  notAllowed: "You can’t quote this post",
   remove: "Remove the quoted post",
   policy: "Who can quote",
   newPosts: "Who can quote new posts",

@@ -13,12 +13,11 @@ export const relations = {
 
   // Suggestions
   suggestions: "Who to follow",
-  suggestionsHint: "Suggestions are based on the people and hashtags you follow.",
-  noSuggestions: "No suggestions yet",
   moreSuggestions: "More people",
   follows: "Follows the same people as you",
   sameTags: "Posts about your hashtags",
   popular: "Popular here",
+  featuredHere: "Recommended by this server",
   dismiss: (name: string) => `Don’t suggest ${name}`,
   connectedThrough: (names: ReadonlyArray<string>) =>
     `You’re connected through ${new Intl.ListFormat("en").format(names)}`,

@@ -90,5 +90,43 @@ export const admin = {
     qrCode: "Código QR",
     scan: "Escanéalo con la cámara del móvil para unirte.",
     download: "Descargar para imprimir"
+  },
+  checklist: {
+    title: "Configura tu servidor",
+    dismiss: "Ocultar la lista",
+    isDone: "Hecho",
+    show: "Mostrar la lista en Inicio",
+    showHint: "Solo la ven los propietarios, hasta completar todos los pasos.",
+    progress: (done: number, count: number): string => `${done} de ${count} hechos`,
+    steps: {
+      logo: "Añade un logo",
+      rules: "Escribe las normas",
+      post: "Haz tu primera publicación",
+      invite: "Invita a gente",
+      mail: "Configura el correo",
+      address: "Consigue una dirección pública",
+      backup: "Haz una copia de seguridad"
+    },
+    guides: {
+      mail:
+        "Con el correo, los miembros pueden restablecer su contraseña y saber qué se han perdido. Consigue una cuenta SMTP, define estas variables de entorno y reinicia el servidor.",
+      address:
+        "Los enlaces y las invitaciones tienen ahora una dirección que solo funciona en este equipo o esta red. Apunta un dominio al servidor, pon delante un proxy con HTTPS, define estas variables de entorno y reinicia el servidor.",
+      backup:
+        "Ejecuta este comando en el servidor. Guarda todas las cuentas, publicaciones e imágenes en un archivo sin detenerlo. Conserva el archivo en otro equipo y repítelo con regularidad."
+    },
+    manual: "El manual tiene los detalles:"
+  },
+  suggested: {
+    title: "Nuevos miembros",
+    hint: "A quién se les propone seguir primero",
+    heading: "Cuentas recomendadas",
+    about:
+      "Estas cuentas aparecen primero, en este orden, allí donde se sugiere a quién seguir. Nadie las sigue automáticamente.",
+    none: "Aún no hay cuentas",
+    addMe: "Añadir mi cuenta",
+    hidden: "No se muestra: esta persona no quiere que la sugieran.",
+    gone: "Esta cuenta ya no está disponible",
+    full: "La lista está llena. Quita una cuenta para añadir otra."
   }
 }

@@ -1,6 +1,7 @@
 /** Texts about quotes. */
 export const quotes = {
   quote: "Citar",
+  notAllowed: "No puedes citar esta publicación",
   remove: "Quitar la publicación citada",
   policy: "Quién puede citar",
   newPosts: "Quién puede citar las publicaciones nuevas",

@@ -6,12 +6,11 @@ const others = counted("es", { one: "1 persona más", other: "# más" })
 export const relations = {
   // Sugerencias
   suggestions: "A quién seguir",
-  suggestionsHint: "Salen de las personas y los hashtags que sigues.",
-  noSuggestions: "Aún no hay sugerencias",
   moreSuggestions: "Más personas",
   follows: "Sigue a las mismas personas que tú",
   sameTags: "Escribe sobre tus hashtags",
   popular: "Popular aquí",
+  featuredHere: "Recomendado por este servidor",
   dismiss: (name: string) => `No sugerir a ${name}`,
   connectedThrough: (names: ReadonlyArray<string>) => `Os conectan ${new Intl.ListFormat("es").format(names)}`,
 

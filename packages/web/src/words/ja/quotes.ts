@@ -1,6 +1,7 @@
 /** Texts about quotes. */
 export const quotes = {
   quote: "引用",
+  notAllowed: "この投稿は引用できません",
   remove: "引用を外す",
   policy: "引用できる人",
   newPosts: "新しい投稿を引用できる人",

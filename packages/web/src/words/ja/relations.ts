@@ -7,12 +7,11 @@ const others = counted("ja", { other: "他#人" })
 export const relations: Words["relations"] = {
   // おすすめ
   suggestions: "おすすめのユーザー",
-  suggestionsHint: "フォロー中の人とハッシュタグをもとに選んでいます。",
-  noSuggestions: "おすすめはまだありません",
   moreSuggestions: "もっと見る",
   follows: "あなたと同じ人をフォローしています",
   sameTags: "フォロー中のハッシュタグについて投稿しています",
   popular: "ここで人気",
+  featuredHere: "このサーバーのおすすめ",
   dismiss: (name) => `${name}をおすすめに表示しない`,
   connectedThrough: (names) => `${names.join("、")}を通じてつながっています`,
 

@@ -89,5 +89,41 @@ export const admin = {
     qrCode: "二维码",
     scan: "用手机相机扫描即可加入。",
     download: "下载以便打印"
+  },
+  checklist: {
+    title: "设置你的服务器",
+    dismiss: "隐藏清单",
+    isDone: "已完成",
+    show: "在首页显示清单",
+    showHint: "仅所有者可见，直到所有步骤完成。",
+    progress: (done: number, count: number): string => `已完成 ${done}/${count}`,
+    steps: {
+      logo: "添加标志",
+      rules: "制定规则",
+      post: "发布第一条帖子",
+      invite: "邀请成员",
+      mail: "设置邮件",
+      address: "设置公开网址",
+      backup: "创建备份"
+    },
+    guides: {
+      mail: "有了邮件，成员可以重置密码，并了解错过的内容。请准备一个 SMTP 账号，设置以下环境变量，然后重启服务器。",
+      address:
+        "目前链接和邀请的网址只能在本机或本网络中使用。请将域名指向服务器，在前面部署 HTTPS 代理，设置以下环境变量，然后重启服务器。",
+      backup:
+        "在服务器上运行以下命令。它会在不停机的情况下把所有账号、帖子和图片写入一个文件。请把文件保存在另一台机器上，并定期重复。"
+    },
+    manual: "详情见手册："
+  },
+  suggested: {
+    title: "新成员",
+    hint: "优先推荐他们关注谁",
+    heading: "推荐账号",
+    about: "在推荐关注的地方，这些账号会按此顺序排在最前。没有人会自动关注它们。",
+    none: "还没有账号",
+    addMe: "添加我的账号",
+    hidden: "不会显示：此人不希望被推荐。",
+    gone: "此账号已不可用",
+    full: "列表已满。请先移除一个账号。"
   }
 }

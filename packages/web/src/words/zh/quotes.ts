@@ -1,6 +1,7 @@
 /** Texts about quotes. */
 export const quotes = {
   quote: "引用",
+  notAllowed: "你无法引用这条帖子",
   remove: "移除被引用的帖子",
   policy: "谁可以引用",
   newPosts: "谁可以引用新帖子",

@@ -13,12 +13,11 @@ export const relations: Words["relations"] = {
 
   // Suggestions
   suggestions: "推荐关注",
-  suggestionsHint: "根据你关注的人和话题推荐。",
-  noSuggestions: "暂时没有推荐",
   moreSuggestions: "查看更多",
   follows: "和你关注了相同的人",
   sameTags: "常聊你关注的话题",
   popular: "本站热门",
+  featuredHere: "本站推荐",
   dismiss: (name) => `不再推荐 ${name}`,
   connectedThrough: (names) => `你们通过 ${new Intl.ListFormat("zh").format(names)} 相连`,
 

@@ -5,6 +5,7 @@ import { useApi } from "../../api/ApiContext.ts"
 import { type SignedIn, useMe } from "../../auth/Accounts.ts"
 import { ask } from "../../parts/Ask.tsx"
 import { say } from "../../parts/Messages.tsx"
+import { NextStep } from "../../parts/NextStep.tsx"
 import { PageHeader } from "../../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../../parts/States.tsx"
 import { Time, useNow } from "../../parts/Time.tsx"
@@ -59,6 +60,7 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
       {drafts.length === 0 && (
         <Empty title={words.draftsEmpty}>
           <p>{words.draftsEmptyHint}</p>
+          <NextStep to="write" />
         </Empty>
       )}
       <ul>

@@ -1,4 +1,4 @@
-/** A line under an opened post. It becomes the form for a reply when somebody begins to write. */
+/** A line on Home or under an opened post. It becomes the composer when somebody begins to write. */
 import { type ReactNode, useEffect, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
@@ -7,35 +7,38 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { useWords } from "../words/Words.ts"
 import { Composer } from "./Composer.tsx"
-import { replyTo } from "./drafts/Draft.ts"
+import { empty, replyTo } from "./drafts/Draft.ts"
 import { keyOf, load } from "./drafts/StoredDrafts.ts"
 import { useHasSettings } from "./Queries.ts"
 
-interface ReplyBoxProps {
+interface WriteBoxProps {
   readonly me: SignedIn
-  readonly post: Post
+  /** The post to answer. */
+  readonly post?: Post
+  readonly onSent?: () => void
 }
 
-const Box = ({ me, post }: ReplyBoxProps): ReactNode => {
+const Box = ({ me, onSent, post }: WriteBoxProps): ReactNode => {
   const words = useWords().write
   const hasSettings = useHasSettings()
   const [isOpen, setOpen] = useState(false)
   // A hidden page does not learn what happens to the draft meanwhile.
   useEffect(() => () => setOpen(false), [])
-  const target = `reply=${post.id}`
+  const target = post === undefined ? "" : `reply=${post.id}`
+  const hint = post === undefined ? words.placeholder : words.replyPlaceholder
   const draftKey = keyOf(me.id, target)
   if (!hasSettings) return null
   if (isOpen) {
     return (
       <Composer
         me={me}
-        start={replyTo(post, me.acct)}
-        target={{ replyTo: post.id }}
+        start={post === undefined ? empty : replyTo(post, me.acct)}
+        target={{ replyTo: post?.id }}
         isTargetGone={false}
         address={`/write?${target}`}
         draftKey={draftKey}
         parent={post}
-        onReplied={() => setOpen(false)}
+        onSent={() => (setOpen(false), onSent?.())}
       />
     )
   }
@@ -47,8 +50,8 @@ const Box = ({ me, post }: ReplyBoxProps): ReactNode => {
         className="input"
         value={text}
         dir={directionOf(text)}
-        aria-label={words.replyPlaceholder}
-        placeholder={words.replyPlaceholder}
+        aria-label={hint}
+        placeholder={hint}
         onFocus={() => setOpen(true)}
         onChange={() => setOpen(true)}
       />
@@ -57,6 +60,6 @@ const Box = ({ me, post }: ReplyBoxProps): ReactNode => {
 }
 
 /** The form closes when the dialog for writing opens over it. */
-export default function ReplyBox(props: ReplyBoxProps): ReactNode {
+export default function WriteBox(props: WriteBoxProps): ReactNode {
   return <Box key={useEntry().key} {...props} />
 }

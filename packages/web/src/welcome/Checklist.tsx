@@ -1,0 +1,116 @@
+/** The steps that a new server needs, on its owner's Home. The server says which are done. */
+import "../styles/welcome.css"
+import { useQuery, useQueryClient } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useAdmin } from "../api/Admin.ts"
+import { openDialog } from "../parts/Dialogs.tsx"
+import { Icon } from "../parts/Icon.tsx"
+import { say } from "../parts/Messages.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
+import { useWords } from "../words/Words.ts"
+
+const pages = { logo: "/admin/look", rules: "/admin/rules", post: "/write", invite: "/admin/invitations" }
+
+/** These steps happen on the server's machine, so a dialog says how. */
+const guides = {
+  mail: {
+    lines: ["SMTP_URL=smtps://USER:PASSWORD@smtp.example.org", "SMTP_FROM=rookery@example.org"],
+    manual: "docs/operations/mail.md"
+  },
+  address: {
+    lines: ["PUBLIC_URL=https://social.example.org", "TRUSTED_PROXIES=127.0.0.1"],
+    manual: "docs/operations/install.md"
+  },
+  backup: { lines: ["rookery backup rookery.backup"], manual: "docs/operations/backup.md" }
+}
+
+type Guided = keyof typeof guides
+type Step = Guided | keyof typeof pages
+
+const steps = Object.keys({ ...pages, ...guides }) as ReadonlyArray<Step>
+
+const isGuided = (step: Step): step is Guided => step in guides
+
+interface State {
+  readonly shown: boolean
+  readonly done: Readonly<Record<Step, boolean>>
+}
+
+const queryKey = ["admin", "checklist"]
+
+const Guide = ({ step }: { readonly step: Guided }): ReactNode => {
+  const { checklist: texts } = useTexts("admin", admin)
+  return (
+    <div className="dialog-body">
+      <p>{texts.guides[step]}</p>
+      <pre className="checklist-code" dir="ltr">{guides[step].lines.join("\n")}</pre>
+      <p className="quiet">
+        {texts.manual} <code dir="ltr">{guides[step].manual}</code>
+      </p>
+    </div>
+  )
+}
+
+const Row = ({ isDone, step }: { readonly step: Step; readonly isDone: boolean }): ReactNode => {
+  const { checklist: texts } = useTexts("admin", admin)
+  const content = (
+    <>
+      <span className="checklist-mark">{isDone && <Icon name="check" />}</span>
+      <span>{texts.steps[step]}{isDone && <span className="hidden"> ({texts.isDone})</span>}</span>
+    </>
+  )
+  return (
+    <li data-done={isDone}>
+      {isGuided(step)
+        ? (
+          <button type="button" onClick={() => openDialog(texts.steps[step], () => <Guide step={step} />)}>
+            {content}
+          </button>
+        )
+        : <a href={pages[step]}>{content}</a>}
+    </li>
+  )
+}
+
+export default function Checklist(): ReactNode {
+  const words = useWords()
+  const { checklist: texts } = useTexts("admin", admin)
+  const call = useAdmin()
+  const queries = useQueryClient()
+  // Steps are done on other pages and in a terminal, so each return to Home or to the tab asks again.
+  const { data } = useQuery({
+    queryKey,
+    queryFn: async () => (await call("GET", "checklist")).data as State,
+    staleTime: 0,
+    refetchOnWindowFocus: ({ state }) => state.data?.shown === true
+  })
+  const doneCount = steps.filter((step) => data?.done[step]).length
+  if (data?.shown !== true || doneCount === steps.length) return null
+  const dismiss = (): void => {
+    // The button disappears, and would take the focus with it.
+    document.querySelector<HTMLElement>("main")?.focus({ preventScroll: true })
+    queries.setQueryData<State>(queryKey, { ...data, shown: false })
+    void call("PATCH", "settings", { owner_checklist: false })
+      .catch(() => say(words.notDone))
+      .then(() => queries.invalidateQueries({ queryKey: ["admin"] }))
+  }
+  return (
+    <section className="checklist" aria-label={texts.title}>
+      <header>
+        <h2>{texts.title}</h2>
+        <span className="quiet">{texts.progress(doneCount, steps.length)}</span>
+        <button
+          type="button"
+          className="button-icon"
+          aria-label={texts.dismiss}
+          title={texts.dismiss}
+          onClick={dismiss}
+        >
+          <Icon name="x" />
+        </button>
+      </header>
+      <ul>{steps.map((step) => <Row key={step} step={step} isDone={data.done[step]} />)}</ul>
+    </section>
+  )
+}
