@@ -7,7 +7,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
 import { Effect, FiberMap } from "effect"
-import { type RunnerAddress, Runners } from "effect/cluster"
+import { type RunnerAddress, Runners, ShardingConfig } from "effect/cluster"
 import * as RunnerProbe from "./RunnerProbe.ts"
 
 const PING_INTERVAL_MS = 500
@@ -42,14 +42,15 @@ const watchOne = (runners: Runners.Runners["Service"], address: RunnerAddress.Ru
 
 /**
  * Watches the next runner after `self` until the scope closes, and the next few while there is reason to: a runner that
- * hangs watches nobody. Fronts do it too, since a cluster may have only one runner.
+ * hangs watches nobody. Fronts always watch a few, since a cluster may have only one runner.
  */
 export const watch = Effect.fnUntraced(function*(self: RunnerAddress.RunnerAddress) {
   const runners = yield* Runners.Runners
+  const isFront = (yield* ShardingConfig.ShardingConfig).assignedShardGroups.length === 0
   const watched = yield* FiberMap.make<string>()
   const update = Effect.gen(function*() {
     const wanted = new Map(
-      (yield* RunnerProbe.neighboursOf(self)).slice(0, RunnerProbe.isSuspicious() ? undefined : 1).map((
+      (yield* RunnerProbe.neighboursOf(self)).slice(0, isFront || RunnerProbe.isSuspicious() ? undefined : 1).map((
         address
       ) => [RunnerProbe.nameOf(address), address])
     )
