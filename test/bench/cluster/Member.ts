@@ -1,6 +1,9 @@
 /**
  * Makes this process a member of the cluster without shards, like a front. Benches use it to send messages to actors.
  */
+// As in the programs.
+import "effect/schema/SchemaJITCompiler/enable"
+
 import { PgClient } from "@effect/sql-pg"
 import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as Derive from "@rookery/cluster/programs/Derive"
@@ -17,9 +20,9 @@ import { TimelineShard } from "@rookery/protocol/TimelineShard"
 import { Duration, Effect, Latch, Layer, Redacted, Schedule } from "effect"
 import { lockMillis } from "./BenchCluster.ts"
 
-/** Limit for one attempt, which may load hundreds of timelines. */
-const readLimit = "60 seconds"
-const writeLimit = "10 seconds"
+/** Milliseconds for one attempt, which may load hundreds of timelines. */
+const readLimit = 60_000
+const writeLimit = 10_000
 const attemptsMax = 20
 const again = Schedule.spaced("100 millis")
 
