@@ -1,6 +1,8 @@
 /**
  * Implements the `UserTimeline` actor. It writes the follows, blocks and mutes of one account, one change at a time.
  * Then it updates the followee's Author actor and the windows.
+ *
+ * Its home timeline lies in the memory of its shard, and outlives it. `timelines/memory/` makes every change to it.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/ids/Ids"
@@ -21,7 +23,7 @@ import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
 import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import { orUnavailable } from "../Unavailability.ts"
-import * as FollowChanges from "./FollowChanges.ts"
+import * as FollowChanges from "../timelines/memory/FollowChanges.ts"
 import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import * as RelationWriter from "./RelationWriter.ts"
 

@@ -1,4 +1,4 @@
-/** Implements the `Session` actor. It changes the session table of its shard. */
+/** Implements the `Session` actor. Its connections lie in its shard's `SessionTable`, and outlive it. */
 import { Unavailable } from "@rookery/protocol/Errors"
 import { Session } from "@rookery/protocol/Session"
 import { Effect } from "effect"

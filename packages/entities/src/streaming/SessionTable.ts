@@ -1,6 +1,7 @@
 /**
- * Lists the connected people of one shard, and the fronts that they are connected to. Each front has one bounded event
- * feed. Owned by the shard's TimelineShard actor.
+ * The state of all `Session` actors of one shard: the fronts that each person is connected to. Each front has one
+ * bounded event feed, which the shard's `TimelineShard` actor serves. Only a person's actor connects them. A connection
+ * ends through it too, or with its feed.
  */
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import { liveEvents, sessions } from "@rookery/observe/Metrics"
@@ -24,7 +25,7 @@ const deliveredMax = 4_096
 
 export interface SessionTable {
   /** The fronts of each connected person. Most people have one, stored without an array. */
-  readonly frontsOf: Map<number, string | Array<string>>
+  readonly frontsOf: ReadonlyMap<number, string | ReadonlyArray<string>>
   readonly feeds: Map<string, Feed>
   /** The ids of the last notifications that were sent, oldest first. */
   readonly delivered: Set<bigint>
@@ -37,26 +38,26 @@ const frontsAt = (table: SessionTable, person: number): ReadonlyArray<string> =>
   return fronts === undefined ? [] : typeof fronts === "string" ? [fronts] : fronts
 }
 
+/** The only change of `frontsOf`. */
+const setFronts = (table: SessionTable, person: number, fronts: ReadonlyArray<string>): void => {
+  const frontsOf = table.frontsOf as Map<number, string | ReadonlyArray<string>>
+  sessions.value += fronts.length - frontsAt(table, person).length
+  if (fronts.length === 0) frontsOf.delete(person)
+  else frontsOf.set(person, fronts.length === 1 ? fronts[0]! : fronts)
+}
+
 /**
  * Connects a person through a front. Returns false if the front has no open feed, since the person would get no events.
  */
 export const connect = (table: SessionTable, person: number, front: string): boolean => {
   if (!table.feeds.has(front)) return false
   const fronts = frontsAt(table, person)
-  if (fronts.includes(front)) return true
-  table.frontsOf.set(person, fronts.length === 0 ? front : [...fronts, front])
-  sessions.value++
+  if (!fronts.includes(front)) setFronts(table, person, [...fronts, front])
   return true
 }
 
-export const disconnect = (table: SessionTable, person: number, front: string): void => {
-  const fronts = frontsAt(table, person)
-  if (!fronts.includes(front)) return
-  sessions.value--
-  const rest = fronts.filter((other) => other !== front)
-  if (rest.length === 0) table.frontsOf.delete(person)
-  else table.frontsOf.set(person, rest.length === 1 ? rest[0]! : rest)
-}
+export const disconnect = (table: SessionTable, person: number, front: string): void =>
+  setFronts(table, person, frontsAt(table, person).filter((other) => other !== front))
 
 export const frontCount = (table: SessionTable, person: number): number => frontsAt(table, person).length
 

@@ -143,7 +143,7 @@ const readAtOnce = (
     return undefined
   }
   if (!isAfterLoad) windowHits.value++
-  resident.lastReadAt = runner.now()
+  Residency.noteRead(runner, resident)
   const page = fromMemory(runner, resident, request)
   if (page === undefined || !page.complete) return undefined
   pagesFromMemory.value++

@@ -38,6 +38,11 @@ export const hideUntil = (runner: Needs, resident: ResidentWindow.ResidentWindow
 export const isOutdated = (runner: Needs, resident: ResidentWindow.ResidentWindow): boolean =>
   resident.hiddenUntil <= runner.now()
 
+/** Makes the window the last to be evicted. */
+export const noteRead = (runner: Needs, resident: ResidentWindow.ResidentWindow): void => {
+  resident.lastReadAt = runner.now()
+}
+
 /** Remembers loaded posts whose fan-out has not arrived, so that online readers still get the live event. */
 const addPendingEvents = (
   runner: Needs,
