@@ -6,7 +6,7 @@ import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Invalidations from "@rookery/entities/Invalidations"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import type { AppliedChanges, RemotePostEvent } from "./GossipStore.ts"
 
@@ -41,10 +41,11 @@ const invalidationIdsMax = 500
 /** Returns the posts of which a front may have an outdated copy. */
 const changedOf = (
   changes: ReadonlyArray<ReplicatedChange>,
-  { changedPosts }: AppliedChanges
+  { changedPosts }: AppliedChanges,
+  now: number
 ): ReadonlyArray<PostId> => {
   const ids = new Set(changedPosts)
-  const remembered = Date.now() - rememberedMillis
+  const remembered = now - rememberedMillis
   for (const change of changes) {
     if (change._tag === "Counts") ids.add(change.post)
     if (change._tag === "Poll") ids.add(change.id)
@@ -82,7 +83,10 @@ export const make = (
       const posts = changes.filter((change) => change._tag === "Post" || change._tag === "Tombstone")
       // Drop the old copies before fronts reload the posts.
       if (posts.length > 0) yield* postsReceived(posts)
-      yield* inBatches(changedOf(changes, applied), (ids) => Invalidations.postsChanged(bus, ids))
+      yield* inBatches(
+        changedOf(changes, applied, yield* Clock.currentTimeMillis),
+        (ids) => Invalidations.postsChanged(bus, ids)
+      )
       yield* inBatches(newPostsIn(posts), (some) => Invalidations.authorsPosted(bus, some))
       if (applied.liveEvents.length > 0) timelinePostsReceived(applied.liveEvents)
       yield* inBatches(applied.relationsChanged, (ids) => Invalidations.relationsChanged(bus, ids))

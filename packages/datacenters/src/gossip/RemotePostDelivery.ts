@@ -10,7 +10,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import type { PublicTimelineDelivery } from "@rookery/entities/timelines/PublicTimelineDelivery"
 import * as Jobs from "@rookery/observe/Jobs"
-import { Effect, Queue } from "effect"
+import { Clock, Effect, Queue } from "effect"
 import type { RemotePostEvent } from "./GossipStore.ts"
 
 /** Maximum waiting batches. Later ones are dropped. */
@@ -36,8 +36,12 @@ const chosen = (posts: ReadonlyArray<RemotePostEvent>): ReadonlyArray<RemotePost
     ? posts
     : posts.toSorted((a, b) => b.timelines.length - a.timelines.length).slice(0, postsMax)
 
-const toStreams = (bus: Bus["Service"], { id, kind, recipients: people, timelines, ...author }: RemotePostEvent) =>
-  kind === "update" && Snowflake.millisOf(id) < Date.now() - liveMillis
+const toStreams = (
+  bus: Bus["Service"],
+  { id, kind, recipients: people, timelines, ...author }: RemotePostEvent,
+  now: number
+) =>
+  kind === "update" && Snowflake.millisOf(id) < now - liveMillis
     ? Effect.void
     : Invalidations.sendStreamEvent(bus, {
       kind,
@@ -59,7 +63,8 @@ export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDe
           concurrency: postsAtOnce,
           discard: true
         })
-        yield* Effect.forEach(selected, (one) => toStreams(bus, one), { discard: true })
+        const now = yield* Clock.currentTimeMillis
+        yield* Effect.forEach(selected, (one) => toStreams(bus, one, now), { discard: true })
       })
     const failure = "remote posts were not delivered to public timelines"
     yield* Jobs.start(

@@ -8,7 +8,7 @@
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
-import { Effect, Semaphore } from "effect"
+import { Clock, Effect, Semaphore } from "effect"
 import { LinkDown } from "../links/Links.ts"
 import { nameOf, others } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
@@ -35,75 +35,39 @@ const bucketParts = 64n
 /** Margin for clock differences, and for tombstones that one datacenter deletes before the other. */
 const tombstoneMarginMillis = day
 
-const ranges = (
-  { datacenters: { own }, settings }: GossipContext,
-  origin: number,
-  kinds: ReadonlyArray<GossipKind>,
-  from: bigint,
-  to: bigint
-) =>
-  from >= to ? [] : kinds.map((kind): GossipRange => ({
-    kind,
-    origin,
-    asker: own,
-    from,
-    to,
-    deletedAfter: Date.now() - settings.tombstoneMillis + tombstoneMarginMillis
-  }))
+/** The ranges of records that can be compared with `origin` at the time `now`. */
+const rangesAt = ({ datacenters: { own }, settings }: GossipContext, origin: number, now: number) => {
+  const deletedAfter = now - settings.tombstoneMillis + tombstoneMarginMillis
+  const ranges = (kinds: ReadonlyArray<GossipKind>, from: bigint, to: bigint): ReadonlyArray<GossipRange> =>
+    from >= to ? [] : kinds.map((kind) => ({ kind, origin, asker: own, from, to, deletedAfter }))
+  const days = Math.ceil((now - Snowflake.epochMillis) / day) + 1
 
-/**
- * Ranges of ids created between `oldest` and `newest` milliseconds ago. Records younger than `graceMillis` are left
- * out, since their messages may still be on the way.
- */
-const between = (
-  context: GossipContext,
-  origin: number,
-  oldest: number,
-  newest: number
-): ReadonlyArray<GossipRange> => {
-  const now = Date.now()
-  return ranges(
-    context,
-    origin,
-    byId,
-    Snowflake.floorAt(now - oldest),
-    Snowflake.floorAt(now - Math.max(newest, context.settings.graceMillis))
-  )
+  /**
+   * Ids created between `oldest` and `newest` milliseconds ago. Records younger than `graceMillis` are left out, since
+   * their messages may still be on the way.
+   */
+  const between = (oldest: number, newest: number) =>
+    ranges(byId, Snowflake.floorAt(now - oldest), Snowflake.floorAt(now - Math.max(newest, settings.graceMillis)))
+
+  return {
+    days,
+    between,
+    /**
+     * Ids from a clock that is ahead of ours by more than `graceMillis`. Otherwise they would not be compared until our
+     * clock reaches them.
+     */
+    ahead: () => ranges(byId, Snowflake.floorAt(now + settings.graceMillis), Snowflake.floorAt(now + day)),
+    /** One step of the full scan: one day of ids, and a part of the buckets. */
+    scanStep: (step: number) => {
+      const ago = (step % days) * day
+      const part = BigInt(step) % bucketParts
+      const width = buckets / bucketParts
+      return [...between(ago + day, ago), ...ranges(byBucket, part * width, (part + 1n) * width)]
+    },
+    /** One range with all records, for each kind. */
+    everything: () => [...between(days * day, 0), ...ranges(byBucket, 0n, buckets)]
+  }
 }
-
-/**
- * Ranges of ids from a clock that is ahead of ours by more than `graceMillis`. Otherwise they would not be compared
- * until our clock reaches them.
- */
-const ahead = (context: GossipContext, origin: number): ReadonlyArray<GossipRange> => {
-  const now = Date.now()
-  return ranges(
-    context,
-    origin,
-    byId,
-    Snowflake.floorAt(now + context.settings.graceMillis),
-    Snowflake.floorAt(now + day)
-  )
-}
-
-const stepsOfDays = (): number => Math.ceil((Date.now() - Snowflake.epochMillis) / day) + 1
-
-/** Ranges of one step of the full scan: one day of ids, and a part of the buckets. */
-const scanStep = (context: GossipContext, origin: number, step: number): ReadonlyArray<GossipRange> => {
-  const ago = (step % stepsOfDays()) * day
-  const part = BigInt(step) % bucketParts
-  const width = buckets / bucketParts
-  return [
-    ...between(context, origin, ago + day, ago),
-    ...ranges(context, origin, byBucket, part * width, (part + 1n) * width)
-  ]
-}
-
-/** One range with all records, for each kind. */
-const everything = (context: GossipContext, origin: number): ReadonlyArray<GossipRange> => [
-  ...between(context, origin, stepsOfDays() * day, 0),
-  ...ranges(context, origin, byBucket, 0n, buckets)
-]
 
 /** Normal number of unacknowledged messages. More is a backlog. */
 const pendingMax = 128
@@ -140,9 +104,10 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     }
     waited = 0
     const pass = Repair.pass(context, listener, origin)
-    yield* compare(pass, [...between(context, origin, hour / 6, 0), ...ahead(context, origin)])
-    if (rounds % 4 === 0) yield* compare(pass, between(context, origin, 2 * hour, hour / 6))
-    if (rounds % 40 === 0) yield* compare(pass, between(context, origin, 26 * hour, 2 * hour))
+    const { ahead, between } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+    yield* compare(pass, [...between(hour / 6, 0), ...ahead()])
+    if (rounds % 4 === 0) yield* compare(pass, between(2 * hour, hour / 6))
+    if (rounds % 40 === 0) yield* compare(pass, between(26 * hour, 2 * hour))
     if (rounds % 4 === 0) yield* Repair.placeholders(pass)
     rounds++
     return context.settings.repairMillis
@@ -165,23 +130,24 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     const { connected, since } = context.links.state(name)
     if (!connected) return fullScanMillis
     const hasReferences = yield* context.gossip.readsReferences(origin)
+    const { days, everything, scanStep } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
     if (upSince !== since || hadReferences !== hasReferences) {
       upSince = since
       hadReferences = hasReferences
       step = 0
-      fastSteps = Math.max(stepsOfDays(), Number(bucketParts))
+      fastSteps = Math.max(days, Number(bucketParts))
       unsettled = gossipKinds
     }
     if (fastSteps > 0 && !isQuiet(context, name) && waited++ < quietChecksMax) return fullScanMillis
     waited = 0
     const startedAt = performance.now()
     const pass = Repair.pass(context, listener, origin)
-    yield* compare(pass, scanStep(context, origin, step).filter(isDue))
+    yield* compare(pass, scanStep(step).filter(isDue))
     step++
     fastSteps = Math.max(0, fastSteps - 1)
     // After the newest day, which has most differences, and again after each turn through the buckets.
     if (fastSteps > 0 && step % Number(bucketParts) === 1) {
-      const found = yield* Repair.differing(pass, everything(context, origin).filter(isDue))
+      const found = yield* Repair.differing(pass, everything().filter(isDue))
       unsettled = found.map(({ range }) => range.kind)
       if (unsettled.length === 0) fastSteps = 0
     }

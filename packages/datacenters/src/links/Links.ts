@@ -75,7 +75,7 @@ export interface LinkState {
   readonly connected: boolean
   /** Number of its messages for this datacenter that are not acknowledged, as of the last answer. */
   readonly pending: number
-  /** When `connected` last changed, by `Date.now()`. */
+  /** When `connected` last changed, in milliseconds since 1970. */
   readonly since: number
 }
 

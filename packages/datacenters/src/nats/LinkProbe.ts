@@ -3,7 +3,7 @@ import type { NatsConnection } from "@nats-io/transport-node"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Logs from "@rookery/observe/Logs"
 import { linkPending, linkUp } from "@rookery/observe/Metrics"
-import { Effect, type Scope } from "effect"
+import { Clock, Effect, type Scope } from "effect"
 import type { LinkState } from "../links/Links.ts"
 import * as LinkNames from "./LinkNames.ts"
 
@@ -29,11 +29,11 @@ export const run = (
   own: string
 ): Effect.Effect<() => LinkState, never, Scope.Scope> =>
   Effect.gen(function*() {
-    let state: LinkState = { connected: false, pending: 0, since: Date.now() }
+    let state: LinkState = { connected: false, pending: 0, since: yield* Clock.currentTimeMillis }
     const set = (connected: boolean, pending: number) =>
-      Effect.suspend(() => {
+      Effect.flatMap(Clock.currentTimeMillis, (now) => {
         const changed = connected !== state.connected
-        state = { connected, pending, since: changed ? Date.now() : state.since }
+        state = { connected, pending, since: changed ? now : state.since }
         linkUp.at(origin).value = connected ? 1 : 0
         linkPending.at(origin).value = pending
         if (!changed) return Effect.void

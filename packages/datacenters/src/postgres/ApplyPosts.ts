@@ -11,7 +11,7 @@ import { taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { changeKinds, tagsOfChanged } from "@rookery/store/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/posts/PostRows"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
@@ -100,13 +100,17 @@ const editedAt = "CASE WHEN i.edited_at > 0 THEN timestamptz 'epoch' + i.edited_
  * posts only `overlapMillis` back, so they might miss them. Younger posts are committed in time: the overlap exceeds
  * `clockSkewMillisMax` by more than a transaction can take.
  */
-const lateBelow = (): bigint => Snowflake.floorAt(Date.now() - Limits.clockSkewMillisMax)
+const lateBelow = (now: number): bigint => Snowflake.floorAt(now - Limits.clockSkewMillisMax)
 
 const hourMillis = 3_600_000
-const endOfHour = (): bigint => Snowflake.floorAt(Math.ceil(Date.now() / hourMillis) * hourMillis)
+const endOfHour = (now: number): bigint => Snowflake.floorAt(Math.ceil(now / hourMillis) * hourMillis)
 
 /** Inserts posts. Only authors with followers here need a fan-out. Returns the posts that have one. */
-const insert = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>): Sql<ReadonlyArray<PostId>> =>
+const insert = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<ReplicatedPost>,
+  now: number
+): Sql<ReadonlyArray<PostId>> =>
   Effect.map(
     sql<{ id: PostId }>`
       WITH ${inputOf(sql, changes)}, posted AS (
@@ -122,10 +126,10 @@ const insert = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>
         ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
       ), late AS (
         INSERT INTO post_changes (post_id, author, kind)
-        SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow()} RETURNING post_id
+        SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow(now)} RETURNING post_id
       ), for_snapshots AS (
         INSERT INTO late_posts (until, lowest)
-        SELECT * FROM (SELECT ${endOfHour()}::bigint AS until, min(post_id) AS lowest FROM late) n
+        SELECT * FROM (SELECT ${endOfHour(now)}::bigint AS until, min(post_id) AS lowest FROM late) n
         WHERE lowest IS NOT NULL AND NOT EXISTS (SELECT FROM late_posts l WHERE l.until = n.until AND l.lowest <= n.lowest)
       )
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
@@ -241,8 +245,8 @@ const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicated
 }
 
 /** Below this id, an unknown post may have had a tombstone that was deleted since. */
-const oldBelowOf = (settings: Settings, confirmed: boolean): bigint =>
-  confirmed ? 0n : Snowflake.floorAt(Date.now() - settings.tombstoneMillis + ageMarginMillis)
+const oldBelowOf = (settings: Settings, confirmed: boolean, now: number): bigint =>
+  confirmed ? 0n : Snowflake.floorAt(now - settings.tombstoneMillis + ageMarginMillis)
 
 export const posts = (
   sql: SqlClient.SqlClient,
@@ -254,12 +258,13 @@ export const posts = (
     if (set.Post.length + set.Tombstone.length === 0) {
       return { unknownOldPosts: [], changedPosts: [], liveEvents: [], notifiable: [], hasOutboxRows: false }
     }
-    const sorted = classify(set, yield* standingOf(sql, set), oldBelowOf(settings, confirmed))
+    const now = yield* Clock.currentTimeMillis
+    const sorted = classify(set, yield* standingOf(sql, set), oldBelowOf(settings, confirmed, now))
     const { early, edited, ended, fresh, unknownOld } = sorted
     if (early.length > 0) yield* insertTombstones(sql, early)
     const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
-    const fanned = fresh.length > 0 ? yield* insert(sql, fresh) : []
+    const fanned = fresh.length > 0 ? yield* insert(sql, fresh, now) : []
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* update(sql, edited)
     yield* ApplyTags.updateTags(sql, fresh, edited)

@@ -9,7 +9,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Metrics from "@rookery/observe/Metrics"
 import * as Batcher from "@rookery/protocol/Batcher"
 import type { StoreError } from "@rookery/store/StoreError"
-import { type Cause, Data, Deferred, Effect, type Scope } from "effect"
+import { type Cause, Clock, Data, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as OwnerRequests from "../gossip/OwnerRequests.ts"
@@ -85,15 +85,15 @@ const applyOwnerChanges = (
     yield* listener.onApplied(answered.changes, applied)
   })
 
-const saveCopies = (
+const saveCopies = Effect.fnUntraced(function*(
   { copies, settings }: GossipContext,
   contents: ReadonlyArray<PostContent>,
   missing: ReadonlyArray<PostId>
-) => {
-  const oldest = Date.now() - settings.copyAgeMillis
-  const young = contents.filter(({ id }) => Snowflake.millisOf(id) >= oldest)
-  return Effect.andThen(copies.put(young), missing.length > 0 ? copies.putMissing(missing) : Effect.void)
-}
+) {
+  const oldest = (yield* Clock.currentTimeMillis) - settings.copyAgeMillis
+  yield* copies.put(contents.filter(({ id }) => Snowflake.millisOf(id) >= oldest))
+  if (missing.length > 0) yield* copies.putMissing(missing)
+})
 
 interface OwnerAnswer {
   readonly contents: ReadonlyMap<PostId, PostContent>

@@ -5,7 +5,7 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Metrics from "@rookery/observe/Metrics"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import { wantsMax } from "../messages/PostContentCodec.ts"
@@ -23,7 +23,7 @@ export const fetch = (
     if (!context.links.state(nameOf(context, origin)).connected) return searchTextMillis
     const wants = yield* context.gossip.postsWithoutText(
       origin,
-      Snowflake.floorAt(Date.now() - searchAgeMillis),
+      Snowflake.floorAt((yield* Clock.currentTimeMillis) - searchAgeMillis),
       wantsMax
     )
     if (wants.length === 0) return searchTextMillis

@@ -1,7 +1,7 @@
 /** Second factors, passkeys and identities of single sign-on in Postgres. */
 import * as Roles from "@rookery/domain/accounts/Roles"
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { endLogins } from "../auth/Logins.ts"
 import { operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
@@ -109,7 +109,7 @@ const countGuess = Effect.fnUntraced(function*(sql: Client, id: bigint) {
     WHERE id = ${id} AND (blocked_until IS NULL OR blocked_until <= now()) RETURNING 1`
   if (counted.length > 0) return undefined
   const [row] = yield* sql<{ until: Date | null }>`SELECT blocked_until AS until FROM login_methods WHERE id = ${id}`
-  return row?.until?.getTime() ?? Date.now()
+  return row?.until?.getTime() ?? (yield* Clock.currentTimeMillis)
 })
 
 const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0

@@ -2,7 +2,7 @@
 import type { Filter, FilterKeyword } from "@rookery/domain/filters/Filters"
 import * as Filters from "@rookery/domain/filters/Filters"
 import * as TextLength from "@rookery/domain/text/TextLength"
-import { Effect, Schema } from "effect"
+import { Clock, Effect, Schema } from "effect"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 
@@ -43,17 +43,21 @@ type V1Input = Effect.Success<ReturnType<typeof decodeV1>>
 const secondsMax = 3_153_600_000
 
 /** Milliseconds since 1970; null for a filter that never expires. */
-const expiryOf = (seconds: string | number | null): number | null =>
-  seconds === null || seconds === "" ? null : Date.now() + 1_000 * Math.min(secondsMax, Math.max(0, Number(seconds)))
+const expiryOf = (seconds: string | number | null, now: number): number | null =>
+  seconds === null || seconds === "" ? null : now + 1_000 * Math.min(secondsMax, Math.max(0, Number(seconds)))
 
-const withShared = (filter: Filter, { context, expires_in }: Pick<FilterInput, keyof typeof Shared>): Filter => {
+const withShared = (
+  filter: Filter,
+  { context, expires_in }: Pick<FilterInput, keyof typeof Shared>,
+  now: number
+): Filter => {
   const sent = context === undefined || context === null
     ? undefined
     : new Set(Input.asList<Filters.FilterContext | "">(context))
   return {
     ...filter,
     contexts: sent === undefined ? filter.contexts : Filters.filterContexts.filter((one) => sent.has(one)),
-    expiresAt: expires_in === undefined ? filter.expiresAt : expiryOf(expires_in)
+    expiresAt: expires_in === undefined ? filter.expiresAt : expiryOf(expires_in, now)
   }
 }
 
@@ -110,11 +114,16 @@ export const withFilterInput = (
   input: FilterInput,
   ids: ReadonlyArray<string>
 ): Effect.Effect<Filter, ApiError> =>
-  withKeywords(
-    { ...withShared(filter, input), title: input.title ?? filter.title, action: input.filter_action || filter.action },
-    input,
-    ids
-  )
+  Effect.flatMap(Clock.currentTimeMillis, (now) =>
+    withKeywords(
+      {
+        ...withShared(filter, input, now),
+        title: input.title ?? filter.title,
+        action: input.filter_action || filter.action
+      },
+      input,
+      ids
+    ))
 
 const sameSettings = (one: Filter, other: Filter): boolean =>
   one.action === other.action && one.expiresAt === other.expiresAt && one.contexts.join() === other.contexts.join()
@@ -127,12 +136,12 @@ export const withV1Input = (
   filter: Filter,
   keyword: FilterKeyword,
   input: V1Input
-): Effect.Effect<Filter, ApiError> => {
+): Effect.Effect<Filter, ApiError> => Effect.flatMap(Clock.currentTimeMillis, (now) => {
   const { irreversible, phrase, whole_word } = input
   const changed = withKeywordInput(keyword, { keyword: phrase ?? null, whole_word: whole_word ?? null })
   const action = irreversible === undefined || irreversible === null ? filter.action : irreversible ? "hide" : "warn"
   const next: Filter = {
-    ...withShared(filter, input),
+    ...withShared(filter, input, now),
     action,
     keywords: filter.keywords.map((one) => one.id === keyword.id ? changed : one)
   }
@@ -148,7 +157,7 @@ export const withV1Input = (
         "These parameters cannot be changed from this application because they apply to more than one filter keyword. Use a more recent application."
       )
     )
-}
+})
 
 const refusal = (problem: string) => invalid(`Validation failed: ${problem}`)
 

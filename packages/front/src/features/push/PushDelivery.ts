@@ -4,7 +4,7 @@ import type * as RateWindows from "@rookery/domain/structures/RateWindows"
 import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
 import type { Message, PushStore, Recipient, Subscription } from "@rookery/store/push/PushStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Effect, type Redacted } from "effect"
+import { Clock, Effect, type Redacted } from "effect"
 import type { GuardedClient, RequestFailed } from "../../outgoing/GuardedClient.ts"
 import * as Notifications from "../notifications/Notifications.ts"
 import * as PushPayload from "./PushPayload.ts"
@@ -36,8 +36,8 @@ const tokenOf = ({ tokenSecret }: Needs, { sealedToken, tokenHash }: Subscriptio
     ? Effect.succeed("")
     : Effect.map(tokenSecret, (secret) => (secret && SealedTokens.open(secret, tokenHash, sealedToken)) ?? "")
 
-const secondsOf = (retryAfter = ""): number =>
-  (/^[0-9]{1,9}$/.test(retryAfter) ? Number(retryAfter) : Math.ceil((Date.parse(retryAfter) - Date.now()) / 1_000)) || 0
+const secondsOf = (now: number, retryAfter = ""): number =>
+  (/^[0-9]{1,9}$/.test(retryAfter) ? Number(retryAfter) : Math.ceil((Date.parse(retryAfter) - now) / 1_000)) || 0
 
 /** One line of a service's answer. The path of an endpoint lets anybody who has the keys write to the device. */
 const textOf = (body: Buffer, { endpoint }: Subscription): string => {
@@ -71,7 +71,11 @@ const send = Effect.fnUntraced(function*(needs: Needs, to: Subscription, payload
     const outcome = WebPush.outcomeOf(status)
     if (outcome === "gone") yield* needs.push.removeGone(to)
     if (outcome === "sent" && key.publicKey !== to.serverKey) yield* needs.push.setServerKey(to, key.publicKey)
-    return { outcome, reason, askedSeconds: secondsOf(headers["retry-after"]) } satisfies Result
+    return {
+      outcome,
+      reason,
+      askedSeconds: secondsOf(yield* Clock.currentTimeMillis, headers["retry-after"])
+    } satisfies Result
   }
   return { outcome: "refused", reason: firstRefusal! } satisfies Result
 })

@@ -2,7 +2,7 @@
 import * as WebPush from "@rookery/domain/push/WebPush"
 import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { Subscription } from "@rookery/store/push/PushStore"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import type { Request } from "../../outgoing/Exchange.ts"
 import type { ServerKey } from "./ServerKeys.ts"
 
@@ -17,16 +17,17 @@ const refusalBytesMax = 1_024
 /** `contact` returns the e-mail address under which a push service can reach the operator. */
 export const make = (contact: () => string, unsubscribeUrlOf: (to: Subscription) => string): MakeRequest => {
   const signatures = new Map<string, { readonly header: string; readonly until: number }>()
-  const remembered = (name: string, sign: () => string): string => {
+  const remembered = (name: string, now: number, sign: () => string): string => {
     const known = signatures.get(name)
-    if (known !== undefined && known.until > Date.now()) return known.header
+    if (known !== undefined && known.until > now) return known.header
     const header = sign()
-    RecentKeys.put(signatures, name, { header, until: Date.now() + signatureMillis }, signaturesMax)
+    RecentKeys.put(signatures, name, { header, until: now + signatureMillis }, signaturesMax)
     return header
   }
 
   return (to, { privateKey, publicKey }, payload) =>
-    Effect.map(Effect.promise(() => import("web-push")), ({ encrypt, getVapidHeaders }) => {
+    Effect.gen(function*() {
+      const { encrypt, getVapidHeaders } = yield* Effect.promise(() => import("web-push"))
       const { auth, endpoint, p256dh, standard } = to
       const encoding = standard ? "aes128gcm" : "aesgcm"
       const { origin } = new URL(endpoint)
@@ -38,6 +39,7 @@ export const make = (contact: () => string, unsubscribeUrlOf: (to: Subscription)
       const headers = {
         authorization: remembered(
           `${origin} ${publicKey} ${encoding}`,
+          yield* Clock.currentTimeMillis,
           () => getVapidHeaders(origin, `mailto:${contact()}`, publicKey, privateKey, encoding).Authorization
         ),
         "content-type": "application/octet-stream",

@@ -1,7 +1,7 @@
 /** Temporary files of uploads and conversions. Several processes may share the folder. */
 import * as Jobs from "@rookery/observe/Jobs"
 import { makeFolder } from "@rookery/store/media/MakeFolder"
-import { Effect, type Scope } from "effect"
+import { Clock, Effect, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import { opendir, rm, stat, writeFile } from "node:fs/promises"
 import { join } from "node:path"
@@ -37,13 +37,13 @@ export const newFile = (folder: string): Effect.Effect<string, never, Scope.Scop
     (path) => Effect.promise(() => rm(path, { force: true }))
   )
 
-const sweep = async (folder: string): Promise<void> => {
+const sweep = async (folder: string, now: number): Promise<void> => {
   await makeFolder(folder)
   for await (const { name } of await opendir(folder)) {
     if (!name.startsWith(prefix)) continue
     // Its owner may delete it at this moment.
     const file = await stat(join(folder, name)).catch(() => undefined)
-    const isStale = file?.isFile() === true && file.mtimeMs < Date.now() - ageMillisMax
+    const isStale = file?.isFile() === true && file.mtimeMs < now - ageMillisMax
     if (isStale && file.uid === (process.getuid?.() ?? file.uid)) await rm(join(folder, name), { force: true })
   }
 }
@@ -52,5 +52,8 @@ const sweep = async (folder: string): Promise<void> => {
 export const maintain = (folder: string): Effect.Effect<void, never, Scope.Scope> =>
   Jobs.start(
     { name: "video-work-folder", everyMillis: 3_600_000, failure: "VIDEO_WORK_FOLDER cannot be used" },
-    Effect.tryPromise({ try: () => sweep(folder), catch: (cause) => cause })
+    Effect.flatMap(
+      Clock.currentTimeMillis,
+      (now) => Effect.tryPromise({ try: () => sweep(folder, now), catch: (cause) => cause })
+    )
   )

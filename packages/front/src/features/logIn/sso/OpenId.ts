@@ -1,6 +1,6 @@
 /** Talks to the OpenID provider: the authorization code flow, with PKCE. */
 import type { Provider } from "@rookery/store/logIn/LogInStore"
-import { Effect } from "effect"
+import { Clock, Effect } from "effect"
 import { hash } from "node:crypto"
 import type * as Client from "openid-client"
 import * as Secrets from "../../auth/Secrets.ts"
@@ -59,8 +59,14 @@ const reasonOf = (error: unknown): string => {
   return (detail === undefined ? error.message : `${error.message}: ${detail}`).slice(0, reasonMax) + advice
 }
 
-const call = <A>(run: (client: typeof Client) => Promise<A>, explain = reasonOf): Effect.Effect<A, string> =>
-  Effect.tryPromise({ try: async () => run(await import("openid-client")), catch: explain })
+const call = <A>(
+  run: (client: typeof Client, now: number) => Promise<A>,
+  explain = reasonOf
+): Effect.Effect<A, string> =>
+  Effect.flatMap(
+    Clock.currentTimeMillis,
+    (now) => Effect.tryPromise({ try: async () => run(await import("openid-client"), now), catch: explain })
+  )
 
 /** How long ago a fresh log-in at the provider may have been, in seconds, and how far its clock may be behind ours. */
 const freshSeconds = 300
@@ -75,10 +81,10 @@ export const askingAgain = ({ issuer }: Pick<Provider, "issuer">): Readonly<Reco
 export const make = (settings: { readonly publicUrl: string }): OpenId => {
   const redirectUri = redirectUriOf(settings)
   let known: { provider: Provider; until: number; server: Client.ServerMetadata } | undefined
-  const serverOf = async (client: typeof Client, provider: Provider) => {
-    if (known?.provider === provider && known.until > Date.now()) return known.server
+  const serverOf = async (client: typeof Client, provider: Provider, now: number) => {
+    if (known?.provider === provider && known.until > now) return known.server
     const server = await Discovery.discover(client, provider)
-    known = { provider, server, until: Date.now() + discoveryMillis }
+    known = { provider, server, until: now + discoveryMillis }
     return server
   }
   return {
@@ -92,8 +98,8 @@ export const make = (settings: { readonly publicUrl: string }): OpenId => {
               "Check the issuer, and that this server can reach it"
       ),
     addressFor: (provider, { isFresh, nonce, state, verifier }) =>
-      call(async (client) =>
-        client.buildAuthorizationUrl(CodeExchange.configure(client, await serverOf(client, provider), provider), {
+      call(async (client, now) =>
+        client.buildAuthorizationUrl(CodeExchange.configure(client, await serverOf(client, provider, now), provider), {
           redirect_uri: redirectUri,
           scope: "openid profile email",
           state,
@@ -104,8 +110,8 @@ export const make = (settings: { readonly publicUrl: string }): OpenId => {
         }).href
       ),
     identify: (provider, { nonce, state, verifier }, rawQuery) =>
-      call(async (client) => {
-        const server = await serverOf(client, provider)
+      call(async (client, now) => {
+        const server = await serverOf(client, provider, now)
         const tokens = await CodeExchange.exchange(client, server, provider, new URL(`${redirectUri}?${rawQuery}`), {
           expectedState: state,
           expectedNonce: nonce,
@@ -125,7 +131,7 @@ export const make = (settings: { readonly publicUrl: string }): OpenId => {
                 ? Effect.fail(reason)
                 : Effect.as(Effect.logWarning("the provider's userinfo could not be read", reason), Profiles.of(claims))
           })
-        const isStale = (claims.auth_time ?? Infinity) < Date.now() / 1_000 - freshSeconds - skewSeconds
+        const isStale = (claims.auth_time ?? Infinity) < now / 1_000 - freshSeconds - skewSeconds
         return { issuer: claims.iss, subject: claims.sub, isStale, profile }
       })
   }

@@ -12,7 +12,7 @@ import {
   StreamMoves,
   streamMovesSubject
 } from "@rookery/protocol/BusMessages"
-import { Array as Arr, Effect, Schema, type Scope, Stream } from "effect"
+import { Array as Arr, Clock, Effect, Schema, type Scope, Stream } from "effect"
 import type * as People from "../People.ts"
 import type { CatchUp } from "./CatchUp.ts"
 
@@ -57,17 +57,17 @@ export const make = (
     const receive = Effect.fnUntraced(function*(data: Uint8Array) {
       if (isStopping) return
       const message = yield* Schema.decodeEffect(StreamMoves)(new TextDecoder().decode(data))
+      const until = (yield* Clock.currentTimeMillis) + waitMillis
       for (const no of message.resumed) waiting.delete(no)
       for (const closed of message.closed) {
         // The client may be faster than the message.
         const person = people.byNo.get(closed.person)
         if (person !== undefined && person.since > closed.since) resume(person, closed)
-        else if (waiting.size < waitingMax) waiting.set(closed.person, { closed, until: Date.now() + waitMillis })
+        else if (waiting.size < waitingMax) waiting.set(closed.person, { closed, until })
       }
     }, Effect.catch(warn))
 
-    const sweep = Effect.suspend(() => {
-      const now = Date.now()
+    const sweep = Effect.flatMap(Clock.currentTimeMillis, (now) => {
       for (const [no, { until }] of waiting) if (until < now) waiting.delete(no)
       return resumed.length === 0 || isStopping
         ? Effect.void
