@@ -25,7 +25,13 @@ const shared = {
 /** For files that start few processes, and often wait for timers. Three workers leave a quarter of the CPU idle. */
 const light = { ...shared, maxWorkers: 4, sequence: { groupOrder: 1 } } as const
 
-const CLUSTERS = "test/{clients,cluster,datacenters,faults,oracle,package,video,web}/**/*.test.ts"
+/**
+ * Files that keep many processes busy. The fast tier has too few for workers of their own: each project starts new
+ * ones, and loading the modules takes a worker several seconds.
+ */
+const clusters = tier === "fast"
+  ? []
+  : ["test/{clients,cluster,datacenters,faults,oracle,package,video,web}/**/*.test.ts"]
 
 /**
  * Each of these gets its own process. They read all of its metrics, leave outages in it, expect a warning that it
@@ -41,19 +47,17 @@ export default defineConfig({
   test: {
     globalSetup: ["./test/setup/globalSetup.ts"],
     sequence: { sequencer: LongestFirst },
-    // Projects run in the order of their names, so the short files of the packages come last.
     projects: [
-      { test: { ...shared, name: "clusters", include: [CLUSTERS] } },
+      { test: { ...shared, name: "clusters", include: clusters } },
       { test: { ...light, name: "isolated", include: ISOLATED, isolate: true } },
       {
         test: {
           ...light,
-          name: "operations",
-          include: ["{cluster,config,scripts}/test/**/*.test.ts", "test/**/*.test.ts"],
-          exclude: [CLUSTERS, ...ISOLATED, ...otherTier]
+          name: "others",
+          include: ["{cluster,config,scripts,packages/*}/test/**/*.test.ts", "test/**/*.test.ts"],
+          exclude: [...clusters, ...ISOLATED, ...otherTier]
         }
-      },
-      { test: { ...light, name: "packages", include: ["packages/*/test/**/*.test.ts"] } }
+      }
     ]
   }
 })
