@@ -21,7 +21,9 @@ it.live(
       const start = Effect.fnUntraced(function*(kind: "runner" | "front") {
         const [PORT, OPS_PORT, RUNNER_PORT] = (yield* Effect.replicateEffect(findFreePort, 3)).map(String)
         const env = { ...east.env(), DATA_DIR: folder, HANDOVER_MILLIS: "0", PORT, OPS_PORT, RUNNER_PORT }
-        const program = yield* ThrowingJobs.start(kind, env)
+        // A server that is no standby gets no reads, but is watched like any replica.
+        const replicas = kind === "front" ? { DATABASE_REPLICA_URLS: env.DATABASE_URL } : {}
+        const program = yield* ThrowingJobs.start(kind, { ...env, ...replicas })
         yield* program.says(/"message":"ready"/, 180_000)
         return { program, opsUrl: `http://127.0.0.1:${OPS_PORT}` }
       })
@@ -38,7 +40,10 @@ it.live(
           ["member-exits", "runner-ping"]
         )
       )
-      const ofFront = yield* ThrowingJobs.assertAllGoOn(front.opsUrl, expected(["Fronts"], ["ended-runners"]))
+      const ofFront = yield* ThrowingJobs.assertAllGoOn(
+        front.opsUrl,
+        expected(["Fronts", "With read replicas"], ["ended-runners"])
+      )
       yield* ThrowingJobs.assertAllLogged(front.program, ofFront)
       yield* ThrowingJobs.assertAllLogged(runner.program, ofRunner)
     }),
