@@ -1,4 +1,5 @@
 /** Finds the client's address: the peer of the connection, or the address that trusted proxies report. */
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import type { IncomingMessage } from "node:http"
 import { BlockList, isIP } from "node:net"
 
@@ -55,8 +56,7 @@ export const isAmong = (networks: ReadonlyArray<string>): (address: string) => b
     let isListed = known.get(address)
     if (isListed !== undefined) return isListed
     isListed = isIP(address) !== 0 && list.check(address, familyOf(address))
-    if (known.size >= knownAddressesMax) known.clear()
-    known.set(address, isListed)
+    RecentKeys.put(known, address, isListed, knownAddressesMax)
     return isListed
   }
 }
