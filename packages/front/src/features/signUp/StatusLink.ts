@@ -12,12 +12,10 @@ export const path = "/sign-up/status"
 /** The page of the links in mails. */
 export const confirmPath = "/confirm-email"
 
-interface Needs {
+export interface Needs {
   readonly settings: { readonly secretPrefix?: string }
   readonly joining: { readonly store: SignUpStore["Service"] }
 }
-
-export type OptionalNeeds = { readonly [Name in keyof Needs]?: Needs[Name] | undefined }
 
 /** Returns a path with its query. */
 export const make = ({ joining, settings }: Needs, account: AccountId): Effect.Effect<string, StoreError> =>
@@ -34,7 +32,7 @@ export const refusals: Readonly<Record<WaitsFor, ApiError>> = {
 
 /** Ends the log-in of a pending account. A browser is sent on to the status page. */
 export const refuseLogIn = (
-  { joining, settings }: OptionalNeeds,
+  { joining, settings }: { readonly [Name in keyof Needs]: Needs[Name] | undefined },
   account: AccountId,
   waitsFor: WaitsFor,
   isPage: boolean

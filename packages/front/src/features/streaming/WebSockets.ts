@@ -51,7 +51,7 @@ export interface WebSocketDeps {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
   readonly forwarder: Pick<RequestForwarder, "tryForwardUpgrade">
-  readonly isDoctorKey?: InstanceStore["Service"]["isDoctorKey"] | undefined
+  readonly isDoctorKey: InstanceStore["Service"]["isDoctorKey"]
   readonly run: (
     effect: Effect.Effect<void, Refusable>,
     options: { onExit: (exit: Exit.Exit<void, Refusable>) => void }
@@ -124,7 +124,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
   const admitDoctor = Effect.fnUntraced(function*(request: IncomingMessage, socket: Duplex, head: Buffer) {
     yield* authorize(request, open, {})
     const key = String(request.headers[RoundTrip.keyHeader])
-    if (isDoctorKey === undefined || !(yield* isDoctorKey(key))) return yield* Effect.fail(unauthorized())
+    if (!(yield* isDoctorKey(key))) return yield* Effect.fail(unauthorized())
     server.handleUpgrade(request, socket, head, (webSocket) => webSocket.on("error", onError).close())
   })
 

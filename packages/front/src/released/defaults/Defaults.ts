@@ -28,3 +28,6 @@ export const interactions = { drop: (): void => {}, clear: (): void => {}, barri
 
 /** Notifications about reports and sanctions are left out. */
 export const notificationSubjects = NotificationSubjects.make()
+
+/** `rookery doctor` is not recognized. */
+export const isDoctorKey = (): Effect.Effect<boolean> => Effect.succeed(false)

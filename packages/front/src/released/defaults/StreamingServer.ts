@@ -1,9 +1,8 @@
 /** `StreamingServer` for programs that were written against a release. The front does not use it. */
-import { Effect } from "effect"
 import * as Live from "../../features/streaming/StreamingServer.ts"
-import { notificationSubjects, supply } from "./Defaults.ts"
+import { isDoctorKey, notificationSubjects, supply } from "./Defaults.ts"
 
 export * from "../../features/streaming/StreamingServer.ts"
 
 /** @public */
-export const make = supply(Live.make, { notificationSubjects, isDoctorKey: () => Effect.succeed(false) })
+export const make = supply(Live.make, { notificationSubjects, isDoctorKey })
