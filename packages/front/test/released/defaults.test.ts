@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { supply } from "../../src/released/defaults/Defaults.ts"
-import * as HealthRoutes from "../../src/released/defaults/HealthRoutes.ts"
+import * as HealthRoutes from "../../src/released/defaults/routes/HealthRoutes.ts"
 import * as Notifications from "../../src/released/defaults/Notifications.ts"
 
 describe("defaults for programs of a release", () => {

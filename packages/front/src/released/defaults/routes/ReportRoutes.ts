@@ -1,11 +1,11 @@
 /** `ReportRoutes` for programs that were written against a release. The front does not use it. */
 import { Effect } from "effect"
-import * as Live from "../../features/moderation/reports/ReportRoutes.ts"
-import { notFound } from "../../http/Errors.ts"
-import * as RemotePosts from "../../read/RemotePosts.ts"
-import { supply } from "./Defaults.ts"
+import * as Live from "../../../features/moderation/reports/ReportRoutes.ts"
+import { notFound } from "../../../http/Errors.ts"
+import * as RemotePosts from "../../../read/RemotePosts.ts"
+import { supply } from "../Defaults.ts"
 
-export * from "../../features/moderation/reports/ReportRoutes.ts"
+export * from "../../../features/moderation/reports/ReportRoutes.ts"
 
 /** @public */
 export const routes = supply(Live.routes, {

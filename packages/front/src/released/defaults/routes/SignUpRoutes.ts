@@ -1,8 +1,8 @@
 /** `SignUpRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../features/signUp/SignUpRoutes.ts"
-import { supply } from "./Defaults.ts"
+import * as Live from "../../../features/signUp/SignUpRoutes.ts"
+import { supply } from "../Defaults.ts"
 
-export * from "../../features/signUp/SignUpRoutes.ts"
+export * from "../../../features/signUp/SignUpRoutes.ts"
 
 /** @public */
 export const makeSignUp = supply(Live.makeSignUp, { joining: undefined })
