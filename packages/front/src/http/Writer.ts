@@ -32,13 +32,22 @@ const send = (response: ServerResponse, bytes: Readable): void => {
 /**
  * Ends the response. Releases a pooled body once the kernel has taken all its bytes. After an error the kernel may
  * still read them.
+ *
+ * The kernel usually takes them at once, but Node calls back only later. Until then a batch of hundreds of pages would
+ * need as many buffers, more than the pool and the processor's cache hold.
  */
 const end = (response: ServerResponse, { body, isPooled }: Answer, head: boolean): void => {
   if (head) return void response.end()
   if (isPooled !== true || typeof body === "string") return void response.end(body)
-  response.end(body, (error?: Error | null) => {
-    if (error === undefined || error === null) BufferPool.release(body)
-  })
+  // Only once: afterwards the memory belongs to another answer.
+  let isReleased = false
+  const release = (error?: Error | null): void => {
+    if (isReleased || (error !== undefined && error !== null)) return
+    isReleased = true
+    BufferPool.release(body)
+  }
+  response.end(body, release)
+  if (response.writableLength === 0 && response.socket?.destroyed === false) release()
 }
 
 /**

@@ -61,29 +61,52 @@ export const actionsWith = ({ words }: Known, post: bigint): number => {
   return 0
 }
 
-const idsIn = (packed: Uint8Array | null): Array<bigint> => {
-  if (packed === null) return []
-  const view = new DataView(packed.buffer, packed.byteOffset, packed.byteLength)
-  return Array.from({ length: packed.byteLength / idBytes }, (_, i) => view.getBigInt64(i * idBytes))
+const names = ["liked", "reposted", "bookmarked", "voted"] as const
+
+/** Ascending ids, and the byte at which the next one begins. */
+interface List {
+  readonly action: number
+  readonly ids: DataView
+  at: number
+}
+
+const isBefore = (a: List, b: List): boolean =>
+  (a.ids.getUint32(a.at) - b.ids.getUint32(b.at) || a.ids.getUint32(a.at + 4) - b.ids.getUint32(b.at + 4)) < 0
+
+/** Returns `Known.words`. It makes no bigint, since a first read merges hundreds of ids. */
+const merge = (lists: ReadonlyArray<List>): Uint32Array => {
+  const words = new Uint32Array(lists.reduce((sum, { ids }) => sum + ids.byteLength / idBytes, 0) * postWords)
+  for (let end = 0;;) {
+    let next: List | undefined
+    for (const list of lists) {
+      if (list.at < list.ids.byteLength && (next === undefined || isBefore(list, next))) next = list
+    }
+    if (next === undefined) return end === words.length ? words : words.slice(0, end)
+    const hi = next.ids.getUint32(next.at)
+    const lo = next.ids.getUint32(next.at + 4)
+    next.at += idBytes
+    if (end === 0 || words[end - postWords] !== hi || words[end - postWords + 1] !== lo) {
+      words[end] = hi
+      words[end + 1] = lo
+      end += postWords
+    }
+    words[end - 1]! |= next.action
+  }
 }
 
 const knownOf = (row: RecentInteractionsRow): Known => {
-  const sums = new Map<bigint, number>()
+  const lists: Array<List> = []
   let [floor, lacksVotes] = [0n, false]
-  for (const name of ["liked", "reposted", "bookmarked", "voted"] as const) {
-    const ids = idsIn(row[name])
-    for (const id of ids) sums.set(id, (sums.get(id) ?? 0) | actions[name])
-    if (ids.length < postsMax) continue
+  for (const name of names) {
+    const packed = row[name]
+    if (packed === null) continue
+    const ids = new DataView(packed.buffer, packed.byteOffset, packed.byteLength)
+    lists.push({ action: actions[name], ids, at: 0 })
+    if (ids.byteLength < postsMax * idBytes) continue
     if (name === "voted") lacksVotes = true
-    else if (ids[0]! > floor) floor = ids[0]!
+    else if (ids.getBigInt64(0) > floor) floor = ids.getBigInt64(0)
   }
-  const words = new Uint32Array(sums.size * postWords)
-  BigInt64Array.from(sums.keys()).sort().forEach((id, i) => {
-    words[i * postWords] = Snowflake.high(id)
-    words[i * postWords + 1] = Snowflake.low(id)
-    words[i * postWords + 2] = sums.get(id)!
-  })
-  return { floor, lacksVotes, words }
+  return { floor, lacksVotes, words: merge(lists) }
 }
 
 export const make = (

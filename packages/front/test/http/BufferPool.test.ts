@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { createServer, request } from "node:http"
-import type { AddressInfo } from "node:net"
+import { type AddressInfo, connect } from "node:net"
 import * as Answer from "../../src/http/Answer.ts"
 import * as BufferPool from "../../src/http/BufferPool.ts"
 import * as Writer from "../../src/http/Writer.ts"
@@ -61,6 +61,36 @@ describe("the buffer pool", () => {
     BufferPool.release(own)
     assert.notStrictEqual(BufferPool.acquire(40_000).buffer, own.buffer)
   })
+
+  it.live("needs one buffer for many answers in a row, and keeps those of answers that wait", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const created = yield* server
+      const { port } = created.address() as AddressInfo
+      const bytes = Array.from({ length: 40 }, (_, n) => n + 130)
+      const [held, used] = [[] as Array<() => void>, new Set()]
+      let inUse
+      created.removeAllListeners("request").on("request", (incoming, response) => {
+        held.push(() => {
+          const body = BufferPool.acquire(5_000).fill(Number(incoming.url!.slice(1)))
+          used.add(body.buffer)
+          Writer.answer(response, Answer.page(body), false)
+        })
+        if (held.length < bytes.length) return
+        held.splice(0).forEach((answer) => answer())
+        inUse = BufferPool.acquire(5_000)
+      })
+      const expected = bytes.map((byte) => Buffer.alloc(5_000, byte))
+      assert.deepStrictEqual(yield* Effect.forEach(bytes, (byte) => read(port, byte), { concurrency: 40 }), expected)
+      assert.strictEqual(used.size, 1)
+      assert.notStrictEqual(BufferPool.acquire(5_000).buffer, inUse.buffer, "a late callback has released it again")
+
+      // On one connection, each answer waits for the one before it.
+      const socket = connect(port, "127.0.0.1")
+      const last = (n) => n === bytes.length - 1 ? "connection: close\r\n" : ""
+      socket.write(bytes.map((byte, n) => `GET /${byte} HTTP/1.1\r\nhost: a\r\n${last(n)}\r\n`).join(""))
+      const all = Buffer.concat(yield* Effect.promise(() => socket.toArray()))
+      assert.isTrue(Buffer.from(all.filter((byte) => byte >= 130)).equals(Buffer.concat(expected)))
+    })))
 
   it.live("does not reuse the buffer of an answer before the client has read all of it", () =>
     Effect.scoped(Effect.gen(function*() {
