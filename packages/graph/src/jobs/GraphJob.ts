@@ -24,6 +24,8 @@ export interface Settings {
 
 /** How often the runner looks for requests. */
 const lookMillis = 1_000
+/** Longer than a job with a sign ever pauses. */
+const nearMillis = 180_000
 /** How often a run shows its progress. It does so in long steps too, so that nobody takes it for dead. */
 const reportMillis = 2_000
 /** Accounts in one statement. Encoding them takes a few milliseconds, and nobody else is served meanwhile. */
@@ -145,9 +147,15 @@ export const start = (settings: Settings) =>
       yield* store.requestUnlessSince(since)
       asked = since
     })
+    // The sign does not show that the daily start has come.
+    const pause = Effect.map(
+      Clock.currentTimeMillis,
+      (now) =>
+        minute !== undefined && latestStart(now + nearMillis, minute) !== asked ? Jobs.after(lookMillis) : undefined
+    )
     const failure = "looking for work on the follow graph failed; trying again"
     yield* Jobs.singleton(
       { name: "graph-job", everyMillis: lookMillis, sign: WorkSigns.graphRuns, failure },
-      Effect.provideService(Effect.andThen(askDaily, work(settings)), GraphRunStore, store)
+      Effect.provideService(askDaily.pipe(Effect.andThen(work(settings)), Effect.andThen(pause)), GraphRunStore, store)
     )
   })
