@@ -15,8 +15,10 @@ import * as SanctionWork from "./moderation/SanctionWork.ts"
 import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
 import * as OutboxSweeper from "./outbox/OutboxSweeper.ts"
 import * as PollEndings from "./polls/PollEndings.ts"
-import * as InteractionBatches from "./posts/InteractionBatches.ts"
+import * as VoteBatches from "./polls/VoteBatches.ts"
+import * as Liking from "./posts/Liking.ts"
 import { PostOwnerLive } from "./posts/PostOwnerLive.ts"
+import * as PostOwners from "./posts/PostOwners.ts"
 import * as ScheduledPosts from "./posts/ScheduledPosts.ts"
 import { UserTimelineLive } from "./relations/UserTimelineLive.ts"
 import type { Replication } from "./Replication.ts"
@@ -44,7 +46,9 @@ export const layer = <R = never>(
         onNotified: () => NotificationDelivery.wake(runner),
         onPosted: (posts) => Invalidations.published(runner, posts)
       })
-      const interactions = yield* InteractionBatches.make(replication, () => NotificationDelivery.wake(runner))
+      const owners = PostOwners.make()
+      const liking = yield* Liking.make(runner, owners)
+      const votes = yield* VoteBatches.make(replication)
       yield* Modes.keepFresh(runner)
       yield* BulkImports.watch(runner)
       yield* OutboxSweeper.start(runner)
@@ -70,8 +74,8 @@ export const layer = <R = never>(
         RelationshipsLive(runner.graph),
         RecommendationsLive({ ...runner, settings: { ...defaults, ...settings } }),
         AuthorLive(runner, authors),
-        PublisherLive(runner, authors),
-        PostOwnerLive(runner, interactions),
+        PublisherLive(runner, authors, liking),
+        PostOwnerLive(runner, { liking, owners, votes }),
         SessionLive(runner)
       )
     })

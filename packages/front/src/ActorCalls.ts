@@ -13,6 +13,7 @@ import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
 import { awaitingLocks, type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
 import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
+import type { LikedPost, LikeEnvelopes, NewLike } from "@rookery/protocol/likes/LikeEnvelopes"
 import type { PostBatches } from "@rookery/protocol/PostBatches"
 import { PostOwner } from "@rookery/protocol/PostOwner"
 import { Recommendations, type Recommended, type RecommendRequest } from "@rookery/protocol/Recommendations"
@@ -140,6 +141,8 @@ export interface ActorCalls {
   /** Removes a post as a moderator, with a reason. */
   readonly moderate: (post: PostId, by: AccountId, reason: string) => Effect.Effect<Post, ApiError>
   readonly setLike: (post: PostId, by: AccountId, liked: boolean) => Effect.Effect<Post, ApiError>
+  /** Like `setLike`, for a post that was just read. It is cheaper, since the runner need not read the post. */
+  readonly like: (copy: Post, by: AccountId, liked: boolean) => Effect.Effect<LikedPost, ApiError>
   /** Votes in the post's poll, and returns the post with its new totals. */
   readonly vote: (post: PostId, by: AccountId, choices: number) => Effect.Effect<Post, ApiError>
   readonly setFollow: (
@@ -197,11 +200,12 @@ export interface ActorCalls {
   readonly events: (shard: number, front: string, sharedBy?: string) => Stream.Stream<Uint8Array, Refusal | Unavailable>
 }
 
-/** Without `postBatches`, each post is a message of its own. */
+/** Without `postBatches` and `likeEnvelopes`, each post and like is a message of its own. */
 export const make = (
   directory: ShardDirectory,
   limits: { readonly readMillisMax: number; readonly writeMillisMax: number },
-  postBatches: PostBatches = () => Effect.undefined
+  postBatches: PostBatches = () => Effect.undefined,
+  likeEnvelopes: LikeEnvelopes = () => Effect.undefined
 ): Effect.Effect<ActorCalls, never, Sharding.Sharding> =>
   Effect.gen(function*() {
     const author = yield* Author.client
@@ -216,6 +220,15 @@ export const make = (
     const recommendations = yield* Recommendations.client
     const shardIdOf = (account: AccountId): string => directory.timelineShardId(directory.shardOf(String(account)))
     const graphOf = (viewer: AccountId) => relationships(shardIdOf(viewer))
+    const like = (one: NewLike): Effect.Effect<LikedPost, ApiError> =>
+      Effect.matchEffect(needsPostgres(likeEnvelopes(one)), {
+        onSuccess: (done) =>
+          done !== undefined ? Effect.succeed(done) : Effect.map(
+            write(postOwner(String(one.postId)).SetLike({ by: one.account, liked: one.liked })),
+            (post) => ({ post })
+          ),
+        onFailure: (error) => Effect.fail(answerOf(error))
+      })
 
     return {
       relationships: {
@@ -246,7 +259,8 @@ export const make = (
       remove: (id, by) => write(trackRetries((again) => postOwner(String(id)).Delete({ by, again }))),
       moderate: (id, by, reason) =>
         write(trackRetries((again) => postOwner(String(id)).Moderate({ by, reason, again }))),
-      setLike: (id, by, liked) => write(postOwner(String(id)).SetLike({ by, liked })),
+      setLike: (postId, account, liked) => Effect.map(like({ postId, account, liked }), ({ post }) => post),
+      like: (copy, account, liked) => like({ postId: copy.id, account, liked, copy }),
       vote: (id, by, choices) => write(trackRetries((again) => postOwner(String(id)).Vote({ by, choices, again }))),
       setFollow: (id, followee, following, flags) =>
         write(userTimeline(String(id)).SetFollow({ followee, following, ...(flags === undefined ? {} : { flags }) })),

@@ -2,6 +2,7 @@
 import { Bus } from "@rookery/bus/Bus"
 import { defaults as defaultRateLimits } from "@rookery/domain/admission/RequestLimits"
 import * as Logs from "@rookery/observe/Logs"
+import * as LikeEnvelopes from "@rookery/protocol/likes/LikeEnvelopes"
 import * as PostBatches from "@rookery/protocol/PostBatches"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
@@ -64,7 +65,12 @@ const makeDeps = (
     const oauth = yield* OAuthStore
     const posts = yield* PostStore
     const directory = yield* ShardDirectory.make
-    const calls = yield* ActorCalls.make(directory, limits, yield* PostBatches.make(directory, limits.writeMillisMax))
+    const calls = yield* ActorCalls.make(
+      directory,
+      limits,
+      yield* PostBatches.make(directory, limits.writeMillisMax),
+      yield* LikeEnvelopes.make(directory, limits.writeMillisMax)
+    )
     const hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
     const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
     const bus = yield* Bus

@@ -1,5 +1,5 @@
 /**
- * Messages of Publisher, an envelope for new posts to many `Author` actors (docs/decisions/0192). Each shard
+ * Messages of Publisher, an envelope for new posts to many `Author` actors, and for likes to many `PostOwner` actors (docs/decisions/0192). Each shard
  * has one, with the entity id of its TimelineShard, and any of them serves all shards of its runner.
  */
 import { AccountId } from "@rookery/domain/ids/Ids"
@@ -9,6 +9,7 @@ import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"
 import { RequestKey } from "./Author.ts"
 import { NotFound, Refused, Unavailable } from "./Errors.ts"
+import * as LikeBatch from "./likes/LikeBatch.ts"
 
 /** Most posts in one message. */
 export const postsMax = 64
@@ -26,8 +27,15 @@ export const PublishAll = Rpc.make("PublishAll", {
   success: Schema.Array(Outcome)
 })
 
+/** Gives each like to its `PostOwner`. Likes and answers are a `LikeBatch`, in the same order. */
+export const LikeAll = Rpc.make("LikeAll", {
+  payload: { likes: Schema.Uint8Array.check(Schema.makeFilter(LikeBatch.isWhole)) },
+  success: Schema.Struct({ answers: Schema.Uint8Array, posts: Schema.Array(Post) }),
+  error: Unavailable
+})
+
 /** Returns the shards that the runner has now. */
 export const Shards = Rpc.make("Shards", { success: Schema.Array(Schema.Int) })
 
-export const Publisher = Entity.make("Publisher", [PublishAll, Shards])
+export const Publisher = Entity.make("Publisher", [PublishAll, LikeAll, Shards])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

@@ -8,6 +8,7 @@ import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
+import * as LikeEnvelopes from "@rookery/protocol/likes/LikeEnvelopes"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import * as PostBatches from "@rookery/protocol/PostBatches"
 import { PostOwner } from "@rookery/protocol/PostOwner"
@@ -84,6 +85,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
   // A caller needs no scope: an idle sender holds nothing.
   const scope = Option.getOrElse(yield* Effect.serviceOption(Scope.Scope), () => Scope.makeUnsafe())
   const sendPost = yield* Scope.provide(PostBatches.makeSender(directory, options.attemptMillis), scope)
+  const sendLike = yield* Scope.provide(LikeEnvelopes.makeSender(directory, options.attemptMillis), scope)
   const userTimeline = yield* UserTimeline.client
   const timelineShard = yield* TimelineShard.client
   const postOwner = yield* PostOwner.client
@@ -136,7 +138,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     withRetries(`delete of ${post}`, trackRetries((again) => postOwner(String(post)).Delete({ by, again })))
 
   const setLike = (by: AccountId, post: PostId, liked: boolean) =>
-    withRetries(`like of ${post} by ${by}`, postOwner(String(post)).SetLike({ by, liked }))
+    withRetries(`like of ${post} by ${by}`, sendLike(post, by, liked))
 
   /** Reads one page of ids from the actor. Some of the posts may be deleted already. */
   const skeleton = (reader: Person, query: PageQuery): Effect.Effect<ReadonlyArray<Entry>, RetriesExhausted> =>

@@ -9,12 +9,12 @@ import { findFreePort } from "@rookery/cluster/local/FreePort"
 import * as Derive from "@rookery/cluster/programs/Derive"
 import * as ClusterSockets from "@rookery/cluster/sharding/ClusterSockets"
 import { load } from "@rookery/config/Load"
-import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
+import * as LikeEnvelopes from "@rookery/protocol/likes/LikeEnvelopes"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import * as PostBatches from "@rookery/protocol/PostBatches"
-import { PostOwner } from "@rookery/protocol/PostOwner"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { TimelineShard } from "@rookery/protocol/TimelineShard"
 import { Duration, Effect, Latch, Layer, Redacted, Schedule } from "effect"
@@ -46,11 +46,12 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
   )
   const context = yield* Layer.build(sockets)
   yield* Effect.timeout(registered.await, "10 seconds")
-  const clients = [ShardDirectory.make, Author.client, PostOwner.client, TimelineShard.client] as const
-  const [directory, author, postOwner, shard] = yield* Effect.all(clients).pipe(
+  const clients = [ShardDirectory.make, Author.client, TimelineShard.client] as const
+  const [directory, author, shard] = yield* Effect.all(clients).pipe(
     Effect.provide(context)
   )
   const sendPost = yield* Effect.provide(PostBatches.makeSender(directory, Duration.toMillis(writeLimit)), context)
+  const sendLike = yield* Effect.provide(LikeEnvelopes.makeSender(directory, Duration.toMillis(writeLimit)), context)
 
   /** Publishes a post. Ends when the post is committed. */
   const publish = (by: bigint, requestKey: string, text: string) =>
@@ -76,7 +77,7 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
 
   /** Likes or unlikes a post. Ends when that is committed. */
   const setLike = (post: bigint, by: bigint, liked: boolean) =>
-    postOwner(String(post)).SetLike({ by: by as AccountId, liked }).pipe(
+    sendLike(post as PostId, by as AccountId, liked).pipe(
       Effect.timeout(writeLimit),
       Effect.retry({ times: attemptsMax, schedule: again })
     )

@@ -1,7 +1,6 @@
 /** Sends likes over HTTP at fixed arrival rates, and then directly to the actor as fast as it answers. */
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
-import { analyzeLikes } from "../cluster/Statistics.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import * as Histogram from "../harness/Histogram.ts"
 import { coresOf, processCpu, type Watched } from "../harness/ProcessCpu.ts"
@@ -139,7 +138,6 @@ export const keepsUp = (step: LikeStep): boolean => step.inTime >= step.due * ke
 export const httpSteps = Effect.fnUntraced(function*(scene: Scene, setup: Setup, posts: ReadonlyArray<bigint>) {
   const { asked } = setup
   yield* httpStep(scene, setup, posts.at(-1)!, Math.min(...asked), scene.options.seconds / 2)
-  yield* analyzeLikes(setup.cluster.postgresUrl)
   const done: Array<LikeStep> = []
   for (const rate of asked) {
     const step = yield* httpStep(scene, setup, posts[done.length]!, rate, scene.options.seconds)

@@ -5,7 +5,6 @@ import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import * as BenchCluster from "../cluster/BenchCluster.ts"
 import { loadGraph } from "../cluster/LoadGraph.ts"
-import { analyzeLikes } from "../cluster/Statistics.ts"
 import { type Bench, type BenchOptions, rates, whole } from "../harness/Bench.ts"
 import * as Sockets from "../live/Sockets.ts"
 import * as HttpConnection from "../load/HttpConnection.ts"
@@ -96,7 +95,7 @@ const measureRookery = Effect.fnUntraced(function*(options: BenchOptions, setup:
   yield* Sockets.open({ ...Sockets.streamOf(front.url, "user:notification"), tokens, onText })
   yield* BenchCluster.say(`${tokens.length} sockets are open`)
   const asked = rates(options, "rates", likeRates)
-  const run = steps(side, collector, asked, options.seconds, options.seed, analyzeLikes(cluster.postgresUrl))
+  const run = steps(side, collector, asked, options.seconds, options.seed)
   const done = yield* options.isProfiled
     ? profiled(members.map(({ pid }) => pid), cluster.probeFolder, "notify", options.out, run)
     : run

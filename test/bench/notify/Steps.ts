@@ -103,11 +103,9 @@ export const steps = Effect.fnUntraced(function*(
   collector: FrameCollector,
   rates: ReadonlyArray<number>,
   seconds: number,
-  seed: number,
-  afterWarmUp: Effect.Effect<unknown, unknown> = Effect.void
+  seed: number
 ) {
   yield* runStep(side, collector, Math.min(...rates), seconds / 2, seed)
-  yield* afterWarmUp
   const done: Array<Step> = []
   for (const rate of rates) {
     const step = yield* runStep(side, collector, rate, seconds, seed + done.length + 1)

@@ -229,6 +229,7 @@ const perform = (
     case "Unlocked":
     case "Account":
     case "Notify":
+    case "NotifyMany":
       return Effect.void
   }
 }

@@ -1,24 +1,41 @@
-/** Implements `Publisher`, an envelope: it hands each post to its `Author` actor, and collects the answers. */
+/** Implements `Publisher`, an envelope: it hands posts to their `Author` actors, and likes to their `PostOwner` actors. */
+import { Unavailable } from "@rookery/protocol/Errors"
+import * as LikeBatch from "@rookery/protocol/likes/LikeBatch"
 import { Publisher } from "@rookery/protocol/Publisher"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
+import type { Liking } from "../posts/Liking.ts"
 import type { Authors } from "./Authors.ts"
 
 export const PublisherLive = (
   { directory: { holdsLock, shardCount, shardOf } }: Pick<ActorClients, "directory">,
-  authors: Authors
-) =>
-  Publisher.toLayer(
+  authors: Authors,
+  liking: Liking
+) => {
+  /** Passes on the items whose actors' shards this runner holds. The others get null. */
+  const open = <A, B, E>(
+    items: ReadonlyArray<A>,
+    actorOf: (item: A) => bigint,
+    handle: (items: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<B>, E>
+  ): Effect.Effect<ReadonlyArray<B | null>, E> =>
+    Effect.suspend(() => {
+      const isHere = items.map((item) => holdsLock(shardOf(String(actorOf(item)))))
+      return Effect.map(handle(items.filter((_, i) => isHere[i])), (answers) => {
+        let next = 0
+        return isHere.map((here) => here ? answers[next++]! : null)
+      })
+    })
+
+  return Publisher.toLayer(
     {
-      PublishAll: ({ payload: { posts } }) =>
-        Effect.suspend(() => {
-          const isHere = posts.map(({ author }) => holdsLock(shardOf(String(author))))
-          return Effect.map(authors.publish(posts.filter((_, i) => isHere[i])), (answers) => {
-            let next = 0
-            return isHere.map((here) => here ? answers[next++]! : null)
-          })
+      PublishAll: ({ payload }) => open(payload.posts, ({ author }) => author, authors.publish),
+      LikeAll: ({ payload }) =>
+        Effect.mapBoth(open(LikeBatch.decodeLikes(payload.likes), ({ postId }) => postId, liking), {
+          onSuccess: LikeBatch.encodeOutcomes,
+          onFailure: (error) => new Unavailable({ reason: String(error) })
         }),
       Shards: () => Effect.sync(() => Array.from({ length: shardCount }, (_, i) => i + 1).filter(holdsLock))
     },
     { concurrency: "unbounded", disableFatalDefects: true }
   )
+}

@@ -3,12 +3,14 @@
  * due, sends one message to each shard, and deletes the rows.
  *
  * Code that commits something with notifications calls `wake`. The outbox sweeper delivers what is missed or fails.
+ * A batch of likes has one row for all its notifications, which its writer delivers without another claim.
  */
+import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
 import * as Jobs from "@rookery/observe/Jobs"
 import { notificationsDelivered } from "@rookery/observe/Metrics"
 import type { CallError } from "@rookery/protocol/Errors"
 import * as EventBatch from "@rookery/protocol/EventBatch"
-import { type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { type Announced, type OutboxRow, OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { type Cause, Effect, Latch } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
@@ -21,7 +23,7 @@ export type Needs =
   & ActorClients
   & NotificationSignal
   & Pick<TimelineMemory, "guard" | "shards">
-  & Pick<OutboxClaims, "finishOutboxRow">
+  & Pick<OutboxClaims, "finishOutboxRow" | "releaseOutboxRow">
 
 /** Rows in one claim, and shards that get messages in parallel. */
 const rowsMax = 512
@@ -51,6 +53,16 @@ interface ForShard {
   readonly rows: Array<bigint>
 }
 
+const eventOf = (id: bigint, person: number): EventBatch.LiveEvent => ({
+  kind: EventBatch.kinds.notification,
+  postId: id,
+  authorNo: 0,
+  people: [person]
+})
+
+const logFailure = (error: unknown): Effect.Effect<void> =>
+  Effect.logDebug("notifications could not be delivered; the outbox will retry them", error)
+
 const byShard = (rows: ReadonlyArray<OutboxRow>): Map<number, ForShard> => {
   const shards = new Map<number, ForShard>()
   for (const { id, task } of rows) {
@@ -58,14 +70,7 @@ const byShard = (rows: ReadonlyArray<OutboxRow>): Map<number, ForShard> => {
     const shard = shards.get(task.shard) ?? { events: [], rows: [] }
     shards.set(task.shard, shard)
     shard.rows.push(id)
-    for (const notification of task.ids) {
-      shard.events.push({
-        kind: EventBatch.kinds.notification,
-        postId: notification,
-        authorNo: 0,
-        people: [task.accountNo]
-      })
-    }
+    for (const notification of task.ids) shard.events.push(eventOf(notification, task.accountNo))
   }
   return shards
 }
@@ -95,12 +100,46 @@ export const deliver = (runner: Needs, rows: ReadonlyArray<OutboxRow>): Effect.E
     sendToShard(runner, shard, events).pipe(
       Effect.tap(() => Effect.sync(() => void (notificationsDelivered.value += events.length))),
       Effect.andThen(Effect.forEach(ids, runner.finishOutboxRow, { concurrency: "unbounded", discard: true })),
-      Effect.catch((error) =>
-        Effect.logDebug("notifications could not be delivered; the outbox will retry them", error)
-      )
+      Effect.catch(logFailure)
     )
   return Effect.forEach(byShard(rows), deliverToShard, { concurrency: shardsAtOnce, discard: true })
 }
+
+/**
+ * Delivers the notifications of a `NotifyMany` row that this runner has claimed, and deletes the row. If some shards do
+ * not accept them, the row is released with those that did, so that only the others get them again.
+ */
+export const deliverMany = (
+  runner: Needs,
+  outboxId: bigint,
+  notifications: ReadonlyArray<Announced>,
+  progress?: Uint8Array
+): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    const { shardCount, shardOf } = runner.directory
+    const reached = ShardBitmap.make(shardCount, progress)
+    const shards = Map.groupBy(notifications, ({ account }) => shardOf(String(account)))
+    let hasFailed = false
+    const deliverToShard = ([shard, own]: readonly [number, ReadonlyArray<Announced>]) =>
+      ShardBitmap.has(reached, shard) ? Effect.void : Effect.matchEffect(
+        sendToShard(runner, shard, own.map(({ accountNo, id }) => eventOf(id, accountNo))),
+        {
+          onSuccess: () => {
+            notificationsDelivered.value += own.length
+            ShardBitmap.add(reached, shard)
+            return Effect.void
+          },
+          onFailure: (error) => {
+            hasFailed = true
+            return logFailure(error)
+          }
+        }
+      )
+    return Effect.forEach(shards, deliverToShard, { concurrency: shardsAtOnce, discard: true }).pipe(
+      Effect.andThen(() => hasFailed ? runner.releaseOutboxRow(outboxId, reached) : runner.finishOutboxRow(outboxId)),
+      Effect.catch(logFailure)
+    )
+  })
 
 export const start = (runner: Needs) =>
   Effect.gen(function*() {

@@ -27,6 +27,9 @@ const readerTasks: ReadonlySet<OutboxRow["task"]["_tag"]> = new Set(["Edge", "Re
 
 const dispatch = (runner: Needs, bus: Bus["Service"], row: OutboxRow) => {
   if (row.task._tag === "Notify") return NotificationDelivery.deliver(runner, [row])
+  if (row.task._tag === "NotifyMany") {
+    return NotificationDelivery.deliverMany(runner, row.id, row.task.notifications, row.progress)
+  }
   if (row.task._tag === "Account") return invalidateAccount(runner, bus, row, row.task)
   const resumed = readerTasks.has(row.task._tag)
     ? runner.actors.userTimeline(String(row.owner)).ResumeEdge({ outboxId: row.id })

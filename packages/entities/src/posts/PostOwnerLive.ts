@@ -1,6 +1,6 @@
 /**
- * Implements the `PostOwner` actor, the only writer of its post. Likes and votes that arrive together are one
- * transaction.
+ * Handles the messages to one `PostOwner`. The actor's state, and the order of its changes, are in `PostOwners.ts`,
+ * where the likes of an envelope find them too.
  */
 import { Bus } from "@rookery/bus/Bus"
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
@@ -13,23 +13,32 @@ import { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
 import { editedMeanwhile, PostOwner } from "@rookery/protocol/PostOwner"
 import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/posts/PostStore"
-import { Effect, Semaphore } from "effect"
+import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import * as OutboxSweeper from "../outbox/OutboxSweeper.ts"
+import type { VoteBatches } from "../polls/VoteBatches.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
-import type { InteractionBatches } from "./InteractionBatches.ts"
+import type { Liking } from "./Liking.ts"
+import * as PostOwners from "./PostOwners.ts"
 
-type Needs =
+export type Needs =
   & Runtime
   & ActorClients
   & NotificationDelivery.NotificationSignal
   & Pick<OutboxClaims, "outboxDue">
   & Pick<Invalidations.PostInvalidations, "interacted">
+
+/** What all `PostOwner` actors of a runner share. */
+interface Shared {
+  readonly owners: PostOwners.PostOwners
+  readonly liking: Liking
+  readonly votes: VoteBatches
+}
 
 /** An edit as the message has it: with changes of the parts, not their new value. */
 type RequestedEdit = Omit<EditChange, "parts"> & { readonly parts?: PartsBlob.Patch }
@@ -64,14 +73,22 @@ const voteRefusals = {
   Own: "Validation failed: You cannot vote in your own polls"
 }
 
-export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =>
+export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) =>
   PostOwner.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress
       const id = PostId.make(BigInt(entityId))
       const posts = yield* PostStore
       const bus = yield* Bus
-      const turn = Semaphore.makeUnsafe(1)
+
+      /** Runs a change in a turn of its own. The actor keeps the post that it returns, unless that is deleted now. */
+      const alone = (change: Effect.Effect<Post, unknown>, isDeletion = false) =>
+        owners.inTurn(
+          id,
+          "alone",
+          (owner) =>
+            Effect.tap(change, (post) => Effect.sync(() => PostOwners.setPost(owner, isDeletion ? undefined : post)))
+        ).pipe(Effect.mapError(asAnswer))
 
       const load = Effect.flatMap(
         posts.byIds([id]),
@@ -181,15 +198,15 @@ export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =
 
       const setLike = (account: AccountId, liked: boolean) =>
         Effect.flatMap(
-          interactions.setLike({ postId: id, account, liked }),
-          ({ post }) => post === undefined ? Effect.fail(gone) : Effect.succeed(post)
+          liking([{ postId: id, account, liked, version: undefined }]),
+          ([outcome]) => outcome === "gone" ? Effect.fail(gone) : Effect.succeed(outcome!.post!)
         )
 
       const vote = (
         { again = false, by, choices }: { readonly by: AccountId; readonly choices: number; readonly again?: boolean }
       ) =>
         Effect.flatMap(
-          interactions.vote({ postId: id, account: by, choices }),
+          owners.inTurn(id, "shared", () => votes({ postId: id, account: by, choices })),
           ({ post, result }): Effect.Effect<Post, NotFound | Refused> => {
             if (post === undefined || result === "NotFound") return Effect.fail(gone)
             return result === "Counted" || (again && result === "Voted")
@@ -199,12 +216,10 @@ export const PostOwnerLive = (runner: Needs, interactions: InteractionBatches) =
         )
 
       return PostOwner.of({
-        Edit: ({ payload: { basedOn, by, ...change } }) =>
-          Effect.mapError(turn.withPermits(1)(StaleVersions.retry(editOnce(by, change, basedOn))), asAnswer),
-        SetParts: ({ payload: { basedOn, by, parts } }) =>
-          Effect.mapError(turn.withPermits(1)(StaleVersions.retry(setPartsOnce(parts, by, basedOn))), asAnswer),
-        Delete: ({ payload }) => Effect.mapError(turn.withPermits(1)(remove(payload)), asAnswer),
-        Moderate: ({ payload }) => Effect.mapError(turn.withPermits(1)(moderate(payload)), asAnswer),
+        Edit: ({ payload: { basedOn, by, ...change } }) => alone(StaleVersions.retry(editOnce(by, change, basedOn))),
+        SetParts: ({ payload: { basedOn, by, parts } }) => alone(StaleVersions.retry(setPartsOnce(parts, by, basedOn))),
+        Delete: ({ payload }) => alone(remove(payload), true),
+        Moderate: ({ payload }) => alone(moderate(payload), true),
         SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked), asAnswer),
         Vote: ({ payload }) => Effect.mapError(vote(payload), asAnswer)
       })

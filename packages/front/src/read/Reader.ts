@@ -19,6 +19,7 @@ import * as Presentation from "./Presentation.ts"
 import * as Refill from "./Refill.ts"
 import * as RepeatedReposts from "./RepeatedReposts.ts"
 import * as Rules from "./Rules.ts"
+import type { ViewerStateByPost } from "./ViewerState.ts"
 import type { ViewerStates } from "./ViewerStates.ts"
 
 export interface Reader {
@@ -39,7 +40,12 @@ export interface Reader {
    */
   readonly one: (viewer: Account | undefined, id: bigint) => Effect.Effect<Hydrated, ApiError | StoreError>
   readonly present: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<Buffer, StoreError>
-  readonly presentOne: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<Buffer, StoreError>
+  /** `committed` has what the viewer did with the post, if a write has just returned that. */
+  readonly presentOne: (
+    viewer: Account | undefined,
+    item: Hydrated,
+    committed?: ViewerStateByPost
+  ) => Effect.Effect<Buffer, StoreError>
   /** Returns the `Poll` of a status, as the viewer sees it; undefined if it has none. */
   readonly poll: (
     viewer: Account | undefined,
@@ -169,8 +175,8 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
             : Effect.succeed(item)
       ),
     present,
-    presentOne: (viewer, item) =>
-      Effect.map(withQuotes.of(viewer, [item]), (own) => Presentation.one(item, own, viewer === undefined)),
+    presentOne: (viewer, item, committed) =>
+      Effect.map(withQuotes.of(viewer, [item], committed), (own) => Presentation.one(item, own, viewer === undefined)),
     poll: (viewer, item) => {
       const { emojis, id, poll } = item.rendered
       return poll === undefined

@@ -23,9 +23,11 @@ import { emptyState, type ViewerState, type ViewerStateByPost } from "./ViewerSt
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 export interface ViewerStates {
+  /** `committed` has states that a write has just returned. They save the query if they cover all items. */
   readonly of: (
     viewer: Account | undefined,
-    items: ReadonlyArray<Hydrated>
+    items: ReadonlyArray<Hydrated>,
+    committed?: ViewerStateByPost
   ) => Effect.Effect<ViewerStateByPost, StoreError>
 }
 
@@ -68,15 +70,16 @@ export const make = (
       const parts = chunks(postIds, postsMax).map((part) => lookups.request({ viewer, postIds: part }))
       return Effect.map(Effect.all(parts, { concurrency: 4 }), (found) => new Map(found.flatMap((own) => [...own])))
     }
-    const statesOf = (viewer: Account, bits: ViewerContext.Bits, items: ReadonlyArray<Hydrated>) => {
+    const statesOf = (viewer: Account, bits: ViewerContext.Bits, items: ReadonlyArray<Hydrated>, committed = none) => {
       if (WithoutDatabase.isActive()) return Effect.succeed(none)
       const mutes = ViewerContext.mutesAnyConversation(bits, viewer)
       const postIds = mutes ? idsOf(items) : withCounts(items)
-      // The answer to a like has one post. Loading all interactions again for it would cost more than its own query.
+      const isCommitted = !mutes && committed !== none && postIds.every((id) => committed.has(id))
+      // The answer to a repost has one post. Loading all interactions again for it would cost more than its own query.
       const isCached = interactions !== undefined && !mutes && items.length > 1 && postIds.length > 0
       return Effect.flatMap(isCached ? interactions.of(viewer.id) : Effect.undefined, (known) => {
         const found = known === undefined
-          ? query(viewer.id, postIds)
+          ? isCommitted ? Effect.succeed(committed) : query(viewer.id, postIds)
           : Effect.map(
             query(viewer.id, postIds.filter((id) => id < known.floor)),
             (older) => addKnown(known, idsOf(items), older)
@@ -86,13 +89,13 @@ export const make = (
           : found
       })
     }
-    const of: ViewerStates["of"] = (viewer, items) => {
+    const of: ViewerStates["of"] = (viewer, items, committed) => {
       if (viewer === undefined) return Effect.succeed(none)
       const own = Effect.flatMap(
         viewerContext.of(viewer, () => [viewer.no]),
         (bits) =>
           Effect.map(
-            statesOf(viewer, bits, items),
+            statesOf(viewer, bits, items, committed),
             (states) => addFiltered(viewer, bits, items, addPins(viewer, items, states))
           )
       )

@@ -23,7 +23,7 @@ const makeDeps = Effect.map(remotePostFixture, ({ hydration, lose }) => {
     listFeeds: { posted: () => {} },
     bus: { publish: () => Effect.void },
     posts: { repostBy: () => Effect.succeed(repost.id) },
-    calls: { setLike: committed(announced), publish: committed(repost), remove: committed(undefined) },
+    calls: { like: committed({ post: announced }), publish: committed(repost), remove: committed(undefined) },
     savedPosts: { setBookmark: committed(true), setPin: committed("Done"), setConversationMuted: committed(true) }
   } as never
 })

@@ -56,6 +56,7 @@ import forYou from "./migrations/0068_for_you.ts"
 import confirmationStaysOff from "./migrations/0069_confirmation_stays_off.ts"
 import oneNotification from "./migrations/0072_one_notification.ts"
 import sharedFanouts from "./migrations/0073_shared_fanouts.ts"
+import batchedLikes from "./migrations/0074_batched_likes.ts"
 import quotesWithPosts from "./migrations/0075_quotes_with_posts.ts"
 import firstSteps from "./migrations/0077_first_steps.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
@@ -116,6 +117,7 @@ const migrations = {
   "0069_confirmation_stays_off": confirmationStaysOff,
   "0072_one_notification": oneNotification,
   "0073_shared_fanouts": sharedFanouts,
+  "0074_batched_likes": batchedLikes,
   "0075_quotes_with_posts": quotesWithPosts,
   "0077_first_steps": firstSteps
 }

@@ -356,7 +356,9 @@ CREATE TABLE engagements (
   arrived xid8 DEFAULT pg_current_xact_id() NOT NULL,
   account bigint NOT NULL,
   post_id bigint NOT NULL,
-  kind smallint NOT NULL
+  kind smallint NOT NULL,
+  more_accounts bigint[],
+  more_posts bigint[]
 );
 CREATE INDEX engagements_time ON engagements USING btree (at);
 
@@ -936,6 +938,7 @@ CREATE TABLE outbox (
 ALTER TABLE outbox ADD CONSTRAINT outbox_pkey PRIMARY KEY (id);
 CREATE INDEX outbox_notices ON outbox USING btree (id) WHERE kind = 5;
 CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
+CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
 CREATE TRIGGER split_fanouts BEFORE UPDATE OF claimed_until ON outbox FOR EACH ROW WHEN (old.kind = 0 AND (old.payload -> 'more'::text) IS NOT NULL AND (new.attempts <> old.attempts OR new.claimed_until <= clock_timestamp())) EXECUTE FUNCTION split_fanouts();
 
 CREATE TABLE past_changes (

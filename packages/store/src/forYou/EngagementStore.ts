@@ -38,7 +38,7 @@ export interface EngagementPage {
   readonly next: bigint | undefined
 }
 
-/** Rows of the log in one page. A runner needs about 10 ms to add them. */
+/** Engagements in one page. A runner needs about 10 ms to add them. */
 const pageRows = 20_000
 
 const windowMicros = BigInt(engagementMillis) * 1000n
@@ -47,6 +47,10 @@ const windowMicros = BigInt(engagementMillis) * 1000n
 const overlapMicros = BigInt(Limits.overlapMillis) * 1000n
 
 const nowMicros = "(date_part('epoch', clock_timestamp()) * 1e6)::bigint"
+
+/** One row for each engagement. In the table, likes of the same commit share a row. */
+const eachEngagement = `engagements e CROSS JOIN LATERAL (
+  SELECT unnest(e.account || e.more_accounts) AS who, unnest(e.post_id || e.more_posts) AS what) one`
 
 const wordsOf = (packed: Uint8Array | null): Int32Array =>
   new Int32Array(Buffer.from(new Uint8Array(packed ?? []).buffer).swap32().buffer)
@@ -63,7 +67,7 @@ const read = (sql: SqlClient.SqlClient, query: EngagementQuery) => {
   return Effect.map(
     sql<{ packed: Uint8Array | null; count: number; last: bigint | null }>`
       WITH page AS MATERIALIZED (
-        SELECT at, account, post_id, kind FROM engagements
+        SELECT at, who AS account, what AS post_id, kind FROM ${sql.literal(eachEngagement)}
         WHERE at > ${start} AND ${isIn(to)} AND NOT ${from === undefined ? sql`false` : isIn(from)}
         ORDER BY at FETCH FIRST ${sql.literal(String(pageRows))} ROWS WITH TIES
       )
@@ -90,7 +94,7 @@ export const sweepEngagements = (sql: SqlClient.SqlClient, limit: number): Effec
         SELECT ctid FROM engagements WHERE at < (
           SELECT least(now - ${windowMicros}, greatest(
             now - ${BigInt(postAgeMillisMax) * 1000n},
-            (SELECT at FROM engagements ORDER BY at DESC OFFSET ${engagementsKept} LIMIT 1)))
+            (SELECT at FROM ${sql.literal(eachEngagement)} ORDER BY at DESC OFFSET ${engagementsKept} LIMIT 1)))
           FROM (SELECT ${sql.literal(nowMicros)} AS now) clock)
         ORDER BY at LIMIT ${limit} FOR UPDATE SKIP LOCKED
       )) RETURNING 1`,

@@ -1,16 +1,20 @@
 -- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
 -- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
 
--- Logs new likes of recent posts.
+-- Logs new likes of recent posts, up to 100 in a row.
 CREATE FUNCTION engagement_liked()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-  BEGIN
-    INSERT INTO engagements (account, post_id, kind)
-    SELECT * FROM (SELECT account, post_id, 1 FROM new_rows) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
-    RETURN NULL;
-  END $function$;
+BEGIN
+  INSERT INTO engagements (account, post_id, kind, more_accounts, more_posts)
+  SELECT accounts[1], posts[1], 1, nullif(accounts[2:], '{}'), nullif(posts[2:], '{}') FROM (
+    SELECT array_agg(account) AS accounts, array_agg(post_id) AS posts FROM (
+      SELECT account, post_id, (row_number() OVER () - 1) / 100 AS part FROM new_rows WHERE post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+    ) numbered GROUP BY part
+  ) parts WHERE NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false');
+  RETURN NULL;
+END $function$;
 CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION engagement_liked();
 
 -- Logs the likes that people of other datacenters give or take back.

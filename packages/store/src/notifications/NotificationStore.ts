@@ -8,6 +8,7 @@ import type { NotificationKind } from "@rookery/domain/notifications/Notificatio
 import * as Notification from "@rookery/domain/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { uniqueLookup } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
@@ -72,7 +73,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           int8s(pairs.map((pair) => pair.id))
         })
           AS i (account, id)
-        JOIN notifications n ON n.account = i.account AND n.id = i.id
+        CROSS JOIN LATERAL ${sql.literal(uniqueLookup("notifications", { account: "i.account", id: "i.id" }))} n
         WHERE (NOT n.dismissed OR n.withdrawn) AND NOT n.filtered AND ${sql.literal(allowedCondition)}`,
       (rows) => rows.map(notificationOf)
     )

@@ -5,7 +5,7 @@
 import * as Notification from "@rookery/domain/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
-import { taskKinds } from "../outbox/OutboxTask.ts"
+import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 
 /** Kind numbers for the column `kind` of the candidates. */
 export const notificationKind = {
@@ -27,6 +27,8 @@ const groupKey = `CASE c.kind
   WHEN ${notificationKind.reblog} THEN 'reblog-' || c.object || '-' || floor(extract(epoch FROM now()) / ${groupSeconds})
   WHEN ${notificationKind.follow} THEN 'follow-' || floor(extract(epoch FROM now()) / ${groupSeconds}) END`
 
+const usualVerdict = "notice_verdict(c.account, c.from_account, c.kind::smallint, c.private)"
+
 /** The policy for limited accounts. Like the other policies, it leaves alone what people have asked to hear of. */
 const limitedVerdict = `CASE
   WHEN c.kind NOT IN (${notificationKind.update}, ${notificationKind.status}, ${notificationKind.poll})
@@ -40,7 +42,7 @@ const limitedVerdict = `CASE
  * back in the list, but people are not notified of it again. Only a repeated edit notifies again. The
  * trigger `merge_notification` makes one of several kinds for the same post; filtered ones come last, and give way.
  */
-export const insertNotifications = (
+export const createNotifications = (
   sql: SqlClient.SqlClient,
   candidates: Statement.Fragment
 ): Statement.Fragment => sql`
@@ -48,8 +50,7 @@ export const insertNotifications = (
       INSERT INTO notifications AS n (account, kind, object, from_account, group_key, filtered)
       SELECT c.account, c.kind, c.object, c.from_account, ${sql.literal(groupKey)}, v.verdict = 1
       FROM (SELECT DISTINCT * FROM (${candidates}) AS x (account, kind, from_account, object, private)) c
-      CROSS JOIN LATERAL notice_verdict(c.account, c.from_account, c.kind::smallint, c.private) AS usual (verdict)
-      CROSS JOIN LATERAL (SELECT greatest(usual.verdict, ${sql.literal(limitedVerdict)})) AS v (verdict)
+      CROSS JOIN LATERAL (SELECT ${sql.literal(`greatest(${usualVerdict}, ${limitedVerdict})`)} OFFSET 0) AS v (verdict)
       WHERE (c.account <> c.from_account OR c.kind = ${sql.literal(String(notificationKind.poll))}) AND v.verdict < 2
       ORDER BY c.account, v.verdict, c.kind, c.object, c.from_account
       ON CONFLICT (account, kind, object, from_account) DO UPDATE
@@ -65,12 +66,33 @@ export const insertNotifications = (
       INSERT INTO notification_requests AS r (account, from_account)
       SELECT DISTINCT account, from_account FROM fresh_notices WHERE filtered
       ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false
-    ), noticed_told AS (
+    )`
+
+/** A CTE after `createNotifications`: an outbox row for each person, which any runner may claim at once. */
+export const announceEach = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    noticed_told AS (
       INSERT INTO outbox (owner, kind, payload, claimed_until)
       SELECT a.id, ${sql.literal(String(taskKinds.Notify))},
         jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_agg(n.id::text ORDER BY n.id)), clock_timestamp()
       FROM fresh_notices n JOIN accounts a ON a.id = n.account WHERE NOT n.filtered GROUP BY a.id
     )`
+
+/**
+ * A CTE after `createNotifications`: one outbox row for all people, which the writer has claimed. Its `payload` is a
+ * `ManyPayload`. It has no owner.
+ */
+export const announceTogether = (sql: SqlClient.SqlClient): Statement.Fragment => sql`
+    noticed_told AS (
+      INSERT INTO outbox (owner, kind, payload, claimed_until)
+      SELECT 0, ${sql.literal(String(taskKinds.NotifyMany))}, jsonb_build_object('items', array_agg(
+          concat_ws(' ', n.account, (SELECT no FROM authors WHERE account = n.account), n.id) ORDER BY n.id)),
+        clock_timestamp() + ${followUpClaimMillis}::int * interval '1 millisecond'
+      FROM fresh_notices n WHERE NOT n.filtered HAVING count(*) > 0 RETURNING id, payload
+    )`
+
+/** `createNotifications` with `announceEach`. */
+export const insertNotifications = (sql: SqlClient.SqlClient, candidates: Statement.Fragment): Statement.Fragment =>
+  sql`${createNotifications(sql, candidates)}, ${announceEach(sql)}`
 
 /** Condition for `notifications n`: it belongs to the row `x`. */
 const matches = "n.account = x.account AND n.kind = x.kind AND n.object = x.object AND n.from_account = x.from_account"

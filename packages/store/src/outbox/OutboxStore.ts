@@ -11,6 +11,13 @@ import type { EdgeRow } from "../relations/FollowStore.ts"
 import type { WindowChange } from "../relations/RelationTypes.ts"
 import { lastTaskKind, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
 
+/** A new notification, and the person who gets it. */
+export interface Announced {
+  readonly account: AccountId
+  readonly accountNo: LocalNo
+  readonly id: bigint
+}
+
 /** `owner` is the account whose actor does the work. */
 export type OutboxTask =
   | {
@@ -47,6 +54,8 @@ export type OutboxTask =
     readonly shard: number
     readonly ids: ReadonlyArray<bigint>
   }
+  /** The notifications of one batch of likes, for any people. The row has no owner. */
+  | { readonly _tag: "NotifyMany"; readonly notifications: ReadonlyArray<Announced> }
 
 export interface OutboxRow {
   readonly id: bigint

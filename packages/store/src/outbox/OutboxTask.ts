@@ -1,7 +1,7 @@
 /** Conversion of outbox rows to tasks. */
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { WindowChange } from "../relations/RelationTypes.ts"
-import type { OutboxRow, OutboxTask } from "./OutboxStore.ts"
+import type { Announced, OutboxRow, OutboxTask } from "./OutboxStore.ts"
 
 /** Numbers of the tasks in the database. Never reuse one. */
 export const taskKinds = {
@@ -13,7 +13,8 @@ export const taskKinds = {
   Notify: 5,
   Relation: 6,
   Account: 7,
-  Unlocked: 8
+  Unlocked: 8,
+  NotifyMany: 9
 } as const
 
 /** Rows of higher kinds come from a later version. They are not claimed here, and wait for a runner that has it. */
@@ -81,6 +82,17 @@ const notifyTaskOf = (payload: NotifyPayload): OutboxTask => ({
   shard: payload.shard,
   ids: payload.ids.map(BigInt)
 })
+
+/** Each item is `account local-number notification`. */
+export interface ManyPayload {
+  readonly items: ReadonlyArray<string>
+}
+
+export const announcedOf = ({ items }: ManyPayload): ReadonlyArray<Announced> =>
+  items.map((item) => {
+    const [account, no, id] = item.split(" ")
+    return { account: BigInt(account!) as AccountId, accountNo: Number(no) as LocalNo, id: BigInt(id!) }
+  })
 
 const postId = (text: string | null | undefined): PostId | null =>
   text === null || text === undefined ? null : BigInt(text) as PostId
@@ -153,6 +165,8 @@ const taskOf = (row: StoredTask): OutboxTask => {
       return { _tag: "Unlocked" }
     case taskKinds.Notify:
       return notifyTaskOf(row.payload as NotifyPayload)
+    case taskKinds.NotifyMany:
+      return { _tag: "NotifyMany", notifications: announcedOf(row.payload as ManyPayload) }
     default:
       throw new Error(`outbox row ${row.id} has the unknown kind ${row.kind}`)
   }

@@ -1,59 +1,173 @@
-/** Sets likes of many posts in one statement, together with the like counters. */
-import type { PostId } from "@rookery/domain/ids/Ids"
+/** Sets likes of many posts in one statement, together with their counters and notifications. */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { LikerState, PostCounters } from "@rookery/domain/posts/Counters"
 import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
-import { bools, int8s } from "../db/Statement.ts"
-import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
-import { blockedText } from "../relations/RelationRules.ts"
-import type { LikeChange } from "./PostTypes.ts"
+import type { SqlClient, Statement } from "effect/sql"
+import { hasRow, uniqueLookup } from "../db/Lookups.ts"
+import { bools, int8s, type Sql } from "../db/Statement.ts"
+import {
+  announceEach,
+  announceTogether,
+  createNotifications,
+  notificationKind
+} from "../notifications/NotificationWrites.ts"
+import { announcedOf, type ManyPayload } from "../outbox/OutboxTask.ts"
+import type { CommittedLikes, LikeChange } from "./PostTypes.ts"
+
+/** `place` counts the changes of the statement from 1. */
+type StateRow = readonly [place: number, liked: boolean, reposted: boolean, bookmarked: boolean]
+
+interface Row {
+  readonly posts: ReadonlyArray<PostCounters & { readonly id: string }> | null
+  /** Only states that do not follow from the change alone. */
+  readonly states: ReadonlyArray<StateRow> | null
+  readonly told: (ManyPayload & { readonly id: string }) | null
+}
 
 const compare = (a: bigint, b: bigint): number => a < b ? -1 : a > b ? 1 : 0
 
-/** Keeps only the last change of each account and post. Sorts them, so that two writers cannot deadlock. */
-const settled = (changes: ReadonlyArray<LikeChange>): Array<LikeChange> => {
-  const last = new Map(changes.map((change) => [`${change.postId} ${change.account}`, change]))
-  return [...last.values()].sort((a, b) => compare(a.postId, b.postId) || compare(a.account, b.account))
+/**
+ * Keeps only the last change of each account and post, and sorts them, so that two writers cannot deadlock. `places`
+ * has the position in `rows` for each change.
+ */
+const settled = (changes: ReadonlyArray<LikeChange>) => {
+  const order = (a: LikeChange, b: LikeChange): number => compare(a.postId, b.postId) || compare(a.account, b.account)
+  const rows: Array<LikeChange> = []
+  const places = new Array<number>(changes.length)
+  for (const i of changes.map((_, at) => at).sort((a, b) => order(changes[a]!, changes[b]!))) {
+    if (rows.length > 0 && order(rows.at(-1)!, changes[i]!) === 0) rows.pop()
+    places[i] = rows.push(changes[i]!) - 1
+  }
+  return { places, rows }
 }
 
-export const setLikes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<LikeChange>) => {
-  const rows = settled(changes)
-  const posts = [...new Set(rows.map((row) => row.postId))]
+const ownRowIn = (table: string): string => uniqueLookup(table, { account: "i.account", post_id: "i.post_id" })
+const isBlocked = `(${hasRow("blocks", "account = i.account AND target = post.author")}
+  OR ${hasRow("blocks", "account = post.author AND target = i.account")})`
+
+const favourite = `${notificationKind.favourite}::smallint`
+
+const notificationOf = uniqueLookup("notifications", {
+  account: "p.author",
+  kind: favourite,
+  object: "p.id",
+  from_account: "u.account"
+})
+
+/**
+ * Most batches take no like back, and get a statement without these parts. The second does what `withdrawNotifications`
+ * does. As an insertion that always conflicts, it finds the row through the unique index under any plan.
+ */
+const unlikes = `
+  unset AS (
+    DELETE FROM likes WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE NOT liked AND known IS NOT NULL))
+    RETURNING account, post_id
+  ), withdrawn_notices AS (
+    INSERT INTO notifications AS n (id, account, kind, object, from_account, dismissed, withdrawn)
+    SELECT k.id, k.account, k.kind, k.object, k.from_account, true, true
+    FROM unset u JOIN post p ON p.id = u.post_id CROSS JOIN LATERAL ${notificationOf} k
+    ON CONFLICT (account, kind, object, from_account) DO UPDATE SET dismissed = true, withdrawn = true
+      WHERE NOT n.dismissed
+  )`
+const noUnlikes = "unset AS (SELECT * FROM set_now WHERE false)"
+
+const isNew = "liked AND NOT blocked AND known IS NULL"
+const candidates = `SELECT author, ${favourite}, account, post_id, false FROM input WHERE ${isNew}`
+
+const countsAfter = `
+  counted AS (
+    INSERT INTO post_counts AS c (post_id, likes)
+    SELECT post_id, sum(n) FROM (SELECT post_id, 1 AS n FROM set_now UNION ALL SELECT post_id, -1 FROM unset) AS d
+    GROUP BY post_id HAVING sum(n) <> 0 ORDER BY post_id
+    ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes RETURNING c.*
+  ), counters AS (
+    SELECT p.id::text, p.version, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts,
+      coalesce(c.replies, 0) AS replies, coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks,
+      coalesce((SELECT quotes FROM quote_counts WHERE post_id = p.id), 0) AS quotes, coalesce(c.pinned, false) AS pinned
+    FROM post p LEFT JOIN LATERAL (
+      SELECT * FROM counted WHERE post_id = p.id UNION ALL SELECT * FROM post_counts WHERE post_id = p.id LIMIT 1
+    ) c ON true
+  )`
+
+/** A block refuses a new like, but leaves an earlier one. */
+const unusualStates = `
+  SELECT json_agg(json_build_array(place, liked AND (NOT blocked OR known IS NOT NULL), reposted, bookmarked))
+  FROM input i WHERE blocked OR reposted OR bookmarked`
+
+/** The parts of the statement that depend on who writes. */
+interface Writer {
+  /** For a like that another transaction has just inserted. */
+  readonly onConflict: string
+  /** The CTE that writes the outbox, and an expression for its row. */
+  readonly announce: Statement.Fragment
+  readonly told: string
+}
+
+const write = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<LikeChange>,
+  { announce, onConflict, told }: Writer
+): Sql<CommittedLikes> => {
+  const { places, rows } = settled(changes)
+  const postIds = rows.map((row) => row.postId)
+  const accounts: ReadonlyArray<AccountId> = rows.map((row) => row.account)
   return Effect.map(
-    sql<{ postId: PostId; likes: number }>`
+    sql<Row>`
       WITH post AS MATERIALIZED (
-        SELECT id, author FROM posts WHERE id = ANY(${int8s(posts)}) AND deleted_at IS NULL
+        SELECT id, author, version FROM posts WHERE id = ANY(${int8s([...new Set(postIds)])}) AND deleted_at IS NULL
       ), input AS MATERIALIZED (
-        SELECT i.post_id, i.account, i.liked, post.author
-        FROM unnest(${int8s(rows.map((row) => row.postId))}, ${int8s(rows.map((row) => row.account))},
-          ${bools(rows.map((row) => row.liked))}) AS i (post_id, account, liked)
+        SELECT i.*, post.author, ${sql.literal(isBlocked)} AS blocked, (SELECT l.place FROM ${
+          sql.literal(ownRowIn("likes"))
+        } l) AS known,
+          EXISTS ${sql.literal(ownRowIn("reposts"))} AS reposted, EXISTS ${
+            sql.literal(ownRowIn("bookmarks"))
+          } AS bookmarked
+        FROM unnest(${int8s(postIds)}, ${int8s(accounts)}, ${bools(rows.map((row) => row.liked))})
+          WITH ORDINALITY AS i (post_id, account, liked, place)
         JOIN post ON post.id = i.post_id
       ), set_now AS (
         INSERT INTO likes (account, post_id) SELECT account, post_id FROM input
-        WHERE liked AND NOT ${sql.literal(blockedText("input.account", "input.author"))} ORDER BY post_id, account
-        ON CONFLICT DO NOTHING RETURNING account, post_id
-      ), unset AS (
-        DELETE FROM likes l USING input i WHERE NOT i.liked AND l.account = i.account AND l.post_id = i.post_id
-        RETURNING l.account, l.post_id
-      ), ${
-        insertNotifications(
-          sql,
-          sql`SELECT p.author, ${notificationKind.favourite}::int, s.account, p.id, false FROM set_now s JOIN post p ON p.id = s.post_id`
-        )
-      },
-      ${
-        withdrawNotifications(
-          sql,
-          sql`SELECT p.author, ${notificationKind.favourite}::int, u.account, p.id FROM unset u JOIN post p ON p.id = u.post_id`
-        )
-      },
-      counted AS (
-        INSERT INTO post_counts AS c (post_id, likes)
-        SELECT post_id, sum(n) FROM (SELECT post_id, 1 AS n FROM set_now UNION ALL SELECT post_id, -1 FROM unset) AS d
-        GROUP BY post_id HAVING sum(n) <> 0 ORDER BY post_id
-        ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes RETURNING post_id, likes
-      )
-      SELECT post.id AS "postId", coalesce(n.likes, c.likes, 0) AS likes
-      FROM post LEFT JOIN counted n ON n.post_id = post.id LEFT JOIN post_counts c ON c.post_id = post.id`,
-    (found): ReadonlyMap<PostId, number> => new Map(found.map(({ likes, postId }) => [postId, likes]))
+        WHERE ${sql.literal(isNew)} ORDER BY place ${sql.literal(onConflict)} RETURNING account, post_id
+      ), ${sql.literal(rows.every((row) => row.liked) ? noUnlikes : unlikes)},
+      ${createNotifications(sql, sql.literal(candidates))}, ${announce}, ${sql.literal(countsAfter)}
+      SELECT (SELECT json_agg(counters) FROM counters) AS posts, (${sql.literal(unusualStates)}) AS states,
+        ${sql.literal(told)} AS told`,
+    ([row]) => committedOf(row!, rows, places)
   )
 }
+
+const committedOf = (
+  { posts, states, told }: Row,
+  rows: ReadonlyArray<LikeChange>,
+  places: ReadonlyArray<number>
+): CommittedLikes => {
+  const after = rows.map(({ liked }): LikerState => ({ liked, reposted: false, bookmarked: false }))
+  for (const [place, liked, reposted, bookmarked] of states ?? []) after[place - 1] = { liked, reposted, bookmarked }
+  return {
+    posts: new Map(posts?.map((post) => [BigInt(post.id) as PostId, post])),
+    states: places.map((place) => after[place]!),
+    announced: told === null ? undefined : { outboxId: BigInt(told.id), notifications: announcedOf(told) }
+  }
+}
+
+/**
+ * For actors. Writes one outbox row for all notifications; the caller has its claim, and delivers them. An actor sends
+ * one batch after the other, so its likes need no `ON CONFLICT`, which writes more log. If another writer inserts the
+ * same like meanwhile, the primary key refuses the statement, and the store repeats it.
+ */
+export const commitLikes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<LikeChange>): Sql<CommittedLikes> =>
+  write(sql, changes, {
+    onConflict: "",
+    announce: announceTogether(sql),
+    told: "(SELECT payload || jsonb_build_object('id', id::text) FROM noticed_told)"
+  })
+
+/** For writers outside of runners: leaves the notifications to the outbox. Returns the new numbers of likes. */
+export const setLikes = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<LikeChange>
+): Sql<ReadonlyMap<PostId, number>> =>
+  Effect.map(
+    write(sql, changes, { onConflict: "ON CONFLICT DO NOTHING", announce: announceEach(sql), told: "NULL::jsonb" }),
+    ({ posts }) => new Map(Array.from(posts, ([id, { likes }]) => [id, likes]))
+  )

@@ -67,7 +67,9 @@ const postColumns = `
   CASE WHEN p.parts IS NOT NULL OR p.content = ${textLocations.remote}
     THEN (SELECT k.revoked FROM quotes k WHERE k.post_id = p.id) END AS "isQuoteRevoked"`
 
-const selectPosts = `SELECT ${postColumns} FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id`
+/** With a plain join, a plan that was made while there were few counters would go on reading all of them. */
+const selectPosts = `SELECT ${postColumns} FROM posts p
+  LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = p.id LIMIT 1) c ON true`
 
 /** Copies field by field. With thousands of rows a second, spreading objects is too slow. */
 const wholeOf = (row: PostRow): Post => ({

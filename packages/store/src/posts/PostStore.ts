@@ -14,7 +14,7 @@ import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
-import { setLikes } from "./Likes.ts"
+import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
 import { publish, publishTogether } from "./PostPublish.ts"
 import { postsOf } from "./PostRows.ts"
@@ -42,15 +42,18 @@ const repostsPerStep = 1_000
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const idsOf = <A>(rows: ReadonlyArray<{ readonly id: A }>): ReadonlyArray<A> => rows.map((row) => row.id)
 
-  /** Returns what each viewer did with each post. Leaves out pairs without any action. At most 2,000 pairs. */
+  /**
+   * Returns what each viewer did with each post. Leaves out pairs without any action. At most 2,000 pairs. Without
+   * `OFFSET 0`, a plan that was made for a small table would go on reading all of it into a hash.
+   */
   const viewerStates = (
     pairs: ReadonlyArray<{ readonly viewer: AccountId; readonly postId: PostId }>
   ) => sql<ViewerStateRow>`
     SELECT * FROM (
       SELECT i.viewer, i."postId",
-        EXISTS (SELECT FROM likes l WHERE l.account = i.viewer AND l.post_id = i."postId") AS liked,
-        EXISTS (SELECT FROM reposts r WHERE r.account = i.viewer AND r.post_id = i."postId") AS reposted,
-        EXISTS (SELECT FROM bookmarks b WHERE b.account = i.viewer AND b.post_id = i."postId") AS bookmarked,
+        EXISTS (SELECT FROM likes l WHERE l.account = i.viewer AND l.post_id = i."postId" OFFSET 0) AS liked,
+        EXISTS (SELECT FROM reposts r WHERE r.account = i.viewer AND r.post_id = i."postId" OFFSET 0) AS reposted,
+        EXISTS (SELECT FROM bookmarks b WHERE b.account = i.viewer AND b.post_id = i."postId" OFFSET 0) AS bookmarked,
         EXISTS (
           SELECT FROM conversation_mutes q JOIN posts p ON q.thread = coalesce(p.conversation, p.id)
           WHERE q.account = i.viewer AND p.id = i."postId"
@@ -170,6 +173,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
        * posts. At most 1,000.
        */
       setLikes: (changes: ReadonlyArray<LikeChange>): Sql<ReadonlyMap<PostId, number>> => setLikes(sql, changes),
+      /** The same for a runner, which gets the claim on the notifications' outbox row and delivers them. */
+      commitLikes: (changes: ReadonlyArray<LikeChange>) => commitLikes(sql, changes),
       /** Returns the post by which `account` reposted `id`. */
       repostBy: (account: AccountId, id: PostId): Sql<PostId | undefined> =>
         Effect.map(

@@ -2,10 +2,12 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import type { PollDraft } from "@rookery/domain/polls/Poll"
+import type { LikerState, PostCounters } from "@rookery/domain/posts/Counters"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
+import type { Announced } from "../outbox/OutboxStore.ts"
 
 /** A post that its Author actor wants to commit. */
 export interface PublishRow {
@@ -68,6 +70,15 @@ export interface LikeChange {
   readonly postId: PostId
   readonly account: AccountId
   readonly liked: boolean
+}
+
+export interface CommittedLikes {
+  /** The posts after the commit, with the changes of all other writers. Deleted and unknown ones are missing. */
+  readonly posts: ReadonlyMap<PostId, PostCounters>
+  /** For each change, what its account has done with the post after the commit. */
+  readonly states: ReadonlyArray<LikerState>
+  /** The new notifications, and their outbox row, which the caller has claimed. Undefined if there are none. */
+  readonly announced: { readonly outboxId: bigint; readonly notifications: ReadonlyArray<Announced> } | undefined
 }
 
 /** A version of an edited post. Lists start with the oldest and end with the current one. */

@@ -40,6 +40,21 @@ BEGIN
 END $function$;
 CREATE TRIGGER queue_push_messages AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 5) EXECUTE FUNCTION queue_push_messages();
 
+-- Queues the notifications of a batch of likes.
+CREATE FUNCTION queue_push_of_many()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_push(person, array_agg(id), '{}') FROM (
+    SELECT split_part(item, ' ', 1)::bigint, split_part(item, ' ', 3)::bigint
+    FROM jsonb_array_elements_text(NEW.payload->'items') item
+  ) n (person, id)
+  WHERE EXISTS (SELECT FROM push_subscriptions s WHERE s.account = person OFFSET 0) GROUP BY person ORDER BY person;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
+
 -- Ends the subscription of a revoked token.
 CREATE FUNCTION end_push_subscription()
  RETURNS trigger

@@ -92,16 +92,18 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
       return person?.row.id === liveCard.id ? { head: withValue(head, "account", person.json) } : undefined
     })
 
-    const of: ViewerStates["of"] = (viewer, items) =>
-      items.every(isPlain) || WithoutDatabase.isActive() ? others.of(viewer, items) : Effect.gen(function*() {
-        const states = new Map(yield* others.of(viewer, items))
-        const posts = items.filter((item) => !isPlain(item)).map((item) => item.inner ?? item)
-        // All at once, so that they share their queries.
-        const added = yield* Effect.forEach(posts, (post) => stateOf(viewer, post), { concurrency: "unbounded" })
-        posts.forEach(({ rendered: { id } }, i) => {
-          if (added[i] !== undefined) states.set(id, { ...(states.get(id) ?? emptyState), ...added[i] })
+    const of: ViewerStates["of"] = (viewer, items, committed) =>
+      items.every(isPlain) || WithoutDatabase.isActive() ?
+        others.of(viewer, items, committed) :
+        Effect.gen(function*() {
+          const states = new Map(yield* others.of(viewer, items, committed))
+          const posts = items.filter((item) => !isPlain(item)).map((item) => item.inner ?? item)
+          // All at once, so that they share their queries.
+          const added = yield* Effect.forEach(posts, (post) => stateOf(viewer, post), { concurrency: "unbounded" })
+          posts.forEach(({ rendered: { id } }, i) => {
+            if (added[i] !== undefined) states.set(id, { ...(states.get(id) ?? emptyState), ...added[i] })
+          })
+          return states
         })
-        return states
-      })
     return { ...others, of }
   })

@@ -4,10 +4,12 @@ import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import { randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
+import { emptyState } from "../../read/ViewerState.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import { statusAnswer, targetOf } from "../RouteSteps.ts"
@@ -28,13 +30,13 @@ const decodeReblog = Input.decoder(Schema.Struct({
 
 /** Likes the post or takes the like back, and answers with it as it is now. */
 const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean) =>
-  Effect.gen(function*() {
-    const post = yield* deps.calls.setLike(before.rendered.id, me.id, liked)
+  Effect.flatMap(deps.calls.like(before.rendered.post, me.id, liked), ({ post, state }) => {
     PostChanges.interacted(deps, me, post.id)
-    return yield* statusAnswer(
-      deps,
-      me,
-      yield* PopularPosts.ifVisible(deps, me, yield* deps.hydration.fromPost(post, before))
+    const committed = state && new Map([[post.id, { ...emptyState, ...state }]])
+    return deps.hydration.fromPost(post, before).pipe(
+      Effect.flatMap((item) => PopularPosts.ifVisible(deps, me, item)),
+      Effect.flatMap((item) => deps.reader.presentOne(me, item, committed)),
+      Effect.map((bytes) => Answer.bytes(bytes))
     )
   })
 

@@ -81,10 +81,11 @@ const statesOf = (
   deps: Needs,
   viewer: Account | undefined,
   items: ReadonlyArray<Hydrated>,
-  isNested: boolean
+  isNested: boolean,
+  committed?: ViewerStateByPost
 ): Effect.Effect<ViewerStateByPost, StoreError> =>
-  items.every(isPlain) ? deps.others.of(viewer, items) : Effect.gen(function*() {
-    const states = new Map(yield* deps.others.of(viewer, items))
+  items.every(isPlain) ? deps.others.of(viewer, items, committed) : Effect.gen(function*() {
+    const states = new Map(yield* deps.others.of(viewer, items, committed))
     const add = ({ rendered: { id } }: Hydrated, more: Partial<ViewerState>) =>
       states.set(id, { ...(states.get(id) ?? emptyState), ...more })
     const posts = items.map((item) => item.inner ?? item)
@@ -112,5 +113,5 @@ export const addTo = (
   relations: Rules.Relations
 ): ViewerStates => {
   const deps = { others, hydration, relations }
-  return { of: (viewer, items) => statesOf(deps, viewer, items, false) }
+  return { of: (viewer, items, committed) => statesOf(deps, viewer, items, false, committed) }
 }

@@ -1,14 +1,13 @@
 /**
- * Commits likes and votes in batches. A batch is one transaction with the likes of all posts, or the votes in all
- * polls, that arrive together. A batch for each post would be cheap for one popular post, but expensive for thousands
- * of others.
+ * Commits votes in batches. A batch is one transaction with the votes in all polls that arrive together. A batch for
+ * each post would be cheap for one popular post, but expensive for thousands of others.
  */
 import { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as Batcher from "@rookery/protocol/Batcher"
 import { PollStore, type Vote, type VoteResult } from "@rookery/store/polls/PollStore"
-import { type LikeChange, PostStore } from "@rookery/store/posts/PostStore"
+import { PostStore } from "@rookery/store/posts/PostStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
@@ -27,7 +26,7 @@ export interface Committed<R> {
 type Committer = number | undefined
 
 /** `write` commits the changes, and returns one result for each, in order. Each datacenter has its own batches. */
-const makeBatches = <A extends { readonly postId: PostId; readonly account: AccountId }, R, E>(
+export const makeBatches = <A extends { readonly postId: PostId; readonly account: AccountId }, R, E>(
   write: (committer: Committer, changes: ReadonlyArray<A>) => Effect.Effect<ReadonlyArray<R>, E>
 ) =>
   Effect.gen(function*() {
@@ -47,30 +46,14 @@ const makeBatches = <A extends { readonly postId: PostId; readonly account: Acco
     return yield* Batcher.makeKeyed({ batchMax, send })
   })
 
-export interface InteractionBatches {
-  readonly setLike: (change: LikeChange) => Effect.Effect<Committed<void>, StoreError>
-  readonly vote: (vote: Vote) => Effect.Effect<Committed<VoteResult>, Error>
-}
+export type VoteBatches = (vote: Vote) => Effect.Effect<Committed<VoteResult>, Error>
 
-/**
- * This datacenter commits likes, and sends them to the others later. The owner of a poll counts the votes. `onLikes`
- * runs after every commit of likes.
- */
-export const make = (replication: Pick<Replication, "ownerOf" | "vote">, onLikes: () => void) =>
+/** The datacenter that owns a poll counts its votes. */
+export const make = (replication: Pick<Replication, "ownerOf" | "vote">) =>
   Effect.gen(function*() {
-    const posts = yield* PostStore
     const polls = yield* PollStore
-    const likes = yield* makeBatches((_, changes: ReadonlyArray<LikeChange>) =>
-      Effect.map(posts.setLikes(changes), () => {
-        onLikes()
-        return changes.map(() => undefined)
-      })
-    )
     const votes = yield* makeBatches((owner, all: ReadonlyArray<Vote>) =>
       owner === undefined ? polls.vote(all) : replication.vote(owner, all)
     )
-    return {
-      setLike: (change) => likes.request(undefined, change),
-      vote: (vote) => votes.request(replication.ownerOf(vote.postId), vote)
-    } satisfies InteractionBatches
+    return ((vote) => votes.request(replication.ownerOf(vote.postId), vote)) satisfies VoteBatches
   })

@@ -1,0 +1,91 @@
+/**
+ * Commits the likes that `PostOwner` actors have let through. All that arrive together are one statement, one
+ * invalidation and one outbox row, whichever posts they belong to. The statement returns the counters, so a post is
+ * read only for a sender who lacks its version, and only if its actor lacks it too.
+ */
+import * as Batcher from "@rookery/protocol/Batcher"
+import type { Like, Liked } from "@rookery/protocol/likes/LikeBatch"
+import { type CommittedLikes, PostStore } from "@rookery/store/posts/PostStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Array as Arrays, Effect, type Scope } from "effect"
+import type { PostInvalidations } from "../Invalidations.ts"
+import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
+import * as PostOwners from "./PostOwners.ts"
+
+export type Needs = NotificationDelivery.Needs & Pick<PostInvalidations, "interacted">
+
+/** Returns an outcome for each like, when all are committed. */
+export type Liking = (likes: ReadonlyArray<Like>) => Effect.Effect<ReadonlyArray<Liked | "gone">, StoreError>
+
+/** A like that has its turn. */
+interface Admitted {
+  readonly like: Like
+  readonly owner: PostOwners.Owner
+}
+
+/** Most likes in one statement. Its joins compare each like with each post. */
+const statementMax = 256
+/** Most messages whose likes are collected for the next statements. */
+const messagesMax = 256
+
+const needsPost = ({ like, owner }: Admitted): boolean =>
+  owner.counters !== undefined && owner.counters.version !== like.version
+
+const outcomeOf = (one: Admitted, state: Liked["state"]): Liked | "gone" => {
+  const { copy, counters } = one.owner
+  return counters === undefined ? "gone" : { counters, state, post: needsPost(one) ? copy?.post : undefined }
+}
+
+export const make = (
+  runner: Needs,
+  owners: PostOwners.PostOwners
+): Effect.Effect<Liking, never, PostStore | Scope.Scope> =>
+  Effect.gen(function*() {
+    const posts = yield* PostStore
+
+    const deliver = ({ announced }: CommittedLikes): void => {
+      if (announced === undefined) return
+      runner.runFork(NotificationDelivery.deliverMany(runner, announced.outboxId, announced.notifications))
+    }
+    const commit = Effect.fnUntraced(function*(batch: ReadonlyArray<Admitted>) {
+      const committed = yield* posts.commitLikes(batch.map(({ like }) => like))
+      for (const { owner } of batch) PostOwners.setCounters(owner, committed.posts.get(owner.id))
+      const accounts = new Set(batch.map(({ like }) => like.account))
+      yield* runner.interacted([...committed.posts.keys()], [...accounts])
+      deliver(committed)
+      const lacking = new Set(batch.filter((one) => needsPost(one) && !one.owner.copy).map(({ owner }) => owner))
+      if (lacking.size > 0) {
+        const found = new Map((yield* posts.byIds(Array.from(lacking, ({ id }) => id))).map((post) => [post.id, post]))
+        for (const owner of lacking) PostOwners.setPost(owner, found.get(owner.id))
+      }
+      return batch.map((one, i) => outcomeOf(one, committed.states[i]!))
+    })
+    // One batch is in flight at a time, so commits keep the order of the turns.
+    const batches = yield* Batcher.make({
+      batchMax: messagesMax,
+      send: (messages: ReadonlyArray<ReadonlyArray<Admitted>>) =>
+        Effect.map(Effect.forEach(Arrays.chunksOf(messages.flat(), statementMax), commit), (parts) => {
+          const outcomes = parts.flat()
+          return messages.map(({ length }) => outcomes.splice(0, length))
+        })
+    })
+
+    const afterWaiting = (like: Like) =>
+      Effect.map(owners.inTurn(like.postId, "shared", (owner) => batches.request([{ like, owner }])), ([one]) => one!)
+
+    return (likes) =>
+      Effect.uninterruptibleMask((restore) => {
+        const joined = likes.map((like) => ({ like, owner: owners.join(like.postId) }))
+        const admitted = joined.filter((one): one is Admitted => one.owner !== undefined)
+        const leave = Effect.sync(() => admitted.forEach(({ owner }) => owners.leave(owner)))
+        const together = Effect.ensuring(restore(batches.request(admitted)), leave)
+        if (admitted.length === likes.length) return together
+        // The other posts are being edited or deleted. Their likes take the next turn.
+        const delayed = joined.filter(({ owner }) => owner === undefined).map(({ like }) => afterWaiting(like))
+        return Effect.zipWith(
+          together,
+          restore(Effect.all(delayed, { concurrency: "unbounded" })),
+          (first, later) => joined.map(({ owner }) => (owner === undefined ? later : first).shift()!)
+        )
+      })
+  })
