@@ -34,6 +34,14 @@ export interface Authors {
   readonly publish: (posts: ReadonlyArray<NewPost>) => Effect.Effect<ReadonlyArray<AuthorActor.Answer>>
 }
 
+/**
+ * Answers and fan-out take longer than a commit. They wait until the next commit is sent, at the end of this turn of the
+ * event loop, so that Postgres works meanwhile.
+ */
+const afterNextCommitIsSent = Effect.callback<void>((resume) => {
+  setImmediate(() => setImmediate(resume, Effect.void))
+})
+
 const failAll = (submissions: ReadonlyArray<Submission>, cause: Cause.Cause<unknown>) =>
   Effect.suspend(() => {
     const error = new Unavailable({ reason: String(Cause.squash(cause)) })
@@ -56,7 +64,7 @@ const makeTurn = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
         if (post !== undefined) committed.push(post)
       })
       stale.toReversed().forEach(AuthorActor.onStale)
-      deliver(committed)
+      runner.runFork(Effect.map(afterNextCommitIsSent, () => deliver(committed)))
     }
 
     return (actors: ReadonlyArray<Actor>): Effect.Effect<void> => {

@@ -173,7 +173,7 @@ export const make = (
       isUnavailable: posts.unavailablePosts.has,
       dropPost: posts.invalidate,
       dropAccountNo: accounts.invalidate,
-      published: (post) => accounts.change(post.authorNo, ({ row }) => RenderedAccounts.withPost(row, post, addresses)),
+      published: (post) => accounts.change(post.authorNo, (account) => RenderedAccounts.afterPost(account, post)),
       dropAccount: accounts.invalidateId,
       dropContaining: (texts) => {
         const has = (text: string): boolean => texts.length > soughtMax || texts.some((one) => text.includes(one))

@@ -28,16 +28,20 @@ const render = (row: AccountRow, addresses: Addresses): RenderedAccount => {
 }
 
 /**
- * Renders the account with one more post, if everybody may see that post. Undefined if the row may include it already,
+ * Returns the account with one more post, if everybody may see that post. Undefined if the row may include it already,
  * as after a repeated request.
  */
-export const withPost = (row: AccountRow, post: Post, addresses: Addresses): RenderedAccount | undefined => {
-  if (!isVisibleToAnyone(post.visibility)) return render(row, addresses)
-  const at = Snowflake.millisOf(post.id)
-  return at > (row.lastStatusAt ?? 0)
-    ? render({ ...row, statuses: row.statuses + 1, lastStatusAt: at }, addresses)
-    : undefined
+export const afterPost = (account: RenderedAccount, post: Post): RenderedAccount | undefined => {
+  const { json, row } = account
+  if (!isVisibleToAnyone(post.visibility)) return account
+  const [statuses, lastStatusAt] = [row.statuses + 1, Snowflake.millisOf(post.id)]
+  if (lastStatusAt <= (row.lastStatusAt ?? 0) || row.disabledAt !== null) return undefined
+  return { row: { ...row, statuses, lastStatusAt }, json: AccountJson.withStatuses(json, statuses, lastStatusAt) }
 }
+
+/** @public The form of {@link afterPost} in release `86ea595e`. */
+export const withPost = (row: AccountRow, post: Post, addresses: Addresses): RenderedAccount | undefined =>
+  afterPost(render(row, addresses), post)
 
 export interface RenderedAccounts extends LoadingCache.LoadingCache<number, RenderedAccount> {
   /** Drops one account, by its id, in constant time: any client can cause this at any time. */

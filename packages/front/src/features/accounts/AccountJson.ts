@@ -147,6 +147,17 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
   }
 }
 
+/**
+ * Replaces the number of posts and the day of the last one in the JSON of an `Account` entity. No text in it can look
+ * like these keys, since its quotes are escaped.
+ */
+export const withStatuses = (json: string, statuses: number, lastStatusAt: number): string => {
+  const from = json.indexOf('"statuses_count":')
+  const counts = `"statuses_count":${statuses},"last_status_at":"${dayOf(lastStatusAt)}"`
+  // `join` makes one flat string. A concatenation would keep the old one in memory.
+  return [json.slice(0, from), counts, json.slice(json.indexOf(',"moved":', from))].join("")
+}
+
 /** Profile fields as the person wrote them, without HTML. */
 const rawFields = (row: AccountRow) => row.fields.map(({ name, value }) => ({ name, value, verified_at: null }))
 

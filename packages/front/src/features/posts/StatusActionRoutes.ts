@@ -2,7 +2,6 @@
 import type { Post } from "@rookery/domain/posts/Post"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
-import { randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
@@ -16,6 +15,7 @@ import { statusAnswer, targetOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as PopularPosts from "./PopularPosts.ts"
 import * as PostChanges from "./PostChanges.ts"
+import * as RequestKeys from "./RequestKeys.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
 interface Needs extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader"> {
@@ -69,7 +69,7 @@ const reblog = (deps: Needs) =>
       const before = yield* targetOf(deps, request)
       const target = before.rendered.post
       if (!mayRepost(me, target)) return yield* Effect.fail(forbidden("This action is not allowed"))
-      const repost = yield* deps.calls.publish(me.id, `r:${randomUUID()}`, {
+      const repost = yield* deps.calls.publish(me.id, RequestKeys.random(), {
         text: "",
         spoiler: "",
         sensitive: false,

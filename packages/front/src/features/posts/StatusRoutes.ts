@@ -4,7 +4,6 @@ import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
-import { createHash, randomUUID } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -21,6 +20,7 @@ import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
+import * as RequestKeys from "./RequestKeys.ts"
 import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
 import * as StatusInput from "./StatusInput.ts"
@@ -44,17 +44,6 @@ const idsMax = 20
 const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, 1_000)) }))
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Schema.optionalKey(Input.Flag) }))
-
-/**
- * Returns a key that identifies repeated requests, which get the first result on any front. It comes from the client's
- * `Idempotency-Key`, or is random.
- */
-const requestKeyOf = (request: Request): string => {
-  const key = request.headers["idempotency-key"]
-  return typeof key === "string" && key !== ""
-    ? `c:${createHash("sha256").update(key).digest("hex")}`
-    : `r:${randomUUID()}`
-}
 
 const create = (deps: Needs) =>
   personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
@@ -90,10 +79,10 @@ const create = (deps: Needs) =>
         return yield* ScheduledStatusRoutes.create(deps, me, {
           draft,
           scheduledAt: input.scheduled_at,
-          requestKey: requestKeyOf(request)
+          requestKey: RequestKeys.of(request)
         })
       }
-      const post = yield* deps.calls.publish(me.id, requestKeyOf(request), draft)
+      const post = yield* deps.calls.publish(me.id, RequestKeys.of(request), draft)
       PostChanges.published(deps, post)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
     }))
