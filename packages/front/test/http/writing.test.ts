@@ -23,7 +23,17 @@ describe("writes", () => {
         assert.deepStrictEqual(together.map(({ id }) => id), [first.id, first.id, first.id])
         assert.deepStrictEqual([first, ...together].map(({ account }) => account.statuses_count), [1, 1, 1, 1])
         assert.notStrictEqual((yield* publish(bob.token, key)).id, first.id, "each person has their own keys")
+        const json = { display_name: '"statuses_count":9,"moved":' }
+        const { role: _, source: __, ...fresh } = yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", {
+          token: ann.token,
+          json
+        })
         const second = yield* publish(ann.token)
+        assert.deepStrictEqual(
+          { ...second.account, last_status_at: typeof second.account.last_status_at },
+          { ...fresh, statuses_count: 2, last_status_at: "string" },
+          "a post changes nothing else in the account"
+        )
         assert.notStrictEqual(second.id, first.id)
         assert.strictEqual(second.account.statuses_count, 2)
         assert.lengthOf(yield* client.ok("GET", `/api/v1/accounts/${ann.id}/statuses`), 2)
