@@ -19,6 +19,9 @@ export const dueIn = (table: string, due: string): WorkCheck.Sign => anyRow(`${t
 export const outboxRows = anyRow("outbox")
 export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
 export const accountRemovals = anyRow("account_removals")
+export const inviterFollows = anyRow(
+  "inviter_follows q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"
+)
 export const graphRuns = anyRow("graph_runs WHERE published_at IS NULL AND retry_at <= now()")
 
 /** A post is due before the check after the next. */

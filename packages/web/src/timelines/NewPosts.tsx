@@ -4,6 +4,7 @@
  */
 import { skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react"
+import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
@@ -14,7 +15,6 @@ import { catchUp } from "./CatchUp.ts"
 import { useParentsOfWaiting } from "./Parents.ts"
 import { isForHome } from "./Rows.ts"
 import { showWaiting, useWaiting } from "./Waiting.ts"
-import type { Post } from "../api/Api.ts"
 
 /** Returns a function that puts the waiting posts into the timeline. */
 const usePutIn = (name: TimelineName): () => void => {

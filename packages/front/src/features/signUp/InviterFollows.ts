@@ -4,11 +4,12 @@ import type { InviterFollow, SignUpStore } from "@rookery/store/signUp/SignUpSto
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
+import * as WorkSigns from "@rookery/store/WorkSigns"
 
 export type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration">
 
 /** The front that opens an account wakes its worker. Only a crash, or an approval in another datacenter, waits. */
-const everyMillis = 30_000
+const everyMillis = 5_000
 const claimMillis = 30_000
 
 /** Returns a function that wakes the worker. */
@@ -19,6 +20,7 @@ export const start = (
   QueueWorker.start({
     name: "inviter-follows",
     everyMillis,
+    sign: WorkSigns.inviterFollows,
     atOnce: 4,
     claim: (free) => inviterFollows.claim(free, claimMillis),
     handle: Effect.fnUntraced(function*({ account, inviter }: InviterFollow) {
