@@ -35,14 +35,20 @@ export const makeCall =
 
 type Call = ReturnType<typeof makeCall>
 
-const fileForm = (name: string, file: Buffer, type: string, more: Readonly<Record<string, string>> = {}): FormData => {
+export const fileForm = (
+  name: string,
+  file: Buffer,
+  type: string,
+  more: Readonly<Record<string, string>> = {}
+): FormData => {
   const form = new FormData()
   form.set(name, new Blob([new Uint8Array(file)], { type }), `picture.${type.split("/")[1]}`)
   for (const [field, value] of Object.entries(more)) form.set(field, value)
   return form
 }
 
-const signUpAll = async (call: Call): Promise<Seeded["people"]> => {
+/** Returns a token with which people can sign up. */
+export const appTokenOf = async (call: Call): Promise<string> => {
   const app = await call("POST", "/api/v1/apps", undefined, {
     client_name: "Seed",
     redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
@@ -53,6 +59,11 @@ const signUpAll = async (call: Call): Promise<Seeded["people"]> => {
     grant_type: "client_credentials",
     scope: "read write follow"
   })
+  return appToken!
+}
+
+const signUpAll = async (call: Call): Promise<Seeded["people"]> => {
+  const appToken = await appTokenOf(call)
   const made = new Map<string, { token: string; id: string }>()
   for (const { displayName, name, note } of people) {
     const { access_token: token } = await call("POST", "/api/v1/accounts", appToken, {

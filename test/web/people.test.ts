@@ -207,6 +207,7 @@ describe("the staff", () => {
     await sam.page.keyboard.press("Enter")
     await sam.page.getByLabel("Why should this be lifted?").fill("They are free")
     await sam.page.getByText("No advertising").waitFor()
+    await sam.page.getByText("Buy my seeds").waitFor()
     assert.deepStrictEqual(await seriousProblems(sam.page), [])
     await sam.page.getByRole("button", { name: "Send appeal" }).click()
     await sam.page.getByText("The appeal is waiting").waitFor()

@@ -1,19 +1,22 @@
 /**
- * `npm run screenshots [-- FOLDER]`: takes pictures of the main pages with the people of `People.ts`. By default it
+ * `npm run screenshots [-- FOLDER [admin]]`: takes pictures of the main pages with the people of `People.ts`. By default it
  * makes those of the documentation, in `docs/screenshots/`. With a folder, it takes every page at three widths, in both
- * themes, to judge a change.
+ * themes, to judge a change. With `admin`, it takes the pages of the administration area instead, at two widths, and
+ * puts them on contact sheets.
  *
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
  */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { Effect } from "effect"
-import { mkdir } from "node:fs/promises"
+import { mkdir, readFile } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import * as Program from "../cluster/Program.ts"
+import { seedAdmin } from "./AdminSeed.ts"
 import { logIn, startBrowser } from "./Browser.ts"
+import { writeSheets } from "./ContactSheets.ts"
 import { landscape } from "./Pictures.ts"
 import { makeCall, seed, type Seeded } from "./Seed.ts"
 
@@ -28,10 +31,14 @@ interface Shot {
   readonly person?: string
   /** How the documentation shows it, if it does. */
   readonly view?: View
-  readonly prepare?: (page: Page) => Promise<void>
+  readonly prepare?: ((page: Page) => Promise<void>) | undefined
 }
 
-const allViews = [390, 820, 1_440].flatMap((width): Array<View> => [[width, "light"], [width, "dark"]])
+const isAdmin = process.argv[3] === "admin"
+
+const allViews = (isAdmin ? [390, 1_440] : [390, 820, 1_440]).flatMap((
+  width
+): Array<View> => [[width, "light"], [width, "dark"]])
 
 const write = async (page: Page): Promise<void> => {
   await page.getByLabel("Text of the post").fill("First light over the river. The rooks were up before me, as always.")
@@ -73,6 +80,62 @@ const shotsOf = ({ posts }: Seeded, orphan: string): ReadonlyArray<Shot> => [
   { name: "welcome", path: "/", view: [390, "light"] }
 ]
 
+const press = (name: string) => async (page: Page): Promise<void> => {
+  await page.getByRole("button", { name }).first().click()
+  await page.getByRole("dialog").locator("img, form").first().waitFor()
+}
+
+const addEmoji = async (page: Page): Promise<void> => {
+  const files = ["Sunrise.jpg", "Old Mill.jpg", "marta.jpg"].map(async (name, i) => ({
+    name,
+    mimeType: "image/jpeg",
+    buffer: await landscape(i)
+  }))
+  await page.locator("input[type=file]").setInputFiles(await Promise.all(files))
+}
+
+const announce = async (page: Page): Promise<void> => {
+  await page.getByLabel("Announcement", { exact: true }).fill(
+    "**New rules** from May :kenji:\nRead [them](/about) first."
+  )
+  await page.locator(".markdown-preview strong").waitFor()
+}
+
+/** Shows the overview as if a job failed. */
+const failJob = async (page: Page): Promise<void> => {
+  const failing_jobs = [{ name: "archive", reason: "no space left on device", succeeded_at: new Date().toISOString() }]
+  await page.route(
+    "**/admin/overview?*",
+    (route) => route.fulfill({ json: { reports: 0, applications: 0, appeals: 0, failing_jobs } })
+  )
+  await page.reload({ waitUntil: "networkidle" })
+}
+
+/** Node cannot import the list of sections, since it leads to JSX. */
+const adminShotsOf = async ({ people }: Seeded, report: string): Promise<ReadonlyArray<Shot>> => {
+  const source = await readFile(new URL("../../packages/web/src/admin/Sections.ts", import.meta.url), "utf8")
+  const steps: Record<string, Shot["prepare"]> = {
+    emoji: addEmoji,
+    announcements: announce,
+    status: (page) => page.locator(".figure strong").first().getByText(/\d/).waitFor()
+  }
+  const sections = Array.from(source.matchAll(/name: "([\w-]+)"/g), ([, name]) => name!)
+  const ofOwner = [
+    { name: "overview", path: "/admin" },
+    ...sections.map((name) => ({ name, path: `/admin/${name}`, prepare: steps[name] })),
+    { name: "report", path: `/admin/reports/${report}` },
+    { name: "person", path: `/admin/people/${people.get("sam")!.id}` },
+    { name: "warning", path: `/admin/reports/${report}`, prepare: press("Warn or restrict") },
+    { name: "qr-code", path: "/admin/invitations", prepare: press("QR code") },
+    { name: "failing-job", path: "/admin", prepare: failJob }
+  ]
+  return [
+    ...ofOwner.map((shot) => ({ ...shot, person: "ada" })),
+    { name: "moderator-arabic", path: "/admin/people", person: "marta", prepare: inArabic },
+    { name: "warned", path: "/settings/sanctions", person: "sam" }
+  ]
+}
+
 const writeOrphan = async (url: string, { people }: Seeded): Promise<string> => {
   const call = makeCall(url)
   const { token } = people.get("sam")!
@@ -95,18 +158,21 @@ const save = async (page: Page, [width, colorScheme]: View, file: string): Promi
   console.log(file)
 }
 
+const fileOf = (folder: string, name: string, view: View): string => join(folder, `${name}-${view.join("-")}.webp`)
+
 const take = async (page: Page, { name, path, prepare, view }: Shot, folder: string | undefined): Promise<void> => {
   await page.goto(path, { waitUntil: "networkidle" })
   await prepare?.(page)
   if (folder !== undefined) {
-    for (const one of allViews) await save(page, one, join(folder, `${name}-${one.join("-")}.webp`))
+    for (const one of allViews) await save(page, one, fileOf(folder, name, one))
   } else if (view !== undefined) await save(page, view, join(docs, `${name}.webp`))
 }
 
 const main = Effect.gen(function*() {
   const folder = process.argv[2]
+  const env = { DATA_DIR: yield* Program.folder }
   const one = yield* Program.start("one", [], {
-    DATA_DIR: yield* Program.folder,
+    ...env,
     PORT: "0",
     RATE_LIMITS: "off",
     TRENDS_MILLIS: "1000",
@@ -114,16 +180,21 @@ const main = Effect.gen(function*() {
   })
   const [, url = ""] = yield* one.says(/is running at (http:\S+)/, 120_000)
   const browser = yield* startBrowser
+  const seeded = yield* Effect.promise(() => seed(url))
+  if (isAdmin) yield* Program.run("rookery", ["accounts", "role", "ada", "owner"], env)
+  const owner = isAdmin ? (yield* Program.run("rookery", ["accounts", "token", "ada"], env)).stdout.trim() : undefined
   yield* Effect.promise(async () => {
-    const seeded = await seed(url)
+    const all = owner === undefined
+      ? shotsOf(seeded, await writeOrphan(url, seeded))
+      : await adminShotsOf(seeded, await seedAdmin(url, seeded, owner))
     await mkdir(folder ?? docs, { recursive: true })
-    for (const [person, shots] of Map.groupBy(shotsOf(seeded, await writeOrphan(url, seeded)), (shot) => shot.person)) {
+    for (const [person, shots] of Map.groupBy(all, (shot) => shot.person)) {
       // On mobile devices, scroll bars take no room.
       const page = await browser.newPage({
         baseURL: url,
         isMobile: true,
-        hasTouch: true,
-        deviceScaleFactor: 2,
+        hasTouch: !isAdmin,
+        deviceScaleFactor: isAdmin ? 1 : 2,
         reducedMotion: "reduce",
         locale: "en-GB",
         serviceWorkers: "block"
@@ -132,6 +203,7 @@ const main = Effect.gen(function*() {
       for (const shot of shots) await take(page, shot, folder)
       await page.close()
     }
+    if (isAdmin) await writeSheets(folder!, all.map(({ name }) => allViews.map((view) => fileOf(folder!, name, view))))
   })
 })
 

@@ -13,6 +13,20 @@ import { password } from "./Seed.ts"
 
 const logoOf = (page: Page) => page.evaluate("getComputedStyle(document.querySelector('.logo')).backgroundImage")
 
+/** Drops or pastes pictures on the page's field for them. */
+const giveFiles = async (page: Page, how: "drop" | "paste", png: Buffer, names: Array<string>): Promise<void> => {
+  await page.locator(".picture-field:visible").waitFor()
+  await page.evaluate(`{
+    const data = new DataTransfer()
+    const bytes = new Uint8Array(${JSON.stringify([...png])})
+    for (const name of ${JSON.stringify(names)}) data.items.add(new File([bytes], name, { type: "image/png" }))
+    const field = [...document.querySelectorAll(".picture-field")].find((one) => one.checkVisibility())
+    ${how === "drop"}
+      ? field.dispatchEvent(new DragEvent("drop", { dataTransfer: data, bubbles: true }))
+      : document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true }))
+  }`)
+}
+
 /** The owner gives the server a look, a rule, an about page, an emoji and an announcement, and then uses them. */
 const dressUp = async (page: Page): Promise<void> => {
   const main = page.getByRole("main")
@@ -26,9 +40,11 @@ const dressUp = async (page: Page): Promise<void> => {
   const file = { name: "rook.png", mimeType: "image/png", buffer }
 
   await open(/^Logo/)
-  await field("Logo").setInputFiles(file)
-  await press("Upload logo")
-  await field("Accent colour").fill("#ffcc00")
+  await giveFiles(page, "drop", buffer, ["rook.png"])
+  await main.getByRole("button", { name: "Remove logo" }).waitFor()
+  await main.getByRole("radio", { name: "Teal" }).check()
+  assert.strictEqual(await field("Colour code").inputValue(), "#00796b")
+  await field("Colour code").fill("FC0")
   await press("Save")
   await main.getByRole("button", { name: "Use the default colour" }).waitFor()
   await open(/^Rules/)
@@ -40,14 +56,19 @@ const dressUp = async (page: Page): Promise<void> => {
   await press("Publish")
   await main.getByRole("link", { name: /^Version of/ }).waitFor()
   await open(/^Custom emoji/)
-  await field("Picture").setInputFiles(file)
-  await field("Shortcode").fill("rook")
-  await press("Add emoji")
+  await field("Pictures").setInputFiles([file, { ...file, name: "broken.png", buffer: Buffer.from("no picture") }])
+  await giveFiles(page, "paste", buffer, ["Old Mill.png"])
+  await press("Add emoji (3)")
   await main.getByText(":rook:").waitFor()
+  await main.getByText(":old_mill:").waitFor()
+  await main.locator(".new-emoji li").getByRole("alert").waitFor()
+  assert.strictEqual(await main.locator(".new-emoji input").inputValue(), "broken")
   await open(/^Announcements/)
-  await field("Announcement").fill("Party :rook:")
+  await field("Announcement").fill("**Party** :rook:")
+  await main.locator(".markdown-preview:visible strong", { hasText: "Party" }).waitFor()
   await press("Add announcement")
   await main.getByRole("listitem").getByText("Party").waitFor()
+  await main.getByText("What you write appears here").locator("visible=true").waitFor()
 
   // The browser's copy of /write is from before the logo.
   await page.goto("/write?text=Look")
@@ -55,6 +76,7 @@ const dressUp = async (page: Page): Promise<void> => {
   await page.getByRole("option", { name: ":rook:" }).click()
   await page.getByRole("button", { name: "Post", exact: true }).click()
   await page.locator("main .post:visible", { hasText: "Look" }).getByAltText(":rook:").waitFor()
+  await page.locator(".announcement strong", { hasText: "Party" }).waitFor()
   await press("Add a reaction")
   await page.getByRole("dialog").getByRole("button", { name: "Custom emoji" }).click()
   await page.getByRole("dialog").getByRole("button", { name: "rook", exact: true }).click()

@@ -3,6 +3,8 @@
 export interface Announcement {
   readonly id: bigint
   readonly text: string
+  /** Otherwise the text is plain. */
+  readonly isMarkdown?: boolean
   readonly startsAt: number | null
   readonly endsAt: number | null
   readonly updatedAt: number

@@ -39,6 +39,9 @@ export const sanctions: Texts["sanctions"] = {
   ended: "انتهت",
   lifted: "رُفعت",
   rules: "القواعد المخالَفة:",
+  postOf: (time: string) => `منشور بتاريخ ${time}`,
+  postDeleted: "محذوف",
+  attachments: (count: string) => `المرفقات: ${count}`,
   appealLabel: "لماذا ينبغي رفع هذا الإجراء؟ يمكنك الطعن مرة واحدة.",
   appeal: "إرسال الطعن"
 }

@@ -52,6 +52,9 @@ export const sanctions: Texts["sanctions"] = {
   ended: "Beendet",
   lifted: "Aufgehoben",
   rules: "Verletzte Regeln:",
+  postOf: (time: string) => `Beitrag vom ${time}`,
+  postDeleted: "Gelöscht",
+  attachments: (count: string) => `Anhänge: ${count}`,
   appealLabel: "Warum sollte das aufgehoben werden? Du kannst einmal Einspruch einlegen.",
   appeal: "Einspruch senden"
 }

@@ -56,6 +56,9 @@ export const sanctions = {
   ended: "Ended",
   lifted: "Lifted",
   rules: "Rules broken:",
+  postOf: (time: string) => `Post of ${time}`,
+  postDeleted: "Deleted",
+  attachments: (count: string) => `Attachments: ${count}`,
   appealLabel: "Why should this be lifted? You can appeal once.",
   appeal: "Send appeal"
 }

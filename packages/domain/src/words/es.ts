@@ -52,6 +52,9 @@ export const sanctions: Texts["sanctions"] = {
   ended: "Finalizada",
   lifted: "Levantada",
   rules: "Normas incumplidas:",
+  postOf: (time: string) => `Publicación del ${time}`,
+  postDeleted: "Eliminada",
+  attachments: (count: string) => `Adjuntos: ${count}`,
   appealLabel: "¿Por qué debería levantarse? Puedes apelar una vez.",
   appeal: "Enviar apelación"
 }

@@ -42,6 +42,9 @@ export const sanctions: Texts["sanctions"] = {
   ended: "終了",
   lifted: "解除済み",
   rules: "違反したルール:",
+  postOf: (time: string) => `${time}の投稿`,
+  postDeleted: "削除済み",
+  attachments: (count: string) => `添付: ${count}件`,
   appealLabel: "解除すべき理由を書いてください。申し立ては1回だけできます。",
   appeal: "異議を申し立てる"
 }

@@ -38,6 +38,9 @@ export const sanctions: Texts["sanctions"] = {
   ended: "已结束",
   lifted: "已解除",
   rules: "违反的规则：",
+  postOf: (time: string) => `${time} 的帖子`,
+  postDeleted: "已删除",
+  attachments: (count: string) => `附件：${count}`,
   appealLabel: "为什么应当解除？你只能申诉一次。",
   appeal: "提交申诉"
 }

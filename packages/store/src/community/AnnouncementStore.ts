@@ -17,7 +17,7 @@ import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import { inTurn } from "./Writes.ts"
 
-export type AnnouncementDraft = Pick<Announcement, "endsAt" | "startsAt" | "text">
+export type AnnouncementDraft = Pick<Announcement, "endsAt" | "isMarkdown" | "startsAt" | "text">
 
 /** A reaction of the viewer, or without a name their dismissal. */
 export interface ViewerAction {
@@ -28,11 +28,18 @@ export interface ViewerAction {
 /** Characters of an announcement in the moderation log. */
 const subjectMax = 100
 
+/**
+ * Markdown is stored after a line break. Texts are trimmed, so no plain one begins with it. A release that knows no
+ * Markdown trims it too, and shows the rest as plain text.
+ */
+const storedText = ({ isMarkdown, text }: AnnouncementDraft): string => isMarkdown === true ? `\n${text}` : text
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const write = inTurn(sql)
   const millis = (column: string) => sql`round(extract(epoch FROM ${sql.literal(column)}) * 1000)::float8`
   const time = (at: number | null) => sql`to_timestamp(${at}::float8 / 1000)`
-  const columns = sql`id, text, ${millis("starts_at")} AS "startsAt", ${millis("ends_at")} AS "endsAt",
+  const columns = sql`id, ltrim(text, chr(10)) AS text, starts_with(text, chr(10)) AS "isMarkdown",
+    ${millis("starts_at")} AS "startsAt", ${millis("ends_at")} AS "endsAt",
     ${millis("updated_at")} AS "updatedAt"`
 
   const logged = (audit: AuditInfo, action: "delete_announcement" | "save_announcement") =>
@@ -81,13 +88,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         )
     }),
     /** Returns undefined if there are `announcementsMax`. */
-    add: ({ endsAt, startsAt, text }: AnnouncementDraft, audit: AuditInfo): Stored<Announcement | undefined> =>
+    add: (draft: AnnouncementDraft, audit: AuditInfo): Stored<Announcement | undefined> =>
       write(
         "AnnouncementStore.add",
         Effect.flatMap(
           sql<Announcement>`
           INSERT INTO announcements (text, starts_at, ends_at, updated_at)
-          SELECT ${text}, ${time(startsAt)}, ${time(endsAt)}, clock_timestamp() FROM announcements
+          SELECT ${storedText(draft)}, ${time(draft.startsAt)}, ${time(draft.endsAt)}, clock_timestamp()
+          FROM announcements
           HAVING count(*) < ${announcementsMax} RETURNING ${columns}`,
           logged(audit, "save_announcement")
         )
@@ -95,15 +103,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** Returns undefined if there is no such announcement. */
     change: (
       id: bigint,
-      { endsAt, startsAt, text }: AnnouncementDraft,
+      draft: AnnouncementDraft,
       audit: AuditInfo
     ): Stored<Announcement | undefined> =>
       write(
         "AnnouncementStore.change",
         Effect.flatMap(
           sql<Announcement>`
-          UPDATE announcements SET text = ${text}, starts_at = ${time(startsAt)}, ends_at = ${time(endsAt)},
-            updated_at = clock_timestamp()
+          UPDATE announcements SET text = ${storedText(draft)}, starts_at = ${time(draft.startsAt)},
+            ends_at = ${time(draft.endsAt)}, updated_at = clock_timestamp()
           WHERE id = ${id} RETURNING ${columns}`,
           logged(audit, "save_announcement")
         )

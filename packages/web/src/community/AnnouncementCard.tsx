@@ -51,7 +51,7 @@ export default function AnnouncementCard({ announcement }: { readonly announceme
         )}
       </header>
       <div
-        className="post-text"
+        className="post-text document"
         dir={directionOfHtml(content)}
         dangerouslySetInnerHTML={{ __html: withEmoji(content, emojis) }}
       />

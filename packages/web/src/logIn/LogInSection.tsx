@@ -2,6 +2,7 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import "../styles/account.css"
+import { Panel } from "../admin/Panel.tsx"
 import { useAdmin } from "../api/Admin.ts"
 import { ask } from "../parts/Ask.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -10,6 +11,7 @@ import { reasonOf } from "../parts/ReasonOf.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import { useWords } from "../words/Words.ts"
 
@@ -89,13 +91,14 @@ const ProviderForm = ({ provider, redirectUri }: Sso): ReactNode => {
 }
 
 export default function LogInSection(): ReactNode {
+  const { panels } = useTexts("admin", admin)
   const texts = useTexts("secondFactor", secondFactor)
   const call = useAdmin()
   const { query, save } = useOptions()
   const sso = useQuery({ queryKey, queryFn: async () => (await call("GET", "sso")).data as Sso })
   return (
     <>
-      <section className="setting">
+      <Panel title={panels.staff}>
         <Loaded query={query}>
           {({ staffSecondFactor }) => (
             <Switch
@@ -106,11 +109,10 @@ export default function LogInSection(): ReactNode {
             />
           )}
         </Loaded>
-      </section>
-      <section className="setting">
-        <h2>{texts.sso}</h2>
+      </Panel>
+      <Panel title={texts.sso} hint={panels.ssoHint}>
         <Loaded query={sso}>{(found) => <ProviderForm key={JSON.stringify(found)} {...found} />}</Loaded>
-      </section>
+      </Panel>
     </>
   )
 }

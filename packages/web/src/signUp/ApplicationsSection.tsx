@@ -29,7 +29,7 @@ const Row = ({ confirmed, createdAt, email, id, ip, reason, username }: Applicat
   const facts = [email, !confirmed && texts.unconfirmed, ip, Times.full(Date.parse(createdAt), code)]
   return (
     <Entry title={`@${username}`} text={reason} facts={facts}>
-      <button type="button" className="button button-main" onClick={decide("approve")}>{texts.approve}</button>
+      <button type="button" className="button button-accent" onClick={decide("approve")}>{texts.approve}</button>
       <button type="button" className="button" onClick={() => ask(question, decide("reject"))}>{texts.reject}</button>
     </Entry>
   )

@@ -3,6 +3,7 @@ import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { useInfiniteQuery } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type ComponentProps, type ReactNode, useState } from "react"
+import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -39,14 +40,17 @@ const Domains = (): ReactNode => {
   const { blocks: texts } = useSignUpTexts()
   const path = "/api/v1/admin/email_domain_blocks"
   return (
-    <>
-      <AddForm path={path} action={texts.add} hint={texts.hints.domains}>
-        <TextField label={texts.domain} name="domain" placeholder="example.org" dir="ltr" required />
-        <label className="choice">
-          <input type="checkbox" name="allow_with_approval" />
-          <span>{texts.severities.sign_up_requires_approval}</span>
-        </label>
-      </AddForm>
+    <Split
+      form={
+        <AddForm path={path} action={texts.add} hint={texts.hints.domains}>
+          <TextField label={texts.domain} name="domain" placeholder="example.org" dir="ltr" required />
+          <label className="choice">
+            <input type="checkbox" name="allow_with_approval" />
+            <span>{texts.severities.sign_up_requires_approval}</span>
+          </label>
+        </AddForm>
+      }
+    >
       <List<mastodon.v1.admin.EmailDomainBlock & { readonly allowWithApproval: boolean }>
         path={path}
         describe={({ allowWithApproval, domain, history }) => ({
@@ -58,7 +62,7 @@ const Domains = (): ReactNode => {
           ]
         })}
       />
-    </>
+    </Split>
   )
 }
 
@@ -76,15 +80,18 @@ const Addresses = (): ReactNode => {
       say(found.length > 0 ? texts.isBlocked : texts.isNotBlocked)
     }, (error: unknown) => say(reasonOf(error) ?? notDone))
   return (
-    <>
-      <AddForm path={path} action={texts.add} hint={texts.hints.addresses}>
-        <TextField label={email.title} name="email" type="email" dir="ltr" required />
-        <p>
-          <button type="button" className="button" onClick={({ currentTarget }) => test(currentTarget.form!)}>
-            {texts.test}
-          </button>
-        </p>
-      </AddForm>
+    <Split
+      form={
+        <AddForm path={path} action={texts.add} hint={texts.hints.addresses}>
+          <TextField label={email.title} name="email" type="email" dir="ltr" required />
+          <p>
+            <button type="button" className="button" onClick={({ currentTarget }) => test(currentTarget.form!)}>
+              {texts.test}
+            </button>
+          </p>
+        </AddForm>
+      }
+    >
       <List<mastodon.v1.admin.CanonicalEmailBlock>
         path={path}
         describe={({ canonicalEmailHash, id }) => ({
@@ -92,7 +99,7 @@ const Addresses = (): ReactNode => {
           facts: [matches.some((one) => one.id === id) && texts.match]
         })}
       />
-    </>
+    </Split>
   )
 }
 
@@ -101,18 +108,21 @@ const Networks = (): ReactNode => {
   const { blocks: texts, invitations, until } = useSignUpTexts()
   const path = "/api/v1/admin/ip_blocks"
   return (
-    <>
-      <AddForm path={path} action={texts.add} hint={texts.hints.networks}>
-        <TextField label={texts.network} name="ip" placeholder="192.0.2.0/24" dir="ltr" required />
-        <TextField label={invitations.note} name="comment" maxLength={SignUp.noteMax} />
-        <label className="setting-line">
-          <span>{texts.severity}</span>
-          <select className="input" name="severity" defaultValue="sign_up_block">
-            {SignUp.severities.map((one) => <option key={one} value={one}>{texts.severities[one]}</option>)}
-          </select>
-        </label>
-        <ExpiryField />
-      </AddForm>
+    <Split
+      form={
+        <AddForm path={path} action={texts.add} hint={texts.hints.networks}>
+          <TextField label={texts.network} name="ip" placeholder="192.0.2.0/24" dir="ltr" required />
+          <TextField label={invitations.note} name="comment" maxLength={SignUp.noteMax} />
+          <label className="field">
+            <span className="label">{texts.severity}</span>
+            <select className="input" name="severity" defaultValue="sign_up_block">
+              {SignUp.severities.map((one) => <option key={one} value={one}>{texts.severities[one]}</option>)}
+            </select>
+          </label>
+          <ExpiryField />
+        </AddForm>
+      }
+    >
       <List<mastodon.v1.admin.IpBlock>
         path={path}
         describe={({ comment, expiresAt, ip, severity }) => ({
@@ -121,7 +131,7 @@ const Networks = (): ReactNode => {
           facts: [texts.severities[severity], expiresAt !== null && until(Times.full(+new Date(expiresAt), code))]
         })}
       />
-    </>
+    </Split>
   )
 }
 

@@ -1,14 +1,18 @@
 /** One's invitation links. Moderators see everybody's. */
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { lazy, type ReactNode } from "react"
+import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
 import { isModerator } from "../auth/Roles.ts"
+import { openDialog } from "../parts/Dialogs.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { AddForm, Entry, ExpiryField, TextField, useChange } from "./Parts.tsx"
@@ -32,10 +36,13 @@ interface Permission {
 
 const ownPath = "/api/x/invitations"
 
+const InvitationCode = lazy(() => import("./InvitationCode.tsx"))
+
 const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly path: string }): ReactNode => {
   const { expiresAt, id, maxUses, note, state, url, username, uses } = invitation
   const { code, words } = useLocale()
   const { invitations: texts, until } = useSignUpTexts()
+  const { qrCode } = useTexts("admin", admin).invitation
   const change = useChange()
   // Browsers have no clipboard for pages without TLS.
   const copy = async (): Promise<void> => navigator.clipboard.writeText(url)
@@ -45,7 +52,7 @@ const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly p
     state === "valid" ? expiresAt && until(Times.full(Date.parse(expiresAt), code)) : texts.states[state]
   ]
   return (
-    <Entry title={state === "valid" ? url : <s>{url}</s>} text={note} facts={facts}>
+    <Entry title={note || texts.one} link={state === "valid" ? url : undefined} facts={facts}>
       {state === "valid" && (
         <>
           <button
@@ -55,7 +62,18 @@ const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly p
           >
             {texts.copy}
           </button>
-          <button type="button" className="button" onClick={() => void change("POST", `${path}/${id}/revoke`)}>
+          <button
+            type="button"
+            className="button"
+            onClick={() => openDialog(note || texts.one, () => <InvitationCode url={url} />)}
+          >
+            {qrCode}
+          </button>
+          <button
+            type="button"
+            className="button button-danger"
+            onClick={() => void change("POST", `${path}/${id}/revoke`)}
+          >
             {texts.revoke}
           </button>
         </>
@@ -104,10 +122,9 @@ export default function InvitationsSection(): ReactNode {
   return (
     <Loaded query={permission}>
       {(found) => (
-        <>
-          <Form permission={found} />
+        <Split form={<Form permission={found} />}>
           <Loaded query={own}>{(me) => <List path={isModerator(me) ? "invitations" : ownPath} />}</Loaded>
-        </>
+        </Split>
       )}
     </Loaded>
   )

@@ -1,19 +1,23 @@
 /** How people get an account, for the owner. */
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import type { ReactNode } from "react"
+import { Panel } from "../admin/Panel.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
 import { useSignUpTexts } from "./Texts.ts"
 
 export default function ModeSection(): ReactNode {
+  const { panels } = useTexts("admin", admin)
   const { mode: texts } = useSignUpTexts()
   const { query, save } = useOptions()
   return (
     <Loaded query={query}>
       {(settings) => (
         <>
-          <section className="setting">
+          <Panel title={panels.joining} hint={panels.atOnce}>
             <fieldset className="field">
               <legend>{texts.question}</legend>
               {SignUp.modes.map((mode) => (
@@ -33,8 +37,8 @@ export default function ModeSection(): ReactNode {
               ))}
             </fieldset>
             {settings.signUpLimited && <p className="quiet">{texts.limited}</p>}
-          </section>
-          <section className="setting">
+          </Panel>
+          <Panel title={panels.invitations}>
             <label className="setting-line">
               <span>{texts.inviters}</span>
               <select
@@ -51,7 +55,7 @@ export default function ModeSection(): ReactNode {
               isOn={settings.confirmEmails}
               onChange={(isOn) => void save({ confirm_emails: isOn })}
             />
-          </section>
+          </Panel>
         </>
       )}
     </Loaded>

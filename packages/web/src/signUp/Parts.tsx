@@ -84,16 +84,23 @@ interface EntryProps {
   /** Short facts. Those that are false or empty are left out. */
   readonly facts: ReadonlyArray<string | false | null>
   readonly text?: string | undefined
+  /** An address to copy. */
+  readonly link?: string | undefined
   readonly children: ReactNode
 }
 
-export const Entry = ({ children, facts, text, title }: EntryProps): ReactNode => (
+export const Entry = ({ children, facts, link, text, title }: EntryProps): ReactNode => (
   <div className="entry">
     <div>
       <p>
         <bdi className="entry-title">{title}</bdi>
       </p>
       {text && <p className="entry-text" dir="auto">{text}</p>}
+      {link && (
+        <p className="entry-link">
+          <bdi>{link}</bdi>
+        </p>
+      )}
       <p className="quiet entry-facts">{facts.map((fact) => fact && <bdi key={fact}>{fact}</bdi>)}</p>
     </div>
     <div className="form-actions">{children}</div>

@@ -1,8 +1,8 @@
 /** The steps of the page that welcomes a new member. */
-import { type ChangeEvent, type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "react"
+import { type ReactNode, type SubmitEvent, useEffect, useRef, useState } from "react"
 import { Avatar } from "../parts/Avatar.tsx"
+import { PictureField } from "../parts/PictureDrop.tsx"
 import { reasonOf } from "../parts/ReasonOf.ts"
-import { pictureTypes } from "../settings/ProfilePictures.tsx"
 import { type OwnAccount, type OwnChange, useSaveOwn } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/Words.ts"
 import { FirstPeople } from "./FirstPeople.tsx"
@@ -76,25 +76,16 @@ export const NameStep = ({ onNext, own }: StepProps): ReactNode => {
 export const PictureStep = ({ onBack, onNext, own }: StepProps): ReactNode => {
   const words = useWords()
   const texts = words.setup.firstSteps
-  const { choosePicture } = words.preferences.profile
   const { isSaving, problem, save } = useSaving()
-  const input = useRef<HTMLInputElement>(null)
-  const choose = ({ target }: ChangeEvent<HTMLInputElement>): void => {
-    const [avatar] = target.files ?? []
-    if (avatar !== undefined) save({ avatar })
-    // Otherwise the same file could not be chosen again after a failure.
-    target.value = ""
-  }
   return (
     <div className="first-step">
       <Heading title={texts.picture} hint={texts.pictureHint} />
-      <div className="first-picture" aria-busy={isSaving}>
-        <Avatar account={own} size={96} />
-        <input ref={input} type="file" accept={pictureTypes} hidden onChange={choose} aria-label={texts.picture} />
-        <button type="button" className="button" disabled={isSaving} onClick={() => input.current!.click()}>
-          {choosePicture}
-        </button>
-      </div>
+      <PictureField
+        label={texts.picture}
+        preview={<Avatar account={own} size={80} />}
+        isBusy={isSaving}
+        onFiles={([avatar]) => save({ avatar: avatar! })}
+      />
       {problem}
       <p className="form-actions">
         <button type="button" className="button button-main" disabled={isSaving} onClick={onNext}>{texts.next}</button>

@@ -11,6 +11,7 @@ import { actOf, administrative } from "../moderation/AdminAccess.ts"
 import { found, idIn } from "../RouteSteps.ts"
 import * as AnnouncementJson from "./AnnouncementJson.ts"
 import type { Community } from "./Community.ts"
+import * as Markdown from "./Markdown.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly announcements: AnnouncementStore["Service"]
@@ -19,32 +20,49 @@ interface Needs extends Pick<Deps, "accounts" | "settings"> {
 
 const Time = Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant]))
 
-const decode = Input.decoder(Schema.Struct({ text: Schema.optionalKey(Input.Text), starts_at: Time, ends_at: Time }))
+const decode = Input.decoder(
+  Schema.Struct({
+    text: Schema.optionalKey(Input.Text),
+    content_type: Schema.optionalKey(Schema.Literals(["text/plain", "text/markdown"])),
+    starts_at: Time,
+    ends_at: Time
+  })
+)
 
 const timeOf = (given: string | null | undefined, before: number | null): number | null =>
   given === undefined ? before : Input.instantOf(given ?? "") ?? null
 
 const read = Effect.fnUntraced(function*(request: Request, before: AnnouncementDraft) {
   const input = yield* decode(request.fields)
-  const text = yield* requiredText("Text", input.text ?? before.text, textMax)
+  const isMarkdown = input.content_type === undefined
+    ? before.isMarkdown === true
+    : input.content_type === "text/markdown"
+  const typed = input.text ?? before.text
+  const text = yield* requiredText("Text", isMarkdown ? Markdown.withPlainBreaks(typed) : typed, textMax)
+  if (isMarkdown) yield* Markdown.check(text)
   const [startsAt, endsAt] = [timeOf(input.starts_at, before.startsAt), timeOf(input.ends_at, before.endsAt)]
   if (startsAt !== null && endsAt !== null && endsAt <= startsAt) {
     return yield* refuse("The end must be after the start")
   }
-  return { text, startsAt, endsAt }
+  return { text, isMarkdown, startsAt, endsAt }
 })
 
 const fields = {
-  text: `Plain text, at most ${textMax} characters`,
+  text: `At most ${textMax} characters`,
+  content_type: "`text/plain` (the default) or `text/markdown`",
   starts_at: "From when members see it. Null: at once",
   ends_at: "Until when they see it. Null: until it is deleted"
 }
 
-const answer = "The `Announcement`, with its `text`"
+const answer = "The `Announcement`, with its `text` and `content_type`"
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { announcements, community: { announcements: board }, settings } = deps
-  const entity = (one: Announcement) => ({ ...AnnouncementJson.entity(one, board.current(), settings), text: one.text })
+  const entity = (one: Announcement) => ({
+    ...AnnouncementJson.entity(one, board.current(), settings),
+    text: one.text,
+    content_type: one.isMarkdown === true ? "text/markdown" : "text/plain"
+  })
   const saved = (one: Announcement) => Effect.map(board.reload, () => Answer.json(entity(one)))
   return [
     administrative(deps, "GET", "announcements", "admin:read", {

@@ -12,6 +12,8 @@ import * as Emoji from "./Emoji.ts"
 export interface Board {
   readonly all: ReadonlyArray<Announcement>
   readonly reactions: ReadonlyArray<Reaction>
+  /** The HTML of the texts that are Markdown. */
+  readonly html: ReadonlyMap<string, string>
 }
 
 export const shownOn = ({ all }: Board): ReadonlyArray<Announcement> => all.filter((one) => isShown(one, Date.now()))
@@ -35,12 +37,13 @@ export const entity = (
   addresses: Addresses,
   actions?: ReadonlyArray<ViewerAction>
 ) => {
-  const { endsAt, id, startsAt, text, updatedAt } = announcement
+  const { endsAt, id, isMarkdown, startsAt, text, updatedAt } = announcement
   const { publicUrl } = addresses
   const own = actions?.filter((one) => one.announcement === id).map(({ name }) => name)
   return {
     id: String(id),
-    content: TextHtml.toHtml(text, namesOf({ mentions: [] }, publicUrl)),
+    content: (isMarkdown === true ? board.html.get(text) : undefined) ??
+      TextHtml.toHtml(text, namesOf({ mentions: [] }, publicUrl)),
     starts_at: timeOf(startsAt),
     ends_at: timeOf(endsAt),
     all_day: false,

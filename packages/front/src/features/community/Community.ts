@@ -12,6 +12,7 @@ import { Effect } from "effect"
 import type { Watched, WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import type { Board } from "./AnnouncementJson.ts"
+import * as AnnouncementMarkdown from "./AnnouncementMarkdown.ts"
 import * as Documents from "./Documents.ts"
 import * as Emoji from "./Emoji.ts"
 
@@ -45,9 +46,14 @@ export const load = (tables: WatchedTables, publicUrl: string): Effect.Effect<Co
         if (changed.length > 0) listeners.forEach((listener) => listener(changed))
       }
     )
+    const htmlOf = AnnouncementMarkdown.makeConverter(publicUrl)
     const announcements = yield* tables.watch(
       ["announcements", "announcement_reactions"],
-      Effect.all({ all, reactions })
+      Effect.bind(
+        Effect.all({ all, reactions }),
+        "html",
+        (board) => htmlOf(board.all.filter(({ isMarkdown }) => isMarkdown).map(({ text }) => text))
+      )
     )
     return {
       rules,

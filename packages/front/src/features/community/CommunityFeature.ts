@@ -13,12 +13,14 @@ import type { Community, Stores } from "./Community.ts"
 import * as DocumentPages from "./DocumentPages.ts"
 import * as DocumentRoutes from "./DocumentRoutes.ts"
 import * as EmojiRoutes from "./EmojiRoutes.ts"
+import * as PreviewRoutes from "./PreviewRoutes.ts"
 import * as RuleRoutes from "./RuleRoutes.ts"
 import * as ThemeRoutes from "./ThemeRoutes.ts"
 
 const modules = [
   RuleRoutes,
   DocumentRoutes,
+  PreviewRoutes,
   DocumentPages,
   ThemeRoutes,
   AnnouncementRoutes,

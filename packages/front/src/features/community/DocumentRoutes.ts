@@ -37,7 +37,7 @@ const read = Effect.fnUntraced(function*(request: Request) {
   if (day < today) {
     return yield* refuse(`Effective date must be ${today} or later, since earlier versions cannot change`)
   }
-  const text = input.text.replaceAll(/\r\n?/g, "\n").trim()
+  const text = Markdown.withPlainBreaks(input.text).trim()
   if (text === "") return yield* refuse("Text can't be blank")
   if (text.length > textMax) return yield* refuse(`Text is too long (maximum is ${textMax} characters)`)
   const html = yield* Markdown.toHtml(text)

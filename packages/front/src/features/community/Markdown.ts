@@ -28,14 +28,22 @@ const problemOf = (text: string): string | undefined => {
 
 const options = { extensions: [{ disable: { null: ["htmlFlow", "htmlText", "labelStartImage"] } }] }
 
+export const withPlainBreaks = (text: string): string => text.replaceAll(/\r\n?/g, "\n")
+
+/** Refuses a text that would take the parser too long. It has only `\n` for line breaks. */
+export const check = (text: string): Effect.Effect<void, ApiError> => {
+  const problem = problemOf(text)
+  return problem === undefined ? Effect.void : refuse(problem)
+}
+
 /**
- * `text` has only `\n` for line breaks. A picture becomes a link to it. micromark empties the address of a link with an
+ * For a text that has passed `check`. A picture becomes a link to it. micromark empties the address of a link with an
  * unsafe scheme. The page's title is the only heading of the first level.
  */
-export const toHtml = (text: string): Effect.Effect<string, ApiError> => {
-  const problem = problemOf(text)
-  return problem !== undefined ? refuse(problem) : Effect.promise(async () => {
+export const convert = (text: string): Effect.Effect<string> =>
+  Effect.promise(async () => {
     const { micromark } = await import("micromark")
     return micromark(text, options).replaceAll("h1>", "h2>").replaceAll('<a href=""', "<a")
   })
-}
+
+export const toHtml = (text: string): Effect.Effect<string, ApiError> => Effect.andThen(check(text), convert(text))

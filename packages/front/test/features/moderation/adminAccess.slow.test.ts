@@ -93,6 +93,7 @@ owner     admin:write                        PUT    x/logo
 owner     admin:write                        DELETE x/logo
 moderator admin:write                        DELETE x/posts/:id
 moderator admin:read                         GET    x/overview
+admin     admin:read                         POST   x/preview
 moderator admin:read:reports                 GET    x/reports
 moderator admin:read:reports                 GET    x/reports/:id
 moderator admin:write:reports                PATCH  x/reports/:id

@@ -7,6 +7,7 @@ import { useTexts } from "../../words/Areas.ts"
 import { community } from "../../words/en/community.ts"
 import { useLocale } from "../../words/Words.ts"
 import { DeleteButton, Field, Form, useAdminList, useChange } from "./Editing.tsx"
+import { MarkdownField } from "./MarkdownField.tsx"
 
 interface Version {
   readonly effectiveDate: string
@@ -26,26 +27,20 @@ const Editor = ({ kind, versions }: { readonly kind: Kind; readonly versions: Re
   return (
     <>
       <Form action={texts.publish} save={(fields) => change("POST", path, Object.fromEntries(fields))}>
-        <Field
-          key={newest?.updatedAt}
-          name="text"
-          label={texts[kind]}
-          hint={texts.markdown}
-          type="textarea"
-          defaultValue={newest?.text}
-          required
-        />
+        <MarkdownField key={newest?.updatedAt} kind="document" label={texts[kind]} defaultValue={newest?.text} />
         {kind !== "about" && (
-          <Field
-            key={day}
-            name="effectiveDate"
-            label={texts.from}
-            hint={texts.fromHint}
-            type="date"
-            min={today}
-            defaultValue={day}
-            required
-          />
+          <div className="field-row">
+            <Field
+              key={day}
+              name="effectiveDate"
+              label={texts.from}
+              hint={texts.fromHint}
+              type="date"
+              min={today}
+              defaultValue={day}
+              required
+            />
+          </div>
         )}
       </Form>
       <ul className="staff-versions">
@@ -70,6 +65,19 @@ const Document = ({ kind }: { readonly kind: Kind }): ReactNode => (
   </section>
 )
 
-export default function DocumentsSection(): ReactNode {
-  return kinds.map((kind) => <Document key={kind} kind={kind} />)
+export default function DocumentsSection({ query }: { readonly query: URLSearchParams }): ReactNode {
+  const texts = useTexts("community", community).documents
+  const shown = kinds.find((kind) => kind === query.get("show")) ?? "about"
+  return (
+    <>
+      <nav className="tabs" aria-label={texts.title}>
+        {kinds.map((kind) => (
+          <a key={kind} href={`/admin/documents?show=${kind}`} aria-current={kind === shown ? "page" : undefined}>
+            {texts[kind]}
+          </a>
+        ))}
+      </nav>
+      <Document kind={shown} />
+    </>
+  )
 }

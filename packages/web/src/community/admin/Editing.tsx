@@ -21,13 +21,19 @@ export const useAdminList = <A,>(path: string): UseQueryResult<ReadonlyArray<A>>
   })
 }
 
-/** Returns a function that sends a change, and then loads again what it may have changed. */
-export const useChange = (): CallAdmin => {
-  const call = useAdmin()
+/** Returns a function that loads again what a change may have changed. */
+export const useReload = (): () => Promise<unknown> => {
   const queries = useQueryClient()
+  return () =>
+    Promise.all([["admin", "community"], ["instance"]].map((queryKey) => queries.invalidateQueries({ queryKey })))
+}
+
+/** Returns a function that sends a change, and then reloads. */
+export const useChange = (): CallAdmin => {
+  const [call, reload] = [useAdmin(), useReload()]
   return async (...request) => {
     const answer = await call(...request)
-    await Promise.all([["admin", "community"], ["instance"]].map((queryKey) => queries.invalidateQueries({ queryKey })))
+    await reload()
     return answer
   }
 }
@@ -78,7 +84,6 @@ interface FieldProps {
   readonly defaultValue?: string | undefined
   readonly required?: boolean
   readonly min?: string
-  readonly accept?: string
 }
 
 export const Field = ({ hint, label, type = "text", ...rest }: FieldProps): ReactNode => {
@@ -94,8 +99,6 @@ export const Field = ({ hint, label, type = "text", ...rest }: FieldProps): Reac
     </div>
   )
 }
-
-export const pictureTypes = "image/png,image/jpeg,image/gif,image/webp,image/avif"
 
 interface ToolProps {
   readonly icon: IconName

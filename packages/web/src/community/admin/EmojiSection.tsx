@@ -3,8 +3,10 @@ import type { mastodon } from "masto"
 import type { ReactNode } from "react"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useTexts } from "../../words/Areas.ts"
+import { admin } from "../../words/en/admin.ts"
 import { community } from "../../words/en/community.ts"
-import { DeleteButton, EditButton, Field, Form, pictureTypes, useAdminList, useChange } from "./Editing.tsx"
+import { DeleteButton, EditButton, Field, useAdminList, useChange } from "./Editing.tsx"
+import { NewEmoji } from "./NewEmoji.tsx"
 
 type Emoji = mastodon.v1.CustomEmoji
 
@@ -15,12 +17,11 @@ const Row = ({ emoji: { category, shortcode, staticUrl, visibleInPicker } }: { r
   const save = (fields: FormData) =>
     change("PATCH", path, { category: fields.get("category"), visibleInPicker: fields.has("offered") })
   return (
-    <li className="line staff-line">
+    <li>
+      <img src={staticUrl} alt="" loading="lazy" />
       <div>
-        <p>
-          <img className="custom-emoji" src={staticUrl} alt="" loading="lazy" /> <bdi>:{shortcode}:</bdi>
-        </p>
-        <p className="quiet">{[category, !visibleInPicker && texts.hidden].filter(Boolean).join(" · ")}</p>
+        <bdi>:{shortcode}:</bdi>
+        {!visibleInPicker && <p className="quiet">{texts.hidden}</p>}
       </div>
       <EditButton save={save}>
         <Field name="category" label={texts.category} defaultValue={category ?? ""} />
@@ -35,27 +36,28 @@ const Row = ({ emoji: { category, shortcode, staticUrl, visibleInPicker } }: { r
 }
 
 export default function EmojiSection(): ReactNode {
-  const texts = useTexts("community", community).emoji
-  const change = useChange()
+  const texts = useTexts("admin", admin).emoji
   return (
-    <>
-      <section className="setting">
-        <Form action={texts.add} save={(fields) => change("POST", "emoji", fields)}>
-          <Field
-            name="image"
-            label={texts.picture}
-            hint={texts.pictureHint}
-            type="file"
-            accept={pictureTypes}
-            required
-          />
-          <Field name="shortcode" label={texts.shortcode} hint={texts.shortcodeHint} required />
-          <Field name="category" label={texts.category} />
-        </Form>
-      </section>
-      <Loaded query={useAdminList<Emoji>("emoji")}>
-        {(all) => <ul>{all.map((one) => <Row key={one.shortcode} emoji={one} />)}</ul>}
-      </Loaded>
-    </>
+    <Loaded query={useAdminList<Emoji>("emoji")}>
+      {(all) => (
+        <>
+          <section className="setting">
+            <NewEmoji existing={all.map(({ shortcode }) => shortcode)} />
+          </section>
+          {[...new Set(all.map(({ category }) => category ?? ""))].sort().map((name) => (
+            <section key={name} className="admin-block">
+              <header>
+                <h2 dir="auto">{name || texts.noCategory}</h2>
+              </header>
+              <ul className="emoji-tiles">
+                {all.filter(({ category }) => (category ?? "") === name).map((one) => (
+                  <Row key={one.shortcode} emoji={one} />
+                ))}
+              </ul>
+            </section>
+          ))}
+        </>
+      )}
+    </Loaded>
   )
 }

@@ -1,17 +1,18 @@
 /** The owner chooses the logo and the accent colour. */
 import { useQuery } from "@tanstack/react-query"
-import type { ReactNode } from "react"
+import { type ReactNode, useState } from "react"
+import { Panel } from "../../admin/Panel.tsx"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { FilePicture, PictureField } from "../../parts/PictureDrop.tsx"
 import { useOptions } from "../../settings/useOptions.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { community } from "../../words/en/community.ts"
 import { useWords } from "../../words/Words.ts"
-import { Field, Form, pictureTypes, useChange, useSayProblem } from "./Editing.tsx"
-
-/** As `--accent` in `tokens.css`. */
-const defaultColour = "#4a3fc0"
+import { ColourField } from "./ColourField.tsx"
+import { Form, useChange, useSayProblem } from "./Editing.tsx"
 
 /** Loads the server's style sheet again. A page has none while the server has the default look. */
 const reloadTheme = (): void => {
@@ -28,38 +29,36 @@ export default function LookSection(): ReactNode {
   const setColour = (accentColor: unknown) => change("PATCH", "settings", { accentColor }).then(() => query.refetch())
   const reset = (request: Promise<unknown>): void => void request.then(reloadTheme, sayProblem)
   const [icon] = instance?.icon ?? []
+  const [sent, setSent] = useState<File>()
+  const send = ([file]: ReadonlyArray<File>): void => {
+    const form = new FormData()
+    form.set("image", file!)
+    setSent(file)
+    reset(change("PUT", "logo", form).then(() => say(words.saved)).finally(() => setSent(undefined)))
+  }
+  const preview = sent ? <FilePicture file={sent} /> : icon && <img src={icon.src} alt="" />
   return (
     <>
-      <section className="setting">
-        {icon !== undefined && <img src={icon.src} alt={texts.logo} width={96} height={96} />}
-        <Form action={texts.upload} save={(fields) => change("PUT", "logo", fields)} onSaved={reloadTheme}>
-          <Field name="image" label={texts.logo} hint={texts.logoHint} type="file" accept={pictureTypes} required />
-        </Form>
+      <Panel title={texts.logo} hint={texts.logoHint}>
+        <PictureField label={texts.logo} preview={preview} isBusy={sent !== undefined} onFiles={send} />
         {icon !== undefined && (
           <button type="button" className="button" onClick={() => reset(change("DELETE", "logo"))}>
             {texts.removeLogo}
           </button>
         )}
-      </section>
+      </Panel>
       <Loaded query={query}>
         {({ accentColor }) => (
-          <section className="setting">
+          <Panel title={texts.colour} hint={texts.colourHint}>
             <Form action={words.save} save={(fields) => setColour(fields.get("colour"))} onSaved={reloadTheme}>
-              <Field
-                key={accentColor}
-                name="colour"
-                label={texts.colour}
-                hint={texts.colourHint}
-                type="color"
-                defaultValue={accentColor || defaultColour}
-              />
+              <ColourField key={accentColor} saved={accentColor} />
             </Form>
             {accentColor !== "" && (
               <button type="button" className="button" onClick={() => reset(setColour(""))}>
                 {texts.defaultColour}
               </button>
             )}
-          </section>
+          </Panel>
         )}
       </Loaded>
     </>

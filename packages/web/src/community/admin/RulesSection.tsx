@@ -2,9 +2,12 @@
 import arrowUp from "@phosphor-icons/core/assets/regular/arrow-up.svg?raw"
 import type { mastodon } from "masto"
 import type { ReactNode } from "react"
+import { Split } from "../../admin/Panel.tsx"
 import { Drawing } from "../../parts/Icon.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
+import { Empty } from "../../parts/States.tsx"
 import { useTexts } from "../../words/Areas.ts"
+import { admin } from "../../words/en/admin.ts"
 import { community } from "../../words/en/community.ts"
 import { DeleteButton, EditButton, Field, Form, useAdminList, useChange, useSayProblem } from "./Editing.tsx"
 
@@ -45,18 +48,25 @@ const Row = ({ position, rule }: { readonly position: number; readonly rule: Rul
 }
 
 export default function RulesSection(): ReactNode {
+  const { noRules: none } = useTexts("admin", admin)
   const texts = useTexts("community", community).rules
   const change = useChange()
   return (
-    <>
+    <Split
+      form={
+        <section className="setting">
+          <Form action={texts.add} save={(fields) => change("POST", "rules", Object.fromEntries(fields))}>
+            <Fields />
+          </Form>
+        </section>
+      }
+    >
       <Loaded query={useAdminList<Rule>("rules")}>
-        {(rules) => <ol>{rules.map((rule, i) => <Row key={rule.id} rule={rule} position={i} />)}</ol>}
+        {(rules) =>
+          rules.length === 0
+            ? <Empty title={none} />
+            : <ol className="staff-rules">{rules.map((rule, i) => <Row key={rule.id} rule={rule} position={i} />)}</ol>}
       </Loaded>
-      <section className="setting">
-        <Form action={texts.add} save={(fields) => change("POST", "rules", Object.fromEntries(fields))}>
-          <Fields />
-        </Form>
-      </section>
-    </>
+    </Split>
   )
 }

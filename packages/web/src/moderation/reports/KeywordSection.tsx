@@ -2,6 +2,7 @@
 import { keywordMax } from "@rookery/domain/filters/Filters"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
+import { Split } from "../../admin/Panel.tsx"
 import { useAdmin } from "../../api/Admin.ts"
 import { isOwner } from "../../auth/Roles.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
@@ -56,27 +57,34 @@ export default function KeywordSection(): ReactNode {
       .then((isDone) => isDone && form.reset())
   }
   return (
-    <>
-      <form className="setting" onSubmit={add}>
-        <p className="quiet">{texts.keywordsAbout}</p>
-        <div className="field">
-          <label htmlFor="new-keyword">{texts.keyword}</label>
-          <input
-            id="new-keyword"
-            className="input"
-            name="keyword"
-            required
-            maxLength={keywordMax}
-            dir="auto"
-            autoComplete="off"
-          />
-          <label className="choice">
-            <input type="checkbox" name="whole" defaultChecked />
-            <span>{texts.wholeWord}</span>
-          </label>
-        </div>
-        <button className="button button-main">{texts.addKeyword}</button>
-      </form>
+    <Split
+      form={
+        <>
+          {" "}
+          <form className="setting" onSubmit={add}>
+            <p className="quiet">{texts.keywordsAbout}</p>
+            <div className="field">
+              <label htmlFor="new-keyword">{texts.keyword}</label>
+              <input
+                id="new-keyword"
+                className="input"
+                name="keyword"
+                required
+                maxLength={keywordMax}
+                dir="auto"
+                autoComplete="off"
+              />
+              <label className="choice">
+                <input type="checkbox" name="whole" defaultChecked />
+                <span>{texts.wholeWord}</span>
+              </label>
+            </div>
+            <button className="button button-main">{texts.addKeyword}</button>
+          </form>
+          {isOwner(own) && <Retention />}
+        </>
+      }
+    >
       <Loaded query={query}>
         {(rules) =>
           rules.length === 0 ?
@@ -97,7 +105,6 @@ export default function KeywordSection(): ReactNode {
               </div>
             ))}
       </Loaded>
-      {isOwner(own) && <Retention />}
-    </>
+    </Split>
   )
 }

@@ -6,12 +6,21 @@ import { type CallAdmin, listQuery } from "../../api/Admin.ts"
 import type { Account, Api } from "../../api/Api.ts"
 import { type Cursor, readPage } from "../../api/Pages.ts"
 
+interface CitedPost {
+  readonly id: string
+  readonly createdAt: string
+  readonly deleted: boolean
+  readonly text: string
+  readonly mediaCount: number
+}
+
 export interface Sanction {
   readonly id: string
   readonly action: SanctionKind
   readonly text: string
   readonly rules: ReadonlyArray<string>
-  readonly statusIds: ReadonlyArray<string>
+  /** A server of an earlier release sends none. */
+  readonly posts?: ReadonlyArray<CitedPost>
   readonly targetAccount: Account
   readonly appeal: { readonly text: string; readonly state: AppealState } | null
   readonly createdAt: string

@@ -18,15 +18,17 @@ interface SanctionCardProps {
 export const SanctionCard = ({ children, header, sanction }: SanctionCardProps): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
   const { code } = useLocale()
-  const { action, active, appeal, createdAt, endsAt, liftedAt, reportId, rules, statusIds, text } = sanction
+  const { action, active, appeal, createdAt, endsAt, liftedAt, posts = [], reportId, rules, text } = sanction
   const timeOf = (time: string): string => Times.full(Date.parse(time), code)
   const term = endsAt === null ? texts.forGood : texts.until(timeOf(endsAt))
+  // A warning restricts nothing, so "no end date" would only alarm.
+  const hasTerm = action !== "none" || !active || endsAt !== null
   return (
     <article className="sanction">
       {header}
       <p>
         <strong>{texts.kinds[action].title}</strong>
-        <span className="tag">{active ? term : liftedAt === null ? texts.ended : texts.lifted}</span>
+        {hasTerm && <span className="tag">{active ? term : liftedAt === null ? texts.ended : texts.lifted}</span>}
       </p>
       <p className="quiet">{timeOf(createdAt)}</p>
       {active && <p>{texts.kinds[action].effect}</p>}
@@ -37,14 +39,16 @@ export const SanctionCard = ({ children, header, sanction }: SanctionCardProps):
           <ul>{rules.map((rule) => <li key={rule} dir="auto">{rule}</li>)}</ul>
         </div>
       )}
-      {(statusIds.length > 0 || Boolean(reportId)) && (
-        <p className="sanction-links">
-          {reportId && <a href={`/admin/reports/${reportId}`}>{texts.report}</a>}
-          {statusIds.map((id, i) => (
-            <a key={id} href={pathOfPost({ account: sanction.targetAccount, id })}>{texts.post(String(i + 1))}</a>
-          ))}
-        </p>
-      )}
+      {posts.map(({ createdAt: at, deleted, id, mediaCount, text: excerpt }) => (
+        <div key={id} className="sanction-post">
+          {deleted
+            ? <p className="quiet">{texts.postOf(timeOf(at))} · {texts.postDeleted}</p>
+            : <a href={pathOfPost({ account: sanction.targetAccount, id })}>{texts.postOf(timeOf(at))}</a>}
+          {excerpt !== "" && <p dir="auto">{excerpt}</p>}
+          {mediaCount > 0 && <p className="quiet">{texts.attachments(mediaCount.toLocaleString(code))}</p>}
+        </div>
+      ))}
+      {reportId && <a href={`/admin/reports/${reportId}`}>{texts.report}</a>}
       {appeal !== null && (
         <>
           <p>

@@ -1,4 +1,5 @@
 /** The form with which the staff warns or restricts somebody. */
+import "../../styles/sanctions.css"
 import { kinds, type SanctionKind, textMax } from "@rookery/domain/moderation/Sanctions"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
@@ -44,12 +45,14 @@ const RuleChoices = ({ cited }: { readonly cited: ReadonlyArray<string> }): Reac
       {rules.length > 0 && (
         <fieldset className="field">
           <legend>{texts.rules}</legend>
-          {rules.map(({ id, text }) => (
-            <label key={id} className="choice">
-              <input type="checkbox" name="rule" value={id} defaultChecked={cited.includes(id)} />
-              <span dir="auto">{text}</span>
-            </label>
-          ))}
+          <div className="sanction-rules">
+            {rules.map(({ id, text }) => (
+              <label key={id} className="choice">
+                <input type="checkbox" name="rule" value={id} defaultChecked={cited.includes(id)} />
+                <span dir="auto">{text}</span>
+              </label>
+            ))}
+          </div>
         </fieldset>
       )}
     </>
@@ -86,7 +89,7 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
   }
   const inDays = new Intl.NumberFormat(code, { style: "unit", unit: "day", unitDisplay: "long" })
   return (
-    <form className="dialog-body" onSubmit={send}>
+    <form className="dialog-body sanction-form" onSubmit={send}>
       <fieldset className="field">
         <legend>{texts.action}</legend>
         {kinds.map((one) => (
@@ -99,17 +102,21 @@ export default function SanctionDialog({ account, grounds, onClose }: SanctionDi
           </label>
         ))}
       </fieldset>
-      <div className="field">
-        <label htmlFor="sanction-days">{texts.duration}</label>
-        <select id="sanction-days" className="input" name="days">
-          <option value={0}>{texts.forGood}</option>
-          {days.map((count) => <option key={count} value={count}>{inDays.format(count)}</option>)}
-        </select>
-      </div>
-      <RuleChoices cited={grounds.ruleIds ?? []} />
-      <div className="field">
-        <label htmlFor="sanction-text">{texts.message}</label>
-        <textarea id="sanction-text" className="input" name="text" dir="auto" {...limitedTo(textMax)} />
+      <div>
+        {kind !== "none" && (
+          <div className="field">
+            <label htmlFor="sanction-days">{texts.duration}</label>
+            <select id="sanction-days" className="input" name="days">
+              <option value={0}>{texts.forGood}</option>
+              {days.map((count) => <option key={count} value={count}>{inDays.format(count)}</option>)}
+            </select>
+          </div>
+        )}
+        <RuleChoices cited={grounds.ruleIds ?? []} />
+        <div className="field">
+          <label htmlFor="sanction-text">{texts.message}</label>
+          <textarea id="sanction-text" className="input" name="text" dir="auto" {...limitedTo(textMax)} />
+        </div>
       </div>
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">

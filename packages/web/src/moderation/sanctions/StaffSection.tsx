@@ -1,8 +1,9 @@
-/** The section of the settings with the roles, their rights, and who has them. */
+/** The roles, their rights, and who has them. */
 import "../../styles/sanctions.css"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../../accounts/PersonRow.tsx"
+import { Split } from "../../admin/Panel.tsx"
 import { useApi } from "../../api/ApiContext.ts"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { useTexts } from "../../words/Areas.ts"
@@ -15,7 +16,26 @@ export default function StaffSection(): ReactNode {
   const words = useWords()
   const texts = useTexts("sanctions", sanctions)
   return (
-    <>
+    <Split
+      form={
+        <>
+          {" "}
+          <section className="setting">
+            <RoleForm />
+          </section>
+          <section className="setting">
+            <dl className="rights">
+              {(["moderator", "admin", "owner"] as const).map((role) => (
+                <div key={role}>
+                  <dt>{words.setup.roles[role]}</dt>
+                  <dd>{texts.rights[role]}</dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        </>
+      }
+    >
       <Loaded query={useQuery(staffQuery(useApi()))}>
         {(staff) =>
           staff.map(({ account, id }) => (
@@ -24,19 +44,6 @@ export default function StaffSection(): ReactNode {
             </PersonRow>
           ))}
       </Loaded>
-      <section className="setting">
-        <RoleForm />
-      </section>
-      <section className="setting">
-        <dl className="rights">
-          {(["moderator", "admin", "owner"] as const).map((role) => (
-            <div key={role}>
-              <dt>{words.setup.roles[role]}</dt>
-              <dd>{texts.rights[role]}</dd>
-            </div>
-          ))}
-        </dl>
-      </section>
-    </>
+    </Split>
   )
 }

@@ -2,6 +2,7 @@
 import { lengthMax } from "@rookery/domain/instance/InstanceSettings"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useState } from "react"
+import { Panel } from "../../admin/Panel.tsx"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
@@ -94,17 +95,17 @@ const ServerForm = ({ settings }: { readonly settings: ServerSettings }): ReactN
 
 export default function ServerSection(): ReactNode {
   const texts = useWords().setup.server
-  const { checklist } = useTexts("admin", admin)
+  const { checklist, panels } = useTexts("admin", admin)
   const ranking = useTexts("forYou", forYou)
   const { query, save } = useOptions()
   return (
     <Loaded query={query}>
       {(settings) => (
         <>
-          <section className="setting">
+          <Panel title={panels.identity} hint={panels.identityHint}>
             <ServerForm settings={settings} />
-          </section>
-          <section className="setting">
+          </Panel>
+          <Panel title={panels.reading} hint={panels.readingHint}>
             <Switch
               label={texts.membersOnly}
               hint={texts.membersOnlyHint}
@@ -117,13 +118,15 @@ export default function ServerSection(): ReactNode {
               isOn={settings.forYou}
               onChange={(isOn) => void save({ for_you: isOn })}
             />
+          </Panel>
+          <Panel title={checklist.title}>
             <Switch
               label={checklist.show}
               hint={checklist.showHint}
               isOn={settings.ownerChecklist}
               onChange={(isOn) => void save({ owner_checklist: isOn })}
             />
-          </section>
+          </Panel>
         </>
       )}
     </Loaded>

@@ -22,6 +22,7 @@ export const admin = {
   review: "مراجعة",
   seeAll: "عرض الكل",
   lastMonth: "آخر 30 يومًا",
+  noRules: "لا قواعد بعد",
   jobs: {
     title: "المهام المتعثرة",
     fine: "كلها تعمل",

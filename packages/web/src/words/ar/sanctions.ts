@@ -4,7 +4,6 @@ import { sanctions as shared } from "@rookery/domain/words/ar"
 export const sanctions = {
   ...shared,
   hint: "التحذيرات والعقوبات والطعون",
-  post: (number: string) => `المنشور ${number}`,
   report: "البلاغ",
   sanctions: "العقوبات",
   sanction: "تحذير أو تقييد",

@@ -21,6 +21,7 @@ export const signUp = {
     noMail: "لا أثر لهذا حتى يُضبط خادم بريد (SMTP_URL)."
   },
   invitations: {
+    one: "دعوة",
     title: "الدعوات",
     hint: "ادعُ الآخرين برابط",
     intro: "يمكن لكل من لديه الرابط التسجيل به.",

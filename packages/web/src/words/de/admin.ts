@@ -22,6 +22,7 @@ export const admin = {
   review: "Ansehen",
   seeAll: "Alle ansehen",
   lastMonth: "Die letzten 30 Tage",
+  noRules: "Noch keine Regeln",
   jobs: {
     title: "Gestörte Jobs",
     fine: "Alle laufen",

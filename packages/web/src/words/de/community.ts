@@ -29,7 +29,6 @@ export const community = {
     hint: "Wie Seiten, Apps und Browser-Tabs den Server zeigen",
     logo: "Logo",
     logoHint: "Am besten ein quadratisches Bild ab 512 Pixeln.",
-    upload: "Logo hochladen",
     removeLogo: "Logo entfernen",
     colour: "Akzentfarbe",
     colourHint: "Für Links und Schaltflächen. Sie wird dunkler oder heller, wo Text schwer lesbar wäre.",
@@ -51,9 +50,7 @@ export const community = {
   emoji: {
     title: "Eigene Emojis",
     hint: "Emojis des Servers für Beiträge, Namen und Reaktionen",
-    picture: "Bild",
     pictureHint: "PNG, GIF, WebP, JPEG oder AVIF, auch animiert.",
-    shortcode: "Kürzel",
     shortcodeHint: "Buchstaben von a bis z, Ziffern und Unterstriche. Man tippt es zwischen Doppelpunkten.",
     category: "Kategorie",
     allCategories: "Alle Kategorien",

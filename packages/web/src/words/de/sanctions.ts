@@ -4,7 +4,6 @@ import { sanctions as shared } from "@rookery/domain/words/de"
 export const sanctions = {
   ...shared,
   hint: "Verwarnungen, Sanktionen und Einsprüche",
-  post: (number: string) => `Beitrag ${number}`,
   report: "Meldung",
   sanctions: "Sanktionen",
   sanction: "Verwarnen oder einschränken",

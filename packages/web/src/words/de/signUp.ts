@@ -21,6 +21,7 @@ export const signUp = {
     noMail: "Das wirkt erst, wenn ein Mailserver eingerichtet ist (SMTP_URL)."
   },
   invitations: {
+    one: "Einladung",
     title: "Einladungen",
     hint: "Lade Leute mit einem Link ein",
     intro: "Alle, die den Link haben, können sich damit registrieren.",

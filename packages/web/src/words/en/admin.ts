@@ -22,6 +22,7 @@ export const admin = {
   review: "Review",
   seeAll: "See all",
   lastMonth: "The last 30 days",
+  noRules: "No rules yet",
   jobs: {
     title: "Failing jobs",
     fine: "All are running",

@@ -29,7 +29,6 @@ export const community = {
     hint: "How pages, apps and browser tabs show the server",
     logo: "Logo",
     logoHint: "A square picture of 512 pixels or more looks best.",
-    upload: "Upload logo",
     removeLogo: "Remove logo",
     colour: "Accent colour",
     colourHint: "For links and buttons. It is darkened or lightened where text would be hard to read.",
@@ -51,9 +50,7 @@ export const community = {
   emoji: {
     title: "Custom emoji",
     hint: "The server’s own emoji for posts, names and reactions",
-    picture: "Picture",
     pictureHint: "PNG, GIF, WebP, JPEG or AVIF. It may be animated.",
-    shortcode: "Shortcode",
     shortcodeHint: "Letters from a to z, digits and underscores. People type it between colons.",
     category: "Category",
     allCategories: "All categories",

@@ -4,7 +4,6 @@ import { sanctions as shared } from "@rookery/domain/words/en"
 export const sanctions = {
   ...shared,
   hint: "Warnings, sanctions and appeals",
-  post: (number: string) => `Post ${number}`,
   report: "Report",
   sanctions: "Sanctions",
   sanction: "Warn or restrict",

@@ -21,6 +21,7 @@ export const signUp = {
     noMail: "This has no effect until the operator sets a mail server (SMTP_URL)."
   },
   invitations: {
+    one: "Invitation",
     title: "Invitations",
     hint: "Invite people with a link",
     intro: "Anyone who has the link can sign up with it.",

@@ -22,6 +22,7 @@ export const admin = {
   review: "Revisar",
   seeAll: "Ver todo",
   lastMonth: "Los últimos 30 días",
+  noRules: "Aún no hay normas",
   jobs: {
     title: "Tareas con fallos",
     fine: "Todas funcionan",

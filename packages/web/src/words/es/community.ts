@@ -29,7 +29,6 @@ export const community = {
     hint: "Cómo muestran el servidor las páginas, las aplicaciones y las pestañas",
     logo: "Logotipo",
     logoHint: "Lo mejor es una imagen cuadrada de 512 píxeles o más.",
-    upload: "Subir logotipo",
     removeLogo: "Quitar logotipo",
     colour: "Color de acento",
     colourHint: "Para enlaces y botones. Se oscurece o se aclara donde el texto se leería mal.",
@@ -51,9 +50,7 @@ export const community = {
   emoji: {
     title: "Emojis personalizados",
     hint: "Los emojis del servidor para publicaciones, nombres y reacciones",
-    picture: "Imagen",
     pictureHint: "PNG, GIF, WebP, JPEG o AVIF. Puede ser animada.",
-    shortcode: "Código",
     shortcodeHint: "Letras de la a a la z, cifras y guiones bajos. Se escribe entre signos de dos puntos.",
     category: "Categoría",
     allCategories: "Todas las categorías",

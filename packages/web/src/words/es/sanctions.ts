@@ -4,7 +4,6 @@ import { sanctions as shared } from "@rookery/domain/words/es"
 export const sanctions = {
   ...shared,
   hint: "Advertencias, sanciones y apelaciones",
-  post: (number: string) => `Publicación ${number}`,
   report: "Denuncia",
   sanctions: "Sanciones",
   sanction: "Advertir o restringir",

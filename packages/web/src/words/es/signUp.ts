@@ -21,6 +21,7 @@ export const signUp = {
     noMail: "No tiene efecto hasta que se configure un servidor de correo (SMTP_URL)."
   },
   invitations: {
+    one: "Invitación",
     title: "Invitaciones",
     hint: "Invita a otras personas con un enlace",
     intro: "Cualquiera que tenga el enlace puede registrarse.",

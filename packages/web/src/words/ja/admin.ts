@@ -22,6 +22,7 @@ export const admin = {
   review: "確認する",
   seeAll: "すべて見る",
   lastMonth: "過去30日間",
+  noRules: "ルールはまだありません",
   jobs: {
     title: "失敗中のジョブ",
     fine: "すべて正常",

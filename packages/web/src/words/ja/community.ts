@@ -29,7 +29,6 @@ export const community = {
     hint: "ページ、アプリ、ブラウザーのタブでのサーバーの見た目",
     logo: "ロゴ",
     logoHint: "512ピクセル以上の正方形の画像が最適です。",
-    upload: "ロゴをアップロード",
     removeLogo: "ロゴを削除",
     colour: "アクセントカラー",
     colourHint: "リンクとボタンの色です。文字が読みにくくなる場合は明るさが調整されます。",
@@ -51,9 +50,7 @@ export const community = {
   emoji: {
     title: "カスタム絵文字",
     hint: "投稿、名前、リアクションに使えるサーバー独自の絵文字",
-    picture: "画像",
     pictureHint: "PNG、GIF、WebP、JPEG、AVIF。アニメーションも使えます。",
-    shortcode: "ショートコード",
     shortcodeHint: "半角の英数字とアンダースコア。コロンで囲んで入力します。",
     category: "カテゴリー",
     allCategories: "すべてのカテゴリー",

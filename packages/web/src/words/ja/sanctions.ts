@@ -4,7 +4,6 @@ import { sanctions as shared } from "@rookery/domain/words/ja"
 export const sanctions = {
   ...shared,
   hint: "警告、処分、異議申し立て",
-  post: (number: string) => `投稿 ${number}`,
   report: "通報",
   sanctions: "処分",
   sanction: "警告・処分",

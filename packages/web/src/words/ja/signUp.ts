@@ -21,6 +21,7 @@ export const signUp = {
     noMail: "メールサーバー（SMTP_URL）が設定されるまで効果はありません。"
   },
   invitations: {
+    one: "招待",
     title: "招待",
     hint: "リンクでメンバーを招待",
     intro: "リンクを知っている人は誰でも登録できます。",

@@ -22,6 +22,7 @@ export const admin = {
   review: "去处理",
   seeAll: "查看全部",
   lastMonth: "最近 30 天",
+  noRules: "还没有规则",
   jobs: {
     title: "失败的任务",
     fine: "全部正常",

@@ -29,7 +29,6 @@ export const community = {
     hint: "服务器在页面、应用和浏览器标签页中的样子",
     logo: "标志",
     logoHint: "最好是 512 像素以上的正方形图片。",
-    upload: "上传标志",
     removeLogo: "移除标志",
     colour: "强调色",
     colourHint: "用于链接和按钮。文字不易看清时，它会自动调深或调浅。",
@@ -51,9 +50,7 @@ export const community = {
   emoji: {
     title: "自定义表情",
     hint: "服务器自己的表情，可用于帖子、名字和回应",
-    picture: "图片",
     pictureHint: "PNG、GIF、WebP、JPEG 或 AVIF，可以是动图。",
-    shortcode: "短代码",
     shortcodeHint: "英文字母、数字和下划线。输入时写在两个冒号之间。",
     category: "分类",
     allCategories: "所有分类",

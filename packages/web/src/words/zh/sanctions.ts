@@ -4,7 +4,6 @@ import { sanctions as shared } from "@rookery/domain/words/zh"
 export const sanctions = {
   ...shared,
   hint: "警告、处罚和申诉",
-  post: (number: string) => `帖子 ${number}`,
   report: "举报",
   sanctions: "处罚",
   sanction: "警告或处罚",

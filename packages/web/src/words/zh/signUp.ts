@@ -21,6 +21,7 @@ export const signUp = {
     noMail: "设置邮件服务器（SMTP_URL）后才会生效。"
   },
   invitations: {
+    one: "邀请",
     title: "邀请",
     hint: "用链接邀请他人",
     intro: "任何持有链接的人都可以注册。",

@@ -16,6 +16,7 @@ import * as AccountChanges from "../../accounts/AccountChanges.ts"
 import { anyAccount, found, linkOf } from "../../RouteSteps.ts"
 import { actOf, moderating, notAllowed, reasonField } from "../AdminAccess.ts"
 import * as SanctionJson from "./SanctionJson.ts"
+import * as SanctionPosts from "./SanctionPosts.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens"> {
   readonly sanctions: SanctionStore["Service"]
@@ -38,21 +39,29 @@ const sanctionOf = (deps: Needs, id: string) =>
     return yield* found(sanction)
   })
 
-const page = (deps: Needs, request: Request, sanctions: ReadonlyArray<Sanction>, entity: Entity) =>
+const listOf = (deps: Needs, sanctions: ReadonlyArray<Sanction>, entity: Entity, reader: AccountId) =>
+  Effect.flatMap(
+    SanctionPosts.load(deps, sanctions, reader),
+    (postsOf) =>
+      SanctionJson.list(deps, sanctions, (one, ...rest) => ({ ...entity(one, ...rest), posts: postsOf(one) }))
+  )
+
+const page = (deps: Needs, request: Request, sanctions: ReadonlyArray<Sanction>, entity: Entity, reader: AccountId) =>
   Effect.map(
-    SanctionJson.list(deps, sanctions, entity),
+    listOf(deps, sanctions, entity, reader),
     (list) => ({ ...Answer.json(list), link: linkOf(deps, request, sanctions) })
   )
 
-const pageOfAccount = (deps: Needs, request: Request, account: AccountId, entity: Entity) =>
+const pageOfAccount = (deps: Needs, request: Request, account: AccountId, reader: AccountId) =>
   Effect.gen(function*() {
     const query = Input.cursorQuery(yield* decodePage(request.fields))
-    return yield* page(deps, request, yield* deps.sanctions.ofAccount(account, query), entity)
+    const entity = account === reader ? SanctionJson.own : SanctionJson.forStaff
+    return yield* page(deps, request, yield* deps.sanctions.ofAccount(account, query), entity, reader)
   })
 
-const current = (deps: Needs, id: string, entity: Entity) =>
+const current = (deps: Needs, id: string, entity: Entity, reader: AccountId) =>
   Effect.gen(function*() {
-    const [one] = yield* SanctionJson.list(deps, [yield* sanctionOf(deps, id)], entity)
+    const [one] = yield* listOf(deps, [yield* sanctionOf(deps, id)], entity, reader)
     return Answer.json(yield* found(one))
   })
 
@@ -77,7 +86,7 @@ const forPeople = (deps: Needs): ReadonlyArray<Route> => [
       "GET",
       "/api/x/sanctions",
       "read:accounts",
-      (request, me) => pageOfAccount(deps, request, me.id, SanctionJson.own)
+      (request, me) => pageOfAccount(deps, request, me.id, me.id)
     ),
     {
       summary: "My sanctions, newest first. It also works while I am suspended or frozen",
@@ -89,7 +98,7 @@ const forPeople = (deps: Needs): ReadonlyArray<Route> => [
     personal("POST", "/api/x/sanctions/:id/appeal", "write:accounts", (request, me) =>
       Effect.gen(function*() {
         yield* appeal(deps, me.id, request.params[0]!, (yield* decodeText(request.fields)).text)
-        return yield* current(deps, request.params[0]!, SanctionJson.own)
+        return yield* current(deps, request.params[0]!, SanctionJson.own, me.id)
       })),
     {
       summary: "Appeal against an active sanction, once. It also works while I am suspended or frozen",
@@ -117,7 +126,7 @@ const decide = (deps: Needs, verb: "approve" | "reject") =>
         return yield* refuse("This sanction has no pending appeal")
       }
       yield* AccountChanges.access(deps, row)
-      return yield* current(deps, request.params[0]!, SanctionJson.forStaff)
+      return yield* current(deps, request.params[0]!, SanctionJson.forStaff, me.id)
     }))
 
 const forStaff = (deps: Needs): ReadonlyArray<Route> => [
@@ -134,7 +143,7 @@ const forStaff = (deps: Needs): ReadonlyArray<Route> => [
     (request, me) =>
       Effect.flatMap(
         Input.accountId(request.params[0]!),
-        (id) => pageOfAccount(deps, request, id, id === me.id ? SanctionJson.own : SanctionJson.forStaff)
+        (id) => pageOfAccount(deps, request, id, me.id)
       )
   ),
   moderating(deps, "GET", "appeals", "admin:read:accounts", {
@@ -149,7 +158,8 @@ const forStaff = (deps: Needs): ReadonlyArray<Route> => [
         deps,
         request,
         sanctions,
-        (one, ...rest) => (one.account === me.id ? SanctionJson.own : SanctionJson.forStaff)(one, ...rest)
+        (one, ...rest) => (one.account === me.id ? SanctionJson.own : SanctionJson.forStaff)(one, ...rest),
+        me.id
       )
     })),
   decide(deps, "approve"),

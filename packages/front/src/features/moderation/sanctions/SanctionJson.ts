@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
+import * as SanctionPosts from "./SanctionPosts.ts"
 
 const timeOf = (millis: number | null): string | null => millis === null ? null : new Date(millis).toISOString()
 
@@ -20,7 +21,8 @@ export const warning = (sanction: Sanction, target: AccountRow, addresses: Addre
   created_at: timeOf(sanction.createdAt)
 })
 
-export const ownAnswer = "an `AccountWarning` with `rules` (their texts), `ends_at`, `lifted_at` and `active`"
+export const ownAnswer = "an `AccountWarning` with `rules` (their texts), `ends_at`, `lifted_at`, `active` and " +
+  SanctionPosts.answer
 
 export const own: typeof warning = (sanction, target, addresses) => ({
   ...warning(sanction, target, addresses),

@@ -20,6 +20,7 @@ import { anyAccount } from "../../RouteSteps.ts"
 import * as DownloadRoutes from "../../transfer/DownloadRoutes.ts"
 import * as AppealRoutes from "./AppealRoutes.ts"
 import * as Leaving from "./Leaving.ts"
+import * as SanctionPosts from "./SanctionPosts.ts"
 import * as SanctionTexts from "./SanctionTexts.ts"
 
 const readForm = Input.texts("text", "sanction", "step", "password")
@@ -55,7 +56,21 @@ const appealPart = (
   )
 }
 
-const section = (words: Words, sanction: Sanction, appeal: Markup): Markup => {
+const postPart = (words: Words, { created_at, deleted, media_count, text }: SanctionPosts.Excerpt): Markup => {
+  const texts = words.sanctions
+  const facts = [
+    texts.postOf(SanctionTexts.timeOf(Date.parse(created_at), words)),
+    deleted ? texts.postDeleted : media_count > 0 ? texts.attachments(String(media_count)) : []
+  ]
+  return html`<div class="note">${paragraphs(text)}<p class="small">${facts.flat().join(" · ")}</p></div>`
+}
+
+const section = (
+  words: Words,
+  sanction: Sanction,
+  posts: ReadonlyArray<SanctionPosts.Excerpt>,
+  appeal: Markup
+): Markup => {
   const texts = words.sanctions
   const { effect, title } = texts.kinds[sanction.kind]
   const { createdAt, isActive, rules, text } = sanction
@@ -67,7 +82,7 @@ ${
     ? html``
     : html`<p>${texts.rules}</p><ul>${rules.map((rule) => html`<li dir="auto">${rule}</li>`)}</ul>`
 }
-${appeal}</section>`
+${posts.map((post) => postPart(words, post))}${appeal}</section>`
 }
 
 const frame = (deps: Needs, request: Request, status: number, body: (words: Words) => Markup) => {
@@ -94,6 +109,7 @@ const show = (deps: Needs, request: Request, browser: Browser, account: AccountI
   Effect.gen(function*() {
     const { username } = yield* anyAccount(deps, account)
     const sanctions = yield* deps.sanctions.ofAccount(account, newest)
+    const postsOf = yield* SanctionPosts.load(deps, sanctions, account)
     const leaving = browser.account === undefined
       ? yield* Leaving.part(deps, wordsFor(request), browser, username, (fields) => form(browser, fields))
       : undefined
@@ -107,7 +123,7 @@ const show = (deps: Needs, request: Request, browser: Browser, account: AccountI
 ${
   sanctions.length === 0
     ? html`<p>${words.sanctions.none}</p>`
-    : sanctions.map((one) => section(words, one, appealPart(words, browser, one, typed(one))))
+    : sanctions.map((one) => section(words, one, postsOf(one), appealPart(words, browser, one, typed(one))))
 }
 ${leaving}${form(browser, html`<button name="step" value="log_out">${words.accountStatus.logOut}</button>`)}`
     )

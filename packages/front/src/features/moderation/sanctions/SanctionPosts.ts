@@ -1,0 +1,45 @@
+/** The posts that sanctions name. A suspended or frozen person can read them in no other way. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../../Deps.ts"
+
+export interface Excerpt {
+  readonly id: string
+  readonly created_at: string
+  readonly deleted: boolean
+  /** The content warning and the text. Empty if the post is gone, or not for this reader. */
+  readonly text: string
+  readonly media_count: number
+}
+
+export const answer =
+  "`posts` (`{id, created_at, deleted, text, media_count}`; only their author gets the text of posts that are not public)"
+
+/** Loads the posts, and returns a function that gives those of one of the sanctions. */
+export const load = (
+  { hydration }: Pick<Deps, "hydration">,
+  sanctions: ReadonlyArray<Sanction>,
+  reader: AccountId
+): Effect.Effect<(sanction: Sanction) => ReadonlyArray<Excerpt>, StoreError> => {
+  const ids = [...new Set(sanctions.flatMap(({ posts }) => posts))]
+  return Effect.map(hydration.posts(ids), (items) => {
+    const byId = new Map(ids.map((id, i) => [id, items[i]?.rendered.post]))
+    return ({ account, posts }) =>
+      posts.map((id) => {
+        const post = byId.get(id)
+        const shown = account === reader || post?.visibility === "public" || post?.visibility === "unlisted"
+          ? post
+          : undefined
+        return {
+          id: String(id),
+          created_at: new Date(Snowflake.millisOf(id)).toISOString(),
+          deleted: post === undefined && !hydration.isUnavailable(id),
+          text: [shown?.spoiler, shown?.text].filter(Boolean).join("\n\n"),
+          media_count: shown?.media.length ?? 0
+        }
+      })
+  })
+}
