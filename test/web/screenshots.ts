@@ -162,6 +162,7 @@ const fileOf = (folder: string, name: string, view: View): string => join(folder
 
 const take = async (page: Page, { name, path, prepare, view }: Shot, folder: string | undefined): Promise<void> => {
   await page.goto(path, { waitUntil: "networkidle" })
+  await page.locator(".skeleton:visible").first().waitFor({ state: "hidden" })
   await prepare?.(page)
   if (folder !== undefined) {
     for (const one of allViews) await save(page, one, fileOf(folder, name, one))

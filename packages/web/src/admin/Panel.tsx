@@ -18,10 +18,20 @@ export const Panel = ({ children, hint, title }: PanelProps): ReactNode => (
   </section>
 )
 
-/** A list, and the form that adds to it: above the list, or on a wide screen beside it. */
-export const Split = ({ children, form }: Readonly<Record<"children" | "form", ReactNode>>): ReactNode => (
+interface SplitProps {
+  /** The title of the form. */
+  readonly title?: string | undefined
+  readonly form: ReactNode
+  readonly children: ReactNode
+}
+
+/** Content, and the form that acts on it: above the content, or on a wide screen beside it. */
+export const Split = ({ children, form, title }: SplitProps): ReactNode => (
   <div className="admin-split">
-    <div>{form}</div>
+    <div>
+      {title !== undefined && <h2 className="setting-title">{title}</h2>}
+      {form}
+    </div>
     <div>{children}</div>
   </div>
 )

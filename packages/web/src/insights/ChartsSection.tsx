@@ -127,8 +127,8 @@ export default function ChartsSection(): ReactNode {
   const [days, setDays] = useState(30)
   return (
     <>
-      <section className="setting">
-        <label className="setting-line">
+      <section className="admin-tools">
+        <label className="admin-tool">
           {texts.period}
           <select className="input" value={days} onChange={({ target }) => setDays(Number(target.value))}>
             {lengths.map((length) => (

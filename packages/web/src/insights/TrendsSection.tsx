@@ -93,7 +93,7 @@ const Review = ({ kind }: { readonly kind: Kind }): ReactNode => {
   )
   return (
     <section>
-      <h2 className="settings-group">{texts.kinds[kind]}</h2>
+      <h2 className="section-title">{texts.kinds[kind]}</h2>
       <Loaded query={query}>
         {(trends) => trends.length === 0 ? <p className="trend-review quiet">{texts.none}</p> : trends.map(row)}
       </Loaded>

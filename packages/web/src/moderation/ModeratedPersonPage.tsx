@@ -6,15 +6,17 @@ import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../accounts/PersonRow.tsx"
 import { Frame } from "../admin/Frame.tsx"
+import { Split } from "../admin/Panel.tsx"
 import { logQuery, type ModeratedAccount, moderatedAccountQuery, reportsQuery, useAdmin } from "../api/Admin.ts"
 import type { PageProps } from "../navigation/Page.ts"
 import { Loaded } from "../parts/Loaded.tsx"
+import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { LogTable } from "./LogTable.tsx"
 import { ReportRow } from "./reports/ReportRow.tsx"
-import { AccountSanctions } from "./sanctions/AccountSanctions.tsx"
+import { AccountActions, AccountSanctions } from "./sanctions/AccountSanctions.tsx"
 import { SanctionButton } from "./sanctions/SanctionButton.tsx"
 
 const History = ({ id }: { readonly id: string }): ReactNode => {
@@ -28,6 +30,7 @@ const History = ({ id }: { readonly id: string }): ReactNode => {
   const entries = log.data?.pages[0]?.items ?? []
   return (
     <>
+      {log.isSuccess && entries.length + reports.length === 0 && <Empty title={texts.noLog} />}
       {reports.length > 0 && (
         <section>
           <h2 className="section-title">{texts.show.open}</h2>
@@ -58,21 +61,29 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
       <PersonRow account={account}>
         <SanctionButton account={account} />
       </PersonRow>
-      <section className="setting">
-        <dl className="profile-fields facts">
-          {facts.map(([name, value]) =>
-            value && (
-              <div key={name}>
-                <dt>{name}</dt>
-                <dd>{value}</dd>
-              </div>
-            )
-          )}
-        </dl>
-        <ResetFactors id={id} />
-      </section>
-      <AccountSanctions id={id} />
-      <History id={id} />
+      <Split
+        form={
+          <>
+            <section className="setting">
+              <dl className="profile-fields facts">
+                {facts.map(([name, value]) =>
+                  value && (
+                    <div key={name}>
+                      <dt>{name}</dt>
+                      <dd>{value}</dd>
+                    </div>
+                  )
+                )}
+              </dl>
+              <ResetFactors id={id} />
+            </section>
+            <AccountActions id={id} />
+          </>
+        }
+      >
+        <AccountSanctions id={id} />
+        <History id={id} />
+      </Split>
     </>
   )
 }

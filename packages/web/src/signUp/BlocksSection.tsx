@@ -41,6 +41,7 @@ const Domains = (): ReactNode => {
   const path = "/api/v1/admin/email_domain_blocks"
   return (
     <Split
+      title={texts.add}
       form={
         <AddForm path={path} action={texts.add} hint={texts.hints.domains}>
           <TextField label={texts.domain} name="domain" placeholder="example.org" dir="ltr" required />
@@ -81,6 +82,7 @@ const Addresses = (): ReactNode => {
     }, (error: unknown) => say(reasonOf(error) ?? notDone))
   return (
     <Split
+      title={texts.add}
       form={
         <AddForm path={path} action={texts.add} hint={texts.hints.addresses}>
           <TextField label={email.title} name="email" type="email" dir="ltr" required />
@@ -109,6 +111,7 @@ const Networks = (): ReactNode => {
   const path = "/api/v1/admin/ip_blocks"
   return (
     <Split
+      title={texts.add}
       form={
         <AddForm path={path} action={texts.add} hint={texts.hints.networks}>
           <TextField label={texts.network} name="ip" placeholder="192.0.2.0/24" dir="ltr" required />
@@ -137,19 +140,18 @@ const Networks = (): ReactNode => {
 
 const kinds = [["domains", Domains], ["addresses", Addresses], ["networks", Networks]] as const
 
-export default function BlocksSection(): ReactNode {
+export default function BlocksSection({ query }: { readonly query: URLSearchParams }): ReactNode {
   const { blocks: texts } = useSignUpTexts()
-  const [[shown, Content], show] = useState<(typeof kinds)[number]>(kinds[0])
+  const [shown, Content] = kinds.find(([name]) => name === query.get("show")) ?? kinds[0]
   return (
     <>
-      <fieldset className="entry-kinds" aria-label={texts.title}>
-        {kinds.map((kind) => (
-          <label key={kind[0]} className="choice">
-            <input type="radio" name="kind" checked={shown === kind[0]} onChange={() => show(kind)} />
-            <span>{texts.kinds[kind[0]]}</span>
-          </label>
+      <nav className="tabs" aria-label={texts.title}>
+        {kinds.map(([name]) => (
+          <a key={name} href={`/admin/sign-up-blocks?show=${name}`} aria-current={name === shown ? "page" : undefined}>
+            {texts.kinds[name]}
+          </a>
         ))}
-      </fieldset>
+      </nav>
       <Content />
     </>
   )

@@ -112,6 +112,7 @@ const Form = ({ permission: { allowed, signUp } }: { readonly permission: Permis
 }
 
 export default function InvitationsSection(): ReactNode {
+  const { invitations: texts } = useSignUpTexts()
   const call = useAdmin()
   const own = useOwnAccount()
   const permission = useQuery({
@@ -122,7 +123,7 @@ export default function InvitationsSection(): ReactNode {
   return (
     <Loaded query={permission}>
       {(found) => (
-        <Split form={<Form permission={found} />}>
+        <Split title={found.allowed ? texts.create : undefined} form={<Form permission={found} />}>
           <Loaded query={own}>{(me) => <List path={isModerator(me) ? "invitations" : ownPath} />}</Loaded>
         </Split>
       )}

@@ -53,6 +53,7 @@ export default function RulesSection(): ReactNode {
   const change = useChange()
   return (
     <Split
+      title={texts.add}
       form={
         <section className="setting">
           <Form action={texts.add} save={(fields) => change("POST", "rules", Object.fromEntries(fields))}>

@@ -58,6 +58,7 @@ export default function KeywordSection(): ReactNode {
   }
   return (
     <Split
+      title={texts.addKeyword}
       form={
         <>
           {" "}

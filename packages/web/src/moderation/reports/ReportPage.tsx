@@ -5,6 +5,7 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { PersonRow } from "../../accounts/PersonRow.tsx"
 import { Frame } from "../../admin/Frame.tsx"
+import { Split } from "../../admin/Panel.tsx"
 import { moderatedAccountQuery, type ModeratedReport, reportQuery, useAdmin } from "../../api/Admin.ts"
 import type { Account } from "../../api/Api.ts"
 import { useMe } from "../../auth/Accounts.ts"
@@ -67,26 +68,29 @@ const Details = ({ report }: { readonly report: ModeratedReport }): ReactNode =>
   const { account, assignedAccount, automatic, category, comment, createdAt, mayAct, rules, targetAccount } = report
   const nobody = automatic ? more.flagged : texts.reportedBy(texts.deletedAccount)
   return (
-    <>
-      <section className="setting">
-        <p className="quiet">
-          {texts.categories[category]} · <Time at={createdAt} /> · {account
-            ? <a href={pathOfAccount(account)}>{texts.reportedBy(nameOf(account))}</a>
-            : nobody}
-          {assignedAccount && ` · ${more.assignedTo(nameOf(assignedAccount))}`}
-        </p>
-        {rules.length > 0 && (
-          <ul className="report-rules" aria-label={more.rules}>
-            {rules.map(({ id, text }) => <li key={id} dir="auto">{text}</li>)}
-          </ul>
-        )}
-        {comment !== "" && <blockquote dir={directionOf(comment)}>{comment}</blockquote>}
-        {mayAct ? <Buttons report={report} /> : <p>{more.higherRole}</p>}
-      </section>
+    <Split
+      form={
+        <section className="setting">
+          <p className="quiet">
+            {texts.categories[category]} · <Time at={createdAt} /> · {account
+              ? <a href={pathOfAccount(account)}>{texts.reportedBy(nameOf(account))}</a>
+              : nobody}
+            {assignedAccount && ` · ${more.assignedTo(nameOf(assignedAccount))}`}
+          </p>
+          {rules.length > 0 && (
+            <ul className="report-rules" aria-label={more.rules}>
+              {rules.map(({ id, text }) => <li key={id} dir="auto">{text}</li>)}
+            </ul>
+          )}
+          {comment !== "" && <blockquote dir={directionOf(comment)}>{comment}</blockquote>}
+          {mayAct ? <Buttons report={report} /> : <p>{more.higherRole}</p>}
+        </section>
+      }
+    >
       {targetAccount && <Target account={targetAccount} />}
       <KeptContent report={report} />
       <Notes report={report} />
-    </>
+    </Split>
   )
 }
 

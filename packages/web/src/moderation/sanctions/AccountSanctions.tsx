@@ -65,25 +65,25 @@ const Actions = ({ account }: { readonly account: mastodon.v1.admin.Account }): 
   )
 }
 
+/** What the staff can do to an account besides a new sanction. */
+export const AccountActions = ({ id }: { readonly id: string }): ReactNode => {
+  const { data: account } = useQuery(adminAccountQuery(useApi(), id))
+  return account !== undefined && <Actions account={account} />
+}
+
 export const AccountSanctions = ({ id }: { readonly id: string }): ReactNode => {
   const texts = useTexts("sanctions", sanctions)
-  const { data: account } = useQuery(adminAccountQuery(useApi(), id))
   const query = useInfiniteQuery(sanctionsQuery(useAdmin(), id))
   const items = query.data === undefined ? [] : itemsOf(query.data)
-  return (
-    <>
-      {account !== undefined && <Actions account={account} />}
-      {items.length > 0 && (
-        <section>
-          <h2 className="section-title">{texts.sanctions}</h2>
-          {items.map((sanction) => (
-            <SanctionCard key={sanction.id} sanction={sanction}>
-              <Decision sanction={sanction} />
-            </SanctionCard>
-          ))}
-          {query.hasNextPage && <ListEnd query={query} />}
-        </section>
-      )}
-    </>
+  return items.length > 0 && (
+    <section>
+      <h2 className="section-title">{texts.sanctions}</h2>
+      {items.map((sanction) => (
+        <SanctionCard key={sanction.id} sanction={sanction}>
+          <Decision sanction={sanction} />
+        </SanctionCard>
+      ))}
+      {query.hasNextPage && <ListEnd query={query} />}
+    </section>
   )
 }

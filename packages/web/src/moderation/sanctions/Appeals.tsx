@@ -5,8 +5,10 @@ import type { ReactNode } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { roleOf } from "../../auth/Roles.ts"
+import { Avatar } from "../../parts/Avatar.tsx"
 import { PagedList } from "../../parts/LongList.tsx"
 import { Empty } from "../../parts/States.tsx"
+import { nameOf } from "../../posts/Addresses.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
 import { ActionButton } from "../Actions.tsx"
@@ -35,7 +37,13 @@ export default function Appeals(): ReactNode {
         <SanctionCard
           key={sanction.id}
           sanction={sanction}
-          header={<a href={`/admin/people/${sanction.targetAccount.id}`} dir="ltr">@{sanction.targetAccount.acct}</a>}
+          header={
+            <a className="table-person" href={`/admin/people/${sanction.targetAccount.id}`}>
+              <Avatar account={sanction.targetAccount} size={36} />
+              <bdi className="name">{nameOf(sanction.targetAccount)}</bdi>
+              <span className="handle">@{sanction.targetAccount.acct}</span>
+            </a>
+          }
         >
           <Decision sanction={sanction} />
         </SanctionCard>

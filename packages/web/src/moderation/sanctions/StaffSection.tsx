@@ -17,6 +17,7 @@ export default function StaffSection(): ReactNode {
   const texts = useTexts("sanctions", sanctions)
   return (
     <Split
+      title={texts.setRole}
       form={
         <>
           {" "}
