@@ -134,6 +134,7 @@ const beforeMove = Effect.gen(function*() {
     announcement_dismissals: ", 1",
     for_you_controls: ", 20, '{de}'",
     for_you_less: ", 1, 2, '{birds}'",
+    mail_choices: ", false, true, false, 'off', 'de'",
     notification_policies: "",
     presence_hidden: ""
   }

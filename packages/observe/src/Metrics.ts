@@ -125,6 +125,11 @@ export const mediaConversions = counters("rookery_media_conversions_total", "Att
   "result"
 ])
 export const pushMessages = counters("rookery_push_messages_total", "Attempts to send Web Push messages", ["result"])
+export const activityMails = counters(
+  "rookery_activity_mails_total",
+  "Attempts to send digests and mails about notifications",
+  ["result"]
+)
 export const linkPreviews = counters("rookery_link_previews_total", "Attempts to fetch a page for a link preview", [
   "result"
 ])

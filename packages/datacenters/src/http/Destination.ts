@@ -11,6 +11,7 @@ import * as BrowserSession from "@rookery/front/features/logIn/BrowserSession"
 import * as ResetLink from "@rookery/front/features/logIn/passwords/ResetLink"
 import * as LogInPaths from "@rookery/front/features/logIn/Paths"
 import { tokenPath } from "@rookery/front/features/logIn/WebLogInRoutes"
+import * as UnsubscribeLink from "@rookery/front/features/mail/activity/UnsubscribeLink"
 import * as MediaJson from "@rookery/front/features/media/MediaJson"
 import * as EvidenceLinks from "@rookery/front/features/moderation/reports/EvidenceLinks"
 import * as UnsubscribeUrl from "@rookery/front/features/push/UnsubscribeUrl"
@@ -58,7 +59,14 @@ const ofPicture = (topology: Topology.Topology, url: string): Destination => {
 }
 
 /** Pages that a link with a `key` opens. */
-const keyPaths = new Set([...LogInPaths.keyed, ResetLink.path, SetupLink.path, StatusLink.path, StatusLink.confirmPath])
+const keyPaths = new Set([
+  ...LogInPaths.keyed,
+  ResetLink.path,
+  SetupLink.path,
+  StatusLink.path,
+  StatusLink.confirmPath,
+  UnsubscribeLink.path
+])
 
 /** Returns the datacenter for a request to this route, from the headers and the URL. */
 export const ofRoute = (

@@ -1,4 +1,5 @@
 /** What the owner can switch while the server runs. The keys are the names in the API and in the database. */
+import { digests } from "../mail/MailChoices.ts"
 import * as SignUp from "../signUp/SignUp.ts"
 
 export interface Option<A> {
@@ -66,6 +67,9 @@ export const definitions = {
   invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),
   confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
+  mail_notifications: flag(false, "Whether members who have not chosen get mail about unread notifications"),
+  mail_digest: oneOf(digests, "off", "How often members who have not chosen get a digest while they are away"),
+  mail_post_texts: flag(true, "Whether mails contain the texts of posts while `members_only` is on"),
   for_you: flag(true, 'Whether members have the ranked timeline "For you"'),
   trends_need_review: flag(false, "Whether only what a moderator has approved may trend"),
   members_only: flag(false, "Whether nothing is readable without logging in"),

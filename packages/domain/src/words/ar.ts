@@ -271,6 +271,38 @@ export const ar: Texts = {
     quoted_update: (name) => `تعديل من ${name} على منشور اقتبسته`
   },
 
+  activityMail: {
+    unreadHeading: "جديد لك",
+    message: (name) => `أرسل إليك ${isolated(name)} رسالة`,
+    andMore: (first, count) => `${first}، وإشعارات أخرى: ${count}`,
+    more: (count) => `إشعارات أخرى: ${count}`,
+    digestSubject: (server) => `ما فاتك على ${isolated(server)}`,
+    digestHeading: "أثناء غيابك",
+    unread: (count) => `إشعارات غير مقروءة: ${count}`,
+    filtered: (filter) => `مُصفّى: ${isolated(filter)}`,
+    warning: (text) => `تحذير من المحتوى: ${isolated(text)}`,
+    attachments: (count) => `المرفقات: ${count}`,
+    poll: "استطلاع",
+    open: "فتح",
+    seeAll: "عرض الكل",
+    why: (server, username) => `هذه الرسالة تخص حسابك ${isolated(username)} على ${isolated(server)}.`,
+    settings: "إعدادات البريد الإلكتروني",
+    unsubscribe: "إلغاء الاشتراك",
+    unsubscribed: "أُلغي اشتراكك",
+    confirm: {
+      notifications: (username) =>
+        `هل تريد إيقاف رسائل البريد عن الإشارات والرسائل وطلبات المتابعة للحساب ${isolated(username)}؟`,
+      digest: (username) => `هل تريد إيقاف الملخص للحساب ${isolated(username)}؟`
+    },
+    ended: {
+      notifications: (username) =>
+        `لن يتلقى الحساب ${isolated(username)} بريدًا عن الإشارات والرسائل وطلبات المتابعة بعد الآن.`,
+      digest: (username) => `لن يتلقى الحساب ${isolated(username)} ملخصات بعد الآن.`
+    },
+    badLink: "هذا الرابط لا يعمل",
+    badLinkHint: "قد يكون ناقصًا. يمكنك أيضًا إيقاف رسائل البريد من إعداداتك."
+  },
+
   otherWays: {
     title: "طرق أخرى للدخول إلى حسابك",
     hint: "تعمل هذه الطرق دون كلمة المرور. أنهِ ما لا تعرفه منها.",

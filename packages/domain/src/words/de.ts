@@ -294,6 +294,38 @@ export const de: Texts = {
     quoted_update: (name) => `${name} hat einen Beitrag bearbeitet, den du zitiert hast`
   },
 
+  activityMail: {
+    unreadHeading: "Neu für dich",
+    message: (name) => `${name} hat dir eine Nachricht geschickt`,
+    andMore: (first, count) => `${first} – und ${count} mehr`,
+    more: (count) => `Und ${count} mehr.`,
+    digestSubject: (server) => `Was du auf ${server} verpasst hast`,
+    digestHeading: "Während du weg warst",
+    unread: (count) => `Ungelesene Mitteilungen: ${count}`,
+    filtered: (filter) => `Gefiltert: ${filter}`,
+    warning: (text) => `Inhaltswarnung: ${text}`,
+    attachments: (count) => `Anhänge: ${count}`,
+    poll: "Umfrage",
+    open: "Öffnen",
+    seeAll: "Alles ansehen",
+    why: (server, username) => `Diese E-Mail betrifft dein Konto ${username} auf ${server}.`,
+    settings: "E-Mail-Einstellungen",
+    unsubscribe: "Abbestellen",
+    unsubscribed: "Abbestellt",
+    confirm: {
+      notifications: (username) =>
+        `Keine E-Mails mehr über Erwähnungen, Nachrichten und Folgeanfragen für ${username}?`,
+      digest: (username) => `Keine Zusammenfassung mehr für ${username}?`
+    },
+    ended: {
+      notifications: (username) =>
+        `${username} bekommt keine E-Mails mehr über Erwähnungen, Nachrichten und Folgeanfragen.`,
+      digest: (username) => `${username} bekommt keine Zusammenfassungen mehr.`
+    },
+    badLink: "Dieser Link funktioniert nicht",
+    badLinkHint: "Vielleicht ist er unvollständig. Du kannst E-Mails auch in deinen Einstellungen ausschalten."
+  },
+
   otherWays: {
     title: "Andere Wege in dein Konto",
     hint: "Diese funktionieren ohne das Passwort. Beende alle, die du nicht kennst.",

@@ -302,6 +302,38 @@ export const en = {
     quoted_update: (name: string) => `${name} edited a post you quoted`
   },
 
+  /** Mails about unread notifications, digests, and the page that ends them. */
+  activityMail: {
+    unreadHeading: "New for you",
+    message: (name: string) => `${name} sent you a message`,
+    andMore: (first: string, count: number) => `${first}, and ${count} more`,
+    more: (count: number) => `And ${count} more.`,
+    digestSubject: (server: string) => `What you missed on ${server}`,
+    digestHeading: "While you were away",
+    unread: (count: string) => `Unread notifications: ${count}`,
+    filtered: (filter: string) => `Filtered: ${filter}`,
+    warning: (text: string) => `Content warning: ${text}`,
+    attachments: (count: number) => `Attachments: ${count}`,
+    poll: "Poll",
+    open: "Open",
+    seeAll: "See everything",
+    why: (server: string, username: string) => `This email is for your account ${username} on ${server}.`,
+    settings: "Email settings",
+    unsubscribe: "Unsubscribe",
+    unsubscribed: "You are unsubscribed",
+    confirm: {
+      notifications: (username: string) => `Stop emails about mentions, messages and follow requests for ${username}?`,
+      digest: (username: string) => `Stop the digest for ${username}?`
+    },
+    ended: {
+      notifications: (username: string) =>
+        `${username} gets no more emails about mentions, messages and follow requests.`,
+      digest: (username: string) => `${username} gets no more digests.`
+    },
+    badLink: "This link doesn’t work",
+    badLinkHint: "It may be incomplete. You can also turn emails off in your settings."
+  },
+
   /** What a new password leaves open. */
   otherWays: {
     title: "Other ways into your account",

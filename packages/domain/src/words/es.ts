@@ -293,6 +293,38 @@ export const es: Texts = {
     quoted_update: (name) => `${name} editó una publicación que citaste`
   },
 
+  activityMail: {
+    unreadHeading: "Novedades para ti",
+    message: (name) => `${name} te envió un mensaje`,
+    andMore: (first, count) => `${first}, y ${count} más`,
+    more: (count) => `Y ${count} más.`,
+    digestSubject: (server) => `Lo que te perdiste en ${server}`,
+    digestHeading: "Mientras no estabas",
+    unread: (count) => `Notificaciones sin leer: ${count}`,
+    filtered: (filter) => `Filtrado: ${filter}`,
+    warning: (text) => `Advertencia de contenido: ${text}`,
+    attachments: (count) => `Adjuntos: ${count}`,
+    poll: "Encuesta",
+    open: "Abrir",
+    seeAll: "Ver todo",
+    why: (server, username) => `Este correo es para tu cuenta ${username} en ${server}.`,
+    settings: "Ajustes de correo",
+    unsubscribe: "Cancelar la suscripción",
+    unsubscribed: "Suscripción cancelada",
+    confirm: {
+      notifications: (username) =>
+        `¿Dejar de enviar correos sobre menciones, mensajes y solicitudes de seguimiento a ${username}?`,
+      digest: (username) => `¿Dejar de enviar el resumen a ${username}?`
+    },
+    ended: {
+      notifications: (username) =>
+        `${username} ya no recibirá correos sobre menciones, mensajes y solicitudes de seguimiento.`,
+      digest: (username) => `${username} ya no recibirá resúmenes.`
+    },
+    badLink: "Este enlace no funciona",
+    badLinkHint: "Puede que esté incompleto. También puedes desactivar los correos en tus ajustes."
+  },
+
   otherWays: {
     title: "Otras formas de entrar en tu cuenta",
     hint: "Funcionan sin la contraseña. Elimina las que no reconozcas.",

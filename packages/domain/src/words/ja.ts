@@ -278,6 +278,37 @@ export const ja: Texts = {
     quoted_update: (name) => `${name}さんがあなたの引用した投稿を編集しました`
   },
 
+  activityMail: {
+    unreadHeading: "新着のお知らせ",
+    message: (name) => `${name}さんからメッセージが届きました`,
+    andMore: (first, count) => `${first}（ほか${count}件）`,
+    more: (count) => `ほか${count}件`,
+    digestSubject: (server) => `${server}で見逃した投稿`,
+    digestHeading: "離れていた間の出来事",
+    unread: (count) => `未読の通知：${count}件`,
+    filtered: (filter) => `フィルター：${filter}`,
+    warning: (text) => `閲覧注意：${text}`,
+    attachments: (count) => `添付：${count}件`,
+    poll: "アンケート",
+    open: "開く",
+    seeAll: "すべて見る",
+    why: (server, username) => `このメールは${server}のアカウント ${username} 宛てです。`,
+    settings: "メールの設定",
+    unsubscribe: "配信を停止",
+    unsubscribed: "配信を停止しました",
+    confirm: {
+      notifications: (username) => `${username} へのメンション、メッセージ、フォローリクエストのメールを停止しますか？`,
+      digest: (username) => `${username} へのダイジェストを停止しますか？`
+    },
+    ended: {
+      notifications: (username) =>
+        `${username} にはメンション、メッセージ、フォローリクエストのメールを今後送りません。`,
+      digest: (username) => `${username} にはダイジェストを今後送りません。`
+    },
+    badLink: "このリンクは使えません",
+    badLinkHint: "リンクが途中で切れているかもしれません。メールは設定からも停止できます。"
+  },
+
   otherWays: {
     title: "アカウントへのほかのログイン方法",
     hint: "これらはパスワードなしで使えます。心当たりのないものは解除してください。",

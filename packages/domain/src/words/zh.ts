@@ -268,6 +268,36 @@ export const zh: Texts = {
     quoted_update: (name) => `${name} 编辑了你引用过的帖子`
   },
 
+  activityMail: {
+    unreadHeading: "你有新动态",
+    message: (name) => `${name} 给你发了私信`,
+    andMore: (first, count) => `${first}，另有 ${count} 条`,
+    more: (count) => `另有 ${count} 条。`,
+    digestSubject: (server) => `你在 ${server} 错过的内容`,
+    digestHeading: "你不在的时候",
+    unread: (count) => `未读通知：${count} 条`,
+    filtered: (filter) => `已过滤：${filter}`,
+    warning: (text) => `内容警告：${text}`,
+    attachments: (count) => `附件：${count} 个`,
+    poll: "投票",
+    open: "打开",
+    seeAll: "查看全部",
+    why: (server, username) => `这封邮件发给你在 ${server} 的账号 ${username}。`,
+    settings: "邮件设置",
+    unsubscribe: "退订",
+    unsubscribed: "已退订",
+    confirm: {
+      notifications: (username) => `不再向 ${username} 发送有关提及、私信和关注请求的邮件？`,
+      digest: (username) => `不再向 ${username} 发送摘要？`
+    },
+    ended: {
+      notifications: (username) => `${username} 不会再收到有关提及、私信和关注请求的邮件。`,
+      digest: (username) => `${username} 不会再收到摘要。`
+    },
+    badLink: "此链接无效",
+    badLinkHint: "链接可能不完整。你也可以在设置中关闭邮件。"
+  },
+
   otherWays: {
     title: "登录你账号的其他方式",
     hint: "这些方式无需密码即可登录。请停用你不认识的方式。",

@@ -22,6 +22,7 @@ import * as OpenApiRoutes from "./instance/OpenApiRoutes.ts"
 import * as LinkFeature from "./links/LinkFeature.ts"
 import * as ListFeature from "./lists/ListFeature.ts"
 import * as LogInFeature from "./logIn/LogInFeature.ts"
+import * as ActivityMailFeature from "./mail/activity/ActivityMailFeature.ts"
 import * as MailFeature from "./mail/MailFeature.ts"
 import * as MediaFeature from "./media/MediaFeature.ts"
 import * as MembersOnlyFeature from "./membersOnly/MembersOnlyFeature.ts"
@@ -98,6 +99,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       streaming,
       operations,
       yield* AccountFeature.make({ ...deps, ...auth.shared, ...mail.shared, ...media.shared, ...search.shared }),
+      yield* ActivityMailFeature.make(deps),
       yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),
       yield* FilterFeature.make(deps),

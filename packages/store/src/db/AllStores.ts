@@ -21,6 +21,7 @@ import { InstanceStore } from "../instance/InstanceStore.ts"
 import { LinkStore } from "../links/LinkStore.ts"
 import { LinkTrendStore } from "../links/LinkTrendStore.ts"
 import { ListStore } from "../lists/ListStore.ts"
+import { ActivityMailStore } from "../mail/ActivityMailStore.ts"
 import { MailStore } from "../mail/MailStore.ts"
 import { AttachmentStore } from "../media/AttachmentStore.ts"
 import { ModerationStore } from "../moderation/ModerationStore.ts"
@@ -73,6 +74,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(KeywordStore, KeywordStore.make),
   Layer.effect(LeaseStore, LeaseStore.make),
   Layer.effect(ListStore, ListStore.make),
+  Layer.effect(ActivityMailStore, ActivityMailStore.make),
   Layer.effect(MailStore, MailStore.make),
   Layer.effect(ModerationStore, ModerationStore.make),
   Layer.effect(NotificationStore, NotificationStore.make),

@@ -59,6 +59,7 @@ import sharedFanouts from "./migrations/0073_shared_fanouts.ts"
 import batchedLikes from "./migrations/0074_batched_likes.ts"
 import quotesWithPosts from "./migrations/0075_quotes_with_posts.ts"
 import firstSteps from "./migrations/0077_first_steps.ts"
+import activityMail from "./migrations/0079_activity_mail.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -119,7 +120,8 @@ const migrations = {
   "0073_shared_fanouts": sharedFanouts,
   "0074_batched_likes": batchedLikes,
   "0075_quotes_with_posts": quotesWithPosts,
-  "0077_first_steps": firstSteps
+  "0077_first_steps": firstSteps,
+  "0079_activity_mail": activityMail
 }
 
 const table = "rookery_migrations"

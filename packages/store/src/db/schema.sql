@@ -735,6 +735,38 @@ CREATE TABLE machine_leases (
 ALTER TABLE machine_leases ADD CONSTRAINT machine_leases_pkey PRIMARY KEY (machine);
 CREATE TRIGGER earlier_process_started AFTER UPDATE OF holder ON machine_leases FOR EACH ROW WHEN (new.holder <> COALESCE(new.marked_holder, ''::text)) EXECUTE FUNCTION earlier_process_started();
 
+CREATE TABLE mail_choices (
+  account bigint NOT NULL,
+  mentions boolean,
+  messages boolean,
+  follow_requests boolean,
+  digest text,
+  language text
+);
+ALTER TABLE mail_choices ADD CONSTRAINT mail_choices_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE mail_choices ADD CONSTRAINT mail_choices_pkey PRIMARY KEY (account);
+
+CREATE TABLE mail_progress (
+  account bigint NOT NULL,
+  due_at timestamp with time zone,
+  attempts smallint DEFAULT 0 NOT NULL,
+  notified_up_to bigint DEFAULT 0 NOT NULL,
+  notified_at timestamp with time zone,
+  digest_at timestamp with time zone,
+  refused_address text
+) WITH (fillfactor=80);
+ALTER TABLE mail_progress ADD CONSTRAINT mail_progress_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE mail_progress ADD CONSTRAINT mail_progress_pkey PRIMARY KEY (account);
+CREATE INDEX mail_progress_due ON mail_progress USING btree (due_at) WHERE due_at IS NOT NULL;
+
+CREATE TABLE mail_search (
+  single boolean DEFAULT true NOT NULL,
+  after bigint DEFAULT 0 NOT NULL,
+  due_at timestamp with time zone NOT NULL
+);
+ALTER TABLE mail_search ADD CONSTRAINT mail_search_pkey PRIMARY KEY (single);
+ALTER TABLE mail_search ADD CONSTRAINT mail_search_single_check CHECK (single);
+
 CREATE TABLE mails (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   kind text NOT NULL,

@@ -7,6 +7,7 @@ import { textsOf } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { community } from "../words/en/community.ts"
 import { insights } from "../words/en/insights.ts"
+import { mail } from "../words/en/push.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
@@ -157,6 +158,13 @@ export const sections: ReadonlyArray<Section> = [
     may: isOwner,
     texts: (words) => signUpTexts(words).mode,
     Content: lazy(() => import("../signUp/ModeSection.tsx"))
+  },
+  {
+    name: "email",
+    group: "server",
+    may: isOwner,
+    texts: (words) => pair(textsOf(words, "mail", mail).title, textsOf(words, "mail", mail).owner.hint),
+    Content: lazy(() => import("../mail/MailOptionsSection.tsx"))
   },
   {
     name: "log-in",

@@ -3,6 +3,7 @@ import { type ComponentType, lazy } from "react"
 import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
 import { forYou } from "../words/en/forYou.ts"
+import { mail } from "../words/en/push.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { secondFactor } from "../words/en/secondFactor.ts"
 import type { Words } from "../words/Words.ts"
@@ -35,6 +36,12 @@ export const sections: ReadonlyArray<Section> = [
     title: (words) => words.preferences.notifications.title,
     hint: (words) => words.preferences.notifications.short,
     Content: lazy(() => import("./sections/Notifications.tsx"))
+  },
+  {
+    name: "email",
+    title: (words) => textsOf(words, "mail", mail).title,
+    hint: (words) => textsOf(words, "mail", mail).hint,
+    Content: lazy(() => import("../mail/EmailSection.tsx"))
   },
   {
     name: "for-you",

@@ -11,7 +11,7 @@ import { notified } from "./ar/notified.ts"
 import { operations } from "./ar/operations.ts"
 import { pictures } from "./ar/pictures.ts"
 import { preferences } from "./ar/preferences.ts"
-import { push } from "./ar/push.ts"
+import { mail, push } from "./ar/push.ts"
 import { quotes } from "./ar/quotes.ts"
 import { relations } from "./ar/relations.ts"
 import { reports } from "./ar/reports.ts"
@@ -499,6 +499,7 @@ export const ar: Required<Words> = {
     forYou,
     insights,
     log,
+    mail,
     push,
     quotes,
     reports,

@@ -14,7 +14,7 @@ import { notified } from "./de/notified.ts"
 import { operations } from "./de/operations.ts"
 import { pictures } from "./de/pictures.ts"
 import { preferences } from "./de/preferences.ts"
-import { push } from "./de/push.ts"
+import { mail, push } from "./de/push.ts"
 import { quotes } from "./de/quotes.ts"
 import { relations } from "./de/relations.ts"
 import { reports } from "./de/reports.ts"
@@ -405,6 +405,7 @@ export const de: Required<Words> = {
     forYou,
     insights,
     log,
+    mail,
     push,
     quotes,
     reports,

@@ -11,7 +11,7 @@ import { notified } from "./en/notified.ts"
 import { operations } from "./en/operations.ts"
 import type { pictures } from "./en/pictures.ts"
 import { preferences } from "./en/preferences.ts"
-import type { push } from "./en/push.ts"
+import type { mail, push } from "./en/push.ts"
 import type { quotes } from "./en/quotes.ts"
 import { relations } from "./en/relations.ts"
 import type { reports } from "./en/reports.ts"
@@ -394,6 +394,7 @@ export type AreaTexts = WordsOf<{
   forYou: typeof forYou
   insights: typeof insights
   log: typeof log
+  mail: typeof mail
   push: typeof push
   quotes: typeof quotes
   reports: typeof reports

@@ -16,7 +16,7 @@ import { notified } from "./es/notified.ts"
 import { operations } from "./es/operations.ts"
 import { pictures } from "./es/pictures.ts"
 import { preferences } from "./es/preferences.ts"
-import { push } from "./es/push.ts"
+import { mail, push } from "./es/push.ts"
 import { quotes } from "./es/quotes.ts"
 import { relations } from "./es/relations.ts"
 import { reports } from "./es/reports.ts"
@@ -405,6 +405,7 @@ export const es: Required<Words> = {
     forYou,
     insights,
     log,
+    mail,
     push,
     quotes,
     reports,

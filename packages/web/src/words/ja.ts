@@ -13,7 +13,7 @@ import { notified } from "./ja/notified.ts"
 import { operations } from "./ja/operations.ts"
 import { pictures } from "./ja/pictures.ts"
 import { preferences } from "./ja/preferences.ts"
-import { push } from "./ja/push.ts"
+import { mail, push } from "./ja/push.ts"
 import { quotes } from "./ja/quotes.ts"
 import { relations } from "./ja/relations.ts"
 import { reports } from "./ja/reports.ts"
@@ -396,6 +396,7 @@ export const ja: Required<Words> = {
     forYou,
     insights,
     log,
+    mail,
     push,
     quotes,
     reports,

@@ -13,7 +13,7 @@ import { notified } from "./zh/notified.ts"
 import { operations } from "./zh/operations.ts"
 import { pictures } from "./zh/pictures.ts"
 import { preferences } from "./zh/preferences.ts"
-import { push } from "./zh/push.ts"
+import { mail, push } from "./zh/push.ts"
 import { quotes } from "./zh/quotes.ts"
 import { relations } from "./zh/relations.ts"
 import { reports } from "./zh/reports.ts"
@@ -391,6 +391,7 @@ export const zh: Required<Words> = {
     forYou,
     insights,
     log,
+    mail,
     push,
     quotes,
     reports,

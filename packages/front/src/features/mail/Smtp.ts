@@ -1,6 +1,6 @@
 /** Sends mails to a mail server over SMTP. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
-import { Effect, Schema } from "effect"
+import { Effect, Predicate, Schema } from "effect"
 import { isIP } from "node:net"
 import { createTransport } from "nodemailer"
 import SMTPConnection from "nodemailer/lib/smtp-connection"
@@ -12,12 +12,19 @@ export interface MailSettings {
   readonly from: string | { readonly name: string; readonly address: string }
   /** The host of the server's public URL, with which it greets. By default the name of this machine. */
   readonly host?: string
+  /** How often a front looks for due mails about activity, in milliseconds. By default once a minute. */
+  readonly pollMillis?: number
 }
 
 export interface Mail {
   readonly to: string
   readonly subject: string
   readonly text: string
+  readonly html?: string
+  /** A language tag. */
+  readonly language?: string
+  /** A POST to it ends mails of this kind (RFC 8058). */
+  readonly unsubscribeLink?: string
   /** The server's name now. It replaces that of the default sender, but not that of a sender that is set as a text. */
   readonly server?: string
 }
@@ -25,7 +32,9 @@ export interface Mail {
 export class MailFailed extends Schema.TaggedError<MailFailed>()("MailFailed", {
   reason: Schema.String,
   /** Whether the mail server refused this mail for good, so that another attempt is useless. */
-  isFinal: Schema.Boolean
+  isFinal: Schema.Boolean,
+  /** Whether the connection ended without an answer, so that the mail server may have taken the mail. */
+  mayHaveArrived: Schema.optionalKey(Schema.Boolean)
 }) {}
 
 const isLoopback = (host: string): boolean =>
@@ -57,8 +66,8 @@ const isFinal = ({ command, response = "" }: { readonly command?: string; readon
   return enhanced === undefined ? badRecipientText.test(response) : badRecipient.test(enhanced)
 }
 
-const failureOf = (error: unknown): MailFailed =>
-  new MailFailed({ reason: String(error), isFinal: isFinal(error as object) })
+const failureOf = (error: unknown, mayHaveArrived = false): MailFailed =>
+  new MailFailed({ reason: String(error), isFinal: isFinal(error as object), mayHaveArrived })
 
 /** Splits `Name <address>`. As one text, a name such as `Birds, Inc.` would be read as a list of senders. */
 const senderOf = (from: MailSettings["from"]): MailSettings["from"] => {
@@ -149,16 +158,37 @@ export const rehearse = (settings: MailSettings): Effect.Effect<Rehearsal, MailF
     )
   })
 
+const headersOf = ({ language, unsubscribeLink }: Mail) => ({
+  "Auto-Submitted": "auto-generated",
+  ...(language === undefined ? {} : { "Content-Language": language }),
+  ...(unsubscribeLink === undefined ? {} : {
+    // Some mail programs do not understand it if it is folded.
+    "List-Unsubscribe": { prepared: true, value: `<${unsubscribeLink}>` },
+    "List-Unsubscribe-Post": "List-Unsubscribe=One-Click"
+  })
+})
+
 /** Returns a function that sends one mail. */
 export const make = (settings: MailSettings) => {
   const { from } = settings
-  const transport = createTransport(optionsOf(settings))
-  const headers = { "Auto-Submitted": "auto-generated" }
   const named = (server?: string) => typeof from === "string" ? from : { ...from, name: server ?? from.name }
-  return ({ server, subject, text, to }: Mail): Effect.Effect<void, MailFailed> =>
-    !EmailAddress.isValid(to) ? Effect.fail(badAddress) : Effect.tryPromise({
-      try: () =>
-        transport.sendMail({ from: senderOf(named(server)), to: { name: "", address: to }, subject, text, headers }),
-      catch: failureOf
+  return (mail: Mail): Effect.Effect<void, MailFailed> =>
+    Effect.suspend(() => {
+      const { html, server, subject, text, to } = mail
+      if (!EmailAddress.isValid(to)) return Effect.fail(badAddress)
+      // The library composes the message for the wire only when it is connected and logged in.
+      let wasOffered = false
+      const transport = createTransport(optionsOf(settings)).use("stream", ({ message }, done) => {
+        message.processFunc((stream) => {
+          wasOffered = true
+          return stream
+        })
+        done()
+      })
+      const parties = { from: senderOf(named(server)), to: { name: "", address: to } }
+      return Effect.tryPromise({
+        try: () => transport.sendMail({ ...parties, subject, text, html, headers: headersOf(mail) }),
+        catch: (error) => failureOf(error, wasOffered && !Predicate.hasProperty(error, "responseCode"))
+      })
     })
 }

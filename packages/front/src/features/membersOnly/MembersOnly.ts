@@ -47,6 +47,7 @@ const forVisitors: ReadonlySet<string> = new Set([
   "/reported-media/:folder/:name",
   "/reset-password",
   "/setup",
+  "/unsubscribe",
   // Files that are the same on every server
   "/avatars/default/:name",
   "/avatars/missing.svg",

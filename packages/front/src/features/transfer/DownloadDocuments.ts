@@ -135,6 +135,7 @@ export const settings = async function*({ read, showsPresence }: Sources): Async
     notification_policy: await valueOf(read, "/api/v2/notifications/policy"),
     markers: await valueOf(read, "/api/v1/markers?timeline[]=home&timeline[]=notifications"),
     for_you: await valueOf(read, "/api/x/timelines/for-you/controls"),
+    email_preferences: await valueOf(read, "/api/x/email_preferences"),
     shows_presence: showsPresence
   })
 }

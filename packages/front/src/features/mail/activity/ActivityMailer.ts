@@ -1,0 +1,128 @@
+/**
+ * Sends mails about activity. Every front takes part, unless it is overloaded. A mail is written when it is sent, by
+ * the rules of that moment. After a crash, a mail about notifications may come twice, and a digest not at all.
+ */
+import type { List } from "@rookery/domain/mail/MailChoices"
+import { wordsIn } from "@rookery/domain/words/Words"
+import * as Jobs from "@rookery/observe/Jobs"
+import * as Logs from "@rookery/observe/Logs"
+import * as Metrics from "@rookery/observe/Metrics"
+import * as QueueWorker from "@rookery/observe/QueueWorker"
+import type { ActivityMailStore, DueMember, Recipient } from "@rookery/store/mail/ActivityMailStore"
+import { Effect, type Scope } from "effect"
+import type { Deps } from "../../../Deps.ts"
+import { optionsOf } from "../../../Settings.ts"
+import type * as Smtp from "../Smtp.ts"
+import * as Digest from "./Digest.ts"
+import * as Layout from "./Layout.ts"
+import * as Unread from "./Unread.ts"
+import * as UnsubscribeLink from "./UnsubscribeLink.ts"
+
+type Needs = Digest.Needs & Unread.Needs & UnsubscribeLink.Needs & Pick<Deps, "overload"> & {
+  readonly activityMails: ActivityMailStore["Service"]
+}
+
+type Sending = Needs & { readonly send: ReturnType<typeof Smtp.make> }
+
+/** Mails about passwords have connections of their own. */
+const atOnce = 2
+const claimMillis = 300_000
+const usualPollMillis = 60_000
+/** The pause after a failure is this many polls, and doubles. All attempts together take about five hours. */
+const retryPolls = 5
+const attemptsMax = 7
+/** Members in one step of the search, and the pause between two steps. */
+const membersPerStep = 1_000
+const stepPauseMillis = 100
+
+const count = (result: string): void => void Metrics.activityMails.at(result).value++
+
+const mailOf = ({ instances, settings }: Needs, to: Recipient, list: List, content: Layout.Content) =>
+  Effect.map(UnsubscribeLink.make({ instances, settings }, to.id, list), (unsubscribeLink): Smtp.Mail => {
+    const words = wordsIn(to.language)
+    const settingsLink = settings.publicUrl + UnsubscribeLink.settingsPath
+    const frame = { words, server: settings.title, username: to.username, settingsLink, unsubscribeLink }
+    return {
+      to: to.email ?? "",
+      server: settings.title,
+      subject: content.subject,
+      text: Layout.textOf(content, frame),
+      html: Layout.htmlOf(content, frame),
+      language: words.language.code,
+      unsubscribeLink
+    }
+  })
+
+const notify = Effect.fnUntraced(function*(needs: Sending, to: Recipient) {
+  if (!to.mayBeNotified || to.overdueUpTo <= to.notifiedUpTo) return
+  const content = yield* Unread.contentFor(needs, to)
+  if (content === undefined) return yield* needs.activityMails.markNotified(to.id, to.overdueUpTo, false)
+  yield* needs.send(yield* mailOf(needs, to, "notifications", content))
+  count("notifications")
+  yield* needs.activityMails.markNotified(to.id, to.settledUpTo, true)
+})
+
+const sendDigest = Effect.fnUntraced(function*(needs: Sending, to: Recipient) {
+  if (!to.isDigestDue) return
+  const content = yield* Digest.contentFor(needs, to)
+  const mail = content && (yield* mailOf(needs, to, "digest", content))
+  if (!(yield* needs.activityMails.takeDigest(to)) || mail === undefined) return
+  yield* Effect.tapError(
+    needs.send(mail),
+    ({ mayHaveArrived }) => mayHaveArrived === true ? Effect.void : needs.activityMails.returnDigest(to)
+  )
+  count("digest")
+})
+
+const giveUp = Effect.fnUntraced(function*({ activityMails }: Needs, to: Recipient) {
+  count("expired")
+  yield* Effect.annotateLogs(Effect.logWarning(Logs.names.mailLost), { kind: "activity", account: to.id })
+  yield* activityMails.markNotified(to.id, to.overdueUpTo, false)
+  if (to.isDigestDue) yield* activityMails.takeDigest(to)
+})
+
+const work = Effect.fnUntraced(function*(needs: Sending, pollMillis: number, { account, attempts }: DueMember) {
+  const store = needs.activityMails
+  const to = yield* store.recipient(account, optionsOf(needs.settings))
+  if (to?.getsMail !== true) return yield* store.finish(account)
+  if (attempts > attemptsMax) return yield* Effect.andThen(giveUp(needs, to), store.finish(account))
+  yield* Effect.matchEffect(Effect.andThen(notify(needs, to), sendDigest(needs, to)), {
+    onSuccess: () => store.finish(account),
+    onFailure: (error) => {
+      const isFinal = error._tag === "MailFailed" && error.isFinal
+      count(isFinal ? "refused" : "retried")
+      return Effect.logWarning(isFinal ? Logs.names.mailLost : Logs.names.mailFailed).pipe(
+        Effect.annotateLogs({ kind: "activity", account, reason: "reason" in error ? error.reason : error.message }),
+        Effect.andThen(
+          isFinal
+            ? Effect.andThen(store.markRefused(to), store.finish(account))
+            : store.postpone(account, pollMillis * retryPolls * 2 ** (Math.min(attempts, attemptsMax - 1) - 1))
+        )
+      )
+    }
+  })
+})
+
+/** Works until the scope closes. */
+export const start = (needs: Needs, settings: Smtp.MailSettings): Effect.Effect<void, never, Scope.Scope> =>
+  Effect.gen(function*() {
+    const { activityMails, overload } = needs
+    const { pollMillis = usualPollMillis } = settings
+    const sending = { ...needs, send: (yield* Effect.promise(() => import("../Smtp.ts"))).make(settings) }
+    const wake = yield* QueueWorker.start({
+      name: "activity-mail",
+      everyMillis: pollMillis,
+      retryMillis: pollMillis,
+      atOnce,
+      claim: (free) => overload.isSaving() ? Effect.succeed([]) : activityMails.claim(free, claimMillis),
+      handle: (member: DueMember) => work(sending, pollMillis, member),
+      itemFailure: Logs.names.mailFailed
+    })
+    const search = Effect.gen(function*() {
+      if (overload.isSaving()) return undefined
+      const goesOn = yield* activityMails.search(optionsOf(needs.settings), membersPerStep, pollMillis)
+      wake()
+      return goesOn ? Jobs.after(stepPauseMillis) : undefined
+    })
+    yield* Jobs.start({ name: "activity-mail-search", everyMillis: pollMillis }, search)
+  })

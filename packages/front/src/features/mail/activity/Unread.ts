@@ -1,0 +1,88 @@
+/** The mail that collects unread mentions, messages and follow requests. */
+import type { Topic } from "@rookery/domain/mail/MailChoices"
+import { wordsIn } from "@rookery/domain/words/Words"
+import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
+import { mailedKinds, type Recipient } from "@rookery/store/mail/ActivityMailStore"
+import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { Clock, Effect } from "effect"
+import type { Deps } from "../../../Deps.ts"
+import * as JsonBytes from "../../../read/JsonBytes.ts"
+import * as Notifications from "../../notifications/Notifications.ts"
+import type { Person } from "../../posts/PlainText.ts"
+import * as Entries from "./Entries.ts"
+import type { Content } from "./Layout.ts"
+
+export interface Needs extends Notifications.NotificationDeps, Pick<Deps, "settings"> {
+  readonly conversations: ConversationStore["Service"]
+  readonly notifications: NotificationStore["Service"]
+}
+
+/** Notifications that are read for one mail, and those that it shows. */
+const readMax = 200
+const shownMax = 10
+/** Older ones are not mailed, for example to a member who has just turned mail on. */
+const ageMillisMax = 86_400_000
+
+interface Item {
+  readonly id: bigint
+  readonly topic: Topic
+  readonly entry: Entries.Entry
+}
+
+/** The app still lists what came before its conversation was muted. A mail about it would be unwelcome. */
+const itemOf = ({ settings }: Needs, to: Recipient, shown: Notifications.VisibleNotification): Item | undefined => {
+  const { id, kind } = shown.row
+  const words = wordsIn(to.language)
+  if (shown.status === undefined) {
+    const from = JSON.parse(JsonBytes.textOf(shown.from.json)) as Person
+    const entry = Entries.about(from, words.push.follow_request, `${settings.publicUrl}/follow-requests`)
+    return { id, topic: "follow_requests", entry }
+  }
+  const status = JSON.parse(shown.status.toString()) as Entries.Status
+  if (status.muted) return undefined
+  const isMessage = status.visibility === "direct"
+  const title = isMessage ? words.activityMail.message : kind === "quote" ? words.push.quote : words.push.mention
+  const entry = Entries.ofPost({ settings, words, context: "notifications" }, status, title)
+  return { id, topic: isMessage ? "messages" : "mentions", entry }
+}
+
+/** Oldest first. Fails while the datacenter of a post does not answer. */
+const itemsOf = Effect.fnUntraced(function*(needs: Needs, to: Recipient) {
+  const oldest = (yield* Clock.currentTimeMillis) - ageMillisMax
+  const rows = (yield* needs.notifications.page(
+    to.id,
+    { kinds: mailedKinds, from: undefined, includeFiltered: false },
+    { after: to.notifiedUpTo, before: to.settledUpTo + 1n, limit: readMax }
+  )).filter(({ createdAt }) => createdAt > oldest).toReversed()
+  const visible = yield* Notifications.show(needs, to, rows)
+  if (rows.some(({ object }) => object !== null && needs.hydration.isUnavailable(object))) {
+    return yield* Effect.fail({ _tag: "Unavailable", reason: "the datacenter of a post does not answer" } as const)
+  }
+  const items: Array<Item> = []
+  for (const shown of visible) {
+    const item = itemOf(needs, to, shown)
+    if (item === undefined || !to[item.topic]) continue
+    // Reading a conversation does not move the marker of notifications.
+    const isRead = item.topic === "messages" &&
+      !(yield* needs.conversations.ofPost(shown.row.object!, [to.id])).some(({ unread }) => unread)
+    if (!isRead) items.push(item)
+  }
+  return items
+})
+
+/** Undefined unless something has been unread for long enough. */
+export const contentFor = Effect.fnUntraced(function*(needs: Needs, to: Recipient) {
+  const items = yield* itemsOf(needs, to)
+  const [first] = items
+  if (first === undefined || first.id > to.overdueUpTo) return undefined
+  const texts = wordsIn(to.language).activityMail
+  const sentence = first.entry.title(first.entry.name)
+  const path = items.every(({ topic }) => topic === "messages") ? "/conversations" : "/notifications"
+  return {
+    subject: items.length === 1 ? sentence : texts.andMore(sentence, items.length - 1),
+    heading: texts.unreadHeading,
+    entries: items.slice(0, shownMax).map(({ entry }) => entry),
+    more: items.length > shownMax ? texts.more(items.length - shownMax) : undefined,
+    action: { label: texts.seeAll, link: needs.settings.publicUrl + path }
+  } satisfies Content
+})

@@ -1,0 +1,37 @@
+/** The link that ends one list for one member, without a login. It is signed, and does not expire. */
+import type { List } from "@rookery/domain/mail/MailChoices"
+import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import { createHmac } from "node:crypto"
+import type { Deps } from "../../../Deps.ts"
+import * as Secrets from "../../auth/Secrets.ts"
+
+export const path = "/unsubscribe"
+
+/** The web app's page with all choices. */
+export const settingsPath = "/settings/email"
+
+export interface Needs extends Pick<Deps, "settings"> {
+  readonly instances: Pick<InstanceStore["Service"], "secrets">
+}
+
+/** One for each secret: datacenters that started apart have each made one. The prefix leads to the member's own. */
+const keysOf = ({ instances, settings }: Needs, account: bigint, list: List) =>
+  Effect.map(
+    instances.secrets("unsubscribe", Secrets.mint),
+    (secrets) =>
+      secrets.map((secret) =>
+        (settings.secretPrefix ?? "") + createHmac("sha256", secret).update(`${account} ${list}`).digest("base64url")
+      )
+  )
+
+export const make = (needs: Needs, account: bigint, list: List): Effect.Effect<string, StoreError> =>
+  Effect.map(
+    keysOf(needs, account, list),
+    ([key]) => `${needs.settings.publicUrl}${path}?account=${account}&list=${list}&key=${key}`
+  )
+
+/** Compares digests, so that its time says nothing about the key. */
+export const isValid = (needs: Needs, account: bigint, list: List, key: string): Effect.Effect<boolean, StoreError> =>
+  Effect.map(keysOf(needs, account, list), (keys) => keys.map(Secrets.digest).includes(Secrets.digest(key)))

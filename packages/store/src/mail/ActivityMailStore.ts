@@ -1,0 +1,160 @@
+/**
+ * Members' choices of mails about activity, and the queue of members for whom one may be due. Posts and likes write
+ * nothing for it: a search goes through the members who want mail, and looks at their newest notifications.
+ */
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { Choices, Defaults } from "@rookery/domain/mail/MailChoices"
+import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import { Context, Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Claims from "../db/Claims.ts"
+import { operations, type Sql } from "../db/Statement.ts"
+import { kindNumbers } from "../notifications/NotificationRows.ts"
+import { newestBefore, recipients, unreadInterval } from "./MailRecipients.ts"
+
+export interface Recipient extends Choices {
+  readonly id: AccountId
+  readonly no: LocalNo
+  readonly shard: number
+  readonly username: string
+  readonly email: string | null
+  readonly isRefused: boolean
+  /** Whether the address and the standing of the account allow mail. */
+  readonly getsMail: boolean
+  /** Whether they want mail about notifications, and the last one is old enough. */
+  readonly mayBeNotified: boolean
+  /** Ids of notifications. Up to this one, they are read or dealt with. */
+  readonly notifiedUpTo: bigint
+  /** Up to this one, they are old enough to cause a mail. */
+  readonly overdueUpTo: bigint
+  /** Up to this one, they are old enough to go along. No lower id is still uncommitted. */
+  readonly settledUpTo: bigint
+  /** The member's markers. */
+  readonly readUpTo: bigint
+  readonly homeReadUpTo: bigint
+  readonly isDigestDue: boolean
+  /** The time of the last digest, as Postgres writes it. */
+  readonly lastDigest: string | null
+  /** Where the next digest begins. */
+  readonly awaySince: Date | null
+}
+
+export interface DueMember {
+  readonly account: AccountId
+  /** With this one. */
+  readonly attempts: number
+}
+
+export const mailedKinds: ReadonlyArray<NotificationKind> = ["mention", "quote", "follow_request"]
+
+/** How long a front has for one step of the search, in milliseconds. */
+const stepMillis = 60_000
+
+export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  /** Queues those of the next members for whom a mail may be due. The others skip their likes and reposts for good. */
+  const queueAmong = (defaults: Defaults, after: bigint, limit: number) => {
+    const members = defaults.mail_notifications || defaults.mail_digest !== "off"
+      ? sql`SELECT id FROM accounts WHERE NOT remote`
+      : sql`SELECT account AS id FROM mail_choices`
+    return sql<{ last: bigint | null; count: number }>`
+      WITH batch AS MATERIALIZED (SELECT id FROM (${members}) m WHERE id > ${after} ORDER BY id LIMIT ${limit}),
+      wanting AS MATERIALIZED (
+        SELECT r.id, r."isDigestDue", r."notifiedUpTo",
+          CASE WHEN r."mayBeNotified" THEN ${newestBefore(sql, unreadInterval)} ELSE 0 END AS overdue
+        FROM (${recipients(sql, defaults)}) r WHERE r.id = ANY(ARRAY(SELECT id FROM batch)) AND r."getsMail"
+      ), found AS MATERIALIZED (
+        SELECT w.*, w."isDigestDue" OR EXISTS (
+          SELECT FROM notifications n WHERE n.account = w.id AND n.id > w."notifiedUpTo" AND n.id <= w.overdue
+            AND n.kind = ANY(${kindNumbers(mailedKinds)})
+        ) AS due
+        FROM wanting w WHERE w."isDigestDue" OR w.overdue > w."notifiedUpTo"
+      ), saved AS (
+        INSERT INTO mail_progress AS p (account, due_at, notified_up_to)
+        SELECT id, CASE WHEN due THEN now() END, CASE WHEN due THEN 0 ELSE overdue END FROM found ORDER BY id
+        ON CONFLICT (account) DO UPDATE
+        SET due_at = excluded.due_at, notified_up_to = greatest(p.notified_up_to, excluded.notified_up_to)
+        WHERE p.due_at IS NULL
+      )
+      SELECT max(id) AS last, count(*)::int AS count FROM batch`
+  }
+
+  /**
+   * Takes the next step of the search, which all fronts share. After the last member, it rests for `restMillis`.
+   * Returns whether another step follows at once.
+   */
+  const search = Effect.fnUntraced(function*(defaults: Defaults, limit: number, restMillis: number) {
+    const [turn] = yield* sql<{ after: bigint }>`
+      INSERT INTO mail_search AS s (due_at) VALUES (${Claims.after(sql, stepMillis)})
+      ON CONFLICT (single) DO UPDATE SET due_at = excluded.due_at WHERE s.due_at <= now() RETURNING after`
+    if (turn === undefined) return false
+    const { count, last } = (yield* queueAmong(defaults, turn.after, limit))[0]!
+    const goesOn = count === limit
+    yield* sql`UPDATE mail_search SET after = ${goesOn ? last : 0n}, due_at = ${
+      Claims.after(sql, goesOn ? 0 : restMillis)
+    }`
+    return goesOn
+  })
+
+  const change = (account: AccountId, set: ReturnType<typeof Claims.after>) =>
+    Effect.asVoid(sql`UPDATE mail_progress SET ${set} WHERE account = ${account}`)
+
+  return operations("ActivityMailStore", {
+    /** Undefined for an account that this datacenter does not own. */
+    recipient: (account: AccountId, defaults: Defaults): Sql<Recipient | undefined> =>
+      Effect.map(
+        sql<Recipient>`
+          SELECT r.*, ${newestBefore(sql, unreadInterval)} AS "overdueUpTo",
+            ${newestBefore(sql, "interval '1 minute'")} AS "settledUpTo"
+          FROM (${recipients(sql, defaults)}) r WHERE r.id = ${account}`,
+        ([row]) => row
+      ),
+    /** What is not named stays as it is. A refused address is tried again. */
+    choose: (account: AccountId, chosen: Partial<Choices>) =>
+      Effect.asVoid(sql`
+        WITH forgiven AS (UPDATE mail_progress SET refused_address = NULL WHERE account = ${account})
+        INSERT INTO mail_choices AS c (account, mentions, messages, follow_requests, digest, language)
+        SELECT id, ${chosen.mentions ?? null}::boolean, ${chosen.messages ?? null}::boolean,
+          ${chosen.follow_requests ?? null}::boolean, ${chosen.digest ?? null}::text, ${chosen.language ?? null}::text
+        FROM accounts WHERE id = ${account}
+        ON CONFLICT (account) DO UPDATE SET mentions = coalesce(excluded.mentions, c.mentions),
+          messages = coalesce(excluded.messages, c.messages),
+          follow_requests = coalesce(excluded.follow_requests, c.follow_requests),
+          digest = coalesce(excluded.digest, c.digest), language = coalesce(excluded.language, c.language)`),
+    search,
+    /** Nobody else gets these members for `millis`. */
+    claim: (limit: number, millis: number): Sql<ReadonlyArray<DueMember>> =>
+      Claims.claim<DueMember>(sql, {
+        table: "mail_progress",
+        key: "account",
+        due: "due_at",
+        limit,
+        millis,
+        set: "attempts = attempts + 1",
+        returning: "account, attempts"
+      }),
+    postpone: (account: AccountId, millis: number) => change(account, sql`due_at = ${Claims.after(sql, millis)}`),
+    finish: (account: AccountId) => change(account, sql`due_at = NULL, attempts = 0`),
+    /** Notifications up to this id cause no further mail. */
+    markNotified: (account: AccountId, upTo: bigint, wasMailed: boolean) =>
+      change(
+        account,
+        sql`notified_up_to = greatest(notified_up_to, ${upTo}),
+          notified_at = CASE WHEN ${wasMailed} THEN now() ELSE notified_at END`
+      ),
+    /** Records a digest before it is sent. Returns false if another front has done so since `to` was read. */
+    takeDigest: (to: Recipient) =>
+      Effect.map(
+        sql`
+          UPDATE mail_progress SET digest_at = now()
+          WHERE account = ${to.id} AND digest_at IS NOT DISTINCT FROM ${to.lastDigest}::text::timestamptz RETURNING 1`,
+        (rows) => rows.length > 0
+      ),
+    /** Undoes `takeDigest`, for a digest that has certainly not arrived. */
+    returnDigest: (to: Recipient) => change(to.id, sql`digest_at = ${to.lastDigest}::text::timestamptz`),
+    markRefused: (to: Recipient) => change(to.id, sql`refused_address = ${to.email}`)
+  })
+})
+
+export class ActivityMailStore
+  extends Context.Service<ActivityMailStore>()("rookery/store/ActivityMailStore", { make })
+{}
