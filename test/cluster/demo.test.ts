@@ -1,9 +1,11 @@
 /** Tests `rookery demo`. */
 import { assert, it } from "@effect/vitest"
-import { Effect } from "effect"
+import { Effect, Schedule } from "effect"
 import { readdirSync } from "node:fs"
 import { makeCall } from "../web/Seed.ts"
 import * as Program from "./Program.ts"
+
+const scope = "read write admin:read"
 
 it.live(
   "the demo prints a log-in to a living timeline, and touches nothing of a real server",
@@ -20,11 +22,13 @@ it.live(
       const get = (address) => Effect.promise(() => fetch(new URL(address, url)))
       const app = yield* call("POST", "/api/v1/apps", undefined, {
         client_name: "test",
-        redirect_uris: "urn:ietf:wg:oauth:2.0:oob"
+        redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
+        scopes: scope
       })
       const { access_token: token } = yield* call("POST", "/oauth/token", undefined, {
         ...app,
         grant_type: "password",
+        scope,
         username,
         password
       })
@@ -41,11 +45,59 @@ it.live(
       assert.include(yield* Effect.promise(() => page.text()), "<title>Rookery demo</title>")
       assert.strictEqual((yield* call("GET", "/manifest.webmanifest")).name, "Rookery demo")
 
+      const read = (path) => call("GET", path, token)
+      const until = (path, isThere) =>
+        Effect.repeat(read(path), { until: isThere, schedule: Schedule.spaced(250) }).pipe(Effect.timeout(60_000))
+      const kinds = {
+        video: (post) => post.media_attachments[0]?.type === "video",
+        quote: (post) => post.quote?.state === "accepted",
+        card: (post) => post.card?.image?.startsWith(url),
+        emoji: (post) => post.emojis.length > 0
+      }
+      for (const [kind, has] of Object.entries(kinds)) assert.isTrue(home.some(has), kind)
+      for (
+        const path of [
+          "/api/v1/conversations",
+          "/api/v1/instance/rules",
+          "/api/v1/trends/tags",
+          "/api/v1/trends/statuses",
+          "/api/v1/trends/links",
+          "/api/v1/announcements",
+          "/api/v2/suggestions",
+          "/api/x/timelines/for-you",
+          "/api/x/admin/reports",
+          "/api/x/admin/appeals"
+        ]
+      ) assert.isNotEmpty(yield* read(path), path)
+      yield* until("/api/v2/search?q=tortoise", ({ statuses }) => statuses.length === 2)
+      const measures = yield* call("POST", "/api/v1/admin/measures", token, {
+        keys: ["active_users", "interactions"],
+        start_at: new Date(Date.now() - 29 * 86_400_000).toISOString(),
+        end_at: new Date().toISOString()
+      })
+      assert.lengthOf(measures, 2)
+      for (const { data, key } of measures) assert.isAbove(data.filter(({ value }) => value > 0).length, 24, key)
+      assert.isTrue((yield* read("/api/v2/instance")).demo)
+
+      // Both logins work from the page, and only one of them is the owner's.
+      const logInPage = yield* Effect.flatMap(get("/log-in"), (answer) => Effect.promise(() => answer.text()))
+      const offered = [...logInPage.matchAll(/name="username" value="(\w+)"><input[^>]* value="(\w+)"/g)]
+      const roles = yield* Effect.forEach(offered, ([, name, secret]) =>
+        call("POST", "/oauth/token", undefined, { ...app, grant_type: "password", username: name, password: secret })
+          .pipe(Effect.flatMap((given) => call("GET", "/api/v1/accounts/verify_credentials", given.access_token))))
+      assert.deepStrictEqual(roles.map(({ role }) => role.name === "Owner"), [false, true])
+
+      // The visitor's post is liked, and others go on posting.
+      const own = yield* call("POST", "/api/v1/statuses", token, { status: "Hello" })
+      assert.closeTo(Date.parse(own.created_at), Date.now(), 60_000)
+      yield* until(`/api/v1/statuses/${own.id}`, (post) => post.favourites_count > 0)
+      yield* until(`/api/v1/timelines/public?since_id=${home[0].id}`, (posts) => posts.some(({ id }) => id !== own.id))
+
       const ownFolders = () => readdirSync(temporary).filter((name) => name.startsWith("rookery-demo-"))
       assert.lengthOf(ownFolders(), 1)
       demo.kill("SIGINT")
       assert.strictEqual((yield* demo.ended).code, 0)
       assert.deepStrictEqual([readdirSync(dataDir), ownFolders()], [[], []])
     })),
-  180_000
+  300_000
 )

@@ -2,7 +2,7 @@
  * `npm run screenshots [-- FOLDER [admin]]`: takes pictures of the main pages with the people of `People.ts`. By default it
  * makes those of the documentation, in `docs/screenshots/`. With a folder, it takes every page at three widths, in both
  * themes, to judge a change. With `admin`, it takes the pages of the administration area instead, at two widths, and
- * puts them on contact sheets.
+ * puts them on contact sheets. The README's picture shows the demo, and `--readme` takes only that.
  *
  * For all scripts, install fonts first: `apt-get install fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji`.
  */
@@ -11,7 +11,7 @@ import { Effect } from "effect"
 import { mkdir, readFile } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import type { Page } from "playwright-core"
+import type { Browser, Page } from "playwright-core"
 import sharp from "sharp"
 import * as Program from "../cluster/Program.ts"
 import { seedAdmin } from "./AdminSeed.ts"
@@ -67,7 +67,7 @@ const inArabic = async (page: Page): Promise<void> => {
 /** The shots of one person share a browser, in this order. `orphan` is a reply to a deleted post. */
 const shotsOf = ({ posts }: Seeded, orphan: string): ReadonlyArray<Shot> => [
   { name: "away", path: "/about", person: "ada", view: [390, "light"], prepare: returnTo(posts[0]!) },
-  { name: "home", path: "/", person: "ada", view: [1_440, "light"], prepare: showNew },
+  { name: "home", path: "/", person: "ada", prepare: showNew },
   { name: "thread", path: `/@marta/${posts[0]}`, person: "ada", view: [1_440, "dark"] },
   { name: "deleted-parent", path: `/@sam/${orphan}`, person: "ada" },
   { name: "notifications", path: "/notifications", person: "ada", view: [390, "dark"] },
@@ -169,8 +169,34 @@ const take = async (page: Page, { name, path, prepare, view }: Shot, folder: str
   } else if (view !== undefined) await save(page, view, join(docs, `${name}.webp`))
 }
 
-const main = Effect.gen(function*() {
-  const folder = process.argv[2]
+/** On mobile devices, scroll bars take no room. */
+const newPage = (browser: Browser, baseURL: string): Promise<Page> =>
+  browser.newPage({
+    baseURL,
+    isMobile: true,
+    hasTouch: !isAdmin,
+    deviceScaleFactor: isAdmin ? 1 : 2,
+    reducedMotion: "reduce",
+    locale: "en-GB",
+    serviceWorkers: "block"
+  })
+
+const takeReadme = Effect.scoped(Effect.gen(function*() {
+  const browser = yield* startBrowser
+  const demo = yield* Program.start("rookery", ["demo"], { PORT: "0" })
+  const [, url = ""] = yield* demo.says(/is running at (http:\S+)/, 300_000)
+  yield* Effect.promise(async () => {
+    const page = await newPage(browser, url)
+    await page.setViewportSize({ width: 1_440, height: 860 })
+    await page.goto("/log-in")
+    await page.getByRole("button", { name: "Try it as a member" }).click()
+    await page.locator("article").first().waitFor()
+    await page.waitForLoadState("networkidle")
+    await save(page, [1_440, "light"], join(docs, "home.webp"))
+  })
+}))
+
+const takeOthers = Effect.fnUntraced(function*(folder: string | undefined) {
   const env = { DATA_DIR: yield* Program.folder }
   const one = yield* Program.start("one", [], {
     ...env,
@@ -190,22 +216,19 @@ const main = Effect.gen(function*() {
       : await adminShotsOf(seeded, await seedAdmin(url, seeded, owner))
     await mkdir(folder ?? docs, { recursive: true })
     for (const [person, shots] of Map.groupBy(all, (shot) => shot.person)) {
-      // On mobile devices, scroll bars take no room.
-      const page = await browser.newPage({
-        baseURL: url,
-        isMobile: true,
-        hasTouch: !isAdmin,
-        deviceScaleFactor: isAdmin ? 1 : 2,
-        reducedMotion: "reduce",
-        locale: "en-GB",
-        serviceWorkers: "block"
-      })
+      const page = await newPage(browser, url)
       if (person !== undefined) await page.goto("/log-in?next=/about").then(() => logIn(page, person))
       for (const shot of shots) await take(page, shot, folder)
       await page.close()
     }
     if (isAdmin) await writeSheets(folder!, all.map(({ name }) => allViews.map((view) => fileOf(folder!, name, view))))
   })
+})
+
+const main = Effect.gen(function*() {
+  const given = process.argv[2]
+  if (given === undefined || given === "--readme") yield* takeReadme
+  if (given !== "--readme") yield* takeOthers(given)
 })
 
 NodeRuntime.runMain(Effect.scoped(main))

@@ -138,6 +138,12 @@ const portraits: Readonly<Record<string, readonly [background: string, content: 
   ],
   noor: ["#b6e2dc", face("#a9714b", "#c8553d", "#20635b", "long")],
   alex: ["#d6e4f5", face("#e3b48d", "#5a3b28", "#c8553d", "short")],
+  robin: ["#f8d3b4", face("#f3d3b6", "#a5442a", "#4f7f9d", "short glasses")],
+  ivy: ["#dfe8b8", face("#f0c9a8", "#c9c6cf", "#6f7f35", "long")],
+  tomas: ["#b8d8ea", face("#d9a577", "#8d8a92", "#22303f", "beard")],
+  priya: ["#f2c4dc", face("#b9804f", "#1f1b24", "#d9932f", "long")],
+  jonas: ["#e2d9cb", face("#f1d0ae", "#c79a4b", "#55606e", "beard glasses")],
+  bea: ["#a9dbe8", face("#8a5a3b", "#e8b93c", "#1d6f8a", "short")],
   lin: ["#f6e3a8", face("#f1d0ae", "#1f1b24", "#a23b4b", "long glasses")]
 }
 

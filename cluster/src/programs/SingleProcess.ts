@@ -4,9 +4,14 @@
  */
 import type { Configuration } from "@rookery/config/Load"
 import * as Entities from "@rookery/entities/Entities"
+import type { FrontSettings } from "@rookery/front/Settings"
 import * as Logs from "@rookery/observe/Logs"
 import { refuseNewerSchema } from "@rookery/store/db/Migrate"
-import { Effect, Layer, Stream } from "effect"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
+import type { TrendStore } from "@rookery/store/trends/TrendStore"
+import { Context, Effect, Layer, Stream } from "effect"
+import type { SqlClient } from "effect/sql"
 import { join } from "node:path"
 import type { AdminError } from "../admin/AdminError.ts"
 import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
@@ -73,7 +78,13 @@ const singleProcessDefaults = (configuration: Configuration): Configuration => (
 })
 
 /** Runs when the server answers. */
-export type OnReady = (addresses: Addresses) => Effect.Effect<void, AdminError>
+export type OnReady = (addresses: Addresses) => Effect.Effect<void, AdminError, SearchStore | SqlClient.SqlClient | TrendStore>
+
+/** How the demo differs from a real server. No setting leads here. */
+export interface Variant {
+  readonly ids: (real: IdSource["Service"]) => IdSource["Service"]
+  readonly front: Partial<FrontSettings>
+}
 
 /**
  * Migrates the database and serves until the process is stopped. With `isEmbedded` it also publishes the database URL
@@ -84,13 +95,15 @@ export const serve = (
   postgresUrl: string,
   isEmbedded: boolean,
   onReady?: OnReady,
-  postgresBuild?: string
+  postgresBuild?: string,
+  variant?: Variant
 ) =>
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
     yield* Migrate.on(postgresUrl, derive.retryPolicy(configuration), configuration.shardsPerGroup, refuseNewerSchema)
     yield* TraceExport.start(configuration, { serviceName: "rookery", serviceVersion: derive.version })
-    const infrastructure = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
+    const built = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
+    const infrastructure = variant ? Context.add(built, IdSource, variant.ids(Context.get(built, IdSource))) : built
     const others = yield* OtherDatacenters.make(configuration, nameOf(configuration), derive.retryPolicy(configuration))
     const replication = yield* Effect.provideContext(others.replication, infrastructure)
     const actors = yield* Layer.build(
@@ -112,7 +125,7 @@ export const serve = (
     )
     const derived = derive.front(singleProcessDefaults(configuration), "one")
     const pushTokenSecret = derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir)
-    const front = { ...derived, pushTokenSecret }
+    const front = { ...derived, pushTokenSecret, ...variant?.front }
     const web = yield* WebApp.load(configuration)
     const listening = yield* Effect.flatMap(
       others.connectFront(front),
@@ -131,7 +144,8 @@ export const serve = (
       setupLink: yield* listening.setupLink,
       postgresBuild
     }
-    yield* onReady?.(addresses) ?? Effect.sync(() => console.log(welcome(derive.version, addresses, configuration)))
+    if (onReady === undefined) console.log(welcome(derive.version, addresses, configuration))
+    else yield* Effect.provideContext(onReady(addresses), infrastructure)
     yield* announceReady
     yield* Effect.never
   }).pipe(Effect.ensuring(Effect.logInfo(Logs.names.stopping)))

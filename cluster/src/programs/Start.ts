@@ -13,7 +13,7 @@ import * as EmbeddedPostgres from "../servers/EmbeddedPostgres.ts"
 import * as PostgresBuild from "../servers/PostgresBuild.ts"
 import * as Logs from "../telemetry/Logs.ts"
 import * as Main from "./Main.ts"
-import type { OnReady } from "./SingleProcess.ts"
+import type { OnReady, Variant } from "./SingleProcess.ts"
 
 const loadServer = () => import("./SingleProcess.ts")
 
@@ -21,7 +21,7 @@ const loadServer = () => import("./SingleProcess.ts")
 const preloadServer = (): void => void loadServer().catch(() => {})
 
 /** Serves until it is interrupted. `onReady` replaces the start message. */
-export const run = Effect.fnUntraced(function*(configuration: Configuration, onReady?: OnReady) {
+export const run = Effect.fnUntraced(function*(configuration: Configuration, onReady?: OnReady, variant?: Variant) {
   const dataDir = resolve(configuration.dataDir)
   const { databaseUrl } = configuration
   const lost = yield* Deferred.make<never, AdminError>()
@@ -30,7 +30,7 @@ export const run = Effect.fnUntraced(function*(configuration: Configuration, onR
     : { url: databaseUrl, build: undefined }
   const { serve } = yield* Effect.promise(loadServer)
   yield* Effect.raceFirst(
-    serve({ ...configuration, dataDir }, url, databaseUrl === undefined, onReady, build),
+    serve({ ...configuration, dataDir }, url, databaseUrl === undefined, onReady, build, variant),
     Deferred.await(lost)
   )
 })

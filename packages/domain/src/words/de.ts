@@ -326,6 +326,9 @@ export const de: Texts = {
     badLinkHint: "Vielleicht ist er unvollständig. Du kannst E-Mails auch in deinen Einstellungen ausschalten."
   },
 
+  demo: {
+ sample: "Dies ist eine Demo. Alle Personen und Beiträge sind Beispieldaten.", member: "Als Mitglied ausprobieren", owner: "Als Eigentümer ausprobieren" },
+
   otherWays: {
     title: "Andere Wege in dein Konto",
     hint: "Diese funktionieren ohne das Passwort. Beende alle, die du nicht kennst.",

@@ -334,6 +334,9 @@ export const en = {
     badLinkHint: "It may be incomplete. You can also turn emails off in your settings."
   },
 
+  demo: {
+ sample: "This is a demo. All people and posts are sample data.", member: "Try it as a member", owner: "Try it as the owner" },
+
   /** What a new password leaves open. */
   otherWays: {
     title: "Other ways into your account",

@@ -325,6 +325,9 @@ export const es: Texts = {
     badLinkHint: "Puede que esté incompleto. También puedes desactivar los correos en tus ajustes."
   },
 
+  demo: {
+ sample: "Esto es una demo. Todas las personas y publicaciones son datos de ejemplo.", member: "Probar como miembro", owner: "Probar como propietario" },
+
   otherWays: {
     title: "Otras formas de entrar en tu cuenta",
     hint: "Funcionan sin la contraseña. Elimina las que no reconozcas.",

@@ -298,6 +298,9 @@ export const zh: Texts = {
     badLinkHint: "链接可能不完整。你也可以在设置中关闭邮件。"
   },
 
+  demo: {
+ sample: "这是演示。所有人物和帖子都是示例数据。", member: "以成员身份试用", owner: "以所有者身份试用" },
+
   otherWays: {
     title: "登录你账号的其他方式",
     hint: "这些方式无需密码即可登录。请停用你不认识的方式。",

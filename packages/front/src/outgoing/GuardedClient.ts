@@ -18,6 +18,8 @@ export interface OutgoingSettings {
   readonly allowedNetworks?: ReadonlyArray<string>
   /** Returns the addresses of a host name. Default: the system's DNS servers are asked. */
   readonly resolve?: (name: string, signal: AbortSignal) => Promise<ReadonlyArray<string>>
+  /** Answers in place of the network, which is then never used. Undefined refuses the request. */
+  readonly standIn?: (url: URL) => { readonly type: string; readonly body: Buffer } | undefined
 }
 
 export interface Limits {
@@ -97,6 +99,11 @@ export const make = (settings: OutgoingSettings | undefined, limits: Limits): Gu
 
   const sendOnce = async (url: URL | null, request: Request, signal: AbortSignal): Promise<Response> => {
     if (url === null) throw failure("forbidden", "the URL is not valid")
+    if (settings?.standIn !== undefined) {
+      const page = settings.standIn(url)
+      if (page === undefined) throw failure("forbidden", "this server contacts no other site")
+      return { url, status: 200, headers: { "content-type": page.type }, body: page.body }
+    }
     const problem = AddressRule.problemOf(url)
     if (problem !== undefined) throw failure("forbidden", problem)
     const host = AddressRule.hostOf(url)

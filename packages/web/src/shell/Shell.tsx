@@ -18,6 +18,7 @@ import { SearchBox } from "../search/SearchBox.tsx"
 import { Trends } from "../trends/Trends.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords, type Words } from "../words/Words.ts"
+import { DemoNote } from "./DemoNote.tsx"
 
 const notificationsPath = "/notifications"
 const messagesPath = "/conversations"
@@ -150,7 +151,7 @@ export const Shell = ({ children, path }: { readonly children: ReactNode; readon
     <div className="shell">
       <a className="skip" href="#main" onClick={skipMenu}>{words.skipToContent}</a>
       <Menu path={path} />
-      <main id="main" className="main" tabIndex={-1}>{children}</main>
+      <main id="main" className="main" tabIndex={-1}><DemoNote />{children}</main>
       {!isShutOut && <Aside />}
     </div>
   )

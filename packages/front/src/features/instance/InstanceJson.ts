@@ -124,6 +124,7 @@ export const v2 = (settings: FrontSettings, totals: Totals) => ({
   },
   for_you: optionsOf(settings).for_you,
   members_only: optionsOf(settings).members_only,
+  ...(settings.demoLogins === undefined ? {} : { demo: true }),
   api_versions: { mastodon: 7 },
   contact: { email: contactOf(settings), account: null },
   rules: Rules.inForce(settings).map(Rules.entity)

@@ -1,12 +1,13 @@
 /** Pages to log in to the web app and to sign up. They work without scripts. */
 import type { Words } from "@rookery/domain/words/Words"
 import type { Answer } from "../../http/Answer.ts"
+import type { FrontSettings } from "../../Settings.ts"
 import * as AuthorizePages from "../auth/AuthorizePages.ts"
 import { html, type Markup, page } from "../pages/Html.ts"
 import { type BrowserSession, csrfField, csrfToken } from "./BrowserSession.ts"
 import * as PasswordRules from "./passwords/PasswordRules.ts"
 
-interface Server {
+interface Server extends Pick<FrontSettings, "demoLogins"> {
   readonly title: string
   readonly registrationsOpen: boolean
 }
@@ -27,6 +28,16 @@ const formFields = (browser: BrowserSession, next: string): Markup =>
 const linkTo = (path: string, next: string): string =>
   next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
 
+/** Ordinary login forms, filled in. */
+const demoForms = ({ demoLogins }: Server, { demo }: Words, fields: Markup): Markup | undefined => {
+  if (demoLogins === undefined) return undefined
+  const form = (role: keyof typeof demoLogins) =>
+    html`<form method="post" action="${logInPath}" class="demo">${fields}${
+      Object.entries(demoLogins[role]).map(([name, value]) => AuthorizePages.hidden(name, value))
+    }<button class="${role === "member" ? "first" : ""}">${demo[role]}</button></form>`
+  return html`<p>${demo.sample}</p>${form("member")}${form("owner")}`
+}
+
 export const logIn = (
   server: Server,
   words: Words,
@@ -41,10 +52,10 @@ export const logIn = (
     formAction: "'self'",
     headers: [...browser.headers, ...(options.headers ?? [])],
     body: html`<h1>${words.logInTo(server.title)}</h1>
-${AuthorizePages.problemLine(options.problem)}
+${AuthorizePages.problemLine(options.problem)}${demoForms(server, words, formFields(browser, options.next))}
 <form method="post" action="${logInPath}">${formFields(browser, options.next)}
 ${AuthorizePages.loginFields(words, options.name ?? "")}
-<button class="first">${words.logIn}</button></form>${options.ways}
+<button class="${server.demoLogins === undefined ? "first" : ""}">${words.logIn}</button></form>${options.ways}
 ${
   server.registrationsOpen
     ? html`<p>${words.newHere} <a href="${linkTo(signUpPath, options.next)}">${words.signUp}</a></p>`

@@ -72,6 +72,7 @@ button.first { background: var(--accent); border-color: transparent; color: var(
 button.first:hover { background: color-mix(in oklab, var(--accent) 88%, var(--text)); }
 button.plain { background: none; border: 0; border-radius: 0; padding: 0; margin: 0; min-height: 0;
   color: var(--accent); font-weight: 400; text-decoration: underline; text-underline-offset: .15em; }
+.demo button { width: 100%; min-height: var(--target); margin: 6px 0; border-radius: 22px; }
 a.way { display: block; padding: 9px 20px; border: 1px solid var(--line); border-radius: 22px; color: inherit;
   font-weight: 600; text-align: center; text-decoration: none; }
 a.way:hover { background: var(--soft); }
