@@ -15,7 +15,8 @@ export const forYou = {
   }),
   forYouFadeMinutes: integer("FOR_YOU_FADE_MINUTES", 1, 10_080, {
     fallback: Score.defaults.fadeMillis / 60_000,
-    doc: "Age at which a post or an engagement counts half, in minutes. At three times this age it counts a quarter"
+    doc:
+      "Age at which a post or an engagement counts half, in minutes. At three times this age it counts a quarter. Unless you set it, it follows the server's pace"
   }),
   forYouNewAccountHours: integer("FOR_YOU_NEW_ACCOUNT_HOURS", 0, 8_760, {
     fallback: Score.defaults.newAccountMillis / 3_600_000,
@@ -24,9 +25,16 @@ export const forYou = {
   forYouFollowedAccount: weight("followed_account", "a post by a followed account"),
   forYouFollowedHashtag: weight("followed_hashtag", "a post with a followed hashtag"),
   forYouFolloweesEngaged: weight("followees_engaged", "likes, reposts and replies by followed accounts"),
-  forYouSimilarLikes: weight("similar_likes", "what people with the same likes engaged with"),
+  forYouSimilarLikes: weight(
+    "similar_likes",
+    "what people with the same likes engaged with. Learned unless you set it"
+  ),
+  forYouRelatedPosts: weight(
+    "related_posts",
+    "what is liked together with the reader's likes. Learned unless you set it"
+  ),
   forYouCommunity: weight("community", "a trend in the reader's community"),
-  forYouPopular: weight("popular", "likes, reposts and replies by everybody"),
+  forYouPopular: weight("popular", "likes, reposts and replies by everybody. Learned unless you set it"),
   forYouSmallAccount: weight("small_account", "a new post by an account with fewer than 100 followers"),
   forYouRecent: weight("recent", "any other recent public post")
 }

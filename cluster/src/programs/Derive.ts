@@ -103,8 +103,15 @@ const forYou = (configuration: Configuration): Score.Settings => ({
     community: configuration.forYouCommunity,
     popular: configuration.forYouPopular,
     small_account: configuration.forYouSmallAccount,
-    recent: configuration.forYouRecent
+    recent: configuration.forYouRecent,
+    related_posts: configuration.forYouRelatedPosts
   },
+  automatic: ([
+    ["fade", "forYouFadeMinutes"],
+    ["similar_likes", "forYouSimilarLikes"],
+    ["related_posts", "forYouRelatedPosts"],
+    ["popular", "forYouPopular"]
+  ] as const).flatMap(([what, setting]) => configuration.given.has(setting) ? [] : [what]),
   fadeMillis: configuration.forYouFadeMinutes * 60_000,
   newAccountMillis: configuration.forYouNewAccountHours * 3_600_000
 })

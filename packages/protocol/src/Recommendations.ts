@@ -11,6 +11,9 @@ import { Unavailable } from "./Errors.ts"
 
 const Bytes = Schema.Uint8Array
 
+/** One more value for each of the posts. */
+const related = Schema.optionalKey(Bytes)
+
 /** Goes to the reader's shard, which asks all other runners. Null while that runner is loading its engagement. */
 export const Recommend = Rpc.make("Recommend", {
   payload: {
@@ -24,7 +27,7 @@ export const Recommend = Rpc.make("Recommend", {
     excluded: Bytes
   },
   /** `own` has the posts that the reader engaged with last. */
-  success: Schema.NullOr(Schema.Struct({ posts: Bytes, own: Bytes })),
+  success: Schema.NullOr(Schema.Struct({ posts: Bytes, related, own: Bytes })),
   error: Unavailable
 })
 export type RecommendRequest = typeof Recommend.payloadSchema.Type
@@ -33,7 +36,7 @@ export type Recommended = typeof Recommend.successSchema.Type
 /** Searches the engagement of all shards of one runner (graph/forYou/Candidates.ts). Null while it is loading. */
 export const Search = Rpc.make("Search", {
   payload: { reader: LocalNo, followees: Bytes, seeds: Bytes, offered: Bytes, excluded: Bytes },
-  success: Schema.NullOr(Schema.Struct({ runner: Schema.Number, posts: Bytes, similarity: Schema.Number }))
+  success: Schema.NullOr(Schema.Struct({ runner: Schema.Number, posts: Bytes, related, similarity: Schema.Number }))
 })
 
 /** Returns the shards of the runner. */
@@ -65,7 +68,11 @@ export const encodePosts = (posts: ReadonlyArray<Engaged>): Uint8Array => {
   return new Uint8Array(view.buffer)
 }
 
-export const decodePosts = (bytes: Uint8Array): Array<Engaged> => {
+export const encodeRelated = (posts: ReadonlyArray<Engaged>): Uint8Array =>
+  new Uint8Array(new Float32Array(posts.map((post) => post.related ?? 0)).buffer)
+
+export const decodePosts = (bytes: Uint8Array, relatedBytes?: Uint8Array): Array<Engaged> => {
+  const values = new Float32Array(new Uint8Array(relatedBytes ?? []).buffer)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   return Array.from({ length: bytes.byteLength / postBytes }, (_, i) => {
     const at = i * postBytes
@@ -73,6 +80,7 @@ export const decodePosts = (bytes: Uint8Array): Array<Engaged> => {
       id: view.getBigUint64(at),
       followees: view.getFloat32(at + 8),
       similar: view.getFloat32(at + 12),
+      related: values[i] ?? 0,
       popular: view.getFloat32(at + 16),
       count: view.getUint32(at + 20),
       followee: view.getUint32(at + 24),

@@ -6,20 +6,23 @@ import { Effect } from "effect"
 import { readFileSync } from "node:fs"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
+import * as Events from "./Events.ts"
 import * as Replay from "./Replay.ts"
 import * as Report from "./Report.ts"
 import * as Scale from "./Scale.ts"
 
-const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 2_000 }
+const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 5_000, followers: 100 }
 
 const runReplay = Effect.fnUntraced(function*(options: BenchOptions) {
   const file = options.more.get("events")
   if (file === undefined && !OutsideData.has("links")) {
     return yield* Effect.fail(new RangeError("the replay needs --events FILE. Leave it out with --part scale"))
   }
-  const events = Replay.parse(file === undefined ? OutsideData.read("links") : readFileSync(file))
+  const all = Events.parse(file === undefined ? OutsideData.read("links") : readFileSync(file))
+  const events = all.slice(0, all.length * whole(options, "percent", 100) / 100)
   yield* say(`replaying ${events.length} events`)
-  const result = Replay.replay(events, Math.max(1, whole(options, "samples", full.samples)))
+  const samples = Math.max(1, whole(options, "samples", full.samples))
+  const result = yield* Replay.replay(events, samples, whole(options, "followers", full.followers))
   return result.asked > 0
     ? result
     : yield* Effect.fail(new RangeError("no item of the last fifth has an earlier event"))
@@ -39,6 +42,8 @@ export const forYou: Bench = {
     part: "replay, scale or both (both; with --events only replay)",
     events: "file of lines `seconds person item`, plain or gzip (the links of Twitter in 2010)",
     samples: `events of the last fifth before which the replay ranks (${full.samples})`,
+    percent: "replays only this first part of the events. Use 80 while you change the ranking (100)",
+    followers: `of each item's author. Below 100, every fifth place goes to a new item (${full.followers})`,
     accounts: `accounts (${full.accounts} × scale)`,
     engagements: `likes of the last two days (${full.engagements} × scale)`,
     readers: `accounts that read (${full.readers} × scale)`,

@@ -1,132 +1,94 @@
 /**
- * Replays a log of engagements through the ranking code, with a simulated clock. Before a sample of them, it asks
- * whether the item is among the person's first 20. The log has no follows and no authors, so this tests the sources
- * `similar_likes` and `popular`.
+ * Replays a log of engagements with a simulated clock. Before a sample of them, it asks each ranker whether the item is
+ * among the person's first 20. The log has no follows and no authors, so only sources without these are tested.
  */
-import * as Score from "@rookery/domain/forYou/Score"
-import * as Variety from "@rookery/domain/forYou/Variety"
-import * as Candidates from "@rookery/graph/forYou/Candidates"
-import * as EngagementLog from "@rookery/graph/forYou/EngagementLog"
-import { gunzipSync } from "node:zlib"
-
-export interface Event {
-  readonly seconds: number
-  /** People and items are numbered from 1. */
-  readonly person: number
-  readonly item: number
-}
+import { postAgeMillisMax } from "@rookery/domain/forYou/Score"
+import type { Tuning } from "@rookery/domain/forYou/Tuning"
+import { Effect } from "effect"
+import type { Event } from "./Events.ts"
+import * as Production from "./Production.ts"
+import * as SimpleRankers from "./SimpleRankers.ts"
 
 const pageLength = 20
-const baselineHalfLifeSeconds = 7_200
-const bytesMax = 1024 ** 3
 
-/** Reads lines of `seconds person item`, plain or in gzip. Throws `RangeError` for a line of another form. */
-export const parse = (file: Buffer): ReadonlyArray<Event> => {
-  const text = (file[0] === 0x1f && file[1] === 0x8b ? gunzipSync(file) : file).toString()
-  const numbering = () => {
-    const numbers = new Map<string, number>()
-    return (name: string): number => numbers.get(name) ?? numbers.set(name, numbers.size + 1).size
-  }
-  const [personOf, itemOf] = [numbering(), numbering()]
-  return text.split("\n").flatMap((raw, index) => {
-    const line = raw.trim()
-    if (line === "" || line.startsWith("#")) return []
-    const [time, person, item] = line.split(/[\s,]+/)
-    if (item === undefined || !(Number(time) >= 0)) {
-      throw new RangeError(`line ${index + 1} of the events is not "seconds person item"`)
-    }
-    return [{ seconds: Number(time), person: personOf(person!), item: itemOf(item) }]
-  }).sort((a, b) => a.seconds - b.seconds)
-}
+/** The job runs when these shares of the events have happened. In production it runs every hour. */
+const tunedAt = [0.7, 0.8, 0.9]
 
-/** Returns the first page of a person, who has engaged with the items in `own`. */
-type Rank = (person: number, own: ReadonlySet<number>, seconds: number) => ReadonlyArray<number>
-
-const makeForYou = (settings: Score.Settings) => {
-  const log = EngagementLog.make(bytesMax, settings.fadeMillis)
-  const candidates = Candidates.make(log, settings)
-  const add = ({ item, person, seconds }: Event): void =>
-    log.add({ account: person, low: item, high: 0, kind: 1, isEstablished: true, minute: Math.floor(seconds / 60) })
-  const rank: Rank = (reader, own, seconds) => {
-    const excluded = Array.from(own, BigInt)
-    const seeds = Candidates.seedsFrom(candidates.ownOf(reader), excluded.toReversed())
-    const found = candidates.find({ reader, followees: [], seeds, offered: [], excluded }, seconds * 1000)
-    const scored = Candidates.merge([found]).map((engaged) => ({
-      score: Score.sumOf(Score.signalsOf([], engaged, 0, settings), settings),
-      author: Number(engaged.id),
-      thread: engaged.id,
-      isStranger: true,
-      isSmall: false
-    }))
-    return Variety.arrange(scored, 1, pageLength).map(({ thread }) => Number(thread))
-  }
-  return { add, rank }
-}
-
-/** Both rank the items that somebody engaged with in the last 48 hours. */
-const makeBaselines = () => {
-  const items = new Map<number, { readonly first: number; last: number; popularity: number }>()
-  const faded = (popularity: number, seconds: number) => popularity * 2 ** (-seconds / baselineHalfLifeSeconds)
-  const add = ({ item, seconds }: Event): void => {
-    const known = items.get(item) ?? { first: seconds, last: seconds, popularity: 0 }
-    items.set(item, { ...known, last: seconds, popularity: faded(known.popularity, seconds - known.last) + 1 })
-  }
-  const by =
-    (scoreOf: (item: NonNullable<ReturnType<typeof items.get>>, now: number) => number): Rank => (_, own, now) => {
-      const active: Array<readonly [item: number, score: number]> = []
-      for (const [item, known] of items) {
-        if (now - known.last <= Score.engagementMillis / 1000 && !own.has(item)) {
-          active.push([item, scoreOf(known, now)])
-        }
-      }
-      return active.sort((a, b) => b[1] - a[1]).slice(0, pageLength).map(([item]) => item)
-    }
-  return {
-    add,
-    isActive: (item: number, now: number) =>
-      now - (items.get(item)?.last ?? -Infinity) <= Score.engagementMillis / 1000,
-    newest: by(({ first }) => first),
-    fading: by(({ last, popularity }, now) => faded(popularity, now - last))
-  }
+/** In percent. `margin` is half of the 95 % interval. */
+export interface Estimate {
+  readonly mean: number
+  readonly margin: number
 }
 
 export interface Replayed {
   readonly asked: number
-  /** Sampled events that no ranking could foresee, since nobody had engaged with the item in 48 hours. */
-  readonly unforeseeable: number
-  /** Hits among the `asked`. */
-  readonly hits: Readonly<Record<"forYou" | "fading" | "newest", number>>
+  /** Sampled events that are left out, since the item was new to the log, or older than production shows. */
+  readonly unshowable: number
+  /** "For you" is the first. `lead` is by how much it does better than this ranker. */
+  readonly rankers: ReadonlyArray<{ readonly name: string; readonly rate: Estimate; readonly lead: Estimate }>
+  readonly tunings: ReadonlyArray<Tuning>
 }
 
-/** Asks before about `samples` events of the last fifth. A ranking knows only the events of earlier seconds. */
-export const replay = (events: ReadonlyArray<Event>, samples: number, settings = Score.defaults): Replayed => {
-  const forYou = makeForYou(settings)
-  const baselines = makeBaselines()
-  const ranks = { forYou: forYou.rank, fading: baselines.fading, newest: baselines.newest }
-  const hits = { forYou: 0, fading: 0, newest: 0 }
+interface Outcome {
+  readonly person: number
+  /** 1 or 0 for each ranker. */
+  readonly hits: ReadonlyArray<number>
+}
+
+/** The events of one person are not independent, so the interval treats each person as one observation. */
+const estimate = (outcomes: ReadonlyArray<Outcome>, valueOf: (hits: Outcome["hits"]) => number): Estimate => {
+  const mean = outcomes.reduce((sum, { hits }) => sum + valueOf(hits), 0) / outcomes.length
+  const deviations = new Map<number, number>()
+  for (const { hits, person } of outcomes) deviations.set(person, (deviations.get(person) ?? 0) + valueOf(hits) - mean)
+  const squares = [...deviations.values()].reduce((sum, one) => sum + one ** 2, 0)
+  return { mean: 100 * mean, margin: 196 * Math.sqrt(squares) / outcomes.length }
+}
+
+/** Asks before about `samples` events of the last fifth. Rankers and the job know only the events of earlier seconds. */
+export const replay = Effect.fnUntraced(function*(events: ReadonlyArray<Event>, samples: number, followers: number) {
+  const production = Production.make(followers, events[0]?.seconds ?? 0)
+  const simple = SimpleRankers.make(events)
+  const firsts = new Map<number, number>()
   const owns = new Map<number, Set<number>>()
   const ownOf = (person: number) => owns.get(person) ?? owns.set(person, new Set()).get(person)!
+  const due = tunedAt.map((share) => Math.floor(share * events.length))
+  const tunings: Array<Tuning> = []
+  const outcomes: Array<Outcome> = []
   const from = Math.floor(events.length * 0.8)
   const step = Math.max(1, Math.floor((events.length - from) / samples))
-  let [known, asked, unforeseeable] = [0, 0, 0]
+  let [known, unshowable] = [0, 0]
   for (let at = from; at < events.length; at += step) {
     const { item, person, seconds } = events[at]!
     for (; events[known]!.seconds < seconds; known++) {
       const event = events[known]!
-      if (ownOf(event.person).has(event.item)) continue
-      ownOf(event.person).add(event.item)
-      forYou.add(event)
-      baselines.add(event)
+      if (!ownOf(event.person).has(event.item)) {
+        ownOf(event.person).add(event.item)
+        if (!firsts.has(event.item)) firsts.set(event.item, event.seconds)
+        production.add(event)
+        simple.add(event)
+      }
+      if (due.includes(known + 1)) tunings.push(yield* production.tune(event.seconds))
     }
-    if (ownOf(person).has(item)) continue
-    if (!baselines.isActive(item, seconds)) {
-      unforeseeable++
+    const own = ownOf(person)
+    if (own.has(item)) continue
+    const showable: Array<number> = []
+    firsts.forEach((first, one) => {
+      if (seconds - first <= postAgeMillisMax / 1000 && !own.has(one)) showable.push(one)
+    })
+    if (!showable.includes(item)) {
+      unshowable++
       continue
     }
-    asked++
-    for (const name of ["forYou", "fading", "newest"] as const) {
-      if (ranks[name](person, ownOf(person), seconds).includes(item)) hits[name]++
-    }
+    const pages = [
+      yield* production.firstPage(person, seconds, pageLength),
+      ...simple.rank(person, showable, seconds, pageLength)
+    ]
+    outcomes.push({ person, hits: pages.map((page) => Number(page.includes(item))) })
   }
-  return { asked, unforeseeable, hits }
-}
+  const rankers = ["For you", ...SimpleRankers.names].map((name, i) => ({
+    name,
+    rate: estimate(outcomes, (hits) => hits[i]!),
+    lead: estimate(outcomes, (hits) => hits[0]! - hits[i]!)
+  }))
+  return { asked: outcomes.length, unshowable, rankers, tunings } satisfies Replayed
+})

@@ -1,30 +1,46 @@
 /** The tables and goals of the bench `for-you`. */
+import { learned } from "@rookery/domain/forYou/Tuning"
 import type { Goal, Report } from "../harness/Bench.ts"
 import { format } from "../harness/Table.ts"
-import type { Replayed } from "./Replay.ts"
+import type { Estimate, Replayed } from "./Replay.ts"
 import type { Load, Scaled } from "./Scale.ts"
 import { agreement, type Timed } from "./Search.ts"
 
 export type Part = Pick<Report, "tables" | "goals">
 
-const goals = { hitPercent: 75, p99Millis: 50, timesSql: 20, bytes: 24, extraPercent: 5 }
+const goals = { overPopularity: 3, overBest: -1, cpuMillis: 5, p99Millis: 50, timesSql: 20, bytes: 24, extraPercent: 5 }
 
-export const ofReplay = ({ asked, hits, unforeseeable }: Replayed): Part => {
-  const row = (name: string, count: number) => [name, 100 * count / asked, 100 * count / (asked + unforeseeable)]
-  const percent = 100 * hits.forYou / asked
+const withMargin = ({ margin, mean }: Estimate): string => `${mean.toFixed(1)} ± ${margin.toFixed(1)}`
+
+const leads = (what: string, lead: Estimate, goal: number): Goal => ({
+  what: `lead over ${what}`,
+  goal: `≥ ${goal} points`,
+  measured: withMargin(lead),
+  isMet: lead.mean >= goal
+})
+
+export const ofReplay = ({ asked, rankers, tunings, unshowable }: Replayed): Part => {
+  const simple = rankers.slice(1)
+  const best = simple.toSorted((a, b) => b.rate.mean - a.rate.mean)[0]!
   return {
     tables: [{
-      title:
-        `The next item was among the first 20, in percent. ${asked} events with an active item, ${unforeseeable} others`,
-      columns: ["ranking", "of those with an active item", "of all"],
-      rows: [row("For you", hits.forYou), row("fading popularity", hits.fading), row("newest first", hits.newest)]
+      title: `The next item was among the first 20, with 95 % intervals. ${asked} events; ${unshowable} left out`,
+      columns: ["ranking", "hit rate, %", "lead of For you, points"],
+      rows: rankers.map(({ lead, name, rate }, i) => [name, withMargin(rate), i === 0 ? "" : withMargin(lead)])
+    }, {
+      title: "What each round of the job kept, and its own measure on earlier events",
+      columns: ["pace, minutes", ...learned, "hit rate, %", "of popularity, %"],
+      rows: tunings.map(({ hits, paceMillis, popularHits, trials, weights }) => [
+        paceMillis / 60_000,
+        ...learned.map((source) => String(weights[source])),
+        100 * hits / trials,
+        100 * popularHits / trials
+      ])
     }],
-    goals: [{
-      what: "hit rate in the replay",
-      goal: `≥ ${goals.hitPercent} %`,
-      measured: `${format(percent)} %`,
-      isMet: percent >= goals.hitPercent
-    }]
+    goals: [
+      leads(simple[0]!.name, simple[0]!.lead, goals.overPopularity),
+      leads(`the best simple ranker, ${best.name}`, best.lead, goals.overBest)
+    ]
   }
 }
 
@@ -81,6 +97,14 @@ export const ofScale = ({ firstPages, home, inMemory, likes, loadSeconds, rate, 
       rows: [cost("home", [home.off], [home.on]), cost("like", likes.off, likes.on)]
     }],
     goals: [
+      {
+        what: "CPU time of a first page",
+        goal: `≤ ${goals.cpuMillis} ms`,
+        measured: `${format(firstPages.micros / 1000)} ms: ${
+          Object.entries(firstPages.byProcess).map(([name, micros]) => `${name} ${format(micros / 1000)}`).join(", ")
+        }`,
+        isMet: firstPages.micros <= goals.cpuMillis * 1000
+      },
       {
         what: `p99 of a first page at ${rate}/s`,
         goal: `< ${goals.p99Millis} ms`,

@@ -111,7 +111,7 @@ export const measure = Effect.fnUntraced(
       Effect.gen(function*() {
         const sql = yield* SqlClient.SqlClient
         const readers = yield* Data.load(cluster.postgresUrl, size, seed)
-        const searches = yield* Search.measure(readers)
+        const searches = yield* Search.measure(readers, size.engagements)
         const posts = yield* sql<{ id: bigint }>`SELECT id FROM posts ORDER BY id DESC LIMIT 5000`
         yield* sql`CHECKPOINT`
         const runners = yield* BenchCluster.startRunners(cluster, runnerCount)

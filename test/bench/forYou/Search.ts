@@ -17,11 +17,14 @@ const { bounds } = Candidates
 const { fadeMillis, newAccountMillis, weights } = Score.defaults
 const pageLength = 20
 
+/** About this many engagements are read of a close person. It sets the number of people in SQL. */
+const meanLength = 50
+
 /** The slowest form of the query is measured for this many readers, and the others for ten times as many. */
 const fewReaders = 10
 
 const ageMillis = (now: number): string => `greatest(0, ${Math.floor(now / 60_000)} - at / 60000000) * 60000::float8`
-const fade = (now: number): string => `1 / (1 + ${ageMillis(now)} / ${fadeMillis})`
+const fade = (now: number, times = 1): string => `1 / (1 + ${ageMillis(now)} / ${times * fadeMillis})`
 const sums = (now: number): string =>
   `count(*) AS count, sum(kind * power(2::float8, -${
     ageMillis(now)
@@ -34,40 +37,54 @@ const prepare = (now: number): ReadonlyArray<string> => [
   `CREATE TABLE bench_sums AS SELECT post_id, ${sums(now)} FROM engagements GROUP BY post_id`,
   "CREATE INDEX ON bench_sums (post_id) INCLUDE (count, popularity)",
   "CREATE INDEX ON bench_sums (popularity DESC) INCLUDE (post_id)",
-  "VACUUM (ANALYZE) bench_sums",
+  `CREATE TABLE bench_activity AS
+    SELECT account, least(${bounds.ofPerson}, count(*))::int AS length FROM engagements GROUP BY account`,
+  "CREATE INDEX ON bench_activity (account) INCLUDE (length)",
+  "VACUUM (ANALYZE) bench_sums, bench_activity",
   "SET jit = off"
 ]
 
-/** `sumsOf` selects a post's count and popularity. The list of popular posts is always ready, as it is in memory. */
-const query = (now: number, sumsOf: (post: string) => string): string => `
+/**
+ * `sumsOf` selects a post's count and popularity. The popular posts and the activity of accounts are always ready, as
+ * they are in memory. `share` is the part of the bounds that a search may use.
+ */
+const query = (now: number, share: number, sumsOf: (post: string) => string): string => `
   WITH own AS MATERIALIZED (
     SELECT post_id, at FROM engagements WHERE account = $1 ORDER BY at DESC LIMIT ${bounds.own}
   ), seeds AS MATERIALIZED (
-    SELECT post_id FROM own GROUP BY post_id ORDER BY max(at) DESC LIMIT ${bounds.seeds}
+    SELECT post_id, 1 / (1 + (row_number() OVER (ORDER BY max(at) DESC) - 1) / ${Candidates.seedsHalf}::float8) AS recency
+    FROM own GROUP BY post_id ORDER BY max(at) DESC LIMIT ${bounds.seeds}
+  ), near AS MATERIALIZED (
+    SELECT e.account, sum(ln(2::float8) / ln(2 + t.count::float8)) AS overlap,
+      sum(recency / sqrt(t.count)) / (SELECT sum(recency) FROM seeds) AS cosine
+    FROM seeds s, LATERAL (${sumsOf("s.post_id")}) t, LATERAL (
+      SELECT account FROM engagements WHERE post_id = s.post_id ORDER BY at DESC
+      LIMIT ${share * bounds.ofSeeds} / (SELECT count(*) FROM seeds)) e
+    WHERE e.account <> $1 GROUP BY e.account
   ), people AS MATERIALIZED (
-    SELECT e.account, sum(ln(2::float8) / ln(2 + t.count::float8)) AS overlap FROM seeds s, LATERAL (${
-      sumsOf("s.post_id")
-    }) t,
-      LATERAL (SELECT account FROM engagements WHERE post_id = s.post_id ORDER BY at DESC LIMIT ${bounds.ofSeeds} / (SELECT count(*) FROM seeds)) e
-    WHERE e.account <> $1 GROUP BY e.account ORDER BY overlap DESC LIMIT ${bounds.people}
-  ), theirs AS MATERIALIZED (
-    SELECT p.account, e.post_id, e.at, (p.overlap / sqrt(count(*) OVER (PARTITION BY p.account))) ^ 3 AS similarity FROM people p,
-      LATERAL (SELECT post_id, at FROM engagements WHERE account = p.account ORDER BY at DESC LIMIT ${bounds.ofPerson}) e
+    SELECT account, (overlap / sqrt(length)) ^ 3 AS similarity, cosine / sqrt(length) AS cosine,
+      CASE WHEN reads <= ${share * bounds.ofPeople} THEN ${bounds.ofPerson} ELSE ${bounds.ofOther} END AS depth
+    FROM (
+      SELECT *, sum(length) OVER (ORDER BY overlap / sqrt(length) DESC, account) AS reads
+      FROM near n, LATERAL (SELECT length FROM bench_activity WHERE account = n.account LIMIT 1) a
+    ) p ORDER BY reads LIMIT ${share * (bounds.others + bounds.ofPeople / meanLength)}
   ), followees AS MATERIALIZED (
     SELECT followee FROM follows WHERE follower = $1 AND active LIMIT ${bounds.followees}
   ), signals AS MATERIALIZED (
-    SELECT post_id, sum(followees) AS followees, sum(alike) AS alike FROM (
-      SELECT post_id, kind * ${fade(now)} AS followees, 0 AS alike FROM followees f, LATERAL (
+    SELECT post_id, sum(followees) AS followees, sum(alike) AS alike, sum(related) AS related FROM (
+      SELECT post_id, kind * ${fade(now)} AS followees, 0 AS alike, 0 AS related FROM followees f, LATERAL (
         SELECT post_id, kind, at FROM engagements WHERE account = f.followee ORDER BY at DESC
-        LIMIT least(${bounds.ofFollowee}, ${bounds.ofFollowees} / (SELECT count(*) FROM followees))) e
-      UNION ALL SELECT post_id, 0, similarity * ${fade(now)} / (
-        SELECT sum(similarity) + ${Candidates.priorSimilarity} FROM (SELECT DISTINCT account, similarity FROM theirs) d) FROM theirs
-      UNION ALL (SELECT post_id, 0, 0 FROM bench_sums ORDER BY popularity DESC LIMIT ${bounds.popular})
+        LIMIT least(${bounds.ofFollowee}, ${share * bounds.ofFollowees} / (SELECT count(*) FROM followees))) e
+      UNION ALL SELECT post_id, 0, similarity * ${fade(now)} / (SELECT sum(similarity) + ${Candidates.priorSimilarity} FROM people),
+        cosine * ${fade(now, Candidates.relatedSlowness)} FROM people p,
+        LATERAL (SELECT post_id, at FROM engagements WHERE account = p.account ORDER BY at DESC LIMIT p.depth) e
+      UNION ALL (SELECT post_id, 0, 0, 0 FROM bench_sums ORDER BY popularity DESC LIMIT ${bounds.popular})
     ) s WHERE post_id NOT IN (SELECT post_id FROM own) GROUP BY post_id
   )
   SELECT s.post_id AS id FROM signals s, LATERAL (${sumsOf("s.post_id")}) t
   ORDER BY ${weights.followees_engaged}::float8 * ln(1 + followees) / ln(2::float8) + ${weights.similar_likes}::float8 * sqrt(alike)
-    + CASE WHEN t.count >= ${Score.popularMin} THEN ${weights.popular}::float8 * ln(1 + t.popularity) / ln(2::float8) ELSE 0 END DESC
+    + CASE WHEN t.count < ${Score.popularMin} THEN 0 ELSE ${weights.popular}::float8 * ln(1 + t.popularity) / ln(2::float8)
+      + ${weights.related_posts}::float8 * sqrt(related / sqrt(t.count)) END DESC
   LIMIT ${bounds.results}`
 
 export interface Timed {
@@ -127,7 +144,8 @@ export interface Searches {
 }
 
 /** Needs a pool of one connection, since it changes the session's settings. */
-export const measure = Effect.fnUntraced(function*(all: ReadonlyArray<Person>) {
+export const measure = Effect.fnUntraced(function*(all: ReadonlyArray<Person>, engagements: number) {
+  const share = Candidates.depthOf(engagements)
   const sql = yield* SqlClient.SqlClient
   const now = Date.now()
   // Steps of the golden ratio make the first few a fair sample too.
@@ -136,7 +154,7 @@ export const measure = Effect.fnUntraced(function*(all: ReadonlyArray<Person>) {
     time(
       some,
       (reader) =>
-        Effect.map(sql.unsafe<{ id: bigint }>(query(now, sumsOf), [reader.id]), (rows) => rows.map(({ id }) => id))
+        Effect.map(sql.unsafe<{ id: bigint }>(query(now, share, sumsOf), [reader.id]), (rows) => rows.map(({ id }) => id))
     )
   yield* say("searching in memory")
   const memory = yield* inMemory(readers, now)

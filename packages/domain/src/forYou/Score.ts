@@ -9,7 +9,8 @@ export const sources = [
   "community",
   "popular",
   "small_account",
-  "recent"
+  "recent",
+  "related_posts"
 ] as const
 export type Source = (typeof sources)[number]
 
@@ -17,6 +18,13 @@ export interface Settings {
   readonly weights: Readonly<Record<Source, number>>
   /** At this age, a post and an engagement count half. */
   readonly fadeMillis: number
+  /**
+   * The same for what strangers did, in `similar_likes` and `popular`. It follows the server's pace (Tuning.ts).
+   * Without it, these use `fadeMillis` and `popularityHalfLifeMillis`.
+   */
+  readonly paceMillis?: number
+  /** What the operator has left to the server. The values here apply until it has measured better ones. */
+  readonly automatic?: ReadonlyArray<Source | "fade">
   /** What younger accounts do counts only for their followers. */
   readonly newAccountMillis: number
 }
@@ -30,7 +38,8 @@ export const defaults: Settings = {
     community: 0.1,
     popular: 0.05,
     small_account: 0.2,
-    recent: 0.05
+    recent: 0.05,
+    related_posts: 5
   },
   fadeMillis: 3_600_000,
   newAccountMillis: 72 * 3_600_000
@@ -62,6 +71,8 @@ export interface Engaged {
   readonly followees: number
   /** The share of the people with the same likes who engaged, from 0 to 1. */
   readonly similar: number
+  /** How much the post's people overlap with those of the reader's posts. Missing from runners of `86ea595e`. */
+  readonly related?: number
   /** The sum and the number of engagements by established accounts. */
   readonly popular: number
   readonly count: number
@@ -82,6 +93,9 @@ export const fade = (ageMillis: number, fadeMillis: number): number => 1 / (1 + 
 /** Keeps the thousandth like from counting as much as the first. */
 export const damped = (sum: number): number => Math.log2(1 + sum)
 
+/** Dividing by the size of the post's audience makes the overlap a cosine, so that it does not favour popular posts. */
+export const relatedness = (related: number, count: number): number => Math.sqrt(related / Math.sqrt(count))
+
 /** `ageMillis` is the age of the post. */
 export const signalsOf = (
   offers: ReadonlyArray<Offer>,
@@ -95,6 +109,8 @@ export const signalsOf = (
   if (engaged.followees > 0) signals.followees_engaged = damped(engaged.followees)
   if (engaged.similar > 0) signals.similar_likes = Math.sqrt(engaged.similar)
   if (engaged.count >= popularMin) {
+    const { count, related = 0 } = engaged
+    if (related > 0) signals.related_posts = relatedness(related, count)
     signals.popular = damped(engaged.popular)
     // Trends also count new accounts. So a trend is worth only what established accounts add to it.
     if (offers.includes("community")) signals.community = signals.popular

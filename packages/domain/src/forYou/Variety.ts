@@ -21,9 +21,14 @@ const smallEvery = 5
 
 /**
  * Returns at most `count` posts in the order of reading. `strangers` is their share, from 0 to 1. When one group runs
- * out, the other fills the rest, except that a share of 0 admits no stranger.
+ * out, the other fills the rest, except that a share of 0 admits no stranger. The order continues that of `before`.
  */
-export const arrange = <A extends Placeable>(posts: ReadonlyArray<A>, strangers: number, count: number): Array<A> => {
+export const arrange = <A extends Placeable>(
+  posts: ReadonlyArray<A>,
+  strangers: number,
+  count: number,
+  before: ReadonlyArray<A> = []
+): Array<A> => {
   const sorted = posts.toSorted((a, b) => b.score - a.score)
   const followed = sorted.filter((post) => !post.isStranger)
   const others = strangers === 0 ? [] : sorted.filter((post) => post.isStranger)
@@ -57,12 +62,17 @@ export const arrange = <A extends Placeable>(posts: ReadonlyArray<A>, strangers:
       takeBest(due, isSpaced) ?? takeBest(spare, isSpaced) ?? takeBest(due, () => true) ?? takeBest(spare, () => true)
   }
 
-  while (placed.length < count) {
-    const post = takeNext()
-    if (post === undefined) break
+  const place = (post: A): void => {
     placed.push(post)
     repeats.set(post.author, (repeats.get(post.author) ?? 0) + 1)
     if (post.isStranger) strangersPlaced++
   }
-  return placed
+
+  before.forEach(place)
+  while (placed.length < before.length + count) {
+    const post = takeNext()
+    if (post === undefined) break
+    place(post)
+  }
+  return placed.slice(before.length)
 }

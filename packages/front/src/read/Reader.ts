@@ -46,6 +46,11 @@ export interface Reader {
     item: Hydrated,
     committed?: ViewerStateByPost
   ) => Effect.Effect<Buffer, StoreError>
+  /** Returns one `Status` for each item. */
+  readonly presentEach: (
+    viewer: Account | undefined,
+    items: ReadonlyArray<Hydrated>
+  ) => Effect.Effect<ReadonlyArray<Buffer>, StoreError>
   /** Returns the `Poll` of a status, as the viewer sees it; undefined if it has none. */
   readonly poll: (
     viewer: Account | undefined,
@@ -177,6 +182,11 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     present,
     presentOne: (viewer, item, committed) =>
       Effect.map(withQuotes.of(viewer, [item], committed), (own) => Presentation.one(item, own, viewer === undefined)),
+    presentEach: (viewer, items) =>
+      Effect.map(
+        withQuotes.of(viewer, items),
+        (own) => items.map((item) => Presentation.one(item, own, viewer === undefined))
+      ),
     poll: (viewer, item) => {
       const { emojis, id, poll } = item.rendered
       return poll === undefined

@@ -5,7 +5,7 @@
  * full. Each links to the one before it of the same account, and of the same post. So both sides of the graph can be
  * read newest first, and an engagement takes 16 bytes.
  */
-import { engagementMillis, fade, type Kind, kinds, popularityHalfLifeMillis } from "@rookery/domain/forYou/Score"
+import * as Score from "@rookery/domain/forYou/Score"
 import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import { decay } from "@rookery/domain/trends/Trends"
 import * as PostTable from "./PostTable.ts"
@@ -16,7 +16,7 @@ export interface Engagement {
   /** The words of the post's id. */
   readonly low: number
   readonly high: number
-  readonly kind: Kind
+  readonly kind: Score.Kind
   /** Whether it counts for people who do not follow the account. */
   readonly isEstablished: boolean
   /** Minutes since 1970. */
@@ -30,6 +30,8 @@ export interface Read {
   readonly other: Uint32Array
   /** The share of the engagement that is left at its age. */
   readonly left: Float64Array
+  /** In minutes. */
+  readonly age: Uint16Array
   readonly kind: Uint8Array
   readonly isEstablished: Uint8Array
 }
@@ -48,6 +50,10 @@ export interface EngagementLog {
   /** Like `ofAccount` for each of them in order, but much faster. */
   readonly ofAccounts: (accounts: ArrayLike<number>, max: number, use: (account: number, read: Read) => void) => void
   readonly ofPost: (slot: number, max: number) => Read
+  /** How many engagements an account has. With more than 262,144 accounts, several share one count. */
+  readonly activityOf: (account: number) => number
+  /** Changes how fast `left` and the popularity of posts fade. */
+  readonly setFading: (fadeMillis: number, halfLifeMillis: number) => void
   readonly size: () => number
   readonly bytes: () => number
 }
@@ -59,18 +65,24 @@ const chunkBits = 14
 const chunkMask = 2 ** chunkBits - 1
 
 /**
- * An entry is `account | slot, established, kind | link of the account | link of the post`. A link is the distance to
- * the earlier entry, or 0. The upper 6 bits of both links hold the minute modulo 4,096, which is more than 48 hours. A
- * removed entry has the kind 0.
+ * An entry is `account | minute, slot, established, kind | link of the account | link of the post`. A link is the distance to
+ * the earlier entry, or 0. The upper 6 bits of both links and 3 bits above the slot hold the minute modulo 32,768,
+ * which is more than 14 days. A removed entry has the kind 0.
  */
 const entryWords = 4
 const chunkBytes = (chunkMask + 1) * entryWords * 4
 const kindMask = 3
 const establishedBit = 4
 const slotShift = 3
-const minuteMask = 4_095
+const minuteMask = 2 ** 15 - 1
 
-const windowMinutes = engagementMillis / 60_000
+const minutesMin = Score.engagementMillis / 60_000
+const minutesMax = Score.postAgeMillisMax / 60_000
+
+const activityMask = 2 ** 18 - 1
+
+/** Popularity is summed again from at most this many engagements. A server that has more forgets them within hours. */
+const recountedMax = 300_000
 
 /** How far back an account's engagements are searched for one that is taken back, or repeated. */
 const searchMax = 1_000
@@ -79,16 +91,21 @@ const searchMax = 1_000
 const together = 16
 
 const minuteAt = (words: Uint32Array, at: number): number =>
-  (words[at + 2]! >>> linkBits) | ((words[at + 3]! >>> linkBits) << 6)
+  (words[at + 2]! >>> linkBits) | ((words[at + 3]! >>> linkBits) << 6) | ((words[at + 1]! >>> 29) << 12)
+
+const slotIn = (word: number): number => (word >>> slotShift) & linkMask
 
 const offsetOf = (position: number): number => (position & chunkMask) * entryWords
 
-const byMinute = (at: (ageMillis: number) => number) =>
+/** Returns a table of what is left at each age. */
+export const byMinute = (at: (ageMillis: number) => number): Float64Array =>
   Float64Array.from({ length: minuteMask + 1 }, (_, age) => at(age * 60_000))
 
 export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
-  const fades = byMinute((age) => fade(age, fadeMillis))
-  const decays = byMinute((age) => decay(age, popularityHalfLifeMillis))
+  let fades = byMinute((age) => Score.fade(age, fadeMillis))
+  let halfLife = Score.popularityHalfLifeMillis
+  let decays = byMinute((age) => decay(age, halfLife))
+  const activity = new Uint16Array(activityMask + 1)
   const chunks = new Array<Uint32Array | undefined>(2 ** (linkBits - chunkBits)).fill(undefined)
   const newestOf = IdIndex.makePairs()
   let chunkCount = 0
@@ -107,8 +124,10 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
 
   const cancel = (words: Uint32Array, at: number): void => {
     const word = words[at + 1]!
-    if ((word & kindMask) !== 0 && (word & establishedBit) !== 0) {
-      posts.count(word >>> slotShift, -1, -(word & kindMask) * decays[ageAt(words, at)]!, now)
+    if ((word & kindMask) === 0) return
+    activity[words[at]! & activityMask]!--
+    if ((word & establishedBit) !== 0) {
+      posts.count(slotIn(word), -1, -(word & kindMask) * decays[ageAt(words, at)]!, now)
     }
     words[at + 1] = word & ~kindMask
   }
@@ -116,7 +135,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
   const dropOldest = (): void => {
     const words = chunks[oldest >>> chunkBits]!
     const at = offsetOf(oldest)
-    const slot = words[at + 1]! >>> slotShift
+    const slot = slotIn(words[at + 1]!)
     cancel(words, at)
     if (newestOf.get(words[at]!, 0) === oldest) newestOf.delete(words[at]!, 0)
     if (posts.newestOf(slot) === oldest) posts.release(slot)
@@ -133,7 +152,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
 
   const advance = (minute: number): void => {
     if (minute <= now) return
-    while (hasOlderThan(windowMinutes - (minute - now))) dropOldest()
+    while (hasOlderThan((size > Score.engagementsKept ? minutesMin : minutesMax) - (minute - now))) dropOldest()
     now = minute
   }
 
@@ -142,7 +161,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     for (let step = 0; position !== -1 && step < searchMax; step++) {
       const words = chunks[position >>> chunkBits]!
       const at = offsetOf(position)
-      if (words[at + 1]! >>> slotShift === slot && (words[at + 1]! & kindMask) === kind) return position
+      if (slotIn(words[at + 1]!) === slot && (words[at + 1]! & kindMask) === kind) return position
       position = follow(position, words[at + 2]!)
     }
     return -1
@@ -157,7 +176,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     const { account, high, isEstablished, kind, low, minute } = engagement
     advance(minute)
     // The database allows one like and one repost of a post, but any number of replies.
-    if (kind === kinds.reply && find(engagement, posts.slotOf(low, high)) !== -1) return
+    if (kind === Score.kinds.reply && find(engagement, posts.slotOf(low, high)) !== -1) return
     while (isFull()) dropOldest()
     const position = (oldest + size++) & linkMask
     if ((position & chunkMask) === 0) {
@@ -169,11 +188,12 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     const words = chunks[position >>> chunkBits]!
     const at = offsetOf(position)
     words[at] = account
-    words[at + 1] = (slot << slotShift) | (isEstablished ? establishedBit : 0) | kind
+    words[at + 1] = ((now >>> 12) << 29) | (slot << slotShift) | (isEstablished ? establishedBit : 0) | kind
     words[at + 2] = linkTo(newestOf.get(account, 0)) | (now << linkBits)
     words[at + 3] = linkTo(posts.newestOf(slot)) | ((now >>> 6) << linkBits)
     newestOf.set(account, 0, position)
     posts.setNewest(slot, position)
+    activity[account & activityMask]!++
     if (isEstablished) posts.count(slot, 1, kind, now)
   }
 
@@ -181,6 +201,7 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     length: 0,
     other: new Uint32Array(readMax),
     left: new Float64Array(readMax),
+    age: new Uint16Array(readMax),
     kind: new Uint8Array(readMax),
     isEstablished: new Uint8Array(readMax)
   }
@@ -191,8 +212,10 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
       const at = offsetOf(position)
       const word = words[at + 1]!
       if ((word & kindMask) !== 0) {
-        read.other[length] = isOfAccount ? word >>> slotShift : words[at]!
-        read.left[length] = fades[ageAt(words, at)]!
+        read.other[length] = isOfAccount ? slotIn(word) : words[at]!
+        const age = ageAt(words, at)
+        read.age[length] = age
+        read.left[length] = fades[age]!
         read.kind[length] = word & kindMask
         read.isEstablished[length++] = (word & establishedBit) === 0 ? 0 : 1
       }
@@ -210,10 +233,13 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
    */
   const prefetch = (count: number, max: number): void => {
     positions.set(starts)
-    for (let step = 0; step < max; step++) {
+    for (let step = 0, walking = count; step < max && walking > 0; step++) {
+      walking = 0
       for (let i = 0; i < count; i++) {
         const position = positions[i]!
-        if (position !== -1) positions[i] = follow(position, chunks[position >>> chunkBits]![offsetOf(position) + 2]!)
+        if (position === -1) continue
+        positions[i] = follow(position, chunks[position >>> chunkBits]![offsetOf(position) + 2]!)
+        walking++
       }
     }
   }
@@ -227,8 +253,26 @@ export const make = (bytesMax: number, fadeMillis: number): EngagementLog => {
     }
   }
 
+  const setFading: EngagementLog["setFading"] = (millis, halfLifeMillis) => {
+    fades = byMinute((age) => Score.fade(age, millis))
+    if (halfLifeMillis === halfLife) return
+    halfLife = halfLifeMillis
+    decays = byMinute((age) => decay(age, halfLife))
+    posts.clearPopularity()
+    for (let i = Math.max(0, size - recountedMax); i < size; i++) {
+      const position = (oldest + i) & linkMask
+      const [words, at] = [chunks[position >>> chunkBits]!, offsetOf(position)]
+      const word = words[at + 1]!
+      if ((word & establishedBit) !== 0) {
+        posts.count(slotIn(word), 0, (word & kindMask) * decays[ageAt(words, at)]!, now)
+      }
+    }
+  }
+
   return {
     posts,
+    setFading,
+    activityOf: (account) => activity[account & activityMask]!,
     add,
     remove: (engagement) => {
       const position = find(engagement, posts.slotOf(engagement.low, engagement.high))

@@ -16,6 +16,7 @@ export interface PostTable {
   readonly countOf: (slot: number) => number
   /** The sum of the weights of these engagements, as they have faded by now. */
   readonly popularityOf: (slot: number) => number
+  readonly clearPopularity: () => void
   /** All slots are below this. Free ones have a count of 0. */
   readonly end: () => number
   readonly bytes: () => number
@@ -77,6 +78,9 @@ export const make = (fadeSince: (minute: number) => number): PostTable => {
     },
     countOf: (slot) => words[slot * rowWords + 3]!,
     popularityOf,
+    clearPopularity: () => {
+      for (let slot = 1; slot < end; slot++) floats[slot * rowWords + 4] = 0
+    },
     end: () => end,
     bytes: () => words.byteLength + index.bytes()
   }

@@ -2,7 +2,8 @@
  * Keeps a runner's engagement log in step with Postgres. The log is loaded for the first reader, and again when the
  * runner's shards change. It is dropped when nobody has read "For you" for an hour.
  */
-import type * as Score from "@rookery/domain/forYou/Score"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Metrics from "@rookery/observe/Metrics"
 import { EngagementStore, engagementWords, type LogPosition } from "@rookery/store/forYou/EngagementStore"
@@ -35,7 +36,9 @@ const retryMillis = 1_000
 interface Memory {
   readonly shards: string
   readonly log: EngagementLog.EngagementLog
-  readonly candidates: Candidates.Candidates
+  candidates: Candidates.Candidates
+  /** When the tuning was last read, and when the one in use was made. */
+  readonly tuning: { readAt: number; at: number | undefined }
   /** The log has everything up to here. Undefined until it is loaded. */
   position?: LogPosition
   /** An update that is under way, or that failed and continues. */
@@ -43,7 +46,7 @@ interface Memory {
 }
 
 /** Applies a page of the store. */
-export const apply = (log: EngagementLog.EngagementLog, words: Int32Array): void => {
+export const apply = (log: Pick<EngagementLog.EngagementLog, "add" | "remove">, words: Int32Array): void => {
   for (let at = 0; at < words.length; at += engagementWords) {
     const kind = words[at + 4]! >> 1
     const engagement = {
@@ -61,14 +64,16 @@ export const apply = (log: EngagementLog.EngagementLog, words: Int32Array): void
   }
 }
 
-/** `ownShards` returns the shards that the runner has now. */
+/** `ownShards` returns the shards that the runner has now, of `shardCount`. */
 export const start = (
   settings: Settings,
-  ownShards: () => ReadonlyArray<number>
+  ownShards: () => ReadonlyArray<number>,
+  shardCount?: number
 ): Effect.Effect<RecentEngagement, never, EngagementStore | Scope.Scope> =>
   Effect.gen(function*() {
     const store = yield* EngagementStore
     const { fadeMillis, newAccountMillis } = settings.forYou
+    const spanMillis = Score.postAgeMillisMax
     const wanted = Latch.makeUnsafe(false)
     let memory: Memory | undefined
     let readAt = -Infinity
@@ -79,16 +84,29 @@ export const start = (
 
     const memoryOf = (shards: string): Memory => {
       const log = EngagementLog.make(settings.engagementBytesMax, fadeMillis)
-      return { shards, log, candidates: Candidates.make(log, settings.forYou) }
+      return { shards, log, candidates: Candidates.make(log, settings.forYou), tuning: { readAt: -Infinity, at: -1 } }
     }
+
+    const tune = (own: Memory, shards: number) =>
+      Effect.map(store.tuning, (tuning) => {
+        own.tuning.readAt = performance.now()
+        if (tuning?.at === own.tuning.at) return
+        own.tuning.at = tuning?.at
+        own.candidates = Candidates.make(
+          own.log,
+          Tuning.apply(settings.forYou, tuning),
+          shards / (shardCount ?? shards)
+        )
+      })
 
     const update = Effect.gen(function*() {
       const shards = ownShards()
       const own = memory?.shards === shards.join() ? memory : memoryOf(shards.join())
       memory = own
+      if (performance.now() - own.tuning.readAt > Tuning.freshMillis) yield* tune(own, shards.length)
       const pending = own.pending ??= { to: yield* store.position, after: undefined }
       do {
-        const page = yield* store.read({ ...pending, from: own.position, shards, newAccountMillis })
+        const page = yield* store.read({ ...pending, from: own.position, shards, newAccountMillis, spanMillis })
         apply(own.log, page.words)
         pending.after = page.next
       } while (pending.after !== undefined)

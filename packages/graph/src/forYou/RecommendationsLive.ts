@@ -1,8 +1,15 @@
 /** Implements the `Recommendations` actor. The reader's runner asks each other runner once, and adds the results. */
 import { facts } from "@rookery/domain/graph/FollowVisibility"
 import { Unavailable } from "@rookery/protocol/Errors"
-import type { RecommendRequest } from "@rookery/protocol/Recommendations"
-import { decodeIds, decodePosts, encodeIds, encodePosts, Recommendations } from "@rookery/protocol/Recommendations"
+import type { Recommended, RecommendRequest } from "@rookery/protocol/Recommendations"
+import {
+  decodeIds,
+  decodePosts,
+  encodeIds,
+  encodePosts,
+  encodeRelated,
+  Recommendations
+} from "@rookery/protocol/Recommendations"
 import * as RunnerRoutes from "@rookery/protocol/RunnerRoutes"
 import { group, type ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import * as WordCodec from "@rookery/protocol/WordCodec"
@@ -12,6 +19,7 @@ import type { FollowLists } from "../FollowLists.ts"
 import { sample } from "../SortedNumbers.ts"
 import * as Candidates from "./Candidates.ts"
 import * as RecentEngagement from "./RecentEngagement.ts"
+import * as TuningJob from "./TuningJob.ts"
 
 interface Needs {
   readonly settings: RecentEngagement.Settings
@@ -65,6 +73,12 @@ const followeesOf = (lists: FollowLists, { ignored, reader }: RecommendRequest) 
     return some.filter((no, i) => (sums[i]! & (facts.hidesFollows | facts.suspended)) === 0 && !unwanted.has(no))
   })
 
+/** Returns the answer to `Recommend`. */
+export const answerOf = (results: ReadonlyArray<Candidates.Found>, own: ReadonlyArray<bigint>): Recommended => {
+  const posts = Candidates.merge(results)
+  return { posts: encodePosts(posts), related: encodeRelated(posts), own: encodeIds(own) }
+}
+
 export const RecommendationsLive = ({ directory, graph, settings, token }: Needs) =>
   Layer.unwrap(Effect.gen(function*() {
     const sharding = yield* Sharding.Sharding
@@ -72,7 +86,8 @@ export const RecommendationsLive = ({ directory, graph, settings, token }: Needs
     const actorOf = (shard: number) => client(directory.timelineShardId(shard))
     const shards = Array.from({ length: directory.shardCount }, (_, i) => i + 1)
     const isOwn = (shard: number): boolean => sharding.hasShardId(ShardId.make(group, shard))
-    const engagement = yield* RecentEngagement.start(settings, () => shards.filter(isOwn))
+    const engagement = yield* RecentEngagement.start(settings, () => shards.filter(isOwn), shards.length)
+    yield* TuningJob.start(settings.forYou, shards)
     const peers = yield* Effect.cachedWithTTL(
       Effect.uninterruptible(
         Effect.suspend(() =>
@@ -96,11 +111,13 @@ export const RecommendationsLive = ({ directory, graph, settings, token }: Needs
       // After shards have moved, two of them may be on the same runner.
       const byRunner = new Map<number, Candidates.Found>()
       for (const answer of answers) {
-        if (answer !== null) byRunner.set(answer.runner, { ...answer, posts: decodePosts(answer.posts) })
+        if (answer !== null) {
+          byRunner.set(answer.runner, { ...answer, posts: decodePosts(answer.posts, answer.related) })
+        }
       }
       const question = { reader, followees, seeds, offered: decodeIds(offered), excluded: decodeIds(excluded) }
       byRunner.set(token, candidates.find(question, Date.now()))
-      return { posts: encodePosts(Candidates.merge([...byRunner.values()])), own: encodeIds(own) }
+      return answerOf([...byRunner.values()], own)
     })
 
     return Recommendations.toLayer(
@@ -116,7 +133,9 @@ export const RecommendationsLive = ({ directory, graph, settings, token }: Needs
               offered: decodeIds(payload.offered),
               excluded: decodeIds(payload.excluded)
             }, Date.now())
-            return found === undefined ? null : { ...found, runner: token, posts: encodePosts(found.posts) }
+            return found === undefined
+              ? null
+              : { ...found, runner: token, posts: encodePosts(found.posts), related: encodeRelated(found.posts) }
           }),
         Shards: () => Effect.sync(() => shards.filter(isOwn))
       }),

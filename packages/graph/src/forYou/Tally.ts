@@ -1,7 +1,7 @@
-/** Sums the signals of posts by slot, for one search at a time. Its arrays are reused. */
+/** Sums the signals of posts by slot, or of people by local number, for one search at a time. Its arrays are reused. */
 
 /** More than twice the number of posts that one search can touch. */
-const places = 2 ** 15
+const places = 2 ** 16
 
 export interface Tally {
   /** Returns the row of a post, and adds an empty one if it has none. Rows count from 0. */
@@ -12,6 +12,7 @@ export interface Tally {
   readonly slot: Uint32Array
   readonly followees: Float64Array
   readonly similar: Float64Array
+  readonly related: Float64Array
   readonly followee: Uint32Array
   readonly kind: Uint8Array
 }
@@ -25,10 +26,11 @@ export const make = (): Tally => {
     slot: new Uint32Array(rowsMax),
     followees: new Float64Array(rowsMax),
     similar: new Float64Array(rowsMax),
+    related: new Float64Array(rowsMax),
     followee: new Uint32Array(rowsMax),
     kind: new Uint8Array(rowsMax),
     rowOf: (slot) => {
-      let place = Math.imul(slot, 0x9e37_79b1) >>> 17
+      let place = Math.imul(slot, 0x9e37_79b1) >>> 16
       for (; index[place] !== 0; place = (place + 1) & (places - 1)) {
         if (tally.slot[index[place]! - 1] === slot) return index[place]! - 1
       }
@@ -39,7 +41,9 @@ export const make = (): Tally => {
     },
     size: () => size,
     clear: () => {
-      for (const column of [tally.followees, tally.similar, tally.followee, tally.kind]) column.fill(0, 0, size)
+      for (const column of [tally.followees, tally.similar, tally.related, tally.followee, tally.kind]) {
+        column.fill(0, 0, size)
+      }
       index.fill(0)
       size = 0
     }

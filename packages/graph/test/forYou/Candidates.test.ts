@@ -31,6 +31,19 @@ describe("the search of recent engagement", () => {
     assert.deepStrictEqual(found.map(({ id }) => id), [3n, 4n, 9n])
   })
 
+  it("relates posts by the share of their people who liked the reader's posts, not by their number", () => {
+    const fans = range(2, 4).flatMap((account) => [1, 2, 3].map((post) => [account, post] as const))
+    const crowd = range(100, 60).flatMap((account) => [3, 4].map((post) => [account, post] as const))
+    const found = Candidates.merge([find(logOf([[1, 1], ...fans, ...crowd]), { seeds: [1n] })])
+    const [niche, famous, other] = [2n, 3n, 4n].map((id) =>
+      Score.signalsOf([], found.find((one) => one.id === id), 0, Score.defaults).related_posts
+    )
+    // 4 people with 3 likes each, of the seed's 5, and 4 or 64 of the post.
+    assert.approximately(niche!, Math.sqrt(4 / Math.sqrt(3 * 5 * 4)), 1e-6)
+    assert.approximately(famous!, niche! / 2, 1e-6)
+    assert.isUndefined(other)
+  })
+
   it("adds the results of several runners up to those of one", () => {
     const random = Seeded.make(1)
     const likes = range(2, 60).flatMap((account) =>

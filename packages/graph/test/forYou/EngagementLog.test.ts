@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { fade, type Kind } from "@rookery/domain/forYou/Score"
+import { engagementsKept, fade, type Kind } from "@rookery/domain/forYou/Score"
 import * as Seeded from "@rookery/testkit/Seeded"
 import * as EngagementLog from "../../src/forYou/EngagementLog.ts"
 
@@ -9,14 +9,14 @@ const start = 29_000_000
 describe("the log of engagements", () => {
   const seed = Number(process.env["ROOKERY_SEED"] ?? 1)
 
-  it(`equals a list of the last 48 hours, from both sides (seed ${seed})`, () => {
+  it(`equals a list of the last 14 days, from both sides (seed ${seed})`, () => {
     const random = Seeded.make(seed)
     const log = EngagementLog.make(2 ** 26, hour)
     let model: Array<EngagementLog.Engagement> = []
     let minute = start
     for (let step = 1; step <= 40_000; step++) {
       // One pause is longer than the minutes that an entry can tell apart.
-      minute += step === 20_500 ? 4_100 : random.int(7)
+      minute += step === 20_500 ? 33_000 : random.int(49)
       const one = {
         account: 1 + random.int(40),
         low: 0xffff_0000 + Math.floor(step / 100) + random.int(20),
@@ -26,7 +26,7 @@ describe("the log of engagements", () => {
         minute
       }
       log.advance(minute)
-      while (model.length > 0 && minute - model[0]!.minute > 48 * 60) model.shift()
+      while (model.length > 0 && minute - model[0]!.minute > 14 * 24 * 60) model.shift()
       const same = model.find(({ account, kind, low }) =>
         account === one.account && low === one.low && kind === one.kind
       )
@@ -63,6 +63,20 @@ describe("the log of engagements", () => {
       assert.approximately(log.posts.popularityOf(slot), popularity, 0.001)
     }
     assert.isBelow(log.posts.end(), 100, "slots of expired posts are used again")
+  })
+
+  it("keeps 48 hours of a busy server, and sums popularity again when its half-life changes", () => {
+    const log = EngagementLog.make(2 ** 26, hour)
+    const like = (account: number, minute: number) =>
+      log.add({ account, low: 1, high: 1, kind: 1, isEstablished: true, minute })
+    const count = engagementsKept + 100
+    for (let account = 1; account <= count; account++) like(account, start)
+    log.advance(start + 48 * 60)
+    assert.strictEqual(log.size(), count)
+    log.advance(start + 72 * 60)
+    assert.deepStrictEqual([log.size(), log.activityOf(1), log.activityOf(count)], [engagementsKept, 0, 1])
+    log.setFading(hour, 72 * hour)
+    assert.approximately(log.posts.popularityOf(log.posts.slotOf(1, 1)), engagementsKept / 2, 1)
   })
 
   it("forgets the oldest engagements to stay within its bytes, and takes under 24 for each", () => {

@@ -60,6 +60,7 @@ import batchedLikes from "./migrations/0074_batched_likes.ts"
 import quotesWithPosts from "./migrations/0075_quotes_with_posts.ts"
 import firstSteps from "./migrations/0077_first_steps.ts"
 import activityMail from "./migrations/0079_activity_mail.ts"
+import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -121,7 +122,8 @@ const migrations = {
   "0074_batched_likes": batchedLikes,
   "0075_quotes_with_posts": quotesWithPosts,
   "0077_first_steps": firstSteps,
-  "0079_activity_mail": activityMail
+  "0079_activity_mail": activityMail,
+  "0080_for_you_tuning": forYouTuning
 }
 
 const table = "rookery_migrations"

@@ -1,11 +1,13 @@
 /** The log of likes, reposts and replies of the last days. Triggers write it, and runners follow it. */
 import { engagementMillis, engagementsKept, postAgeMillisMax } from "@rookery/domain/forYou/Score"
+import type { Tuning } from "@rookery/domain/forYou/Tuning"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int2s, operations, type Sql } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
+import * as TuningSql from "./TuningSql.ts"
 
 /** Which transactions had committed at one moment. */
 export interface LogPosition {
@@ -106,6 +108,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("Engagem
     sql<LogPosition>`SELECT pg_current_snapshot()::text AS snapshot, ${sql.literal(nowMicros)} AS at`,
     ([row]) => row!
   ),
+  tuning: TuningSql.read(sql),
+  saveTuning: (tuning: Tuning) => TuningSql.save(sql, tuning),
   read: (query: EngagementQuery): Sql<EngagementPage> => read(sql, query)
 }))
 

@@ -8,6 +8,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { heavyRead } from "../replicas/Routing.ts"
+import * as TuningSql from "./TuningSql.ts"
 
 export interface Choices {
   readonly controls: Controls.Controls
@@ -36,7 +37,7 @@ export interface StoredList {
 
 /** `newest` reads this many posts, and returns at most that many. */
 const newestRead = 2_000
-const newestMax = 300
+export const newestMax = 300
 const newestPerAuthor = 3
 
 /** Likes, and reposts, of one post that `backedByEstablished` reads. */
@@ -116,7 +117,9 @@ const markSeen = (sql: SqlClient.SqlClient, reader: AccountId, postIds: Readonly
 const addList = (sql: SqlClient.SqlClient, reader: AccountId, entries: string, seen: ReadonlyArray<bigint>) =>
   Effect.map(
     sql<{ id: bigint }>`
-      WITH marked AS (${markSeen(sql, reader, seen)}), trimmed AS (${trim(sql, "for_you_lists", reader, listsMax - 1)})
+      WITH marked AS (${seen.length === 0 ? sql`SELECT` : markSeen(sql, reader, seen)}), trimmed AS (${
+        trim(sql, "for_you_lists", reader, listsMax - 1)
+      })
       INSERT INTO for_you_lists (account, entries) VALUES (${reader}, ${entries}) RETURNING id`,
     ([row]) => row!.id
   )
@@ -201,10 +204,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
       addList(sql, reader, entries, seen),
     /** Returns one list, or all. Newest first. */
     lists: (reader: AccountId, id?: bigint): Sql<ReadonlyArray<StoredList>> => lists(sql, reader, id),
+    /** Returns false if the list has changed since it was read. */
+    replaceList: (reader: AccountId, list: StoredList, entries: string): Sql<boolean> =>
+      Effect.map(
+        sql`
+          UPDATE for_you_lists SET entries = ${entries}
+          WHERE account = ${reader} AND id = ${list.id} AND entries IN (${list.entries}, ${entries}) RETURNING 1`,
+        (rows) => rows.length > 0
+      ),
     markSeen: (reader: AccountId, postIds: ReadonlyArray<bigint>) => Effect.asVoid(markSeen(sql, reader, postIds)),
     /** Returns for each pair what the account has done with the post and not taken back: 1 like, 2 repost, 3 reply. */
     engagements: (pairs: ReadonlyArray<readonly [AccountId, bigint]>): Sql<ReadonlyArray<ReadonlyArray<number>>> =>
       pairs.length === 0 ? Effect.succeed([]) : engagements(sql, pairs),
+    tuning: TuningSql.read(sql),
     /** The newest posts that moderators have rejected as trends. */
     rejected: Effect.map(rejected(sql), idsOf)
   }),

@@ -6,6 +6,7 @@ import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { community } from "../words/en/community.ts"
+import { forYou } from "../words/en/forYou.ts"
 import { insights } from "../words/en/insights.ts"
 import { mail } from "../words/en/push.ts"
 import { sanctions } from "../words/en/sanctions.ts"
@@ -181,6 +182,13 @@ export const sections: ReadonlyArray<Section> = [
     texts: (words) =>
       pair(textsOf(words, "insights", insights).charts, textsOf(words, "insights", insights).chartsHint),
     Content: lazy(() => import("../insights/ChartsSection.tsx"))
+  },
+  {
+    name: "for-you",
+    group: "server",
+    may: isAdmin,
+    texts: (words) => pair(textsOf(words, "forYou", forYou).title, textsOf(words, "forYou", forYou).tuning.hint),
+    Content: lazy(() => import("../forYou/TuningSection.tsx"))
   },
   {
     name: "status",

@@ -1,7 +1,8 @@
-/** The ranked timeline. Each post has a line that says why it is there, and the list ends. */
+/** The ranked timeline. Each post has a line that says why it is there. The best earlier posts follow the new ones. */
 import "../styles/forYou.css"
 import { useInfiniteQuery, useQueryClient } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { Icon } from "../parts/Icon.tsx"
@@ -15,40 +16,65 @@ import { useTexts } from "../words/Areas.ts"
 import { forYou } from "../words/en/forYou.ts"
 import { useWords } from "../words/Words.ts"
 import { HomeTabs, useIsOff } from "./HomeTabs.tsx"
-import { timelineKey, timelineQuery } from "./Queries.ts"
+import { type Reason, timelineKey, timelineQuery } from "./Queries.ts"
 import { sentenceOf } from "./Reasons.ts"
+import { type Reporter, useReporter, useSeen } from "./Seen.ts"
+
+interface RankedPostProps {
+  readonly post: Post
+  readonly reason: Reason
+  readonly reporter: Reporter
+}
+
+const RankedPost = ({ post, reason, reporter }: RankedPostProps): ReactNode => (
+  <div ref={useSeen(reporter, post.id)} className="ranked">
+    <p className="ranked-reason">{sentenceOf(useWords(), reason, post)}</p>
+    <PostView post={post} />
+  </div>
+)
 
 const Ranked = (): ReactNode => {
   const words = useWords()
   const texts = useTexts("forYou", forYou)
   const queries = useQueryClient()
-  const query = useInfiniteQuery(timelineQuery(useApi()))
+  const api = useApi()
+  const reporter = useReporter(api)
+  const query = useInfiniteQuery(timelineQuery(api))
   if (query.data === undefined) return query.isError ? <Failed onRetry={() => void query.refetch()} /> : <Loading />
   const posts = itemsOf(query.data)
   const reasons = new Map(query.data.pages.flatMap((page) => Object.entries(page.reasons)))
-  const startAgain = (): void => {
+  const firstEarlier = posts.find(({ id }) => reasons.get(id)!.earlier)
+  const startAgain = async (): Promise<void> => {
+    await reporter.flush()
     window.scrollTo(0, 0)
     document.querySelector("main")?.focus({ preventScroll: true })
-    void queries.resetQueries({ queryKey: timelineKey })
+    await queries.resetQueries({ queryKey: timelineKey })
   }
+  const lookAgain = (
+    <button type="button" className="button" onClick={() => void startAgain()}>{texts.lookAgain}</button>
+  )
   return (
     <KindContext value="forYou">
       {posts.length > 0 && (
         <LongList items={posts}>
           {(post) => (
-            <div key={post.id} className="ranked">
-              <p className="ranked-reason">{sentenceOf(words, reasons.get(post.id)!, post)}</p>
-              <PostView post={post} />
+            <div key={post.id}>
+              {post === firstEarlier && (
+                <div className="ranked-end">
+                  <Empty title={words.allCaughtUp}>
+                    <p>{texts.end}</p>
+                    {lookAgain}
+                  </Empty>
+                </div>
+              )}
+              <RankedPost post={post} reason={reasons.get(post.id)!} reporter={reporter} />
             </div>
           )}
         </LongList>
       )}
-      {query.hasNextPage ? <ListEnd query={query} /> : (
-        <Empty title={words.allCaughtUp}>
-          <p>{texts.end}</p>
-          <button type="button" className="button" onClick={startAgain}>{texts.lookAgain}</button>
-        </Empty>
-      )}
+      {query.hasNextPage || firstEarlier !== undefined
+        ? <ListEnd query={query} />
+        : <Empty title={words.allCaughtUp}>{lookAgain}</Empty>}
     </KindContext>
   )
 }

@@ -7,6 +7,8 @@ import { type Cursor, type Page, readPage } from "../api/Pages.ts"
 
 export interface Reason {
   readonly source: Source | "common_list"
+  /** The post comes after the end of the new ones. */
+  readonly earlier?: true
   readonly hashtag?: string
   readonly action?: "like" | "repost" | "reply"
   readonly account?: Pick<Account, "displayName" | "username"> & Partial<Pick<Account, "emojis">>
@@ -29,6 +31,12 @@ interface Routes {
   readonly list: {
     readonly $raw: (params: object) => Promise<{ headers: Headers; data: Array<Post & { readonly forYou: Reason }> }>
   }
+  readonly seen: {
+    readonly create: (
+      params: { readonly statusIds: ReadonlyArray<string> },
+      meta: { readonly requestInit: RequestInit }
+    ) => Promise<unknown>
+  }
   readonly explain: { readonly fetch: OfPost<Explanation> }
   readonly showLess: { readonly create: OfPost<Controls>; readonly remove: OfPost<Controls> }
   readonly controls: {
@@ -48,7 +56,10 @@ interface RankedPage extends Page<Post> {
 
 const read = async (api: Api, cursor: Cursor | undefined): Promise<RankedPage> => {
   try {
-    const page = await readPage(routesOf(api).list.$raw, cursor)
+    const page = await readPage(
+      (params) => routesOf(api).list.$raw({ ...params, earlier: true, markSeen: false }),
+      cursor
+    )
     return { ...page, reasons: Object.fromEntries(page.items.map(({ forYou, id }) => [id, forYou])) }
   } catch (error) {
     // The list has expired, so it ends here.
@@ -59,7 +70,7 @@ const read = async (api: Api, cursor: Cursor | undefined): Promise<RankedPage> =
 
 export const timelineKey = ["posts", { kind: "forYou" }]
 
-/** The server sends each post once. So all visits of the page share one list, until the reader asks for a new one. */
+/** A new list leaves out what was seen. So all visits of the page share one list, until the reader asks for a new one. */
 export const timelineQuery = (api: Api) =>
   infiniteQueryOptions({
     queryKey: timelineKey,

@@ -16,29 +16,67 @@ export interface Entry {
   /** As in `Score.Engaged`. */
   readonly followee: number
   readonly kind: number
+  /** `estimated`: the post is not loaded, and all about its author is a guess. `placed`: its place is final. */
+  readonly state: (typeof states)[number]
+  /** It comes after the end of the new posts. */
+  readonly isEarlier: boolean
+  readonly isStranger: boolean
+  /** The author's local number, or 0 while it is unknown. */
+  readonly author: number
+  /** The first known post of its thread. */
+  readonly thread: bigint
 }
 
-/** Signals are listed in the order of `Score.sources`, with 0 for a missing one. So add new sources at its end. */
-type Stored = readonly [id: string, factor: number, followee: number, kind: number, signals: ReadonlyArray<number>]
+const states = ["placed", "loaded", "estimated"] as const
+const [earlierBit, strangerBit] = [4, 8]
 
-export const rounded = (value: number): number => Number(value.toPrecision(3))
+/**
+ * Signals are listed in the order of `Score.sources`, with 0 for a missing one. So add new sources at its end. Fronts
+ * of `86ea595e` know the first five elements, and take all entries as placed.
+ */
+type Stored = readonly [
+  id: string,
+  factor: number,
+  followee: number,
+  kind: number,
+  signals: ReadonlyArray<number>,
+  flags?: number,
+  author?: number,
+  thread?: string
+]
+
+/** Keeps three digits. */
+export const rounded = (value: number): number => {
+  if (value < 1e-20) return value === 0 ? 0 : 1e-20
+  let scale = 1
+  while (value * scale < 100) scale *= 10
+  return Math.round(value * scale) / scale
+}
 
 export const encode = (entries: ReadonlyArray<Entry>): string =>
-  JSON.stringify(entries.map(({ factor, followee, id, kind, signals }): Stored => [
-    String(id),
-    factor,
-    followee,
-    kind,
-    Score.sources.map((source) => signals[source] === undefined ? 0 : rounded(signals[source]))
-  ]))
+  JSON.stringify(
+    entries.map(({ author, factor, followee, id, isEarlier, isStranger, kind, signals, state, thread }) => {
+      const values = Score.sources.map((source) => rounded(signals[source] ?? 0))
+      const flags = states.indexOf(state) | (isEarlier ? earlierBit : 0) | (isStranger ? strangerBit : 0)
+      const stored = [String(id), factor, followee, kind, values, flags, author] as const
+      return (thread === id ? stored : [...stored, String(thread)]) satisfies Stored
+    })
+  )
 
 export const decode = (text: string): ReadonlyArray<Entry> =>
-  (JSON.parse(text) as ReadonlyArray<Stored>).map(([id, factor, followee, kind, values]) => ({
+  (JSON.parse(text) as ReadonlyArray<Stored>).map((
+    [id, factor, followee, kind, values, flags = 0, author = 0, thread]
+  ) => ({
     id: BigInt(id),
+    signals: Object.fromEntries(Score.sources.flatMap((source, i) => values[i] ? [[source, values[i]]] : [])),
     factor,
     followee,
     kind,
-    signals: Object.fromEntries(Score.sources.flatMap((source, i) => values[i] ? [[source, values[i]]] : []))
+    state: states[flags & 3]!,
+    isEarlier: (flags & earlierBit) !== 0,
+    isStranger: (flags & strangerBit) !== 0,
+    author,
+    thread: BigInt(thread ?? id)
   }))
 
 /** An entry with only the sources that the reader may know now. */

@@ -7,13 +7,14 @@ import type { Hydrated } from "../../read/Hydration.ts"
 import * as Entries from "./Entries.ts"
 import * as Pipeline from "./Pipeline.ts"
 import * as Reader from "./Reader.ts"
+import * as Sources from "./Sources.ts"
 
 /** `hidden`: by a mute, a filter, or the rule about replies. `not_listed`: it has a score, but is in no list so far. */
 type Absence = Reader.Refusal | "hidden" | "seen" | "no_source" | "not_listed"
 
 const absent = (reason: Absence) => ({ shown: false, reason, score: null, show_less_factor: null, sources: [] })
 
-const scored = ({ scoring }: Pipeline.Needs, entry: Entries.Revealed, isListed: boolean) => {
+const scored = ({ scoring }: Reader.Reader, entry: Entries.Revealed, isListed: boolean) => {
   const sources = Score.strongestFirst(entry.signals, scoring)
   return {
     shown: isListed,
@@ -31,7 +32,7 @@ const scored = ({ scoring }: Pipeline.Needs, entry: Entries.Revealed, isListed: 
 
 /** Returns the answer of the API. A post of a stored list has the score with which it got there. */
 export const explain = (
-  deps: Pipeline.Needs,
+  deps: Sources.Needs,
   reader: Reader.Reader,
   item: Hydrated
 ): Effect.Effect<object, ApiError | StoreError> =>
@@ -44,12 +45,14 @@ export const explain = (
     const listed = lists.flatMap(({ entries }) => Entries.decode(entries)).find((entry) => entry.id === id)
     let entry = listed
     if (entry === undefined) {
-      const candidates = yield* Pipeline.sources(deps, reader)
+      if (Reader.ageOf(reader, id) > Score.postAgeMillisMax) return absent("too_old")
+      const candidates = yield* Sources.find(deps, reader)
       if (candidates === undefined) return yield* Effect.fail(unavailable())
-      const candidate = candidates.all.get(id)
+      const candidate = candidates.all.find((one) => one.id === id)
       if (candidate === undefined) return absent(candidates.seen.has(id) ? "seen" : "no_source")
-      entry = Pipeline.score(deps, reader, candidate, item)
+      entry = candidate
     }
+    if (entry.state === "estimated") entry = Pipeline.refine(deps, reader, entry, item)
     const [revealed] = yield* Entries.reveal(deps, reader, [[item, entry]])
-    return revealed === undefined ? absent("no_source") : scored(deps, revealed, listed !== undefined)
+    return revealed === undefined ? absent("no_source") : scored(reader, revealed, listed !== undefined)
   })

@@ -8,6 +8,7 @@ import type { Feature } from "../Feature.ts"
 import type * as SearchFeature from "../search/SearchFeature.ts"
 import * as CommonLists from "./CommonLists.ts"
 import * as ForYouRoutes from "./ForYouRoutes.ts"
+import * as TuningRoute from "./TuningRoute.ts"
 
 export const make = (deps: Deps & SearchFeature.Shared): Effect.Effect<Feature, never, ForYouStore | SharedResults> =>
   Effect.gen(function*() {
@@ -15,10 +16,12 @@ export const make = (deps: Deps & SearchFeature.Shared): Effect.Effect<Feature, 
     const scoring = deps.settings.forYou ?? Score.defaults
     const commonLists = yield* CommonLists.make({
       forYou,
+      hydration: deps.hydration,
       searchAndTrends: deps.searchAndTrends,
       sharing: { results: yield* SharedResults, isSaving: deps.overload.isSaving },
       freshMillis: deps.settings.limits.trendsCacheMillis,
       newAccountMillis: scoring.newAccountMillis
     })
-    return { routes: ForYouRoutes.routes({ ...deps, commonLists, forYou, scoring }) }
+    const needs = { ...deps, commonLists, forYou, scoring }
+    return { routes: [...ForYouRoutes.routes(needs), TuningRoute.route(needs)] }
   })

@@ -18,11 +18,15 @@ type Needs = Pages.Needs & Pick<Deps, "reader">
 const path = "/api/x/timelines/for-you"
 
 const cursorLengthMax = 1_000
+const seenAtOnce = 100
 
 const decodePage = Input.decoder(Schema.Struct({
   limit: Input.Offsets.limit,
-  cursor: Schema.optionalKey(Input.shortText(cursorLengthMax))
+  cursor: Schema.optionalKey(Input.shortText(cursorLengthMax)),
+  earlier: Schema.optionalKey(Input.Flag),
+  mark_seen: Schema.optionalKey(Input.Flag)
 }))
+const decodeSeen = Input.decoder(Schema.Struct({ status_ids: Input.listOf(Input.Id, seenAtOnce) }))
 const decodePost = Input.decoder(Schema.Struct({ status_id: Input.Id }))
 const decodeMaybePost = Input.decoder(Schema.Struct({ status_id: Schema.optionalKey(Input.Id) }))
 const decodeControls = Input.decoder(Schema.Struct({
@@ -37,19 +41,28 @@ const ifOn = (deps: Needs, route: Route): Route => ({
   handle: (request) => optionsOf(deps.settings).for_you ? route.handle(request) : Effect.fail(isOff)
 })
 
+/** Returns the list of statuses, each with its reason as a last key. */
+const withReasons = (statuses: ReadonlyArray<Buffer>, reasons: ReadonlyArray<object>): Buffer => {
+  const end = (i: number): string => `,"for_you":${JSON.stringify(reasons[i])}}${i < statuses.length - 1 ? "," : ""}`
+  const parts = statuses.flatMap((status, i) => [status.subarray(0, -1), Buffer.from(end(i))])
+  return Buffer.concat([Buffer.from("["), ...parts, Buffer.from("]")])
+}
+
 const timeline = (deps: Needs) =>
   personal("GET", path, "read:statuses", (request, me) =>
     Effect.gen(function*() {
-      const { cursor, ...paging } = yield* decodePage(request.fields)
+      const { cursor, earlier = false, mark_seen = true, ...paging } = yield* decodePage(request.fields)
       const { limit } = Input.pageBounds(paging)
+      const wanted = { limit, withEarlier: earlier, marksSeen: mark_seen }
+      const kept = `limit=${limit}${earlier ? "&earlier=true" : ""}${mark_seen ? "" : "&mark_seen=false"}`
       const reader = yield* Reader.load(deps, me)
       const page = yield* cursor === undefined
-        ? Pages.first(deps, reader, limit)
-        : Pages.after(deps, reader, cursor, limit)
-      const statuses = JSON.parse((yield* deps.reader.present(me, page.items)).toString()) as ReadonlyArray<object>
+        ? Pages.first(deps, reader, wanted)
+        : Pages.after(deps, reader, cursor, wanted)
+      const statuses = yield* deps.reader.presentEach(me, page.items)
       return {
-        ...Answer.json(statuses.map((status, i) => Object.assign(status, { for_you: page.reasons[i] }))),
-        link: page.next && `<${addressOf(deps, request)}?limit=${limit}&cursor=${page.next}>; rel="next"`,
+        ...Answer.bytes(withReasons(statuses, page.reasons)),
+        link: page.next && `<${addressOf(deps, request)}?${kept}&cursor=${page.next}>; rel="next"`,
         ...(page.isPersonal ? {} : { headers: ["x-rookery-degraded", "popular"] })
       }
     }))
@@ -60,6 +73,14 @@ const explain = (deps: Needs) =>
       // Nobody learns here that a post exists which they may not see.
       const item = yield* deps.reader.one(me, (yield* decodePost(request.fields)).status_id)
       return Answer.json(yield* Explanation.explain(deps, yield* Reader.load(deps, me), item))
+    }))
+
+const markSeen = (deps: Needs) =>
+  personal("POST", `${path}/seen`, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const ids = new Set(Input.asList<bigint>((yield* decodeSeen(request.fields)).status_ids))
+      if (ids.size > 0) yield* deps.forYou.markSeen(me.id, [...ids])
+      return Answer.json({})
     }))
 
 const controlsAnswer = (deps: Needs, me: Account) =>
@@ -112,9 +133,16 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "Ranked posts that you have not seen here yet. Each call without a cursor starts a new list",
     fields: {
       limit: "How many posts to return; the default is 20",
-      cursor: "From the `Link` header of the page before"
+      cursor: "From the `Link` header of the page before",
+      earlier: "If true, the best posts that you have seen or missed follow the new ones, with `earlier` in `for_you`",
+      mark_seen: "If false, the page's posts do not count as seen until you report them"
     },
     answer: "A list of `Status`, each with its strongest source in `for_you`. The last page has no `Link` header"
+  }),
+  documented(ifOn(deps, markSeen(deps)), {
+    summary: 'Report posts of "For you" as seen',
+    fields: { status_ids: `The ids of at most ${seenAtOnce} posts` },
+    answer: "An empty object"
   }),
   documented(withRateClass("search", extra(ifOn(deps, explain(deps)))), {
     summary: 'Why a post is in your "For you" timeline, or why it is not',
@@ -129,7 +157,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: 'Change your controls of "For you"',
     fields: {
       strangers: "The share of posts by people whom you do not follow, from 0 to 100",
-      languages: "The languages that you want, such as `en`. An empty list means all"
+      languages:
+        "The languages that you want, such as `en`. An empty list means all. People whom you follow always appear"
     },
     answer: controlsDoc
   }),

@@ -9,15 +9,24 @@ import { decodeIds, encodeIds } from "@rookery/protocol/Recommendations"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { ApiError, invalid } from "../../http/Errors.ts"
+import { ApiError, invalid, unavailable } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import { popularMax } from "./CommonLists.ts"
 import * as Entries from "./Entries.ts"
 import * as Pipeline from "./Pipeline.ts"
 import * as Reader from "./Reader.ts"
+import * as Sources from "./Sources.ts"
 
-export type Needs = Pipeline.Needs & Pick<Deps, "overload">
+export type Needs = Sources.Needs & Pick<Deps, "overload">
+
+export interface Wanted {
+  readonly limit: number
+  /** Whether earlier posts follow the new ones. */
+  readonly withEarlier: boolean
+  /** Whether the posts count as seen. Otherwise the client reports them. */
+  readonly marksSeen: boolean
+}
 
 export interface Page {
   readonly isPersonal: boolean
@@ -30,9 +39,6 @@ export interface Page {
 
 /** A reader gets the popular list if their own takes longer. */
 const rankMillisMax = 3_000
-
-/** Posts that are read beyond a page, since a few may be hidden by now. */
-const spare = 5
 
 const badCursor = invalid("Validation failed: cursor must come from the Link header of the page before")
 const listGone = new ApiError({ status: 410, error: "This list has expired. Start again without a cursor" })
@@ -49,21 +55,44 @@ const popularPage = (deps: Needs, reader: Reader.Reader, ids: ReadonlyArray<bigi
     }
   })
 
+/** Places `count` entries. Where the new posts end, it searches once more, for earlier ones. */
+const extend = Effect.fnUntraced(
+  function*(deps: Needs, reader: Reader.Reader, from: Pipeline.List, count: number, withEarlier: boolean) {
+    const list = yield* Pipeline.place(deps, reader, from, count)
+    const { entries, items } = list
+    if (!withEarlier || entries.length >= count || entries.at(-1)?.isEarlier === true) return list
+    const earlier = yield* Sources.find(deps, reader, entries.map(({ id }) => id))
+    if (earlier === undefined) return yield* Effect.fail(unavailable())
+    return yield* Pipeline.place(deps, reader, { entries: [...entries, ...earlier.all], items }, count)
+  }
+)
+
 /** Returns a page from `offset` on, and looks one post further to know whether the list goes on. */
 const cut = Effect.fnUntraced(
-  function*(deps: Needs, reader: Reader.Reader, list: ReadonlyArray<Entries.Entry>, offset: number, limit: number) {
+  function*(deps: Needs, reader: Reader.Reader, entries: ReadonlyArray<Entries.Entry>, offset: number, wanted: Wanted) {
+    const { limit } = wanted
+    let list: Pipeline.List = { entries, items: new Map() }
     const all: Array<Entries.Revealed> = []
-    for (let from = offset; from < list.length && all.length <= limit; from += limit + spare) {
-      const part = new Map(list.slice(from, from + limit + spare).map((entry) => [entry.id, entry]))
-      const items = yield* Reader.admitted(deps, reader, [...part.keys()])
-      all.push(...yield* Entries.reveal(deps, reader, items.map((item) => [item, part.get(item.rendered.id)!])))
+    for (let from = offset; all.length <= limit; from += limit + 1) {
+      list = yield* extend(deps, reader, list, from + limit + 1, wanted.withEarlier)
+      const { items } = list
+      const part = list.entries.slice(from, from + limit + 1)
+      const missing = part.map(({ id }) => id).filter((id) => !items.has(id))
+      for (const item of yield* Reader.admitted(deps, reader, missing)) items.set(item.rendered.id, item)
+      const admitted = part.flatMap((entry) => items.get(entry.id) ? [[items.get(entry.id)!, entry] as const] : [])
+      all.push(...yield* Entries.reveal(deps, reader, admitted))
+      if (part.length <= limit) break
     }
     const shown = all.slice(0, limit)
-    const reasonOf = (one: Entries.Revealed) =>
-      Entries.sourceJson(one, Score.strongestFirst(one.signals, deps.scoring)[0]!)
-    const nextOffset = list.findIndex(({ id }) => id === shown.at(-1)?.id) + 1
+    const reasonOf = (one: Entries.Revealed) => ({
+      ...Entries.sourceJson(one, Score.strongestFirst(one.signals, reader.scoring)[0]!),
+      ...one.isEarlier && { earlier: true }
+    })
+    const nextOffset = list.entries.findIndex(({ id }) => id === shown.at(-1)?.id) + 1
     return {
-      ids: shown.map(({ id }) => id),
+      entries: list.entries,
+      isEmpty: shown.length === 0,
+      seen: wanted.marksSeen ? shown.map(({ id }) => id) : [],
       pageOf: (listId: bigint): Page => ({
         isPersonal: true,
         items: shown.map(({ item }) => item),
@@ -74,41 +103,64 @@ const cut = Effect.fnUntraced(
   }
 )
 
-const personalPage = Effect.fnUntraced(function*(deps: Needs, reader: Reader.Reader, limit: number) {
-  const list = yield* Effect.timeout(Pipeline.rank(deps, reader), rankMillisMax)
-  if (list === undefined) return undefined
-  const { ids, pageOf } = yield* cut(deps, reader, list, 0, limit)
-  return pageOf(ids.length === 0 ? 0n : yield* deps.forYou.addList(reader.me.id, Entries.encode(list), ids))
+/** Undefined if the reader's runner cannot search now. */
+const personalPage = Effect.fnUntraced(function*(deps: Needs, reader: Reader.Reader, wanted: Wanted) {
+  const page = yield* Effect.timeout(
+    Effect.flatMap(
+      Sources.find(deps, reader),
+      (found) => found ? cut(deps, reader, found.all, 0, wanted) : Effect.undefined
+    ),
+    rankMillisMax
+  )
+  return page?.pageOf(
+    page.isEmpty ? 0n : yield* deps.forYou.addList(reader.me.id, Entries.encode(page.entries), page.seen)
+  )
 })
 
-export const first = (deps: Needs, reader: Reader.Reader, limit: number): Effect.Effect<Page, StoreError> =>
+/** Undefined if another request has placed entries of the list meanwhile. */
+const laterPage = Effect.fnUntraced(
+  function*(deps: Needs, reader: Reader.Reader, listId: bigint, offset: number, wanted: Wanted) {
+    const [list] = yield* deps.forYou.lists(reader.me.id, listId)
+    if (list === undefined) return yield* Effect.fail(listGone)
+    // A front of `86ea595e` may have sent entries that had no place yet.
+    const known = Entries.decode(list.entries)
+      .map((entry, at): Entries.Entry => at < offset ? Object.assign(entry, { state: "placed" }) : entry)
+    const { entries, pageOf, seen } = yield* cut(deps, reader, known, offset, wanted)
+    if (entries !== known && !(yield* deps.forYou.replaceList(reader.me.id, list, Entries.encode(entries)))) {
+      return undefined
+    }
+    if (seen.length > 0) yield* deps.forYou.markSeen(reader.me.id, seen)
+    return pageOf(list.id)
+  }
+)
+
+export const first = (deps: Needs, reader: Reader.Reader, wanted: Wanted): Effect.Effect<Page, StoreError> =>
   Effect.gen(function*() {
     const personal = deps.overload.isSaving() || WithoutDatabase.isActive() ? undefined : yield* Effect.catch(
-      personalPage(deps, reader, limit),
+      personalPage(deps, reader, wanted),
       (error) => Effect.as(Effect.logWarning('a "For you" timeline could not be ranked', error), undefined)
     )
     Metrics.forYouLists.at(personal === undefined ? "popular" : "personal").value++
-    return personal ?? (yield* popularPage(deps, reader, yield* deps.commonLists.popular, limit))
+    return personal ?? (yield* popularPage(deps, reader, yield* deps.commonLists.popular, wanted.limit))
   })
 
 export const after = (
   deps: Needs,
   reader: Reader.Reader,
   cursor: string,
-  limit: number
+  wanted: Wanted
 ): Effect.Effect<Page, ApiError | StoreError> =>
   Effect.gen(function*() {
     if (/^p[\w-]+$/.test(cursor)) {
       const bytes = Buffer.from(cursor.slice(1), "base64url")
       const ids = bytes.length % 8 === 0 && bytes.length <= popularMax * 8 ? decodeIds(bytes) : []
       if (ids.length === 0 || ids.some((id) => id > Snowflake.idMax)) return yield* Effect.fail(badCursor)
-      return yield* popularPage(deps, reader, ids, limit)
+      return yield* popularPage(deps, reader, ids, wanted.limit)
     }
     const [, listId, offset] = /^([0-9]{1,18})-([0-9]{1,3})$/.exec(cursor) ?? []
     if (listId === undefined) return yield* Effect.fail(badCursor)
-    const [list] = yield* deps.forYou.lists(reader.me.id, BigInt(listId))
-    if (list === undefined) return yield* Effect.fail(listGone)
-    const { ids, pageOf } = yield* cut(deps, reader, Entries.decode(list.entries), Number(offset), limit)
-    if (ids.length > 0) yield* deps.forYou.markSeen(reader.me.id, ids)
-    return pageOf(list.id)
+    // The request that stores its order first decides it.
+    return (yield* laterPage(deps, reader, BigInt(listId), Number(offset), wanted)) ??
+      (yield* laterPage(deps, reader, BigInt(listId), Number(offset), wanted)) ??
+      (yield* Effect.fail(unavailable()))
   })

@@ -1,186 +1,134 @@
-/** Ranks the posts for one reader: sources, score, filters and variety. Each page applies the visibility rules last. */
+/**
+ * Turns a reader's candidates (Sources.ts) into a list: filters, score and variety. Loading a post costs more than all
+ * other steps. So a list is ordered by estimates, and each page loads only the posts that are about to get a place.
+ */
 import * as Controls from "@rookery/domain/forYou/Controls"
 import * as Score from "@rookery/domain/forYou/Score"
 import * as Variety from "@rookery/domain/forYou/Variety"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { decodeIds, decodePosts, encodeIds } from "@rookery/protocol/Recommendations"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
-import type { Deps } from "../../Deps.ts"
-import type { ApiError } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
-import * as ViewerContext from "../../read/ViewerContext.ts"
 import { optionsOf } from "../../Settings.ts"
-import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
+import { smallFollowers } from "./CommonLists.ts"
 import type { Entry } from "./Entries.ts"
 import * as Reader from "./Reader.ts"
+import { scoringOf } from "./Sources.ts"
 
-export interface Needs extends Reader.Needs, Pick<Deps, "calls" | "settings" | "skeleton"> {
-  readonly scoring: Score.Settings
-  readonly searchAndTrends: SearchAndTrends
-}
-
-/** Posts in a ranked list. */
+/** New posts in a list. As many earlier ones may follow. */
 export const listMax = 100
 
-/** Entries of the home timeline, and newest posts of the server, that one ranking considers. */
-const homeMax = 400
-const newestMax = 60
+/** How many candidates beyond the wanted places each round loads. The last round settles for what it has. */
+const spares = [2, 12, 60, 400]
 
-/** Each round loads the best candidates that are left, until enough have passed the filters. */
-const roundPosts = 120
-const roundsMax = 4
+/** A list keeps more candidates than it has places if the reader's filters refuse many, but at most this many. */
+const keptMax = 400
 
-/** New posts of the server that the first round loads whatever their score, for the places of small accounts. */
-const newestLoaded = 20
-
-/** An account with fewer followers is small. */
-const smallFollowers = 100
-
-interface Candidate {
-  readonly id: bigint
-  /** Before the post is loaded, `followed_account` also stands for hashtags, and `recent` for small accounts. */
-  readonly offers: Array<Score.Offer>
-  engaged?: Score.Engaged
+/** Placed entries come first. */
+export interface List {
+  readonly entries: ReadonlyArray<Entry>
+  /** What this request has loaded: the posts that passed the filters, and undefined for the others. */
+  readonly items: Map<bigint, Hydrated | undefined>
 }
 
-export interface Candidates {
-  readonly all: ReadonlyMap<bigint, Candidate>
-  /** What the reader has seen or engaged with. */
-  readonly seen: ReadonlySet<bigint>
+const offerOf = (reader: Reader.Reader, { id, signals }: Entry, item: Hydrated): Score.Offer | undefined => {
+  if (reader.follows(item.author.row.id)) return "followed_account"
+  if (Rules.followedTagOf(reader.bits, item) !== undefined) return "followed_hashtag"
+  if ((signals.recent ?? signals.small_account) === undefined) return undefined
+  const isSmall = item.author.row.followers < smallFollowers && Reader.ageOf(reader, id) < Score.engagementMillis
+  return isSmall ? "small_account" : "recent"
 }
 
-/** Each reader gets another part of a long list, so that all of it finds readers. */
-const partOf = (ids: ReadonlyArray<bigint>, reader: number, count: number): ReadonlyArray<bigint> => {
-  const step = Math.ceil(ids.length / count)
-  return ids.filter((_, i) => (i + reader) % step === 0)
-}
-
-const ignoredBy = ({ bits }: Reader.Reader): Uint8Array => {
-  const isIgnored = (sum: number): boolean =>
-    ViewerContext.isBlocked(sum) || ViewerContext.isMuted(sum) || ViewerContext.hidesReposts(sum)
-  return new Uint8Array(Uint32Array.from([...bits].flatMap(([no, sum]) => isIgnored(sum) ? [no] : [])).buffer)
-}
-
-/** Step one. Undefined if the reader's runner cannot search the recent engagement now. */
-export const sources = (
-  deps: Needs,
-  reader: Reader.Reader
-): Effect.Effect<Candidates | undefined, ApiError | StoreError> =>
-  Effect.gen(function*() {
-    const { me } = reader
-    const sinceId = Snowflake.floorAt(reader.now - Score.engagementMillis)
-    const [history, home, community, newest] = yield* Effect.all([
-      deps.forYou.history(me.id),
-      deps.skeleton.home(me, { maxId: undefined, sinceId, minId: 0n, limit: homeMax }),
-      deps.searchAndTrends.communityPosts(me.no),
-      deps.commonLists.newest
-    ], { concurrency: "unbounded" })
-    const seen = new Set([...history.seen, ...history.liked])
-    const all = new Map<bigint, Candidate>()
-    const candidateOf = (id: bigint): Candidate => all.get(id) ?? all.set(id, { id, offers: [] }).get(id)!
-    const offer = (source: Score.Offer, ids: ReadonlyArray<bigint>): void => {
-      for (const id of ids) if (!seen.has(id)) candidateOf(id).offers.push(source)
-    }
-    offer("followed_account", home.filter(({ authorNo }) => authorNo !== me.no).map(({ id }) => id))
-    offer("community", community)
-    offer("recent", partOf(newest.filter((id) => !seen.has(id)), me.no, newestMax))
-    const found = yield* deps.calls.recommend(me.id, {
-      reader: me.no,
-      ignored: ignoredBy(reader),
-      liked: encodeIds(history.liked),
-      offered: encodeIds([...all.keys()]),
-      excluded: encodeIds([...seen])
-    })
-    if (found === null) return undefined
-    for (const engaged of decodePosts(found.posts)) candidateOf(engaged.id).engaged = engaged
-    for (const id of decodeIds(found.own)) {
-      seen.add(id)
-      all.delete(id)
-    }
-    return { all, seen }
-  })
-
-const ageOf = ({ now }: Reader.Reader, id: bigint): number => now - Snowflake.millisOf(id)
-
-const offersOf = (reader: Reader.Reader, { offers }: Candidate, item: Hydrated): ReadonlyArray<Score.Offer> => {
-  const { followers, id } = item.author.row
-  const found = offers.filter((offer) => offer === "community")
-  if (reader.follows(id)) return [...found, "followed_account"]
-  if (Rules.followedTagOf(reader.bits, item) !== undefined) return [...found, "followed_hashtag"]
-  if (!offers.includes("recent")) return found
-  const isSmall = followers < smallFollowers && ageOf(reader, item.rendered.id) < Score.engagementMillis
-  return [...found, isSmall ? "small_account" : "recent"]
-}
-
-/** Step two, for a loaded post. */
-export const score = (deps: Needs, reader: Reader.Reader, candidate: Candidate, item: Hydrated): Entry => {
-  const { engaged, id } = candidate
-  const signals = Score.signalsOf(offersOf(reader, candidate, item), engaged, ageOf(reader, id), deps.scoring)
+/** Replaces the estimates of an entry by what its post says. */
+export const refine = (deps: Reader.Needs, reader: Reader.Reader, entry: Entry, item: Hydrated): Entry => {
+  const { author: { row }, rendered } = item
+  const { followed_account: _, recent: _recent, small_account: _small, ...engaged } = entry.signals
+  const signals: Score.Signals = engaged
+  const offer = offerOf(reader, entry, item)
+  const { fadeMillis } = scoringOf(reader, entry.isEarlier)
+  if (offer !== undefined) signals[offer] = Score.fade(Reader.ageOf(reader, entry.id), fadeMillis)
+  const isStranger = offer !== "followed_account" && offer !== "followed_hashtag"
   // Otherwise popular posts would reach strangers without the review that trends need.
-  if (optionsOf(deps.settings).trends_need_review && Reader.isStranger(reader, item)) delete signals.popular
-  const factor = Controls.factorOf(reader.showLess, item.author.row.id, item.rendered.tags)
-  return { id, signals, factor, followee: engaged?.followee ?? 0, kind: engaged?.kind ?? 0 }
-}
-
-/** Returns the ids of the candidates from home and of the others, each with the most promising first. */
-const queuesOf = (deps: Needs, reader: Reader.Reader, { all }: Candidates) => {
-  const sorted = Array.from(all.values(), ({ engaged, id, offers }) => ({
-    id,
-    offers,
-    score: Score.sumOf(Score.signalsOf(offers, engaged, ageOf(reader, id), deps.scoring), deps.scoring)
-  })).filter((one) => one.score > 0).sort((a, b) => b.score - a.score)
-  const isHome = ({ offers }: Pick<Candidate, "offers">): boolean => offers.includes("followed_account")
-  const others = sorted.filter((one) => !isHome(one))
-  const newest = others.filter(({ offers }) => offers.includes("recent")).slice(0, newestLoaded)
+  if (optionsOf(deps.settings).trends_need_review && isStranger) delete signals.popular
   return {
-    home: sorted.filter(isHome).map(({ id }) => id),
-    others: [...new Set([...newest, ...others].map(({ id }) => id))]
+    ...entry,
+    signals,
+    factor: reader.showLess.length === 0 ? 1 : Controls.factorOf(reader.showLess, row.id, rendered.tags),
+    state: "loaded",
+    isStranger,
+    author: row.no,
+    thread: rendered.replyToAuthor === null ? entry.id : rendered.post.replyTo ?? entry.id
   }
 }
 
-/** Step three. Loading a post costs more than all other steps, so only the best candidates get here. */
-const filter = Effect.fnUntraced(function*(deps: Needs, reader: Reader.Reader, candidates: Candidates) {
-  const { home, others } = queuesOf(deps, reader, candidates)
-  const passed: Array<Hydrated> = []
-  for (let round = 0; round < roundsMax && passed.length < listMax && home.length + others.length > 0; round++) {
-    const fromHome = Math.max(Math.ceil(roundPosts * (1 - reader.controls.strangers / 100)), roundPosts - others.length)
-    const ids = home.splice(0, fromHome)
-    passed.push(...yield* Reader.admitted(deps, reader, [...ids, ...others.splice(0, roundPosts - ids.length)]))
+interface Scored extends Variety.Placeable {
+  readonly entry: Entry
+}
+
+/** An unknown author counts as one of their own. */
+const scorer = ({ scoring }: Reader.Reader) => {
+  let unknown = 0
+  return (entry: Entry): Scored => ({
+    entry,
+    score: Score.sumOf(entry.signals, scoring) * entry.factor,
+    author: entry.author || --unknown,
+    thread: entry.thread,
+    isStranger: entry.isStranger,
+    isSmall: entry.signals.small_account !== undefined
+  })
+}
+
+const isEstimated = ({ entry }: Scored): boolean => entry.state === "estimated"
+
+/** Gives the first `count` entries their final places, as far as candidates pass the filters. */
+export const place = Effect.fnUntraced(function*(
+  deps: Reader.Needs,
+  reader: Reader.Reader,
+  list: List,
+  count: number
+): Effect.fn.Return<List, StoreError> {
+  const { entries, items } = list
+  const placed = entries.filter(({ state }) => state === "placed")
+  if (placed.length >= count || placed.length === entries.length) return list
+  const scored = scorer(reader)
+  const before = placed.filter(({ isEarlier }) => isEarlier === entries.at(-1)!.isEarlier).map(scored)
+  const free = listMax - before.length
+  const wanted = Math.min(count - placed.length, free)
+  const arrange = (posts: ReadonlyArray<Scored>, length: number) =>
+    Variety.arrange(posts, reader.controls.strangers / 100, length, before)
+  // A thread is known as far as its posts, or their parents, are loaded.
+  const threads = new Map(placed.map(({ id, thread }) => [id, thread]))
+
+  let pool = entries.slice(placed.length).map(scored).filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)
+  let [loaded, passed] = [0, 0]
+  for (const spare of spares) {
+    const next = arrange(pool, wanted + spare)
+    if (!next.slice(0, wanted).some(isEstimated)) break
+    const due = next.filter(isEstimated).map(({ entry }) => entry).sort((a, b) => a.id < b.id ? -1 : 1)
+    for (const { id } of due) items.set(id, undefined)
+    for (const item of yield* Reader.admitted(deps, reader, due.map(({ id }) => id))) items.set(item.rendered.id, item)
+    const refined = due.flatMap((estimate) => {
+      const item = items.get(estimate.id)
+      if (item === undefined) return []
+      const entry = refine(deps, reader, estimate, item)
+      const thread = threads.get(entry.thread) ?? entry.thread
+      threads.set(entry.id, thread)
+      return [scored({ ...entry, thread })]
+    }).filter(({ score }) => score > 0)
+    const replaced = new Set(due)
+    pool = [...pool.filter(({ entry }) => !replaced.has(entry)), ...refined]
+    loaded += due.length
+    passed += refined.length
   }
-  return passed
+
+  const next = arrange(pool.filter((one) => !isEstimated(one)), wanted)
+  // The rest is stored in its likely order, since fronts of `86ea595e` read it as it is.
+  before.push(...next)
+  const isNew = before.length === next.length
+  const rest = next.length < wanted || next.length >= free ? [] : arrange(
+    pool.filter((one) => !next.includes(one)),
+    isNew ? Math.min(keptMax, Math.ceil((free - wanted) * (loaded + 1) / (passed + 1))) : keptMax
+  )
+  const added = next.map(({ entry }): Entry => ({ ...entry, state: "placed" }))
+  return { entries: [...placed, ...added, ...rest.map(({ entry }) => entry)], items }
 })
-
-/** Step four. A thread is known as far as its posts, or their parents, are candidates. */
-const vary = (deps: Needs, reader: Reader.Reader, scored: ReadonlyArray<readonly [Hydrated, Entry]>) => {
-  const threads = new Map<bigint, bigint>()
-  const placeable = scored.toSorted(([, a], [, b]) => a.id < b.id ? -1 : 1).map(([item, entry]) => {
-    const parent = item.rendered.replyToAuthor === null ? null : item.rendered.post.replyTo
-    const thread = parent === null ? entry.id : threads.get(parent) ?? parent
-    threads.set(entry.id, thread)
-    return {
-      entry,
-      thread,
-      score: Score.sumOf(entry.signals, deps.scoring) * entry.factor,
-      author: item.author.row.no,
-      isStranger: Reader.isStranger(reader, item),
-      isSmall: entry.signals.small_account !== undefined
-    }
-  })
-  return Variety.arrange(placeable.filter((one) => one.score > 0), reader.controls.strangers / 100, listMax)
-    .map(({ entry }) => entry)
-}
-
-/** Returns the reader's list. Undefined if it cannot be ranked now. */
-export const rank = (
-  deps: Needs,
-  reader: Reader.Reader
-): Effect.Effect<ReadonlyArray<Entry> | undefined, ApiError | StoreError> =>
-  Effect.gen(function*() {
-    const candidates = yield* sources(deps, reader)
-    if (candidates === undefined) return undefined
-    const items = yield* filter(deps, reader, candidates)
-    const scoredOf = (item: Hydrated) => score(deps, reader, candidates.all.get(item.rendered.id)!, item)
-    return vary(deps, reader, items.map((item) => [item, scoredOf(item)]))
-  })

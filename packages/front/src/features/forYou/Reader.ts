@@ -1,6 +1,7 @@
 /** What the steps of "For you" know about the person who reads, and which posts they leave out. */
 import * as Controls from "@rookery/domain/forYou/Controls"
-import { postAgeMillisMax } from "@rookery/domain/forYou/Score"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as Tuning from "@rookery/domain/forYou/Tuning"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Choices, ForYouStore } from "@rookery/store/forYou/ForYouStore"
@@ -17,6 +18,8 @@ import type { CommonLists } from "./CommonLists.ts"
 export interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration" | "settings"> {
   readonly commonLists: CommonLists
   readonly forYou: ForYouStore["Service"]
+  /** As the operator has set them. */
+  readonly scoring: Score.Settings
 }
 
 export interface Reader extends Choices {
@@ -25,6 +28,8 @@ export interface Reader extends Choices {
   readonly bits: ViewerContext.Bits
   readonly follows: (account: AccountId) => boolean
   readonly rejected: ReadonlySet<bigint>
+  /** With what the server has learned. */
+  readonly scoring: Score.Settings
   readonly now: number
 }
 
@@ -37,14 +42,16 @@ export const load = (deps: Needs, me: Account): Effect.Effect<Reader, StoreError
       deps.blocksAndMutes.of(me, () => []),
       WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false),
       deps.commonLists.rejected,
+      WithoutDatabase.orElse(deps.commonLists.tuning, null),
       Clock.currentTimeMillis
-    ], { concurrency: "unbounded" }),
-    ([choices, bits, follows, rejected, now]) => ({
+    ]),
+    ([choices, bits, follows, rejected, tuning, now]) => ({
       ...choices,
       me,
       bits,
       follows,
       rejected: new Set(rejected),
+      scoring: Tuning.apply(deps.scoring, tuning ?? undefined),
       now
     })
   )
@@ -64,18 +71,22 @@ export type Refusal =
 export const isStranger = ({ bits, follows }: Reader, item: Hydrated): boolean =>
   !follows(item.author.row.id) && Rules.followedTagOf(bits, item) === undefined
 
+export const ageOf = ({ now }: Reader, id: bigint): number => now - Snowflake.millisOf(id)
+
 export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined => {
   const { author: { row }, rendered } = item
   if (row.id === reader.me.id) return "own"
   // The reposted post is a candidate itself.
   if (item.inner !== undefined) return "repost"
-  if (reader.now - Snowflake.millisOf(rendered.id) > postAgeMillisMax) return "too_old"
+  const isFollowed = reader.follows(row.id)
+  // Among the earlier posts, those of followees may have any age.
+  if (!isFollowed && ageOf(reader, rendered.id) > Score.postAgeMillisMax) return "too_old"
   if (reader.showLess.some(({ postId }) => postId === rendered.id)) return "show_less"
   // Reading `rendered.post` unpacks it, so it is read only where it matters.
-  const hasLanguages = reader.controls.languages.length > 0
+  const hasLanguages = !isFollowed && reader.controls.languages.length > 0
   if (hasLanguages && !Controls.wantsLanguage(reader.controls, rendered.post.language)) return "language"
   if (ViewerContext.isInExclusiveList(reader.bits.get(row.no) ?? 0)) return "exclusive_list"
-  if (reader.follows(row.id)) return rendered.visibility === "direct" ? "not_offered" : undefined
+  if (isFollowed) return rendered.visibility === "direct" ? "not_offered" : undefined
   const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true ||
     reader.rejected.has(rendered.id)
   if (rendered.visibility !== "public" || !row.discoverable || isModerated) return "not_offered"

@@ -1,5 +1,7 @@
 /** Tests the "For you" timeline as clients see it. */
 import { assert, describe, it } from "@effect/vitest"
+import * as Score from "@rookery/domain/forYou/Score"
+import * as TuningJob from "@rookery/graph/forYou/TuningJob"
 import * as Sweep from "@rookery/store/db/Sweep"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -11,6 +13,9 @@ import * as Moderators from "../../fixtures/Moderators.ts"
 import { computeTrends } from "../../fixtures/SearchAndTrends.ts"
 
 const ids = (list: ReadonlyArray<{ id: string }>) => list.map(({ id }) => id)
+
+/** The operator has set the weight of `popular`. */
+const scoring: Score.Settings = { ...Score.defaults, automatic: ["fade", "similar_likes", "related_posts"] }
 
 const callsOf = (client: Client) => {
   const explain = ({ token }: Someone, { id }: { id: string }) =>
@@ -174,6 +179,90 @@ describe("For you", () => {
             assert.deepStrictEqual(pages[1]![0]!.for_you, { source: "common_list" })
           }
         }), { ...options, levelsByHand: Stream.fromQueue(levels) })))
+
+  it.live("goes on with earlier posts, lets a client say what was seen, and shows the owner what it has learned", () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const sql = yield* SqlClient.SqlClient
+        const { act, explain, hasSources, relate } = callsOf(client)
+        const { ada, bob, cat, dan, me } = yield* people(30, "me", "ada", "bob", "cat", "dan")
+        const call = (method: string, name: string, json: object) =>
+          client.call(method, `${path}/${name}`, { token: me.token, json })
+        yield* relate(me, "follow", ada)
+        yield* call("PUT", "controls", { languages: ["en"] })
+        const [followed] = [
+          yield* client.post(ada, "hallo", { language: "de" }),
+          yield* client.post(bob, "hallo", { language: "de" })
+        ]
+        const [seed, best, plain] = yield* Effect.forEach(
+          [bob, cat, dan],
+          (author) => client.post(author, "hello", { language: "en" })
+        )
+        for (const post of [seed, best]) yield* act("favourite", post, bob, dan)
+        yield* act("favourite", seed, me)
+        yield* hasSources(me, best, ["popular", "related_posts", "similar_likes", "small_account"])
+        yield* hasSources(me, followed, ["followed_account"])
+
+        const read = (query: string) =>
+          Effect.map(rest([client], me, `${path}?limit=2&${query}`), (pages) => {
+            assert.isTrue(pages.slice(0, -1).every(({ length }) => length === 2), "only the last page is short")
+            const all = pages.flat()
+            assert.deepStrictEqual(
+              all,
+              all.toSorted((a, b) => Number(a.for_you.earlier ?? 0) - Number(b.for_you.earlier ?? 0))
+            )
+            return [undefined, true].map((earlier) =>
+              ids(all.filter(({ for_you }) => for_you.earlier === earlier)).sort()
+            )
+          })
+        const sorted = (...posts: ReadonlyArray<{ id: string }>) => ids(posts).sort()
+        assert.deepStrictEqual(yield* read("mark_seen=false"), [sorted(followed, best, plain), []])
+        assert.strictEqual((yield* call("POST", "seen", { status_ids: [best.id, best.id] })).status, 200)
+        assert.strictEqual((yield* call("POST", "seen", { status_ids: [plain.id, "x"] })).status, 422)
+        assert.deepStrictEqual(yield* read("earlier=true"), [sorted(followed, plain), sorted(seed, best)])
+        assert.deepStrictEqual(yield* read(""), [[], []])
+        assert.deepStrictEqual(yield* read("earlier=true"), [[], sorted(followed, seed, best, plain)])
+
+        const owner = yield* Moderators.make(client)
+        const figures = ({ token }: Someone) => client.call("GET", "/api/x/admin/for_you", { token })
+        assert.strictEqual((yield* figures(me)).status, 403)
+        assert.deepInclude((yield* figures(owner)).body, { hit_rate: null, measured_at: null, fade_minutes: 60 })
+        yield* act("favourite", best, me)
+        const shards = (yield* sql<{ shard: number }>`SELECT DISTINCT shard FROM accounts`).map(({ shard }) => shard)
+        const round = TuningJob.round(scoring, shards)
+        yield* round
+        // Of the later trials, both rankings foresee the last.
+        assert.deepInclude((yield* figures(owner)).body, {
+          trials: 2,
+          hit_rate: 1,
+          popularity_hit_rate: 1,
+          fade_minutes: 1_440
+        })
+
+        const learned = { similar_likes: 2, related_posts: 3, popular: 4 }
+        yield* sql`UPDATE engagements SET at = at - 3 * 3600e6::bigint`
+        yield* sql`UPDATE for_you_tuning SET tuning = tuning || ${
+          JSON.stringify({ at: Date.now() - 7_200_000, weights: learned })
+        }::text::jsonb`
+        const { body } = yield* figures(owner)
+        yield* round
+        assert.deepStrictEqual((yield* figures(owner)).body, body, "nothing has happened since")
+        assert.includeDeepMembers(body.weights, [
+          { source: "similar_likes", weight: 2, origin: "learned" },
+          { source: "popular", weight: 0.05, origin: "setting" },
+          { source: "recent", weight: 0.05, origin: "default" }
+        ])
+        const weights = (yield* explain(ada, best)).sources.map((one: { source: string; weight: number }) =>
+          `${one.source} ${one.weight}`
+        )
+        assert.sameMembers(weights, ["popular 0.05", "small_account 0.2"])
+        yield* act("favourite", seed, ada)
+        yield* hasSources(ada, best, ["popular", "related_posts", "similar_likes", "small_account"])
+        assert.deepInclude(
+          (yield* explain(ada, best)).sources.find(({ source }: Ranked["for_you"]) => source === "related_posts"),
+          { weight: 3 }
+        )
+      }), { ...options, settings: { forYou: scoring } }))
 
   it.live("pages on any front without repeats or gaps, follows the reader's controls, and can be turned off", () =>
     withFronts(2, (clients) =>

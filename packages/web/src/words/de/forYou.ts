@@ -4,7 +4,7 @@ export const forYou = {
   chronological: "Neueste Beiträge",
   hint: "Passe deine Empfehlungen an",
   adjust: "Diese Timeline anpassen",
-  end: "Beiträge, die du hier gesehen hast, kommen nicht wieder.",
+  end: "Es folgen die besten früheren Beiträge, die du gesehen oder verpasst hast.",
   lookAgain: "Nach mehr suchen",
   isOff: "Dieser Server hat „Für dich“ ausgeschaltet",
   reasons: {
@@ -18,6 +18,7 @@ export const forYou = {
     popular: "Beliebt auf diesem Server",
     small_account: "Neu von einem kleinen Konto",
     recent: "Neu auf diesem Server",
+    related_posts: "Gefällt oft denen, die deine Favoriten mögen",
     common_list: "Der Server ist ausgelastet: Alle bekommen diese Liste"
   },
   score: (score: string) => `Wert ${score}`,
@@ -33,10 +34,30 @@ export const forYou = {
     most: "Drei Viertel"
   },
   languages: "Sprachen",
-  languagesHint: "Ohne Auswahl siehst du alle Sprachen. Beiträge ohne Sprachangabe erscheinen immer.",
+  languagesHint:
+    "Ohne Auswahl siehst du alle Sprachen. Leute, denen du folgst, und Beiträge ohne Sprachangabe erscheinen immer.",
   addLanguage: "Sprache hinzufügen",
   removeLanguage: (name: string) => `${name} entfernen`,
+  tuning: {
+    hint: "Wie gut es sortiert und was es gelernt hat",
+    hitRate: "Trefferquote",
+    popularity: "Nur beliebte Beiträge",
+    about:
+      "Wie oft ein Beitrag unter den ersten 20 einer Person war, kurz bevor sie ihn gelikt, geteilt oder beantwortet hat.",
+    trials: "Geprüfte Interaktionen",
+    none:
+      "Noch nichts gemessen. Der Server lernt stündlich, sobald etablierte Konten Beiträge gelikt, geteilt oder beantwortet haben.",
+    source: "Quelle",
+    weight: "Gewicht",
+    origin: "Festgelegt durch",
+    origins: { default: "Standard", learned: "Lernen", setting: "Betreiber" },
+    sources: {
+      followed_account: "Von gefolgten Konten",
+      followed_hashtag: "Mit gefolgten Hashtags",
+      followees_engaged: "Von gefolgten Konten gelikt"
+    }
+  },
   ownerSwitch: "„Für dich“ anbieten",
   ownerHint:
-    "Eine sortierte Timeline neben der chronologischen. Sie nutzt Likes, geteilte Beiträge und Antworten der letzten zwei Tage."
+    "Eine sortierte Timeline neben der chronologischen. Sie nutzt Likes, geteilte Beiträge und Antworten der letzten Tage."
 }

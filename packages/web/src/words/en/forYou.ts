@@ -4,7 +4,7 @@ export const forYou = {
   chronological: "Latest posts",
   hint: "Tune your recommendations",
   adjust: "Adjust this timeline",
-  end: "Posts that you have seen here do not come back.",
+  end: "Below are the best earlier posts, which you have seen or missed.",
   lookAgain: "Look for more",
   isOff: "This server has turned “For you” off",
   reasons: {
@@ -18,6 +18,7 @@ export const forYou = {
     popular: "Popular on this server",
     small_account: "New from a small account",
     recent: "Recent on this server",
+    related_posts: "Often liked together with posts that you liked",
     common_list: "The server is busy: everybody gets this list"
   },
   score: (score: string) => `Score ${score}`,
@@ -33,10 +34,28 @@ export const forYou = {
     most: "Three quarters"
   },
   languages: "Languages",
-  languagesHint: "Without a choice you see all languages. Posts that name no language always appear.",
+  languagesHint:
+    "Without a choice you see all languages. People you follow, and posts that name no language, always appear.",
   addLanguage: "Add a language",
   removeLanguage: (name: string) => `Remove ${name}`,
+  tuning: {
+    hint: "How well it ranks, and what it has learned",
+    hitRate: "Hit rate",
+    popularity: "Popular posts alone",
+    about: "How often a post was among a person’s first 20 just before they liked, reposted or answered it.",
+    trials: "Engagements replayed",
+    none:
+      "Nothing is measured yet. The server learns once an hour, when established accounts have liked, reposted or answered posts.",
+    source: "Source",
+    weight: "Weight",
+    origin: "Set by",
+    origins: { default: "Default", learned: "Learning", setting: "Operator" },
+    sources: {
+      followed_account: "From followed accounts",
+      followed_hashtag: "With followed hashtags",
+      followees_engaged: "Liked by followed accounts"
+    }
+  },
   ownerSwitch: "Offer “For you”",
-  ownerHint:
-    "A ranked timeline beside the chronological one. It uses the likes, reposts and replies of the last two days."
+  ownerHint: "A ranked timeline beside the chronological one. It uses the likes, reposts and replies of the last days."
 }

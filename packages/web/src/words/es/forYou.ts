@@ -4,7 +4,7 @@ export const forYou = {
   chronological: "Últimas publicaciones",
   hint: "Ajusta tus recomendaciones",
   adjust: "Ajustar esta cronología",
-  end: "Las publicaciones que ya viste aquí no vuelven a aparecer.",
+  end: "A continuación, las mejores publicaciones anteriores que viste o te perdiste.",
   lookAgain: "Buscar más",
   isOff: "Este servidor ha desactivado «Para ti»",
   reasons: {
@@ -18,6 +18,7 @@ export const forYou = {
     popular: "Popular en este servidor",
     small_account: "Novedad de una cuenta pequeña",
     recent: "Reciente en este servidor",
+    related_posts: "Suele gustar junto con publicaciones que te gustaron",
     common_list: "El servidor está ocupado: todos reciben esta lista"
   },
   score: (score: string) => `Puntuación ${score}`,
@@ -33,10 +34,30 @@ export const forYou = {
     most: "Tres cuartas partes"
   },
   languages: "Idiomas",
-  languagesHint: "Si no eliges ninguno, ves todos los idiomas. Las publicaciones sin idioma aparecen siempre.",
+  languagesHint:
+    "Si no eliges ninguno, ves todos los idiomas. Las personas que sigues y las publicaciones sin idioma aparecen siempre.",
   addLanguage: "Añadir un idioma",
   removeLanguage: (name: string) => `Quitar ${name}`,
+  tuning: {
+    hint: "Qué tal ordena y qué ha aprendido",
+    hitRate: "Tasa de aciertos",
+    popularity: "Solo publicaciones populares",
+    about:
+      "Con qué frecuencia una publicación estaba entre las 20 primeras de una persona justo antes de que le diera me gusta, la republicara o la respondiera.",
+    trials: "Interacciones comprobadas",
+    none:
+      "Aún no hay mediciones. El servidor aprende cada hora, cuando las cuentas consolidadas interactúan con publicaciones.",
+    source: "Fuente",
+    weight: "Peso",
+    origin: "Definido por",
+    origins: { default: "Valor predeterminado", learned: "Aprendizaje", setting: "Operador" },
+    sources: {
+      followed_account: "De cuentas seguidas",
+      followed_hashtag: "Con etiquetas seguidas",
+      followees_engaged: "Gusta a cuentas seguidas"
+    }
+  },
   ownerSwitch: "Ofrecer «Para ti»",
   ownerHint:
-    "Una cronología ordenada por interés junto a la habitual. Usa los me gusta, las republicaciones y las respuestas de los dos últimos días."
+    "Una cronología ordenada por interés junto a la habitual. Usa los me gusta, las republicaciones y las respuestas de los últimos días."
 }

@@ -4,7 +4,7 @@ export const forYou = {
   chronological: "最新の投稿",
   hint: "おすすめを調整",
   adjust: "このタイムラインを調整",
-  end: "ここで見た投稿は、もう表示されません。",
+  end: "この先は、すでに見た投稿や見逃した投稿のおすすめです。",
   lookAgain: "さらに探す",
   isOff: "このサーバーでは「おすすめ」がオフになっています",
   reasons: {
@@ -18,6 +18,7 @@ export const forYou = {
     popular: "このサーバーで人気",
     small_account: "小さなアカウントの新しい投稿",
     recent: "このサーバーの最近の投稿",
+    related_posts: "あなたがいいねした投稿と一緒によくいいねされています",
     common_list: "サーバーが混雑しているため、全員に同じ一覧を表示しています"
   },
   score: (score: string) => `スコア ${score}`,
@@ -33,9 +34,27 @@ export const forYou = {
     most: "4分の3"
   },
   languages: "言語",
-  languagesHint: "選ばない場合は、すべての言語を表示します。言語の指定がない投稿は常に表示されます。",
+  languagesHint:
+    "選ばない場合は、すべての言語を表示します。フォロー中の人の投稿と、言語の指定がない投稿は常に表示されます。",
   addLanguage: "言語を追加",
   removeLanguage: (name: string) => `${name}を削除`,
+  tuning: {
+    hint: "順位付けの精度と学習した内容",
+    hitRate: "的中率",
+    popularity: "人気の投稿のみの場合",
+    about: "いいね、リポスト、返信の直前に、その投稿が本人の上位20件に入っていた割合です。",
+    trials: "検証した反応の数",
+    none: "まだ測定されていません。一定期間を経たアカウントが投稿に反応すると、サーバーは1時間ごとに学習します。",
+    source: "要素",
+    weight: "重み",
+    origin: "設定元",
+    origins: { default: "既定値", learned: "学習", setting: "運用者" },
+    sources: {
+      followed_account: "フォロー中のアカウントの投稿",
+      followed_hashtag: "フォロー中のハッシュタグ",
+      followees_engaged: "フォロー中のアカウントのいいね"
+    }
+  },
   ownerSwitch: "「おすすめ」を提供する",
-  ownerHint: "時系列とは別の、順位付けされたタイムラインです。過去2日間のいいね、リポスト、返信を使います。"
+  ownerHint: "時系列とは別の、順位付けされたタイムラインです。最近のいいね、リポスト、返信を使います。"
 }

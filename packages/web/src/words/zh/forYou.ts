@@ -4,7 +4,7 @@ export const forYou = {
   chronological: "最新帖子",
   hint: "调整你的推荐",
   adjust: "调整此时间线",
-  end: "你在这里看过的帖子不会再次出现。",
+  end: "下面是你看过或错过的较早的精选帖子。",
   lookAgain: "查找更多",
   isOff: "此服务器已关闭“为你推荐”",
   reasons: {
@@ -18,6 +18,7 @@ export const forYou = {
     popular: "此服务器上的热门",
     small_account: "来自新人作者的新帖子",
     recent: "此服务器上的新帖子",
+    related_posts: "常与你赞过的帖子一起被赞",
     common_list: "服务器繁忙：所有人看到的是同一列表"
   },
   score: (score: string) => `得分 ${score}`,
@@ -33,9 +34,26 @@ export const forYou = {
     most: "四分之三"
   },
   languages: "语言",
-  languagesHint: "不选择则显示所有语言。未标明语言的帖子始终显示。",
+  languagesHint: "不选择则显示所有语言。你关注的人和未标明语言的帖子始终显示。",
   addLanguage: "添加语言",
   removeLanguage: (name: string) => `移除${name}`,
+  tuning: {
+    hint: "排序效果及学到的内容",
+    hitRate: "命中率",
+    popularity: "仅按热门排序",
+    about: "在用户点赞、转发或回复之前，该帖子位于其前 20 条之中的比例。",
+    trials: "已检验的互动数",
+    none: "尚无测量结果。当非新注册的账号与帖子互动后，服务器每小时学习一次。",
+    source: "来源",
+    weight: "权重",
+    origin: "设定方式",
+    origins: { default: "默认", learned: "学习", setting: "运维人员" },
+    sources: {
+      followed_account: "来自关注的账号",
+      followed_hashtag: "带有关注的话题标签",
+      followees_engaged: "关注的账号赞过"
+    }
+  },
   ownerSwitch: "提供“为你推荐”",
-  ownerHint: "按时间排序的时间线之外的推荐时间线。它使用最近两天的赞、转发和回复。"
+  ownerHint: "按时间排序的时间线之外的推荐时间线。它使用最近几天的赞、转发和回复。"
 }

@@ -1,0 +1,64 @@
+/** How well "For you" ranks on this server, and the weights that it uses. */
+import "../styles/forYou.css"
+import type { Source } from "@rookery/domain/forYou/Score"
+import { useQuery } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { Table } from "../admin/Table.tsx"
+import { useAdmin } from "../api/Admin.ts"
+import { Loaded } from "../parts/Loaded.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { forYou } from "../words/en/forYou.ts"
+import { useLocale } from "../words/Words.ts"
+
+interface Tuning {
+  readonly trials: number
+  readonly hitRate: number | null
+  readonly popularityHitRate: number | null
+  readonly weights: ReadonlyArray<
+    { readonly source: Source; readonly weight: number; readonly origin: keyof typeof forYou.tuning.origins }
+  >
+}
+
+const Figures = ({ hitRate, popularityHitRate, trials, weights }: Tuning): ReactNode => {
+  const { code } = useLocale()
+  const { reasons, tuning: texts } = useTexts("forYou", forYou)
+  const names = { ...reasons, ...texts.sources }
+  const percent = new Intl.NumberFormat(code, { style: "percent" })
+  return (
+    <>
+      <p className="prose">{hitRate === null ? texts.none : texts.about}</p>
+      {hitRate !== null && popularityHitRate !== null && (
+        <dl className="hit-rates">
+          {[
+            [texts.hitRate, percent.format(hitRate)],
+            [texts.popularity, percent.format(popularityHitRate)],
+            [texts.trials, trials.toLocaleString(code)]
+          ].map(([name, value]) => (
+            <div key={name}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      <Table columns={[texts.source, texts.weight, texts.origin]}>
+        {weights.map(({ origin, source, weight }) => (
+          <tr key={source}>
+            <td>{names[source]}</td>
+            <td>{weight.toLocaleString(code, { maximumSignificantDigits: 3 })}</td>
+            <td>{texts.origins[origin]}</td>
+          </tr>
+        ))}
+      </Table>
+    </>
+  )
+}
+
+export default function TuningSection(): ReactNode {
+  const call = useAdmin()
+  const query = useQuery({
+    queryKey: ["admin", "for_you"],
+    queryFn: async () => (await call("GET", "for_you")).data as Tuning
+  })
+  return <Loaded query={query}>{(tuning) => <Figures {...tuning} />}</Loaded>
+}
