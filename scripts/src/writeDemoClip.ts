@@ -35,7 +35,8 @@ for (let frame = 0; frame < frames; frame++) {
   await sharp(view).composite([{ input: birdsAt(frame) }]).toFile(join(folder, `${frame}.png`))
 }
 // Apps show a video without sound as a GIF, so it gets the hush of a river.
-const options = `-v error -r ${rate} -i %d.png -f lavfi -i anoisesrc=d=${frames / rate}:c=brown:a=0.05:r=16000:seed=1 ` +
+const options =
+  `-v error -r ${rate} -i %d.png -f lavfi -i anoisesrc=d=${frames / rate}:c=brown:a=0.05:r=16000:seed=1 ` +
   "-c:v libx264 -preset veryslow -crf 29 -pix_fmt yuv420p -c:a aac -b:a 10k -movflags +faststart clip.mp4"
 execFileSync("ffmpeg", options.split(" "), { cwd: folder, stdio: "inherit" })
 const mp4 = await readFile(join(folder, "clip.mp4"), "base64")

@@ -82,9 +82,12 @@ it.live(
       // Both logins work from the page, and only one of them is the owner's.
       const logInPage = yield* Effect.flatMap(get("/log-in"), (answer) => Effect.promise(() => answer.text()))
       const offered = [...logInPage.matchAll(/name="username" value="(\w+)"><input[^>]* value="(\w+)"/g)]
-      const roles = yield* Effect.forEach(offered, ([, name, secret]) =>
-        call("POST", "/oauth/token", undefined, { ...app, grant_type: "password", username: name, password: secret })
-          .pipe(Effect.flatMap((given) => call("GET", "/api/v1/accounts/verify_credentials", given.access_token))))
+      const roles = yield* Effect.forEach(
+        offered,
+        ([, name, secret]) =>
+          call("POST", "/oauth/token", undefined, { ...app, grant_type: "password", username: name, password: secret })
+            .pipe(Effect.flatMap((given) => call("GET", "/api/v1/accounts/verify_credentials", given.access_token)))
+      )
       assert.deepStrictEqual(roles.map(({ role }) => role.name === "Owner"), [false, true])
 
       // The visitor's post is liked, and others go on posting.

@@ -16,5 +16,5 @@ test("the log-in pages have the app's colours, font and sizes", async () => {
 })
 
 test("the log-in pages have the app's logo", async () => {
-  expect(await ofApp("shell/Shell.tsx")).toContain(/ d="[^"]+"/.exec(logo)![0])
+  expect(await ofApp("parts/Logo.tsx")).toContain(/ d="[^"]+"/.exec(logo)![0])
 })

@@ -115,7 +115,10 @@ export const program = Effect.scoped(Effect.gen(function*() {
   const fill: OnReady = Effect.fnUntraced(function*({ postgresBuild, setupLink, url }) {
     const now = yield* Clock.currentTimeMillis
     past.goTo(now - ageMillis)
-    const town = yield* Effect.tryPromise({ try: () => Town.found(url, setupLink!, passwords, drawings), catch: failed })
+    const town = yield* Effect.tryPromise({
+      try: () => Town.found(url, setupLink!, passwords, drawings),
+      catch: failed
+    })
     yield* Effect.tryPromise({ try: () => seed(town, past, now, drawings), catch: failed })
     yield* Effect.mapError(catchUp(configuration), failed)
     yield* Console.log(message(url, passwords, postgresBuild))

@@ -1,9 +1,9 @@
 /** Plays the sample community's past weeks through, from its first day. */
 import { formOf, until } from "./Client.ts"
 import { announcement, member, owner, type Post, postOf, rules } from "./Community.ts"
+import type { Drawings } from "./Drawings.ts"
 import * as Everyday from "./Everyday.ts"
 import type { Past } from "./Past.ts"
-import type { Drawings } from "./Drawings.ts"
 import { stories } from "./Stories.ts"
 import type { Town } from "./Town.ts"
 
@@ -21,7 +21,10 @@ interface Entry {
 const withAnswers = (entry: Entry): ReadonlyArray<Entry> => {
   const { at, post } = entry
   const answers = [...post.replies ?? [], ...post.quotes ?? []]
-  return [entry, ...answers.flatMap((one, i) => withAnswers({ at: at + (i + 1) * replyMillis, post: one, parent: post }))]
+  return [
+    entry,
+    ...answers.flatMap((one, i) => withAnswers({ at: at + (i + 1) * replyMillis, post: one, parent: post }))
+  ]
 }
 
 /** Oldest first. The town posts more as it grows, and unevenly. */
@@ -48,7 +51,11 @@ const report = async ({ as, idOf }: Town, post: Post, id: string, ruleIds: Reado
   const fields = { account_id: account, status_ids: [id], category: "violation", rule_ids: [ruleIds[rule]], comment }
   const made = await as(by, "POST", "/api/v1/reports", fields)
   if (warning === undefined) return
-  await as(owner, "POST", `/api/v1/admin/accounts/${account}/action`, { type: "none", report_id: made.id, text: warning })
+  await as(owner, "POST", `/api/v1/admin/accounts/${account}/action`, {
+    type: "none",
+    report_id: made.id,
+    text: warning
+  })
   const [sanction] = await as<ReadonlyArray<{ id: string }>>(post.by, "GET", "/api/x/sanctions")
   if (appeal !== undefined) await as(post.by, "POST", `/api/x/sanctions/${sanction!.id}/appeal`, { text: appeal })
 }

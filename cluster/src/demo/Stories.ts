@@ -44,7 +44,11 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     warning: "How last night's film ends",
     text: "It was the lighthouse keeper who wrote the letters. I cried into my popcorn."
   }],
-  [40, { by: "priya", text: `We will sing at this, in the dark, from memory. Bring a blanket. ${links.stars}`, likes: 9 }],
+  [40, {
+    by: "priya",
+    text: `We will sing at this, in the dark, from memory. Bring a blanket. ${links.stars}`,
+    likes: 9
+  }],
   [30, {
     by: "ada",
     isDirect: true,
@@ -83,7 +87,11 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       "Bollos de canela": ["lena", "priya"]
     }
   }],
-  [16, { by: "jonas", text: `Ich bringe das Teleskop meines Großvaters mit. Es geht wieder! ${links.stars}`, language: "de" }],
+  [16, {
+    by: "jonas",
+    text: `Ich bringe das Teleskop meines Großvaters mit. Es geht wieder! ${links.stars}`,
+    language: "de"
+  }],
   [14, {
     by: "lin",
     language: "zh",
@@ -106,7 +114,11 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     likes: 0,
     report: { by: "ivy", rule: 1, comment: "An advert, and I don't think that they live here." }
   }],
-  [9, { by: "lin", text: `Our archive lent the pictures for this. The horse is real. ${links.bridge} #history`, likes: 8 }],
+  [9, {
+    by: "lin",
+    text: `Our archive lent the pictures for this. The horse is real. ${links.bridge} #history`,
+    likes: 8
+  }],
   [8, {
     by: "tomas",
     text: "Tomorrow the ferry is free for anybody who brings a lantern for the bridge. #river #history",
@@ -133,9 +145,21 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       { by: "sam", text: "@marta One rode on my roof for two stops. No ticket." }
     ]
   }],
-  [5.5, { by: "bea", text: "Swam through a sunrise this morning. Cannot feel my feet, do not need them. #river", likes: 9 }],
-  [5, { by: "robin", text: "Day twelve: found the ferry, the library and a loaf called Gerald. I think I live here now. #bread", likes: 8 }],
-  [4.5, { by: "alex", text: "Six weeks of this place, and I know more neighbours than after six years of nodding. Thank you all.", likes: 10 }],
+  [5.5, {
+    by: "bea",
+    text: "Swam through a sunrise this morning. Cannot feel my feet, do not need them. #river",
+    likes: 9
+  }],
+  [5, {
+    by: "robin",
+    text: "Day twelve: found the ferry, the library and a loaf called Gerald. I think I live here now. #bread",
+    likes: 8
+  }],
+  [4.5, {
+    by: "alex",
+    text: "Six weeks of this place, and I know more neighbours than after six years of nodding. Thank you all.",
+    likes: 10
+  }],
   [4, {
     by: "lena",
     text: "We have money for twelve more trees. Where should they go? :tree:",
@@ -162,7 +186,11 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     by: "ada",
     text: "This morning's count: 94 nests, six more than last time. :rook: #birds",
     likes: 8,
-    quotes: [{ by: "lena", text: "Six new homes, and not one building permit. I am choosing to be happy about it.", likes: 5 }]
+    quotes: [{
+      by: "lena",
+      text: "Six new homes, and not one building permit. I am choosing to be happy about it.",
+      likes: 5
+    }]
   }],
   [0.9, {
     by: "kenji",

@@ -78,7 +78,9 @@ const singleProcessDefaults = (configuration: Configuration): Configuration => (
 })
 
 /** Runs when the server answers. */
-export type OnReady = (addresses: Addresses) => Effect.Effect<void, AdminError, SearchStore | SqlClient.SqlClient | TrendStore>
+export type OnReady = (
+  addresses: Addresses
+) => Effect.Effect<void, AdminError, SearchStore | SqlClient.SqlClient | TrendStore>
 
 /** How the demo differs from a real server. No setting leads here. */
 export interface Variant {

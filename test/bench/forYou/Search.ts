@@ -75,7 +75,9 @@ const query = (now: number, share: number, sumsOf: (post: string) => string): st
       SELECT post_id, kind * ${fade(now)} AS followees, 0 AS alike, 0 AS related FROM followees f, LATERAL (
         SELECT post_id, kind, at FROM engagements WHERE account = f.followee ORDER BY at DESC
         LIMIT least(${bounds.ofFollowee}, ${share * bounds.ofFollowees} / (SELECT count(*) FROM followees))) e
-      UNION ALL SELECT post_id, 0, similarity * ${fade(now)} / (SELECT sum(similarity) + ${Candidates.priorSimilarity} FROM people),
+      UNION ALL SELECT post_id, 0, similarity * ${
+        fade(now)
+      } / (SELECT sum(similarity) + ${Candidates.priorSimilarity} FROM people),
         cosine * ${fade(now, Candidates.relatedSlowness)} FROM people p,
         LATERAL (SELECT post_id, at FROM engagements WHERE account = p.account ORDER BY at DESC LIMIT p.depth) e
       UNION ALL (SELECT post_id, 0, 0, 0 FROM bench_sums ORDER BY popularity DESC LIMIT ${bounds.popular})
@@ -154,7 +156,10 @@ export const measure = Effect.fnUntraced(function*(all: ReadonlyArray<Person>, e
     time(
       some,
       (reader) =>
-        Effect.map(sql.unsafe<{ id: bigint }>(query(now, share, sumsOf), [reader.id]), (rows) => rows.map(({ id }) => id))
+        Effect.map(
+          sql.unsafe<{ id: bigint }>(query(now, share, sumsOf), [reader.id]),
+          (rows) => rows.map(({ id }) => id)
+        )
     )
   yield* say("searching in memory")
   const memory = yield* inMemory(readers, now)

@@ -327,7 +327,10 @@ export const de: Texts = {
   },
 
   demo: {
- sample: "Dies ist eine Demo. Alle Personen und Beiträge sind Beispieldaten.", member: "Als Mitglied ausprobieren", owner: "Als Eigentümer ausprobieren" },
+    sample: "Dies ist eine Demo. Alle Personen und Beiträge sind Beispieldaten.",
+    member: "Als Mitglied ausprobieren",
+    owner: "Als Eigentümer ausprobieren"
+  },
 
   otherWays: {
     title: "Andere Wege in dein Konto",

@@ -335,7 +335,10 @@ export const en = {
   },
 
   demo: {
- sample: "This is a demo. All people and posts are sample data.", member: "Try it as a member", owner: "Try it as the owner" },
+    sample: "This is a demo. All people and posts are sample data.",
+    member: "Try it as a member",
+    owner: "Try it as the owner"
+  },
 
   /** What a new password leaves open. */
   otherWays: {

@@ -326,7 +326,10 @@ export const es: Texts = {
   },
 
   demo: {
- sample: "Esto es una demo. Todas las personas y publicaciones son datos de ejemplo.", member: "Probar como miembro", owner: "Probar como propietario" },
+    sample: "Esto es una demo. Todas las personas y publicaciones son datos de ejemplo.",
+    member: "Probar como miembro",
+    owner: "Probar como propietario"
+  },
 
   otherWays: {
     title: "Otras formas de entrar en tu cuenta",

@@ -299,7 +299,10 @@ export const zh: Texts = {
   },
 
   demo: {
- sample: "这是演示。所有人物和帖子都是示例数据。", member: "以成员身份试用", owner: "以所有者身份试用" },
+    sample: "这是演示。所有人物和帖子都是示例数据。",
+    member: "以成员身份试用",
+    owner: "以所有者身份试用"
+  },
 
   otherWays: {
     title: "登录你账号的其他方式",

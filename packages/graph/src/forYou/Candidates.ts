@@ -144,7 +144,9 @@ export const make = (log: EngagementLog, settings: Score.Settings, share = 1): C
       }
     }
     const closeness = new Float64Array(people.size())
-    for (let row = 0; row < closeness.length; row++) closeness[row] = people.similar[row]! / Math.sqrt(lengthOf(people.slot[row]!))
+    for (let row = 0; row < closeness.length; row++) {
+      closeness[row] = people.similar[row]! / Math.sqrt(lengthOf(people.slot[row]!))
+    }
     let reads = allowed(bounds.ofPeople)
     const accounts = Tally.highest(closeness, allowed(bounds.people + bounds.others))
       .sort((a, b) => closeness[b]! - closeness[a]!).map((row) => people.slot[row]!)

@@ -6,9 +6,9 @@ import { type Cause, Effect, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
 import * as Envelopes from "../Envelopes.ts"
 import { NotFound } from "../Errors.ts"
-import * as LikeBatch from "./LikeBatch.ts"
 import { PostOwner } from "../PostOwner.ts"
 import type { ShardDirectory } from "../ShardDirectory.ts"
+import * as LikeBatch from "./LikeBatch.ts"
 
 export interface NewLike {
   readonly postId: PostId

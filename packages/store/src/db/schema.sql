@@ -449,7 +449,7 @@ CREATE TABLE for_you_lists (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
   entries text NOT NULL
-);
+) WITH (toast_tuple_target=8160);
 ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_pkey PRIMARY KEY (account, id);
 CREATE INDEX for_you_lists_age ON for_you_lists USING btree (created_at);
@@ -460,6 +460,13 @@ CREATE TABLE for_you_seen (
 );
 ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_pkey PRIMARY KEY (account);
+
+CREATE TABLE for_you_tuning (
+  one boolean DEFAULT true NOT NULL,
+  tuning jsonb NOT NULL
+);
+ALTER TABLE for_you_tuning ADD CONSTRAINT for_you_tuning_one_check CHECK (one);
+ALTER TABLE for_you_tuning ADD CONSTRAINT for_you_tuning_pkey PRIMARY KEY (one);
 
 CREATE TABLE gossip_batches (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,

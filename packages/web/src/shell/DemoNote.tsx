@@ -9,6 +9,8 @@ export const DemoNote = (): ReactNode => {
   const { demo } = useWords()
   const { data: instance } = useQuery(instanceQuery(useApi()))
   return instance !== undefined && "demo" in instance && (
-    <p className="demo-note">{demo.sample} <a href="/log-in">{demo.choose}</a></p>
+    <p className="demo-note">
+      {demo.sample} <a href="/log-in">{demo.choose}</a>
+    </p>
   )
 }

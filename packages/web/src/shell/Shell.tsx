@@ -151,7 +151,10 @@ export const Shell = ({ children, path }: { readonly children: ReactNode; readon
     <div className="shell">
       <a className="skip" href="#main" onClick={skipMenu}>{words.skipToContent}</a>
       <Menu path={path} />
-      <main id="main" className="main" tabIndex={-1}><DemoNote />{children}</main>
+      <main id="main" className="main" tabIndex={-1}>
+        <DemoNote />
+        {children}
+      </main>
       {!isShutOut && <Aside />}
     </div>
   )
