@@ -15,11 +15,12 @@ import { until } from "../bench/cluster/Metrics.ts"
 import { tokenOf } from "../bench/load/Tokens.ts"
 import * as Balancer from "../faults/Balancer.ts"
 import * as Traffic from "../faults/Traffic.ts"
+import * as QuotesAndLinks from "../releases/QuotesAndLinks.ts"
 import * as PreviousVersion from "./PreviousVersion.ts"
 import * as Program from "./Program.ts"
 
 const plan: Traffic.Plan = { people: 80, streams: 12, rate: 20, seed: 1 }
-const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false" }
+const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", ...QuotesAndLinks.env }
 
 /** Uses each kind of actor through one front. Both people must have no stream, since their relation changes. */
 const useActors = (url: string, one: number, other: number) =>
@@ -116,6 +117,12 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
         Effect.forEach(fronts, ({ url }, n) => useActors(url, plan.streams + 2 * n, plan.streams + 2 * n + 1), {
           concurrency: 2
         })
+      const site = yield* QuotesAndLinks.site
+      /** Each of two people uses another front. */
+      const exchange = (one: LocalCluster.Member, other: LocalCluster.Member) => {
+        const at = ({ url }: LocalCluster.Member, n: number) => ({ frontsUrl: url, token: tokenOf(plan.streams + n) })
+        return commit === "cfd37728" ? Effect.void : QuotesAndLinks.exchange(site, at(one, 4), at(other, 5))
+      }
       // The old processes prepare their statements before the schema changes.
       yield* use(oldFront)
 
@@ -126,13 +133,16 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
       })
       const newFront = yield* next.startFront({ port })
       yield* use(oldFront, newFront)
+      yield* exchange(newFront, oldFront)
       // Runners of this release cannot rank.
       if (commit === "cfd37728") assert.strictEqual(yield* forYou(newFront), "200 popular")
       yield* next.startRunner({ env: { HANDOVER_MILLIS: "1000" } })
       yield* use(oldFront, newFront)
+      yield* Effect.all([exchange(oldFront, newFront), exchange(newFront, oldFront)], { concurrency: 2 })
       yield* fanoutsFinish(postgresUrl)
       yield* oldRunner.stop
       yield* use(oldFront, newFront)
+      yield* exchange(oldFront, newFront)
       const isPersonal = (answer: string) => answer === "200 personal"
       assert.strictEqual(yield* Effect.repeat(forYou(newFront), { until: isPersonal, times: 50 }), "200 personal")
       // Secrets are encrypted only when no process is left that could not read them.

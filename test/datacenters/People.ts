@@ -165,7 +165,7 @@ export const setAvatar = (person: Person) =>
   sendPicture<{ readonly avatar: string }>(person, "PATCH", "/api/v1/accounts/update_credentials", "avatar")
 
 /** API calls of a person at their own datacenter. */
-export const at = ({ frontsUrl, token }: Person) => {
+export const at = ({ frontsUrl, token }: Pick<Person, "frontsUrl" | "token">) => {
   const api = <A>(path: string, request: Omit<Request, "token"> = {}) =>
     done<A>(`${frontsUrl}/api/v1${path}`, { ...request, token })
   return {

@@ -106,10 +106,12 @@ const untilLoss = Effect.gen(function*() {
   const refusedToday = yield* Effect.all([
     eve.post("to a deleted post of east", { replyTo: regretted }),
     eve.post("to a deleted post of west", { replyTo: withdrawn }),
-    eve.post("before the block", { replyTo: ofTroll }),
+    eve.post("before the block", { replyTo: ofTroll, parts: PartsBlob.ofJson({ quote: String(ofBob) })! }),
     rude.post("before the suspension"),
     rude.post("", { repostOf: ofTroll })
   ])
+  const card = PartsBlob.ofJson({ card: { url: "https://site.test/" } })
+  yield* east.run(Effect.flatMap(PostStore, (posts) => posts.setParts(refusedToday[0], 1, card)))
   const rowsOfRefused = query(
     east,
     `
@@ -253,6 +255,18 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
       Effect.fnUntraced(function*() {
         const { rowsBeforeLoss, rowsOfRefused } = yield* Story
         assert.deepEqual(yield* rowsOfRefused, rowsBeforeLoss)
+      })
+    )
+
+    it.effect(
+      "recovers quotes and links with their posts",
+      Effect.fnUntraced(function*() {
+        const { deployment, ofBob } = yield* Story
+        for (const at of deployment.all) {
+          assert.deepInclude(yield* postAt(at, ofBob), { quotes: 1 })
+          assert.deepEqual(yield* query(at, "SELECT host FROM post_links"), [{ host: "site.test" }])
+          assert.isEmpty(yield* query(at, "SELECT FROM replicated_rows WHERE table_name IN ('quotes', 'post_links')"))
+        }
       })
     )
 

@@ -207,7 +207,7 @@ describe("a post of another datacenter", () => {
           yield* until("it is revoked", quoteFor(reader), ({ state }) => state === "revoked")
         }
 
-        // The post and the row of its quote travel apart, and notify once.
+        // A quote with a mention notifies once.
         const quotable = yield* at(ann).post("quote me")
         const both = yield* at(bob).post(`@${ann.name} look`, { quoted_status_id: quotable.id })
         yield* until(

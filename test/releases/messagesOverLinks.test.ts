@@ -7,6 +7,7 @@ import { Effect } from "effect"
 import * as PreviousVersion from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"
 import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/People.ts"
+import * as QuotesAndLinks from "./QuotesAndLinks.ts"
 
 const env = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", POST_TEXT_MAX: "2000" }
 
@@ -70,7 +71,7 @@ describe.each(PreviousVersion.runningBeside)("a datacenter of %s", (commit) => {
         datacenters: ["current", "released"],
         checkoutOf: (name) => name === "released" ? checkout : undefined,
         postgresSettings: UNSAFE_BUT_FAST,
-        env,
+        env: { ...env, ...QuotesAndLinks.env },
         onLine: (name, member, line) => lines.push(`${name} ${member}: ${line}`)
       })
       yield* Effect.forEach(datacenters, ({ start }) => start(), { concurrency: 2 })
@@ -79,6 +80,16 @@ describe.each(PreviousVersion.runningBeside)("a datacenter of %s", (commit) => {
 
       yield* Effect.all([follows(ann, bob), follows(bob, ann)], { concurrency: 2 })
       yield* readsLongTexts(bob, ann)
+      const site = yield* QuotesAndLinks.site
+      if (commit === "cfd37728") {
+        // It knows neither quotes nor cards, and must get such posts all the same.
+        const { id } = yield* at(ann).post(`Read ${site}/news`)
+        yield* until("the card", at(ann).api<{ card: unknown }>(`/statuses/${id}`), ({ card }) => card !== null)
+        yield* seesAtHome(bob, (yield* at(ann).post("Look", { quoted_status_id: id })).id)
+      } else {
+        const exchanges = [QuotesAndLinks.exchange(site, ann, bob), QuotesAndLinks.exchange(site, bob, ann)]
+        yield* Effect.all(exchanges, { concurrency: 2 })
+      }
 
       for (const { opsUrl } of datacenters.flatMap(({ cluster }) => cluster()!.members())) {
         const metrics = yield* Effect.promise(async () => (await fetch(`${opsUrl}/metrics`)).text())
