@@ -65,7 +65,10 @@ describe("the search of recent engagement", () => {
   })
 
   it("reads at most 15,000 engagements, however many there are", () => {
-    const log = logOf(range(2, 2_000).flatMap((account) => range(1, 100).map((post) => [account, post] as const)))
+    // Other people were last at each post, so that there are more similar people than the search may read.
+    const log = logOf(
+      range(0, 2_000).flatMap((turn) => range(1, 100).map((post) => [2 + (turn + 20 * post) % 2_000, post] as const))
+    )
     let read = 0
     const counting = (walk: typeof log.ofPost): typeof walk => (...args) => {
       const found = walk(...args)

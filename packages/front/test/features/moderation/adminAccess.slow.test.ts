@@ -75,6 +75,7 @@ moderator admin:read:accounts                GET    x/appeals
 moderator admin:write:accounts               POST   x/appeals/:id/approve
 moderator admin:write:accounts               POST   x/appeals/:id/reject
 moderator admin:read:accounts                GET    x/applications
+owner     admin:read                         GET    x/checklist
 admin     admin:read                         GET    x/documents/:kind
 admin     admin:write                        POST   x/documents/:kind
 admin     admin:write                        DELETE x/documents/:kind/:date
@@ -83,6 +84,7 @@ admin     admin:write                        POST   x/emoji
 admin     admin:write                        PATCH  x/emoji/:shortcode
 admin     admin:write                        DELETE x/emoji/:shortcode
 admin     admin:read                         GET    x/figures
+admin     admin:read                         GET    x/for_you
 moderator admin:read:accounts                GET    x/invitations
 moderator admin:write:accounts               POST   x/invitations/:id/revoke
 moderator admin:read:reports                 GET    x/keywords
