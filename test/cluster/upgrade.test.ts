@@ -20,7 +20,13 @@ import * as PreviousVersion from "./PreviousVersion.ts"
 import * as Program from "./Program.ts"
 
 const plan: Traffic.Plan = { people: 80, streams: 12, rate: 20, seed: 1 }
-const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", ...QuotesAndLinks.env }
+const env = {
+  RATE_LIMITS: "off",
+  RATE_LIMIT_EXEMPT: "127.0.0.1",
+  REQUEST_WAIT_MILLIS_MAX: "0",
+  WEB_APP: "false",
+  ...QuotesAndLinks.env
+}
 
 /** Uses each kind of actor through one front. Both people must have no stream, since their relation changes. */
 const useActors = (url: string, one: number, other: number) =>

@@ -67,7 +67,9 @@ const commitWithoutFanout = ({ acknowledged, crowd: { author } }: Stage) =>
     const { version } = (yield* (yield* AuthorStore).load(author.id))!
     const ids = (yield* (yield* IdSource).mintMany(2)).map((id) => PostId.make(id))
     const row = { author: author.id, version, draft: draft("left behind"), claimMillis: defaults.claimMillis }
-    const results = yield* (yield* PostStore).publishTogether(ids.map((id) => ({ ...row, id, requestKey: `left ${id}` })))
+    const results = yield* (yield* PostStore).publishTogether(
+      ids.map((id) => ({ ...row, id, requestKey: `left ${id}` }))
+    )
     if (results.some(({ _tag }) => _tag !== "Published")) yield* violated("the posts are committed", { results })
     acknowledged.push(...ids)
   })

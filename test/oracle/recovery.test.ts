@@ -116,18 +116,28 @@ describe("an author's actor that an envelope has started", () => {
         const publisher = (yield* Publisher.client)(scenario.client.directory.timelineShardId(1))
         const send = (keys: Array<string>) =>
           Effect.map(
-            publisher.PublishAll({ posts: keys.map((key) => ({ author: author.id, requestKey: key, draft: draft(key) })) }),
+            publisher.PublishAll({
+              posts: keys.map((key) => ({ author: author.id, requestKey: key, draft: draft(key) }))
+            }),
             (posts) => posts.map((post) => post.id)
           )
         assert.deepStrictEqual(yield* homeOf(scenario, follower), [])
         const startsBefore = authorStarts.value
-        yield* Effect.repeat(publisher.Shards(), { until: (held) => held.length === scenario.client.directory.shardCount })
+        yield* Effect.repeat(publisher.Shards(), {
+          until: (held) => held.length === scenario.client.directory.shardCount
+        })
         yield* send(["first"])
         yield* quiesce(10_000)
         // The actor hears neither of this follow nor of the direct post, as if its shard had been on another runner.
         const follows = yield* FollowStore
         const { followVersion } = (yield* follows.reader(follower.id))!
-        const edge = { follower: follower.id, followee: author.id, following: true, followVersion, claimMillis: 600_000 }
+        const edge = {
+          follower: follower.id,
+          followee: author.id,
+          following: true,
+          followVersion,
+          claimMillis: 600_000
+        }
         yield* follows.set(edge)
         const loadsBefore = followerCacheLoads.value
         yield* send(["second"])

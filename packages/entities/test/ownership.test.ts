@@ -3,8 +3,11 @@ import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 
 const root = join(import.meta.dirname, "../src")
-const sources = globSync("**/*.ts", { cwd: root }).map((path) => [path, readFileSync(join(root, path), "utf8")] as const)
-const having = (texts) => sources.filter(([, source]) => texts.some((text) => source.includes(text))).map(([path]) => path)
+const sources = globSync("**/*.ts", { cwd: root }).map((path) =>
+  [path, readFileSync(join(root, path), "utf8")] as const
+)
+const having = (texts) =>
+  sources.filter(([, source]) => texts.some((text) => source.includes(text))).map(([path]) => path)
 
 it("only a person's Session connects and disconnects them", () => {
   assert.deepStrictEqual(having(["SessionTable.connect(", "SessionTable.disconnect("]), ["streaming/SessionLive.ts"])

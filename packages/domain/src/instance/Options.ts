@@ -71,6 +71,7 @@ export const definitions = {
   mail_digest: oneOf(digests, "off", "How often members who have not chosen get a digest while they are away"),
   mail_post_texts: flag(true, "Whether mails contain the texts of posts while `members_only` is on"),
   for_you: flag(true, 'Whether members have the ranked timeline "For you"'),
+  for_you_learning: flag(true, 'Whether "For you" learns its time scales and weights from the server\'s history'),
   trends_need_review: flag(false, "Whether only what a moderator has approved may trend"),
   members_only: flag(false, "Whether nothing is readable without logging in"),
   suggested_accounts: accountIds(suggestedAccountsMax, "Ids of the accounts that are suggested first, in this order"),

@@ -40,6 +40,7 @@ export const historyOf = Effect.fnUntraced(function*(pages: ReadonlyArray<Int32A
 /** `shards` are all shards. */
 export const round = Effect.fnUntraced(function*(settings: Score.Settings, shards: ReadonlyArray<number>) {
   const store = yield* EngagementStore
+  if (!(yield* store.isLearning)) return Jobs.after(firstMillis)
   const now = yield* Clock.currentTimeMillis
   const last = yield* store.tuning
   if (last !== undefined && now - last.at < everyMillis) {

@@ -108,6 +108,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("Engagem
     sql<LogPosition>`SELECT pg_current_snapshot()::text AS snapshot, ${sql.literal(nowMicros)} AS at`,
     ([row]) => row!
   ),
+  isLearning: TuningSql.isLearning(sql),
   tuning: TuningSql.read(sql),
   saveTuning: (tuning: Tuning) => TuningSql.save(sql, tuning),
   read: (query: EngagementQuery): Sql<EngagementPage> => read(sql, query)

@@ -1,4 +1,4 @@
-/** Tests which databases ask new accounts to confirm their address. */
+/** Tests the options that keep the behaviour of a release: no confirmation of addresses, and a fixed "For you". */
 import { assert, it } from "@effect/vitest"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -11,13 +11,13 @@ import { makeOperatorLayer } from "../Database.ts"
 const empty = runAll(["DROP SCHEMA public CASCADE", "CREATE SCHEMA public"])
 
 /** The version 0 loses against every choice of an owner, in any datacenter. */
-const off = [{ name: "confirm_emails", value: "false", version: 0n }]
+const off = (name: string) => [{ name, value: "false", version: 0n }]
 
 const options = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
   SELECT name, value::text, changed_at AS version
   FROM server_options LEFT JOIN replicated_rows ON table_name = 'server_options' AND key->>'name' = name`)
 
-it.live.each([["0053_account_moves", off], ["0068_for_you", []]] as const)(
+it.live.each([["0053_account_moves", off("confirm_emails")], ["0068_for_you", off("for_you_learning")]] as const)(
   "a database and a backup of %s keep their behaviour",
   ([schema, expected]) =>
     Effect.gen(function*() {

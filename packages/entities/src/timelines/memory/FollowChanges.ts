@@ -9,11 +9,11 @@ import { Effect } from "effect"
 import type { Runtime } from "../../Runtime.ts"
 import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
 import * as SessionTable from "../../streaming/SessionTable.ts"
+import * as PulledAuthors from "../PulledAuthors.ts"
 import * as Residency from "./Residency.ts"
 import * as ResidentWindow from "./ResidentWindow.ts"
 import * as ShardWindows from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
-import * as PulledAuthors from "../PulledAuthors.ts"
 
 type Needs = Runtime & TimelineMemory
 

@@ -262,6 +262,14 @@ describe("For you", () => {
           (yield* explain(ada, best)).sources.find(({ source }: Ranked["for_you"]) => source === "related_posts"),
           { weight: 3 }
         )
+
+        yield* sql`INSERT INTO server_options VALUES ('for_you_learning', 'false')`
+        const stored = yield* sql`SELECT tuning FROM for_you_tuning`
+        yield* round
+        assert.deepStrictEqual(yield* sql`SELECT tuning FROM for_you_tuning`, stored)
+        const fixed = (yield* figures(owner)).body
+        assert.deepInclude(fixed, { measured_at: null, fade_minutes: 60 })
+        assert.deepInclude(fixed.weights, { source: "similar_likes", weight: 5, origin: "default" })
       }), { ...options, settings: { forYou: scoring } }))
 
   it.live("pages on any front without repeats or gaps, follows the reader's controls, and can be turned off", () =>

@@ -40,6 +40,8 @@ export const forYou = {
   addLanguage: "إضافة لغة",
   removeLanguage: (name: string) => `إزالة ${isolated(name)}`,
   tuning: {
+    learn: "التعلّم من هذا الخادم",
+    learnHint: "تتكيّف المدد والأوزان مع ما يعجب الأعضاء، وإلا بقيت ثابتة.",
     hint: "جودة الترتيب وما تعلّمه الخادم",
     hitRate: "نسبة الإصابة",
     popularity: "المنشورات الشائعة وحدها",

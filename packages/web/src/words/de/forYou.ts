@@ -39,6 +39,8 @@ export const forYou = {
   addLanguage: "Sprache hinzufügen",
   removeLanguage: (name: string) => `${name} entfernen`,
   tuning: {
+    learn: "Von diesem Server lernen",
+    learnHint: "„Für dich“ passt Zeiträume und Gewichte an das an, was Mitgliedern gefällt. Sonst bleiben sie fest.",
     hint: "Wie gut es sortiert und was es gelernt hat",
     hitRate: "Trefferquote",
     popularity: "Nur beliebte Beiträge",

@@ -39,6 +39,8 @@ export const forYou = {
   addLanguage: "Add a language",
   removeLanguage: (name: string) => `Remove ${name}`,
   tuning: {
+    learn: "Learn from this server",
+    learnHint: "“For you” adapts its time scales and weights to what members like. Otherwise they stay fixed.",
     hint: "How well it ranks, and what it has learned",
     hitRate: "Hit rate",
     popularity: "Popular posts alone",

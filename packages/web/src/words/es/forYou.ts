@@ -39,6 +39,8 @@ export const forYou = {
   addLanguage: "Añadir un idioma",
   removeLanguage: (name: string) => `Quitar ${name}`,
   tuning: {
+    learn: "Aprender de este servidor",
+    learnHint: "«Para ti» adapta sus plazos y pesos a lo que gusta a los miembros. Si no, quedan fijos.",
     hint: "Qué tal ordena y qué ha aprendido",
     hitRate: "Tasa de aciertos",
     popularity: "Solo publicaciones populares",
