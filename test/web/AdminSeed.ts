@@ -46,7 +46,7 @@ export const seedAdmin = async (url: string, { people: made, posts }: Seeded, ow
   const open = await report("noor", "kenji", 7, "The second picture shows exactly where the nest is.")
   const warning = { text: "Please keep to the subject.", status_ids: [posts[3]], rule_ids: [ruleIds[1]] }
   await call("POST", `/api/v1/admin/accounts/${person("sam").id}/action`, owner, warning)
-  const [sanction] = Object.values<any>(await call("GET", "/api/x/sanctions", person("sam").token))
+  const [sanction] = Object.values(await call("GET", "/api/x/sanctions", person("sam").token)) as [{ id: string }]
   await call("POST", `/api/x/sanctions/${sanction.id}/appeal`, person("sam").token, { text: "Trains are my subject." })
 
   await admin("PATCH", "settings", { sign_up: "approval" })

@@ -45,7 +45,7 @@ export const admitPeople = async (owner: Page, visitor: Page): Promise<void> => 
   const link = await owner.getByText("/invite/").innerText()
   assert.deepStrictEqual(await seriousProblems(owner), [])
   await press(owner, "QR code")
-  await owner.getByRole("dialog").getByAltText("QR code").evaluate((picture: any) => picture.decode())
+  await owner.getByRole("dialog").getByAltText("QR code").evaluate((picture: HTMLImageElement) => picture.decode())
   await owner.getByRole("dialog").getByText(link).waitFor()
   await visitor.goto(link)
   await signUp(visitor, "cem")

@@ -24,7 +24,7 @@ const checklist = (page: Page) => page.getByRole("region", { name: "Set up your 
 const tabsMax = 80
 
 const tabTo = async (target: Locator): Promise<void> => {
-  const found = (await target.elementHandle())!
+  const found = await target.elementHandle()
   // The box on Home gives way to the composer when it gets the focus.
   for (let tabs = 0; await found.evaluate((element) => element.isConnected && !element.matches(":focus")); tabs++) {
     assert.isBelow(tabs, tabsMax, `Tab does not reach ${target.toString()}`)

@@ -139,7 +139,7 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   await mona.setViewportSize({ width: 1_280, height: 800 })
   await mona.getByRole("radio", { name: /^Suspend/ }).check()
   await mona.getByLabel("Duration").waitFor()
-  assert.strictEqual(await mona.locator(".dialog").evaluate((one: any) => one.scrollHeight - one.clientHeight), 0)
+  assert.strictEqual(await mona.locator(".dialog").evaluate((one) => one.scrollHeight - one.clientHeight), 0)
   await mona.getByRole("radio", { name: /^Warn/ }).check()
   await button(mona, "Warn").click()
   await mona.getByText("@sam will be told").waitFor()

@@ -20,6 +20,7 @@ const isEverything = ({ from, to }: GossipRange) =>
  * they have compared. Both sides agree on each part. `whole` is the west's digest of all records of the kind `of`.
  */
 const makeScan = Effect.fnUntraced(function*(whole: () => GossipDigest, of = "blocks") {
+  yield* TestClock.setTime(Date.now())
   const links = LinksMemory.make(GossipFixture.names)
   const compared: Array<GossipRange> = []
   const west = yield* GossipFixture.make(links, 1, {

@@ -11,7 +11,7 @@ export interface MailFacts {
   readonly link: string
 }
 
-/** Who may join. The set-up page and the web app both ask it. */
+/** Who may join. The setup page and the web app both ask it. */
 export const signUpModes = {
   question: "Who can create an account?",
   names: {

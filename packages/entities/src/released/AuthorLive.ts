@@ -8,6 +8,7 @@ import * as AuthorState from "../author/AuthorState.ts"
 import * as NewPosts from "../author/NewPosts.ts"
 import type { Publishing } from "./Publishing.ts"
 
+/** @public */
 export const AuthorLive = (
   runner: NewPosts.Needs,
   publishing: Publishing,

@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import * as VoteBatches from "../polls/VoteBatches.ts"
 import type { Replication } from "../Replication.ts"
 
+/** @public */
 export type { Committed } from "../polls/VoteBatches.ts"
 
 export interface InteractionBatches {

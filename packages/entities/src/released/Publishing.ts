@@ -8,6 +8,7 @@ import * as AuthorState from "../author/AuthorState.ts"
 import * as Commits from "../author/Commits.ts"
 import * as StaleVersions from "../StaleVersions.ts"
 
+/** @public */
 export type { PublishHooks } from "../author/Commits.ts"
 
 export type Committed = Extract<PublishResult, { readonly _tag: "Published" | "Repeated" }>
@@ -20,6 +21,7 @@ export interface Publishing {
   ) => Effect.Effect<Committed, Unavailable | NotFound | Refused>
 }
 
+/** @public */
 export const make = (claimMillis: number, hooks: Commits.PublishHooks) =>
   Effect.gen(function*() {
     const send = yield* Commits.make((yield* PostStore).publish, claimMillis, hooks)

@@ -168,7 +168,7 @@ describe("a post whose row comes from the outbox", () => {
 
 describe("the posts of one commit", () => {
   /** Delivers a direct post, 8, and a public one, 9. `left` has the posts that stay in the outbox, with their shards. */
-  const deliver = (lost: number, { fanoutsMax = 10, isRepeated = false, mode = "push" as Mode } = {}) => {
+  const deliver = (lost: number, { fanoutsMax = 10, isRepeated = false, mode = "push" } = {}) => {
     const { finished, posted, reached, runner } = makeRunner(() => lost)
     const [answered, streamed, left] = [[], [], []] as Array<Array<unknown>>
     const more = {

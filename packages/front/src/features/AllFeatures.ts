@@ -31,7 +31,6 @@ import * as ReportFeature from "./moderation/reports/ReportFeature.ts"
 import * as SanctionFeature from "./moderation/sanctions/SanctionFeature.ts"
 import * as NotificationFeature from "./notifications/NotificationFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
-import * as OverviewFeature from "./operations/OverviewFeature.ts"
 import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
 import * as PollFeature from "./polls/PollFeature.ts"
@@ -84,7 +83,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const lists = yield* ListFeature.make(deps)
     const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
     const streaming = yield* StreamingFeature.make({ ...deps, ...lists.shared })
-    const operations = OperationsFeature.make({ ...deps, instance }, isDraining)
+    const operations = yield* OperationsFeature.make({ ...deps, instance }, isDraining)
 
     const features: ReadonlyArray<Feature> = [
       mail,
@@ -110,7 +109,6 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* LogInFeature.make({ ...deps, ...auth.shared }),
       yield* InsightFeature.make(deps, remoteCounts),
       yield* ModerationFeature.make(deps),
-      yield* OverviewFeature.make({ ...deps, readiness: operations.readiness }),
       yield* NotificationFeature.make(deps),
       PageFeature.make({ ...deps, ...server.shared }, web),
       PollFeature.make(deps),

@@ -2,7 +2,7 @@
 import { assert, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { withFront } from "../fixtures/FrontFixture.ts"
+import { eventually, withFront } from "../fixtures/FrontFixture.ts"
 
 /** Every datacenter keeps a key of each row for good. What members write often must travel by gossip instead. */
 const replicated = {
@@ -27,6 +27,7 @@ it.live("common writes record no replicated row, and the rare ones take no datab
         "INSERT INTO announcements (text, updated_at) VALUES ('Hi', now()) RETURNING id"
       )
       const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
+      yield* eventually(client.ok("GET", "/api/v1/announcements", { token: bob.token }), ({ length }) => length === 1)
       yield* sql`DELETE FROM replicated_rows`
       const recorded = names("SELECT DISTINCT table_name FROM replicated_rows")
 

@@ -9,7 +9,7 @@ import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useTexts } from "../words/Areas.ts"
-import { mail } from "../words/en/push.ts"
+import { mail } from "../words/en/mail.ts"
 import { languages, useWords } from "../words/Words.ts"
 
 const topics = ["mentions", "messages", "followRequests"] as const

@@ -4,7 +4,7 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
 import { useTexts } from "../words/Areas.ts"
-import { mail } from "../words/en/push.ts"
+import { mail } from "../words/en/mail.ts"
 import { DigestChoice } from "./EmailSection.tsx"
 
 export default function MailOptionsSection(): ReactNode {

@@ -1,11 +1,12 @@
 /** Health checks, the server's status, figures for administrators, and the route for `rookery doctor`. */
 import type { State } from "@rookery/observe/Dependencies"
-import type { Effect } from "effect"
+import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AdminFigureRoutes from "./AdminFigureRoutes.ts"
 import * as DoctorRoutes from "./DoctorRoutes.ts"
 import * as HealthRoutes from "./HealthRoutes.ts"
+import * as OverviewRoute from "./OverviewRoute.ts"
 import * as Readiness from "./Readiness.ts"
 import * as ServerStatusRoutes from "./ServerStatusRoutes.ts"
 
@@ -14,16 +15,20 @@ interface Operations extends Feature {
   readonly readiness: Effect.Effect<State>
 }
 
-export const make = (deps: Deps & DoctorRoutes.Needs, isDraining: () => boolean): Operations => {
+export const make = (
+  deps: Deps & DoctorRoutes.Needs,
+  isDraining: () => boolean
+): Effect.Effect<Operations, never, OverviewRoute.Stores> => {
   const readiness = Readiness.make({ ...deps, isDraining })
   const needs = { ...deps, readiness }
-  return {
+  return Effect.map(OverviewRoute.make(needs), (overview) => ({
     routes: [
       ...HealthRoutes.routes(needs),
       ...ServerStatusRoutes.routes(needs),
       ...AdminFigureRoutes.routes(needs),
-      ...DoctorRoutes.routes(needs)
+      ...DoctorRoutes.routes(needs),
+      overview
     ],
     readiness
-  }
+  }))
 }

@@ -18,7 +18,7 @@ export const forYou = {
     popular: "Beliebt auf diesem Server",
     small_account: "Neu von einem kleinen Konto",
     recent: "Neu auf diesem Server",
-    related_posts: "Gefällt oft denen, die deine Favoriten mögen",
+    related_posts: "Gefällt oft denen, die dasselbe mögen wie du",
     common_list: "Der Server ist ausgelastet: Alle bekommen diese Liste"
   },
   score: (score: string) => `Wert ${score}`,

@@ -55,7 +55,7 @@ export const forYou = {
     origins: { default: "Valor predeterminado", learned: "Aprendizaje", setting: "Operador" },
     sources: {
       followed_account: "De cuentas seguidas",
-      followed_hashtag: "Con etiquetas seguidas",
+      followed_hashtag: "Con hashtags seguidos",
       followees_engaged: "Gusta a cuentas seguidas"
     }
   },

@@ -52,7 +52,7 @@ export const forYou = {
     origins: { default: "默认", learned: "学习", setting: "运维人员" },
     sources: {
       followed_account: "来自关注的账号",
-      followed_hashtag: "带有关注的话题标签",
+      followed_hashtag: "带有关注的话题",
       followees_engaged: "关注的账号赞过"
     }
   },

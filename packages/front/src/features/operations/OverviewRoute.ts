@@ -8,12 +8,14 @@ import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import type { Feature } from "../Feature.ts"
+import type { Route } from "../../http/Route.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
 }
+
+export type Stores = ModerationStore | SanctionStore | SignUpStore
 
 const newest = { before: undefined, after: undefined, limit: 100 }
 
@@ -31,12 +33,12 @@ const jobOf = ({ name, succeededAt, warning }: JobStates.State) => ({
   succeeded_at: succeededAt === 0 ? null : new Date(succeededAt).toISOString()
 })
 
-export const make = (deps: Needs): Effect.Effect<Feature, never, ModerationStore | SanctionStore | SignUpStore> =>
+export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
   Effect.gen(function*() {
     const moderation = yield* ModerationStore
     const sanctions = yield* SanctionStore
     const { applications } = yield* SignUpStore
-    const overview = moderating(deps, "GET", "overview", "admin:read", doc, (_, me, role) =>
+    return moderating(deps, "GET", "overview", "admin:read", doc, (_, me, role) =>
       Effect.gen(function*() {
         const { degraded, missing } = yield* deps.readiness
         return Answer.json({
@@ -47,5 +49,4 @@ export const make = (deps: Needs): Effect.Effect<Feature, never, ModerationStore
             { failing_jobs: JobStates.failing().map(jobOf), away: [...missing, ...degraded] })
         })
       }))
-    return { routes: [overview] }
   })
