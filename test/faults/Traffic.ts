@@ -61,7 +61,9 @@ const send = (agent: Agent, url: string, person: number, body?: object) =>
     }, (response) => {
       text(response).then(
         (answer) =>
-          response.statusCode === 200 ? resolve(answer) : reject(new Error(`${response.statusCode} for ${url}`)),
+          response.statusCode === 200
+            ? resolve(answer)
+            : reject(new Error(`${response.statusCode} for ${url} at ${new Date().toISOString()}: ${answer}`)),
         reject
       )
     })

@@ -209,7 +209,7 @@ describe("the tarball", () => {
       const member = (kind, more) =>
         Effect.flatMap(findFreePort, (port) => serve([kind], /"ready"/, { ...env, ...more, RUNNER_PORT: `${port}` }))
       yield* member("runner", {})
-      yield* member("front", { PORT })
+      yield* member("front", { PORT, OPS_PORT: `${yield* findFreePort}` })
       const url = `http://127.0.0.1:${PORT}`
       const ready = Effect.filterOrFail(typeAt(`${url}/ready`), (answer) => answer.startsWith("200"))
       yield* Effect.retry(ready, { schedule: Schedule.spaced(100), times: 600 })

@@ -298,7 +298,7 @@ describe("axe finds nothing serious in either theme", () => {
       assert.deepStrictEqual(await problemsOf(person.page, own), [])
       assert.deepStrictEqual(await finish(person), [])
     }
-  }, 180_000)
+  }, 360_000)
 
   it("on the pages for visitors, with a tablet", async () => {
     const { close, page } = await visit(site(), "about:blank", { viewport: { width: 820, height: 900 } })

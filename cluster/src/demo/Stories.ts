@@ -71,12 +71,6 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       replies: [{ by: "lena", isDirect: true, text: "@alex Give them time." }]
     }]
   }],
-  [22, {
-    by: "omar",
-    language: "ar",
-    text: "وصلت حبوب القهوة الجديدة. من يحضر دراجته للتصليح هذا الأسبوع يحصل على فنجان مجانًا. :coffee: #قهوة",
-    replies: [{ by: "noor", language: "ar", text: "@omar دراجتي سليمة، لكن يمكنني أن أجد فيها عطلًا." }]
-  }],
   [19, {
     by: "marta",
     language: "es",
@@ -144,6 +138,12 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       },
       { by: "sam", text: "@marta One rode on my roof for two stops. No ticket." }
     ]
+  }],
+  [6, {
+    by: "omar",
+    language: "ar",
+    text: "وصلت حبوب القهوة الجديدة. من يحضر دراجته للتصليح هذا الأسبوع يحصل على فنجان مجانًا. :coffee: #قهوة",
+    replies: [{ by: "noor", language: "ar", text: "@omar دراجتي سليمة، لكن يمكنني أن أجد فيها عطلًا." }]
   }],
   [5.5, {
     by: "bea",

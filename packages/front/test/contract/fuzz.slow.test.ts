@@ -47,7 +47,8 @@ const pagesOnly = [
   "/reset-password",
   "/setup",
   "/sign-up/status",
-  "/terms-of-service"
+  "/terms-of-service",
+  "/unsubscribe"
 ]
 
 /** Whether the answer is a page for a browser. */

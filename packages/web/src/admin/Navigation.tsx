@@ -26,7 +26,7 @@ export const Navigation = ({ current, own }: NavigationProps): ReactNode => {
     if (link !== null) list.current!.scrollTop = link.offsetTop + 2 * link.offsetHeight - list.current!.clientHeight
   }, [])
   const wanted = typed.trim().toLocaleLowerCase(code)
-  const found = sections.filter(({ may }) => may(own)).map((section) => ({ ...section, ...section.texts(words) }))
+  const found = sections.filter(({ may }) => may(own)).map((section) => ({ ...section.texts(words), ...section }))
     .filter(({ hint, title }) => `${title} ${hint}`.toLocaleLowerCase(code).includes(wanted))
   const openFirst = (event: SubmitEvent): void => {
     event.preventDefault()

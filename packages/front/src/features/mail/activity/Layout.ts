@@ -79,7 +79,7 @@ ${entries.map(entryHtml(texts.open))}
 ${more === undefined ? undefined : html`<div class="entry" style="${line};padding:16px 0">${more}</div>`}
 <p style="margin:8px 0 32px"><a class="button" href="${action.link}" style="display:inline-block;padding:10px 20px;border-radius:10px;background:#4a3fc0;color:#ffffff;font-weight:600;text-decoration:none">${action.label}</a></p>
 <div class="entry quiet" style="${line};padding-top:16px;${quiet}">${texts.why(frame.server, `@${frame.username}`)}<br>
-<a class="quiet" href="${frame.settingsLink}" style="${quiet}">${texts.settings}</a> ·
+<a class="quiet" href="${frame.settingsLink}" style="${quiet}">${texts.settings}</a> &middot;
 <a class="quiet" href="${frame.unsubscribeLink}" style="${quiet}">${texts.unsubscribe}</a></div>
 </div></div></body></html>`.markup
 }
