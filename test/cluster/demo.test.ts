@@ -15,7 +15,7 @@ it.live(
       const real = { DATA_DIR: dataDir, DATABASE_URL: "postgres://127.0.0.1:1/real", INSTANCE_TITLE: "Real" }
       const demo = yield* Program.start("rookery", ["demo"], { ...real, PORT: "0", TMPDIR: temporary })
       const [, url, username, password] = yield* demo.says(
-        /is running at (http:\S+)[^]*Username: (\S+)\s+Password: (\S+)\n/,
+        /is running at (http:\S+)[^]*?Username: (\S+)\s+Password: (\S+)\n/,
         120_000
       )
       const call = (method, path, token?, body?) => Effect.promise(() => makeCall(url!)(method, path, token, body))
