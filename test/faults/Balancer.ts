@@ -27,6 +27,7 @@ frontend clients
 backend fronts
   balance roundrobin
   http-request disable-l7-retry unless METH_GET
+  http-response set-header x-front %s
   option httpchk GET /ready
   http-check expect status 200
   default-server check inter 500ms fall 2 rise 1 weight 100 slowstart 5s

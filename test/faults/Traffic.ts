@@ -59,11 +59,14 @@ const send = (agent: Agent, url: string, person: number, body?: object) =>
       method: body === undefined ? "GET" : "POST",
       timeout: requestMillisMax
     }, (response) => {
+      const { headers: { "x-front": front = "no front" }, statusCode } = response
       text(response).then(
         (answer) =>
-          response.statusCode === 200
+          statusCode === 200
             ? resolve(answer)
-            : reject(new Error(`${response.statusCode} for ${url} at ${new Date().toISOString()}: ${answer}`)),
+            : reject(
+              new Error(`${statusCode} from ${String(front)} for ${url} at ${new Date().toISOString()}: ${answer}`)
+            ),
         reject
       )
     })

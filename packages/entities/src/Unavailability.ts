@@ -1,5 +1,6 @@
-/** Turns any error inside an actor into `Unavailable` for its caller, and logs it. */
+/** How an actor tells its caller that it cannot answer now. */
 import { Unavailable } from "@rookery/protocol/Errors"
+import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
 import { Data, Effect } from "effect"
 
 /** Other work is in the way: a limit is reached. A later attempt may succeed. */
@@ -12,6 +13,21 @@ const reasonOf = (error: unknown): string =>
     ? String(error._tag)
     : String(error)
 
+/**
+ * A runner gives a shard away only when the actors in it have answered. So an actor that has committed a write must not
+ * wait for its own window then: the next owner could not start. Its caller repeats the request there instead.
+ */
+export const shardMoves = (): Unavailable => new Unavailable({ reason: "the shard moves to another runner" })
+
+/** Sends a message to the actor's own shard, unless that is moving. */
+export const unlessMoving = <A, E>(
+  { holdsLock }: ShardDirectory,
+  shard: number,
+  message: Effect.Effect<A, E>
+): Effect.Effect<A, E | Unavailable> =>
+  Effect.suspend((): Effect.Effect<A, E | Unavailable> => holdsLock(shard) ? message : Effect.fail(shardMoves()))
+
+/** Turns any error into `Unavailable`, and logs it. */
 export const orUnavailable = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, Unavailable, R> =>
   Effect.catch(effect, (error) =>
     Effect.andThen(

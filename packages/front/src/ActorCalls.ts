@@ -11,7 +11,14 @@ import * as Metrics from "@rookery/observe/Metrics"
 import * as Outages from "@rookery/observe/Outages"
 import * as Tracing from "@rookery/observe/Tracing"
 import { Author } from "@rookery/protocol/Author"
-import { awaitingLocks, type NotFound, NotSent, type Refused, type Unavailable } from "@rookery/protocol/Errors"
+import {
+  awaitingLocks,
+  failIfActorStops,
+  type NotFound,
+  NotSent,
+  type Refused,
+  type Unavailable
+} from "@rookery/protocol/Errors"
 import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
 import type { LikedPost, LikeEnvelopes, NewLike } from "@rookery/protocol/likes/LikeEnvelopes"
 import type { PostBatches } from "@rookery/protocol/PostBatches"
@@ -69,7 +76,7 @@ const bounded =
         if (last?._tag === "Unavailable") log(Cause.fail(last))
         return Effect.fail(unavailable())
       }
-      return call.pipe(
+      return failIfActorStops(call).pipe(
         Tracing.span("message", { kind: "client" }),
         Effect.retry({ while: (error) => isRetryable(last = error), schedule: backoff }),
         Effect.mapError(answerOf),

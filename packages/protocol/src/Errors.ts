@@ -1,5 +1,5 @@
 /** Errors that actors return. */
-import { type Cause, Schema } from "effect"
+import { Cause, Effect, Schema } from "effect"
 import { ClusterError } from "effect/cluster"
 
 /**
@@ -15,6 +15,16 @@ export class Unavailable extends Schema.TaggedError<Unavailable>()("Unavailable"
  * will lock its shards in a moment.
  */
 export const awaitingLocks = "this runner must confirm its shard locks before it reads"
+
+/**
+ * A runner that loses a shard interrupts the requests that its actors do not finish in time, and the cluster passes that
+ * on as an interruption of the caller. This makes it an error that can be retried. The caller's own interruption stays one.
+ */
+export const failIfActorStops = <A, E, R>(call: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
+  Effect.catchCause(call, (cause): Effect.Effect<never, E | Unavailable> =>
+    Cause.hasInterruptsOnly(cause)
+      ? Effect.fail(new Unavailable({ reason: "the actor stopped before it answered" }))
+      : Effect.failCause(cause))
 
 /** The post or account does not exist, or the caller may not see it. */
 export class NotFound extends Schema.TaggedError<NotFound>()("NotFound", {

@@ -9,8 +9,10 @@ import * as ShardBitmap from "@rookery/fanout/ShardBitmap"
 import { fanoutSeconds } from "@rookery/observe/Metrics"
 import * as Tracing from "@rookery/observe/Tracing"
 import { kinds } from "@rookery/protocol/DeliveryBatch"
+import type { Unavailable } from "@rookery/protocol/Errors"
 import type { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect, Exit } from "effect"
+import { shardMoves } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
 
@@ -22,8 +24,11 @@ export interface NewPost {
   /** Undefined for a repeated request. Its post goes only to the author again, whose window may have been lost. */
   readonly outboxId: bigint | undefined
   readonly trace: Tracing.Parent | undefined
-  /** Called when the author can read the post, or when their shard has not accepted it and the outbox takes over. */
-  readonly answer: (post: Post) => void
+  /**
+   * Called when the author can read the post, or when their shard has not accepted it and the outbox takes over. While
+   * their shard moves, it first gets an error. Only the first call counts.
+   */
+  readonly answer: (post: Post | Unavailable) => void
 }
 
 /** A post on its way. Its parts are the author's own window, the followers, and the public timelines. */
@@ -37,11 +42,16 @@ interface Delivery {
 
 type Done = (isDelivered: boolean) => void
 
-const toAuthor = (runner: Needs, { answer, post }: NewPost, done?: Done): void =>
+const toAuthor = (runner: Needs, { answer, post }: NewPost, done?: Done): void => {
+  const { holdsLock, shardOf } = runner.directory
+  let isWaiting = true
   FanoutDriver.toOwnShard(runner, kinds.push, post.author, post.authorNo, post.id, (isDelivered) => {
+    isWaiting = false
     answer(post)
     done?.(isDelivered)
   })
+  if (isWaiting && !holdsLock(shardOf(String(post.author)))) answer(shardMoves())
+}
 
 const later = (runner: Needs, part: Effect.Effect<void, unknown>, done: Done): void =>
   runner.runFork(part.pipe(

@@ -19,6 +19,7 @@ import * as Invalidations from "../Invalidations.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
+import { unlessMoving } from "../Unavailability.ts"
 
 type Needs = Runtime & ActorClients & Pick<OutboxClaims, "finishOutboxRow">
 
@@ -89,7 +90,11 @@ export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter =>
       outboxId === undefined ? Effect.void : runner.finishOutboxRow(outboxId)
     )
     return Effect.andThen(
-      Effect.forEach(own, (window) => updateWindow(runner, window), { discard: true }),
+      Effect.forEach(
+        own,
+        (window) => unlessMoving(runner.directory, window.readerShard, updateWindow(runner, window)),
+        { discard: true }
+      ),
       Effect.catch(
         toOthers,
         (error) => Effect.logDebug("a window could not be updated; the outbox will retry it", error)

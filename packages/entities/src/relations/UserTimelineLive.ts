@@ -23,7 +23,7 @@ import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
 import * as FollowChanges from "../timelines/memory/FollowChanges.ts"
 import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
-import { orUnavailable } from "../Unavailability.ts"
+import { orUnavailable, unlessMoving } from "../Unavailability.ts"
 import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import * as RelationWriter from "./RelationWriter.ts"
 
@@ -79,7 +79,8 @@ export const UserTimelineLive = (runner: Needs) =>
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress
       const reader = AccountId.make(BigInt(entityId))
-      const shard = runner.actors.timelineShard(runner.directory.timelineShardId(runner.directory.shardOf(entityId)))
+      const shardNo = runner.directory.shardOf(entityId)
+      const shard = runner.actors.timelineShard(runner.directory.timelineShardId(shardNo))
       const follows = yield* FollowStore
       const accounts = yield* AccountStore
       const relations = yield* RelationStore
@@ -111,9 +112,8 @@ export const UserTimelineLive = (runner: Needs) =>
         Effect.gen(function*() {
           const { no } = yield* loadReader
           known = { no, followVersion }
-          yield* shard.ChangeFollow({ readerNo: no, followVersion, followeeNo, followee, following }).pipe(
-            Effect.timeout(runner.settings.messageTimeoutMillis)
-          )
+          const change = shard.ChangeFollow({ readerNo: no, followVersion, followeeNo, followee, following })
+          yield* unlessMoving(runner.directory, shardNo, Effect.timeout(change, runner.settings.messageTimeoutMillis))
         })
 
       /** Starts the delivery of an edge. Returns an effect that waits until the Author knows it. */

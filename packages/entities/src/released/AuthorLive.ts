@@ -1,6 +1,7 @@
 /** `AuthorLive` with the arguments that it has in releases. */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
+import type { Unavailable } from "@rookery/protocol/Errors"
 import type { NewPost } from "@rookery/protocol/Publisher"
 import { Effect } from "effect"
 import * as Live from "../author/AuthorLive.ts"
@@ -20,8 +21,8 @@ export const AuthorLive = (
     const state = running.get(author) ?? AuthorState.make(author, runner.followerCache)
     const committed = yield* publishing.commit(state, requestKey, draft)
     const outboxId = committed._tag === "Published" ? committed.outboxId : undefined
-    return yield* Effect.callback<Post>((resume) => {
-      const answer = (post: Post) => resume(Effect.succeed(post))
+    return yield* Effect.callback<Post | Unavailable>((resume) => {
+      const answer = (post: Post | Unavailable) => resume(Effect.succeed(post))
       deliver([{ state, post: committed.post, outboxId, trace: undefined, answer }])
     })
   }, Effect.catch(Effect.succeed))
