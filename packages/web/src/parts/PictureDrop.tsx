@@ -2,7 +2,7 @@
 import "../styles/pictureDrop.css"
 import { type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from "react"
 import { useTexts } from "../words/Areas.ts"
-import { pictures } from "../words/en/pictures.ts"
+import { video } from "../words/en/video.ts"
 import { Icon } from "./Icon.tsx"
 import { say } from "./Messages.tsx"
 
@@ -38,7 +38,7 @@ const getsPaste = (zone: HTMLElement, target: EventTarget | null, isSecondary: b
 
 export const PictureDrop = (props: PictureDropProps): ReactNode => {
   const { children, className, isBusy = false, isSecondary = false, label, multiple = false, onFiles } = props
-  const texts = useTexts("pictures", pictures)
+  const texts = useTexts("video", video)
   const zone = useRef<HTMLDivElement>(null)
   const id = useId()
   const [isOver, setOver] = useState(false)
@@ -46,7 +46,7 @@ export const PictureDrop = (props: PictureDropProps): ReactNode => {
     const files = [...list ?? []]
     const wrong = files.find((file) => !mayBePicture(file))
     const right = files.filter(mayBePicture).slice(0, multiple ? undefined : 1)
-    if (wrong !== undefined) say(texts.wrongType(wrong.name))
+    if (wrong !== undefined) say(texts.notAPicture(wrong.name))
     if (right.length > 0 && !isBusy) onFiles(right)
   }
   const paste = useEffectEvent(({ clipboardData, target }: ClipboardEvent): void => {
@@ -112,7 +112,7 @@ interface PictureFieldProps extends Taking {
 
 /** A field of a form that takes pictures. */
 export const PictureField = ({ hint, preview, ...taking }: PictureFieldProps): ReactNode => {
-  const texts = useTexts("pictures", pictures)
+  const texts = useTexts("video", video)
   return (
     <PictureDrop className="picture-field" {...taking}>
       {(choose) => (

@@ -10,7 +10,6 @@ import { mail } from "./ar/mail.ts"
 import { moderation } from "./ar/moderation.ts"
 import { notified } from "./ar/notified.ts"
 import { operations } from "./ar/operations.ts"
-import { pictures } from "./ar/pictures.ts"
 import { preferences } from "./ar/preferences.ts"
 import { push } from "./ar/push.ts"
 import { quotes } from "./ar/quotes.ts"
@@ -495,7 +494,6 @@ export const ar: Required<Words> = {
   transfer,
   viewer,
   areas: {
-    pictures,
     admin,
     community,
     forYou,

@@ -13,7 +13,6 @@ import { mail } from "./de/mail.ts"
 import { moderation } from "./de/moderation.ts"
 import { notified } from "./de/notified.ts"
 import { operations } from "./de/operations.ts"
-import { pictures } from "./de/pictures.ts"
 import { preferences } from "./de/preferences.ts"
 import { push } from "./de/push.ts"
 import { quotes } from "./de/quotes.ts"
@@ -401,7 +400,6 @@ export const de: Required<Words> = {
   transfer,
   viewer,
   areas: {
-    pictures,
     admin,
     community,
     forYou,

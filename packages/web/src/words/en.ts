@@ -10,7 +10,6 @@ import type { mail } from "./en/mail.ts"
 import { moderation } from "./en/moderation.ts"
 import { notified } from "./en/notified.ts"
 import { operations } from "./en/operations.ts"
-import type { pictures } from "./en/pictures.ts"
 import { preferences } from "./en/preferences.ts"
 import type { push } from "./en/push.ts"
 import type { quotes } from "./en/quotes.ts"
@@ -391,7 +390,6 @@ export const en = {
 /** The texts that load with their pages (Areas.ts). */
 export type AreaTexts = WordsOf<{
   admin: typeof admin
-  pictures: typeof pictures
   community: typeof community
   forYou: typeof forYou
   insights: typeof insights

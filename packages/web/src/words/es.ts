@@ -15,7 +15,6 @@ import { mail } from "./es/mail.ts"
 import { moderation } from "./es/moderation.ts"
 import { notified } from "./es/notified.ts"
 import { operations } from "./es/operations.ts"
-import { pictures } from "./es/pictures.ts"
 import { preferences } from "./es/preferences.ts"
 import { push } from "./es/push.ts"
 import { quotes } from "./es/quotes.ts"
@@ -404,7 +403,6 @@ export const es: Required<Words> = {
   transfer,
   viewer,
   areas: {
-    pictures,
     admin,
     community,
     forYou,

@@ -12,7 +12,6 @@ import { mail } from "./ja/mail.ts"
 import { moderation } from "./ja/moderation.ts"
 import { notified } from "./ja/notified.ts"
 import { operations } from "./ja/operations.ts"
-import { pictures } from "./ja/pictures.ts"
 import { preferences } from "./ja/preferences.ts"
 import { push } from "./ja/push.ts"
 import { quotes } from "./ja/quotes.ts"
@@ -392,7 +391,6 @@ export const ja: Required<Words> = {
   transfer,
   viewer,
   areas: {
-    pictures,
     admin,
     community,
     forYou,

@@ -12,7 +12,6 @@ import { mail } from "./zh/mail.ts"
 import { moderation } from "./zh/moderation.ts"
 import { notified } from "./zh/notified.ts"
 import { operations } from "./zh/operations.ts"
-import { pictures } from "./zh/pictures.ts"
 import { preferences } from "./zh/preferences.ts"
 import { push } from "./zh/push.ts"
 import { quotes } from "./zh/quotes.ts"
@@ -387,7 +386,6 @@ export const zh: Required<Words> = {
   transfer,
   viewer,
   areas: {
-    pictures,
     admin,
     community,
     forYou,

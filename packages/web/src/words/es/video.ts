@@ -1,5 +1,9 @@
-/** Texts about video and audio. */
+/** Texts about choosing pictures, video and audio to upload. */
 export const video = {
+  choose: "Elegir una imagen",
+  chooseMany: "Elegir imágenes",
+  drop: "o arrastra o pega aquí",
+  notAPicture: (file: string) => `${file} no es una imagen PNG, JPEG, GIF, WebP ni AVIF.`,
   add: "Añadir imágenes, vídeo o audio",
   converting: "Convirtiendo…",
   onlyOne: "Un vídeo o un audio debe ser el único adjunto de la publicación.",
