@@ -8,7 +8,6 @@ import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
-import { failIfActorStops } from "@rookery/protocol/Errors"
 import * as LikeEnvelopes from "@rookery/protocol/likes/LikeEnvelopes"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import * as PostBatches from "@rookery/protocol/PostBatches"
@@ -58,8 +57,20 @@ const retryable = new Set([
   "RunnerUnavailable",
   "PersistenceError",
   "StoreError",
-  "TimeoutError"
+  "TimeoutError",
+  "Interrupted"
 ])
+
+/**
+ * Turns remote interruptions into errors. A runner interrupts its requests when it loses its shards, for example when
+ * it stops. Unlike the front's `failIfActorStops`, this keeps their own tag, which releases report in `retries`.
+ */
+const failOnRemoteInterrupt = <A, E, R>(call: Effect.Effect<A, E, R>) =>
+  Effect.catchCause(
+    call,
+    (cause): Effect.Effect<never, E | { readonly _tag: "Interrupted" }> =>
+      Cause.hasInterruptsOnly(cause) ? Effect.fail({ _tag: "Interrupted" } as const) : Effect.failCause(cause)
+  )
 
 const tagOf = (error: unknown): string =>
   Cause.isTimeoutError(error) ? "TimeoutError" : String((error as { readonly _tag?: unknown } | null)?._tag)
@@ -85,7 +96,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     what: string,
     attempt: Effect.Effect<A, E>
   ): Effect.Effect<A, RetriesExhausted | Exclude<E, { readonly _tag: "StoreError" | "Unavailable" }>> =>
-    failIfActorStops(attempt).pipe(
+    failOnRemoteInterrupt(attempt).pipe(
       Effect.timeout(options.attemptMillis),
       Effect.tapError((error) => Effect.sync(() => retries.set(tagOf(error), (retries.get(tagOf(error)) ?? 0) + 1))),
       Effect.retry({
