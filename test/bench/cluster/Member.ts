@@ -12,6 +12,7 @@ import { load } from "@rookery/config/Load"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Author } from "@rookery/protocol/Author"
+import { failIfActorStops } from "@rookery/protocol/Errors"
 import * as LikeEnvelopes from "@rookery/protocol/likes/LikeEnvelopes"
 import * as PageBatch from "@rookery/protocol/PageBatch"
 import * as PostBatches from "@rookery/protocol/PostBatches"
@@ -25,6 +26,10 @@ const readLimit = 60_000
 const writeLimit = 10_000
 const attemptsMax = 20
 const again = Schedule.spaced("100 millis")
+
+/** Repeats a call as a front does, also if its actor stops because the shard moves. */
+const persistently = (millisMax: number) => <A, E>(call: Effect.Effect<A, E>) =>
+  failIfActorStops(call).pipe(Effect.timeout(millisMax), Effect.retry({ times: attemptsMax, schedule: again }))
 
 export interface Reader {
   readonly id: bigint
@@ -67,20 +72,14 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
         replyTo: null,
         repostOf: null
       }
-    }).pipe(Effect.timeout(writeLimit), Effect.retry({ times: attemptsMax, schedule: again }))
+    }).pipe(persistently(writeLimit))
 
   const setOverride = (of: bigint, override: "auto" | "push" | "pull") =>
-    author(String(of)).SetOverride({ override }).pipe(
-      Effect.timeout(writeLimit),
-      Effect.retry({ times: attemptsMax, schedule: again })
-    )
+    author(String(of)).SetOverride({ override }).pipe(persistently(writeLimit))
 
   /** Likes or unlikes a post. Ends when that is committed. */
   const setLike = (post: bigint, by: bigint, liked: boolean) =>
-    sendLike(post as PostId, by as AccountId, liked).pipe(
-      Effect.timeout(writeLimit),
-      Effect.retry({ times: attemptsMax, schedule: again })
-    )
+    sendLike(post as PostId, by as AccountId, liked).pipe(persistently(writeLimit))
 
   const describe = (of: bigint) => Effect.timeout(author(String(of)).Describe(), readLimit)
 
@@ -104,8 +103,7 @@ export const join = Effect.fnUntraced(function*(postgresUrl: string) {
         (answers) => answers.every((answer) => answer.status === PageBatch.statuses.ok),
         () => new Error(`shard ${shardNo} could not read all timelines`)
       ),
-      Effect.timeout(readLimit),
-      Effect.retry({ times: attemptsMax, schedule: again })
+      persistently(readLimit)
     )
   }
 
