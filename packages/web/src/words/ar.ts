@@ -64,7 +64,7 @@ export const ar: Required<Words> = {
   about: "عن هذا الخادم",
   logIn: "تسجيل الدخول",
   signUp: "إنشاء حساب",
-  demo: { sample: "هذه نسخة تجريبية. كل الأشخاص والمنشورات بيانات نموذجية.", choose: "اختر حسابًا" },
+  demo: { sample: "نسخة تجريبية ببيانات نموذجية.", choose: "اختر حسابًا" },
   skipToContent: "الانتقال إلى المحتوى",
   back: "رجوع",
   mainMenu: "القائمة الرئيسية",

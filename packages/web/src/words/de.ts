@@ -45,7 +45,7 @@ export const de: Required<Words> = {
   about: "Über uns",
   logIn: "Anmelden",
   signUp: "Konto erstellen",
-  demo: { sample: "Dies ist eine Demo. Alle Personen und Beiträge sind Beispieldaten.", choose: "Konto wählen" },
+  demo: { sample: "Eine Demo mit Beispieldaten.", choose: "Konto wählen" },
   skipToContent: "Zum Inhalt springen",
   back: "Zurück",
   mainMenu: "Hauptmenü",

@@ -41,7 +41,7 @@ export const en = {
   about: "About",
   logIn: "Log in",
   signUp: "Create account",
-  demo: { sample: "This is a demo. All people and posts are sample data.", choose: "Choose an account" },
+  demo: { sample: "A demo with sample data.", choose: "Choose an account" },
   skipToContent: "Skip to content",
   back: "Back",
   mainMenu: "Main menu",

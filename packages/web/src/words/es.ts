@@ -46,10 +46,7 @@ export const es: Required<Words> = {
   about: "Acerca de",
   logIn: "Iniciar sesión",
   signUp: "Crear cuenta",
-  demo: {
-    sample: "Esto es una demo. Todas las personas y publicaciones son datos de ejemplo.",
-    choose: "Elegir una cuenta"
-  },
+  demo: { sample: "Una demo con datos de ejemplo.", choose: "Elegir una cuenta" },
   skipToContent: "Ir al contenido",
   back: "Atrás",
   mainMenu: "Menú principal",

@@ -42,7 +42,7 @@ export const ja: Required<Words> = {
   about: "このサーバーについて",
   logIn: "ログイン",
   signUp: "アカウントを作成",
-  demo: { sample: "これはデモです。人物と投稿はすべてサンプルデータです。", choose: "アカウントを選ぶ" },
+  demo: { sample: "サンプルデータのデモです。", choose: "アカウントを選ぶ" },
   skipToContent: "本文へ移動",
   back: "戻る",
   mainMenu: "メインメニュー",

@@ -42,7 +42,7 @@ export const zh: Required<Words> = {
   about: "关于",
   logIn: "登录",
   signUp: "注册",
-  demo: { sample: "这是演示。所有人物和帖子都是示例数据。", choose: "选择账号" },
+  demo: { sample: "这是使用示例数据的演示。", choose: "选择账号" },
   skipToContent: "跳到正文",
   back: "返回",
   mainMenu: "主菜单",
