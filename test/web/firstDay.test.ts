@@ -134,7 +134,6 @@ describe("the first day of three people", () => {
     const files = [tall, await sharp(tall).rotate(-90).toBuffer()]
       .map((buffer, i) => ({ name: `${i}.jpg`, mimeType: "image/jpeg", buffer }))
     await ada.getByRole("dialog").locator("input[type=file]").setInputFiles(files)
-    // Until both have arrived, the faster one is picture 1.
     await button(ada, "Describe (picture 2)").waitFor()
     await button(ada, "Describe (picture 1)").press("Enter")
     await ada.getByLabel("What’s in the picture?").fill("Our chat")

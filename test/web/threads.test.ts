@@ -184,7 +184,8 @@ describe("pictures", () => {
     }
     const photo = await readFile(new URL("../../packages/front/test/fixtures/heif/p3.heic", import.meta.url))
     await input.setInputFiles({ name: "IMG_0001.HEIC", mimeType: "application/octet-stream", buffer: photo })
-    await button(page, "Describe (picture 3)").waitFor()
+    for (const number of [2, 3, 4]) await button(page, `Describe (picture ${number})`).waitFor()
+    assert.strictEqual(await button(page, "Describe (picture 1)").count(), 0, "the first one keeps its number")
     resolve()
     const sent = await sentBy(page, () => button(page, "Post").click())
     const posted: ReadonlyArray<{ meta: { original: { width: number } } }> = sent.media_attachments

@@ -22,20 +22,22 @@ interface PictureListProps {
 
 interface TileProps {
   readonly picture: DraftPicture
+  /** Uploads count too, so that it does not change when an earlier one ends. */
   readonly number: number
+  readonly isFirst: boolean
   readonly isLast: boolean
   readonly onOpen: () => void
   readonly onMove: (by: number) => void
   readonly onRemove: () => void
 }
 
-const Tile = ({ isLast, number, onMove, onOpen, onRemove, picture }: TileProps): ReactNode => {
+const Tile = ({ isFirst, isLast, number, onMove, onOpen, onRemove, picture }: TileProps): ReactNode => {
   const { write: words } = useWords()
   return (
     <li className="draft-picture">
       <img src={picture.url} alt={picture.description} />
       <div className="tile-top">
-        {number > 1 && (
+        {!isFirst && (
           <button
             type="button"
             className="tile-button"
@@ -132,6 +134,7 @@ export const PictureList = (
   const pictures = slots.flatMap(({ picture }) => picture ?? [])
   const open = pictures.findIndex(({ id }) => id === openId)
   if (slots.length === 0) return null
+  const numberOf = (id: string | undefined): number => slots.findIndex(({ picture }) => picture?.id === id) + 1
   /** Keeps the focus near, since the pressed button may disappear. */
   const focusTile = (id: string | undefined): void =>
     list.current?.querySelector<HTMLElement>(`[data-describes="${id}"]`)?.focus()
@@ -166,7 +169,8 @@ export const PictureList = (
             <Tile
               key={picture.id}
               picture={picture}
-              number={i + 1}
+              number={numberOf(picture.id)}
+              isFirst={i === 0}
               isLast={i === pictures.length - 1}
               onOpen={() => setOpen(openId === picture.id ? undefined : picture.id)}
               onMove={(by) => move(i, by)}
@@ -179,7 +183,7 @@ export const PictureList = (
         <PictureDetails
           key={openId}
           picture={pictures[open]!}
-          number={open + 1}
+          number={numberOf(openId)}
           descriptionMax={descriptionMax}
           onChange={(picture) => onChange((current) => current.map((one) => one.id === picture.id ? picture : one))}
           onClose={close}
