@@ -83,6 +83,8 @@ const measure = async (bench: Bench, args: ReadonlyArray<string>, signal: AbortS
   const machine = await Machine.describe()
   const exit = await Effect.runPromiseExit(Effect.scoped(bench.run(options)), { signal })
   if (Exit.isFailure(exit)) {
+    const error = Cause.squash(exit.cause)
+    if (error instanceof UsageError) throw error
     console.error(Cause.hasInterruptsOnly(exit.cause) ? "stopped" : Cause.pretty(exit.cause))
     return 1
   }

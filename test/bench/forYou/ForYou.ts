@@ -3,9 +3,9 @@
  */
 import * as OutsideData from "@rookery/testkit/OutsideData"
 import { Effect } from "effect"
-import { readFileSync } from "node:fs"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
+import { UsageError } from "../harness/Options.ts"
 import * as Events from "./Events.ts"
 import * as Replay from "./Replay.ts"
 import * as Report from "./Report.ts"
@@ -13,19 +13,22 @@ import * as Scale from "./Scale.ts"
 
 const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 5_000, followers: 100 }
 
+const nothingToAsk = 'no event of the last fifth has an item that "For you" could show: one that is new to the person, ' +
+  "and had its first event earlier, but at most 14 days earlier. The columns must be `seconds person item`"
+
 const runReplay = Effect.fnUntraced(function*(options: BenchOptions) {
   const file = options.more.get("events")
   if (file === undefined && !OutsideData.has("links")) {
-    return yield* Effect.fail(new RangeError("the replay needs --events FILE. Leave it out with --part scale"))
+    return yield* Effect.fail(new UsageError("the replay needs --events FILE. Leave it out with --part scale"))
   }
-  const all = Events.parse(file === undefined ? OutsideData.read("links") : readFileSync(file))
+  const all = file === undefined ? Events.parse(OutsideData.read("links")) : Events.read(file)
   const events = all.slice(0, all.length * whole(options, "percent", 100) / 100)
   yield* say(`replaying ${events.length} events`)
   const samples = Math.max(1, whole(options, "samples", full.samples))
   const result = yield* Replay.replay(events, samples, whole(options, "followers", full.followers))
   return result.asked > 0
     ? result
-    : yield* Effect.fail(new RangeError("no item of the last fifth has an earlier event"))
+    : yield* Effect.fail(new UsageError(nothingToAsk))
 })
 
 const runScale = (options: BenchOptions) => {
@@ -53,7 +56,7 @@ export const forYou: Bench = {
   run: Effect.fnUntraced(function*(options) {
     const part = options.more.get("part") ?? (options.more.has("events") ? "replay" : "both")
     if (!["replay", "scale", "both"].includes(part)) {
-      return yield* Effect.fail(new RangeError(`--part must be replay, scale or both, not "${part}"`))
+      return yield* Effect.fail(new UsageError(`--part must be replay, scale or both, not "${part}"`))
     }
     const replay = part === "scale" ? undefined : yield* runReplay(options)
     const scale = part === "replay" ? undefined : yield* runScale(options)

@@ -33,8 +33,7 @@ export const ofReplay = ({ asked, rankers, tunings, unshowable }: Replayed): Par
       rows: tunings.map(({ hits, paceMillis, popularHits, trials, weights }) => [
         paceMillis / 60_000,
         ...learned.map((source) => String(weights[source])),
-        100 * hits / trials,
-        100 * popularHits / trials
+        ...[hits, popularHits].map((count) => trials === 0 ? "no trials" : 100 * count / trials)
       ])
     }],
     goals: [
