@@ -91,20 +91,15 @@ export const make = (followers: number, start: number) => {
       settings: {},
       overload: { isSaving: () => false },
       skeleton: { home: none },
-      searchAndTrends: { communityPosts: none },
       blocksAndMutes: { of: () => Effect.succeed(bits) },
-      hydration: { posts: (some: ReadonlyArray<bigint>) => Effect.succeed(some.map(postOf)), accounts: none },
+      hydration: { posts: (some: ReadonlyArray<bigint>) => Effect.succeed(some.map(postOf)) },
       calls: { recommend: (_: bigint, request: RecommendRequest) => Effect.sync(() => recommend(request, now)) },
       commonLists: {
         newest: Effect.succeed(newest),
-        small: Effect.succeed(followers < smallFollowers ? newest : []),
+        small: Effect.succeed(new Set(followers < smallFollowers ? newest : [])),
         popular: Effect.die(new Error("the replay got no personal list"))
       },
-      forYou: {
-        history: () => Effect.succeed({ seen: [], liked: likes.get(person) ?? [] }),
-        engagements: none,
-        addList: () => Effect.succeed(1n)
-      }
+      forYou: { addList: () => Effect.succeed(1n) }
     } as unknown as Pages.Needs
     const reader = {
       me: { id: BigInt(person), no: person } as Parameters<typeof Pages.first>[1]["me"],
@@ -114,6 +109,7 @@ export const make = (followers: number, start: number) => {
       follows: () => false,
       rejected: new Set<bigint>(),
       scoring: Tuning.apply(settings, tuning),
+      history: Effect.succeed({ seen: [], liked: likes.get(person) ?? [], community: [] }),
       now
     }
     return Effect.map(

@@ -6,8 +6,9 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import { int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { heavyRead } from "../replicas/Routing.ts"
+import { communityPosts } from "../trends/TrendStore.ts"
 import * as TuningSql from "./TuningSql.ts"
 
 export interface Choices {
@@ -21,6 +22,23 @@ export interface History {
   readonly seen: ReadonlyArray<bigint>
   /** The reader's latest likes, newest first. */
   readonly liked: ReadonlyArray<bigint>
+}
+
+/** All that a ranking needs to know about a reader. */
+export interface Start extends Choices, History {
+  /** The trends of their community. */
+  readonly community: ReadonlyArray<bigint>
+}
+
+/** An account that may be named in a reason. */
+export interface Engager {
+  readonly id: AccountId
+  readonly no: number
+  readonly username: string
+  readonly displayName: string
+  readonly postId: bigint
+  /** What it has done with the post and not taken back: 1 like, 2 repost, 3 reply. */
+  readonly kinds: ReadonlyArray<number>
 }
 
 export const seenMax = 2_000
@@ -55,28 +73,25 @@ interface ChoicesRow {
   readonly less: ReadonlyArray<readonly [postId: string, author: string, tags: ReadonlyArray<string>]> | null
 }
 
-const choices = (sql: SqlClient.SqlClient, reader: AccountId) =>
-  Effect.map(
-    sql<ChoicesRow>`
-      SELECT c.strangers, c.languages, (
-        SELECT jsonb_agg(jsonb_build_array(post_id::text, author::text, tags) ORDER BY id DESC) FROM for_you_less WHERE account = ${reader}
-      ) AS less FROM (SELECT) one LEFT JOIN for_you_controls c ON c.account = ${reader}`,
-    ([row]): Choices => ({
-      controls: { strangers: row!.strangers ?? Controls.defaults.strangers, languages: row!.languages ?? [] },
-      showLess: (row!.less ?? []).map(([postId, author, tags]) => ({
-        postId: BigInt(postId),
-        author: BigInt(author),
-        tags
-      }))
-    })
-  )
+const choices = (sql: SqlClient.SqlClient, reader: AccountId) => sql<ChoicesRow>`
+  SELECT c.strangers, c.languages, (
+    SELECT jsonb_agg(jsonb_build_array(post_id::text, author::text, tags) ORDER BY id DESC) FROM for_you_less WHERE account = ${reader}
+  ) AS less FROM (SELECT) one LEFT JOIN for_you_controls c ON c.account = ${reader}`
 
-const history = (sql: SqlClient.SqlClient, reader: AccountId) =>
+const choicesOf = ({ languages, less, strangers }: ChoicesRow): Choices => ({
+  controls: { strangers: strangers ?? Controls.defaults.strangers, languages: languages ?? [] },
+  showLess: (less ?? []).map(([postId, author, tags]) => ({ postId: BigInt(postId), author: BigInt(author), tags }))
+})
+
+const history = (sql: SqlClient.SqlClient, reader: AccountId) => sql<History>`
+  SELECT coalesce((SELECT post_ids FROM for_you_seen WHERE account = ${reader}), '{}') AS seen,
+    ARRAY(SELECT post_id FROM likes WHERE account = ${reader} ORDER BY id DESC LIMIT ${likedMax}) AS liked`
+
+const start = (sql: SqlClient.SqlClient, reader: AccountId, no: number) =>
   Effect.map(
-    sql<History>`
-      SELECT coalesce((SELECT post_ids FROM for_you_seen WHERE account = ${reader}), '{}') AS seen,
-        ARRAY(SELECT post_id FROM likes WHERE account = ${reader} ORDER BY id DESC LIMIT ${likedMax}) AS liked`,
-    ([row]) => row!
+    sql<ChoicesRow & Omit<Start, keyof Choices>>`
+      SELECT *, ARRAY(${communityPosts(sql, no)}) AS community FROM (${choices(sql, reader)}) c, (${history(sql, reader)}) h`,
+    ([row]): Start => ({ ...choicesOf(row!), seen: row!.seen, liked: row!.liked, community: row!.community })
   )
 
 const setControls = (sql: SqlClient.SqlClient, reader: AccountId, change: Partial<Controls.Controls>) => {
@@ -155,21 +170,24 @@ const backedByEstablished = (
     ) e WHERE account < ${idBefore(newAccountMillis)}
   ) e WHERE backers >= ${popularMin} ORDER BY backers DESC, p.id DESC`
 
-const engagements = (sql: SqlClient.SqlClient, pairs: ReadonlyArray<readonly [AccountId, bigint]>) =>
-  Effect.map(
-    sql<{ kinds: ReadonlyArray<number> }>`
-      SELECT to_json(ARRAY(
-        SELECT 1 FROM likes l WHERE l.account = e.account AND l.post_id = e.post
-        UNION ALL SELECT 1 FROM remote_likes l WHERE l.account = e.account AND l.post_id = e.post AND l.active
-        UNION ALL SELECT 2 FROM reposts r WHERE r.account = e.account AND r.post_id = e.post AND NOT r.private
-        UNION ALL SELECT 3 WHERE EXISTS (
-          SELECT FROM posts p
-          WHERE p.reply_to = e.post AND p.id > e.post AND p.author = e.account AND p.deleted_at IS NULL AND p.visibility <= 1)
-      )) AS kinds
-      FROM unnest(${int8s(pairs.map(([account]) => account))}, ${int8s(pairs.map(([, post]) => post))})
-        WITH ORDINALITY AS e (account, post, place) ORDER BY place`,
-    (rows) => rows.map(({ kinds }) => kinds)
-  )
+type Pairs = ReadonlyArray<readonly [accountNo: number, postId: bigint]>
+
+const engagers = (sql: SqlClient.SqlClient, pairs: Pairs) => sql<Engager>`
+  SELECT a.id, a.no, a.username, a.display_name AS "displayName", e.post AS "postId", ARRAY(
+    SELECT 1 FROM likes l WHERE l.account = a.id AND l.post_id = e.post
+    UNION ALL SELECT 1 FROM remote_likes l WHERE l.account = a.id AND l.post_id = e.post AND l.active
+    UNION ALL SELECT 2 FROM reposts r WHERE r.account = a.id AND r.post_id = e.post AND NOT r.private
+    UNION ALL SELECT 3 WHERE EXISTS (
+      SELECT FROM posts p
+      WHERE p.reply_to = e.post AND p.id > e.post AND p.author = a.id AND p.deleted_at IS NULL AND p.visibility <= 1)
+  ) AS kinds
+  FROM unnest(${int4s(pairs.map(([no]) => no))}, ${int8s(pairs.map(([, post]) => post))}) AS e (no, post)
+  CROSS JOIN LATERAL (
+    SELECT id, no, username, display_name FROM accounts
+    WHERE no = e.no AND disabled_at IS NULL AND NOT hide_collections
+      AND (SELECT suspended_at FROM restrictions WHERE account = accounts.id) IS NULL
+    LIMIT 1
+  ) a`
 
 const rejected = (sql: SqlClient.SqlClient) => sql<{ id: bigint }>`
   SELECT key::bigint AS id FROM trend_reviews WHERE kind = 'status' AND NOT approved ORDER BY 1 DESC LIMIT ${rejectedMax}`
@@ -187,8 +205,10 @@ export const sweepLists = (sql: SqlClient.SqlClient, limit: number): Effect.Effe
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
   ...operations("ForYouStore", {
-    choices: (reader: AccountId): Sql<Choices> => choices(sql, reader),
-    history: (reader: AccountId): Sql<History> => history(sql, reader),
+    choices: (reader: AccountId): Sql<Choices> => Effect.map(choices(sql, reader), ([row]) => choicesOf(row!)),
+    history: (reader: AccountId): Sql<History> => Effect.map(history(sql, reader), ([row]) => row!),
+    /** Both of these and more, in one statement. */
+    start: (reader: AccountId, no: number): Sql<Start> => start(sql, reader, no),
     /** Missing values stay as they are. */
     setControls: (reader: AccountId, change: Partial<Controls.Controls>) =>
       Effect.asVoid(setControls(sql, reader, change)),
@@ -213,9 +233,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
         (rows) => rows.length > 0
       ),
     markSeen: (reader: AccountId, postIds: ReadonlyArray<bigint>) => Effect.asVoid(markSeen(sql, reader, postIds)),
-    /** Returns for each pair what the account has done with the post and not taken back: 1 like, 2 repost, 3 reply. */
-    engagements: (pairs: ReadonlyArray<readonly [AccountId, bigint]>): Sql<ReadonlyArray<ReadonlyArray<number>>> =>
-      pairs.length === 0 ? Effect.succeed([]) : engagements(sql, pairs),
+    /** Leaves out the pairs of accounts that are suspended or hide their follows. */
+    engagers: (pairs: Pairs): Sql<ReadonlyArray<Engager>> => engagers(sql, pairs),
     tuning: TuningSql.read(sql),
     /** The newest posts that moderators have rejected as trends. */
     rejected: Effect.map(rejected(sql), idsOf)

@@ -164,6 +164,15 @@ const scoredPosts = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =
     )
   })
 
+/** The trends of an account's community, best first. Also a part of other statements. */
+export const communityPosts = (sql: SqlClient.SqlClient, accountNo: number) => sql<{ id: PostId }>`
+  SELECT post_id AS id FROM community_trends
+  WHERE ${sql.literal(mayTrend("status", "post_id"))} AND run = ${sql.literal(publishedRun)}
+    AND community = (SELECT community FROM graph_scores WHERE run = ${
+      sql.literal(publishedRun)
+    } AND account_no = ${accountNo})
+  ORDER BY score DESC, post_id DESC`
+
 const saveCommunities = (sql: SqlClient.SqlClient, ranked: ReadonlyArray<ScoredPost>) => {
   const posts = Trends.rank(
     ranked.filter(({ run }) => run !== null),
@@ -239,16 +248,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * Returns trending posts by people in the community of this account, at most 20. Empty if it has no community yet.
      */
     communityPosts: (accountNo: number): Sql<ReadonlyArray<PostId>> =>
-      Effect.map(
-        sql<{ id: PostId }>`
-          SELECT post_id AS id FROM community_trends
-          WHERE ${allowedPost} AND run = ${sql.literal(publishedRun)}
-            AND community = (SELECT community FROM graph_scores WHERE run = ${
-              sql.literal(publishedRun)
-            } AND account_no = ${accountNo})
-          ORDER BY score DESC, post_id DESC`,
-        (rows) => rows.map(({ id }) => id)
-      ),
+      Effect.map(communityPosts(sql, accountNo), (rows) => rows.map(({ id }) => id)),
     refresh
   })
 })

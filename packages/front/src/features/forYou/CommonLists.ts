@@ -11,11 +11,11 @@ export interface CommonLists {
   /** The newest posts that may be offered to strangers. */
   readonly newest: Effect.Effect<ReadonlyArray<bigint>, StoreError>
   /** Those of them by small accounts. */
-  readonly small: Effect.Effect<ReadonlyArray<bigint>, StoreError>
+  readonly small: Effect.Effect<ReadonlySet<bigint>, StoreError>
   /** The trends that established accounts back, and then the newest posts. */
   readonly popular: Effect.Effect<ReadonlyArray<bigint>, StoreError>
   /** Posts that moderators have rejected as trends. */
-  readonly rejected: Effect.Effect<ReadonlyArray<bigint>, StoreError>
+  readonly rejected: Effect.Effect<ReadonlySet<bigint>, StoreError>
   /** Null until the server has learned something. */
   readonly tuning: Effect.Effect<Tuning.Tuning | null, StoreError>
 }
@@ -47,6 +47,15 @@ interface Needs {
   readonly newAccountMillis: number
 }
 
+/** Makes the set once for each version of a list. */
+const asSet = (list: CommonLists["newest"]): CommonLists["small"] => {
+  let last = { ids: [] as ReadonlyArray<bigint>, set: new Set<bigint>() }
+  return Effect.map(list, (ids) => {
+    if (ids !== last.ids) last = { ids, set: new Set(ids) }
+    return last.set
+  })
+}
+
 export const make = (needs: Needs): Effect.Effect<CommonLists> =>
   Effect.gen(function*() {
     const { forYou, freshMillis, hydration, newAccountMillis, searchAndTrends, sharing } = needs
@@ -71,5 +80,5 @@ export const make = (needs: Needs): Effect.Effect<CommonLists> =>
       load: () => Effect.map(forYou.tuning, (found) => found ?? null)
     })
     const rejected = yield* shared("for-you-rejected", () => forYou.rejected)
-    return { newest, small, popular, rejected, tuning: tuning("now") }
+    return { newest, small: asSet(small), popular, rejected: asSet(rejected), tuning: tuning("now") }
   })

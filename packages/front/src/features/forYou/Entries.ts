@@ -1,6 +1,6 @@
 /** The entries of a ranked list: how they are stored, and what a reader may learn about them. */
 import * as Score from "@rookery/domain/forYou/Score"
-import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { Engager } from "@rookery/store/forYou/ForYouStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -82,7 +82,7 @@ export const decode = (text: string): ReadonlyArray<Entry> =>
 /** An entry with only the sources that the reader may know now. */
 export interface Revealed extends Entry {
   readonly item: Hydrated
-  readonly account: AccountRow | undefined
+  readonly account: Engager | undefined
   /** Those in the account's name. */
   readonly emojis: ReadonlyArray<Emoji.Entity>
   readonly hashtag: string | undefined
@@ -98,18 +98,14 @@ export const reveal = (
   entries: ReadonlyArray<readonly [Hydrated, Entry]>
 ): Effect.Effect<ReadonlyArray<Revealed>, StoreError> =>
   Effect.gen(function*() {
-    const nos = [...new Set(entries.map(([, { followee }]) => followee))].filter((no) => no !== 0)
-    const rows = (yield* deps.hydration.accounts(nos)).flatMap((account) => account?.row ?? [])
-    const open = rows.filter((row) => row.disabledAt === null && !row.hideCollections && reader.follows(row.id))
-    const listed = yield* Rules.peopleFor(deps, reader.me, open, Rules.isListed)
-    const named = new Map<number, AccountRow>(listed.map((row) => [row.no, row]))
-    const engaged = entries.flatMap(([, entry]) => named.has(entry.followee) ? [entry] : [])
-    const found = yield* deps.forYou.engagements(engaged.map(({ followee, id }) => [named.get(followee)!.id, id]))
-    const kindsOf = new Map(engaged.map((entry, i) => [entry, found[i]!]))
+    const pairs = entries.filter(([, { followee }]) => followee !== 0).map(([, one]) => [one.followee, one.id] as const)
+    const found = pairs.length === 0 ? [] : yield* deps.forYou.engagers(pairs)
+    const followed = found.filter(({ id, kinds }) => kinds.length > 0 && reader.follows(id))
+    const listed = yield* Rules.peopleFor(deps, reader.me, followed, Rules.isListed)
     return entries.flatMap(([item, entry]) => {
-      const kinds = kindsOf.get(entry) ?? []
+      const account = listed.find(({ postId }) => postId === entry.id)
+      const kinds = account?.kinds ?? []
       const kind = kinds.includes(entry.kind) ? entry.kind : kinds[0] ?? 0
-      const account = kind === 0 ? undefined : named.get(entry.followee)
       const hashtag = Rules.followedTagOf(reader.bits, item)
       const emojis = Emoji.of(deps.settings, account?.displayName ?? "", (name) => [name])
       const signals = { ...entry.signals }

@@ -55,7 +55,7 @@ const timeline = (deps: Needs) =>
       const { limit } = Input.pageBounds(paging)
       const wanted = { limit, withEarlier: earlier, marksSeen: mark_seen }
       const kept = `limit=${limit}${earlier ? "&earlier=true" : ""}${mark_seen ? "" : "&mark_seen=false"}`
-      const reader = yield* Reader.load(deps, me)
+      const reader = yield* Reader.load(deps, me, cursor === undefined && !deps.overload.isSaving())
       const page = yield* cursor === undefined
         ? Pages.first(deps, reader, wanted)
         : Pages.after(deps, reader, cursor, wanted)

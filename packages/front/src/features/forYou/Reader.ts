@@ -4,7 +4,7 @@ import * as Score from "@rookery/domain/forYou/Score"
 import * as Tuning from "@rookery/domain/forYou/Tuning"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { Choices, ForYouStore } from "@rookery/store/forYou/ForYouStore"
+import type { Choices, ForYouStore, Start } from "@rookery/store/forYou/ForYouStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -30,28 +30,35 @@ export interface Reader extends Choices {
   readonly rejected: ReadonlySet<bigint>
   /** With what the server has learned. */
   readonly scoring: Score.Settings
+  readonly history: Effect.Effect<Omit<Start, keyof Choices>, StoreError>
   readonly now: number
 }
 
 const noChoices: Choices = { controls: Controls.defaults, showLess: [] }
 
-export const load = (deps: Needs, me: Account): Effect.Effect<Reader, StoreError> =>
+/** With `willRank`, the statement that reads the choices also reads the history. */
+export const load = (deps: Needs, me: Account, willRank = false): Effect.Effect<Reader, StoreError> =>
   Effect.map(
     Effect.all([
-      WithoutDatabase.orElse(deps.forYou.choices(me.id), noChoices),
+      WithoutDatabase.orElse<Choices | Start, StoreError>(
+        willRank ? deps.forYou.start(me.id, me.no) : deps.forYou.choices(me.id),
+        noChoices
+      ),
       deps.blocksAndMutes.of(me, () => []),
       WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false),
       deps.commonLists.rejected,
       WithoutDatabase.orElse(deps.commonLists.tuning, null),
       Clock.currentTimeMillis
     ]),
-    ([choices, bits, follows, rejected, tuning, now]) => ({
-      ...choices,
+    ([own, bits, follows, rejected, tuning, now]) => ({
+      controls: own.controls,
+      showLess: own.showLess,
       me,
       bits,
       follows,
-      rejected: new Set(rejected),
+      rejected,
       scoring: Tuning.apply(deps.scoring, tuning ?? undefined),
+      history: "seen" in own ? Effect.succeed(own) : Effect.suspend(() => deps.forYou.start(me.id, me.no)),
       now
     })
   )

@@ -8,13 +8,10 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as ViewerContext from "../../read/ViewerContext.ts"
-import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import type { Entry } from "./Entries.ts"
 import * as Reader from "./Reader.ts"
 
-export interface Needs extends Reader.Needs, Pick<Deps, "calls" | "skeleton"> {
-  readonly searchAndTrends: SearchAndTrends
-}
+export type Needs = Reader.Needs & Pick<Deps, "calls" | "skeleton">
 
 export interface Candidates {
   readonly all: ReadonlyArray<Entry>
@@ -69,7 +66,7 @@ export const find = Effect.fnUntraced(function*(
 ): Effect.fn.Return<Candidates | undefined, ApiError | StoreError> {
   const { me, now } = reader
   const isEarlier = listed !== undefined
-  const history = yield* deps.forYou.history(me.id)
+  const history = yield* reader.history
   const seen = new Set([...history.seen, ...history.liked])
   const excluded = isEarlier ? new Set(listed) : seen
   const found = new Map<bigint, Found>()
@@ -88,13 +85,13 @@ export const find = Effect.fnUntraced(function*(
       found.set(id, { offers: ["followed_account"], author: authorNo, engaged: undefined })
     }
   }
-  const small = new Set(yield* deps.commonLists.small)
+  const small = yield* deps.commonLists.small
   for (const id of partOf((yield* deps.commonLists.newest).filter(isWanted), me.no, newestMax)) {
     const { offers } = foundOf(id)
     const isSmall = small.has(id) && Reader.ageOf(reader, id) < Score.engagementMillis
     if (offers.length === 0) offers.push(isSmall ? "small_account" : "recent")
   }
-  for (const id of yield* deps.searchAndTrends.communityPosts(me.no)) {
+  for (const id of history.community) {
     if (isWanted(id)) foundOf(id).offers.push("community")
   }
   if (isEarlier) history.seen.filter(isWanted).slice(0, seenMax).forEach(foundOf)
