@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 
 interface PanelProps {
   readonly title: string
-  readonly hint?: string
+  readonly hint?: string | undefined
   readonly children: ReactNode
 }
 

@@ -3,9 +3,14 @@ import "../styles/forYou.css"
 import type { Source } from "@rookery/domain/forYou/Score"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
+import { Panel } from "../admin/Panel.tsx"
 import { Table } from "../admin/Table.tsx"
 import { useAdmin } from "../api/Admin.ts"
+import { isOwner } from "../auth/Roles.ts"
 import { Loaded } from "../parts/Loaded.tsx"
+import { Switch } from "../parts/Switch.tsx"
+import { useOptions } from "../settings/useOptions.ts"
+import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import { useTexts } from "../words/Areas.ts"
 import { forYou } from "../words/en/forYou.ts"
 import { useLocale } from "../words/Words.ts"
@@ -26,8 +31,8 @@ const Figures = ({ hitRate, popularityHitRate, trials, weights }: Tuning): React
   const percent = new Intl.NumberFormat(code, { style: "percent" })
   return (
     <>
-      <p className="prose">{hitRate === null ? texts.none : texts.about}</p>
-      {hitRate !== null && popularityHitRate !== null && (
+      <Panel title={texts.hitRate} hint={texts.about}>
+      {hitRate === null || popularityHitRate === null ? <p>{texts.none}</p> : (
         <dl className="hit-rates">
           {[
             [texts.hitRate, percent.format(hitRate)],
@@ -41,6 +46,12 @@ const Figures = ({ hitRate, popularityHitRate, trials, weights }: Tuning): React
           ))}
         </dl>
       )}
+      </Panel>
+      <section className="admin-block">
+      <header>
+        <h2>{texts.weights}</h2>
+        <p className="quiet">{texts.weightsHint}</p>
+      </header>
       <Table columns={[texts.source, texts.weight, texts.origin]}>
         {weights.map(({ origin, source, weight }) => (
           <tr key={source}>
@@ -50,7 +61,27 @@ const Figures = ({ hitRate, popularityHitRate, trials, weights }: Tuning): React
           </tr>
         ))}
       </Table>
+</section>
     </>
+  )
+}
+
+const Learning = (): ReactNode => {
+  const { tuning: texts } = useTexts("forYou", forYou)
+  const { query, save } = useOptions()
+  return (
+    <Panel title={texts.learning}>
+      <Loaded query={query}>
+        {({ forYouLearning }) => (
+          <Switch
+            label={texts.learn}
+            hint={texts.learnHint}
+            isOn={forYouLearning}
+            onChange={(isOn) => void save({ for_you_learning: isOn })}
+          />
+        )}
+      </Loaded>
+    </Panel>
   )
 }
 
@@ -60,5 +91,11 @@ export default function TuningSection(): ReactNode {
     queryKey: ["admin", "for_you"],
     queryFn: async () => (await call("GET", "for_you")).data as Tuning
   })
-  return <Loaded query={query}>{(tuning) => <Figures {...tuning} />}</Loaded>
+  const { data: own } = useOwnAccount()
+  return (
+    <>
+      {isOwner(own) && <Learning />}
+      <Loaded query={query}>{(tuning) => <Figures {...tuning} />}</Loaded>
+    </>
+  )
 }

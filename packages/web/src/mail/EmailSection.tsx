@@ -46,7 +46,13 @@ const Choices = ({ chosen }: { readonly chosen: Preferences }): ReactNode => {
     saveQuery(queries, queryKey, change, async () => (await call("PATCH", path, change)).data as Preferences)
       .catch(() => say(words.notDone))
   }
-  if (chosen.obstacle === "no_mail_server") return <Empty title={texts.obstacles.no_mail_server} />
+  if (chosen.obstacle === "no_mail_server") {
+    return (
+      <Empty title={texts.obstacles.no_mail_server}>
+        <a className="button" href="/settings/notifications">{words.preferences.notifications.title}</a>
+      </Empty>
+    )
+  }
   return (
     <>
       {chosen.obstacle !== null && (

@@ -1,27 +1,27 @@
 /** The owner's options for mails about activity. */
 import type { ReactNode } from "react"
+import { Panel } from "../admin/Panel.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
+import { Guide } from "../welcome/Guide.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
+import { useWords } from "../words/Words.ts"
 import { DigestChoice } from "./EmailSection.tsx"
 
 export default function MailOptionsSection(): ReactNode {
+  const words = useWords()
   const texts = useTexts("mail", mail)
   const { query, save } = useOptions()
   return (
     <Loaded query={query}>
       {(options) => (
         <>
-          {!options.sendsMail && (
-            <section className="setting">
-              <p role="status">{texts.owner.noServer}</p>
-            </section>
-          )}
-          <section className="setting">
-            <h2>{texts.owner.defaults}</h2>
-            <p className="field-hint">{texts.owner.defaultsHint}</p>
+          <Panel title={texts.owner.server} hint={options.sendsMail ? undefined : texts.obstacles.no_mail_server}>
+            {options.sendsMail ? <p>{texts.owner.hasServer}</p> : <Guide step="mail" />}
+          </Panel>
+          <Panel title={texts.owner.defaults} hint={texts.owner.defaultsHint}>
             <Switch
               label={texts.unread}
               hint={texts.unreadHint}
@@ -29,16 +29,16 @@ export default function MailOptionsSection(): ReactNode {
               onChange={(isOn) => void save({ mail_notifications: isOn })}
             />
             <DigestChoice value={options.mailDigest} onChange={(digest) => void save({ mail_digest: digest })} />
-          </section>
+          </Panel>
           {options.membersOnly && (
-            <section className="setting">
+            <Panel title={words.setup.server.membersOnly}>
               <Switch
                 label={texts.owner.postTexts}
                 hint={texts.owner.postTextsHint}
                 isOn={options.mailPostTexts}
                 onChange={(isOn) => void save({ mail_post_texts: isOn })}
               />
-            </section>
+            </Panel>
           )}
         </>
       )}

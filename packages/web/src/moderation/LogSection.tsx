@@ -3,7 +3,7 @@ import { useInfiniteQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Paged } from "../admin/Table.tsx"
 import { logQuery, useAdmin } from "../api/Admin.ts"
-import { Empty } from "../parts/States.tsx"
+import { EmptyQueue } from "../admin/EmptyQueue.tsx"
 import { useWords } from "../words/Words.ts"
 import { LogTable } from "./LogTable.tsx"
 
@@ -11,6 +11,6 @@ export default function LogSection(): ReactNode {
   const { moderation: texts } = useWords()
   const query = useInfiniteQuery({ ...logQuery(useAdmin()), staleTime: 0 })
   return (
-    <Paged query={query} empty={<Empty title={texts.noLog} />}>{(entries) => <LogTable entries={entries} />}</Paged>
+    <Paged query={query} empty={<EmptyQueue title={texts.noLog} />}>{(entries) => <LogTable entries={entries} />}</Paged>
   )
 }

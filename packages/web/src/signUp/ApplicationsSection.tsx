@@ -5,6 +5,8 @@ import { listQuery, useAdmin } from "../api/Admin.ts"
 import { ask } from "../parts/Ask.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { Empty } from "../parts/States.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { Entry, useChange } from "./Parts.tsx"
@@ -38,8 +40,14 @@ const Row = ({ confirmed, createdAt, email, id, ip, reason, username }: Applicat
 export default function ApplicationsSection(): ReactNode {
   const { applications: texts } = useSignUpTexts()
   const query = useInfiniteQuery({ ...listQuery<Application>(useAdmin(), "applications", {}), staleTime: 0 })
+  const { steps } = useTexts("admin", admin).checklist
+  const empty = (
+    <Empty title={texts.empty}>
+      <a className="button" href="/admin/invitations">{steps.invite}</a>
+    </Empty>
+  )
   return (
-    <PagedList query={query} empty={<Empty title={texts.empty} />}>
+    <PagedList query={query} empty={empty}>
       {(application) => <Row key={application.id} {...application} />}
     </PagedList>
   )

@@ -9,23 +9,10 @@ import { say } from "../parts/Messages.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { useWords } from "../words/Words.ts"
+import { Guide, type Guided, guides } from "./Guide.tsx"
 
 const pages = { logo: "/admin/look", rules: "/admin/rules", post: "/write", invite: "/admin/invitations" }
 
-/** These steps happen on the server's machine, so a dialog says how. */
-const guides = {
-  mail: {
-    lines: ["SMTP_URL=smtps://USER:PASSWORD@smtp.example.org", "SMTP_FROM=rookery@example.org"],
-    manual: "docs/operations/mail.md"
-  },
-  address: {
-    lines: ["PUBLIC_URL=https://social.example.org", "TRUSTED_PROXIES=127.0.0.1"],
-    manual: "docs/operations/install.md"
-  },
-  backup: { lines: ["rookery backup rookery.backup"], manual: "docs/operations/backup.md" }
-}
-
-type Guided = keyof typeof guides
 type Step = Guided | keyof typeof pages
 
 const steps = Object.keys({ ...pages, ...guides }) as ReadonlyArray<Step>
@@ -39,18 +26,11 @@ interface State {
 
 const queryKey = ["admin", "checklist"]
 
-const Guide = ({ step }: { readonly step: Guided }): ReactNode => {
-  const { checklist: texts } = useTexts("admin", admin)
-  return (
-    <div className="dialog-body">
-      <p>{texts.guides[step]}</p>
-      <pre className="checklist-code" dir="ltr">{guides[step].lines.join("\n")}</pre>
-      <p className="quiet">
-        {texts.manual} <code dir="ltr">{guides[step].manual}</code>
-      </p>
-    </div>
-  )
-}
+const guideTo = (step: Guided): ReactNode => (
+  <div className="dialog-body">
+    <Guide step={step} />
+  </div>
+)
 
 const Row = ({ isDone, step }: { readonly step: Step; readonly isDone: boolean }): ReactNode => {
   const { checklist: texts } = useTexts("admin", admin)
@@ -64,9 +44,7 @@ const Row = ({ isDone, step }: { readonly step: Step; readonly isDone: boolean }
     <li data-done={isDone}>
       {isGuided(step)
         ? (
-          <button type="button" onClick={() => openDialog(texts.steps[step], () => <Guide step={step} />)}>
-            {content}
-          </button>
+          <button type="button" onClick={() => openDialog(texts.steps[step], () => guideTo(step))}>{content}</button>
         )
         : <a href={pages[step]}>{content}</a>}
     </li>

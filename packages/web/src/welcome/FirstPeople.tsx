@@ -55,7 +55,10 @@ export const FirstPeople = (): ReactNode => {
   return rows === undefined ? <Loading /> : (
     <Empty title={firstSteps.alone}>
       <p>{firstSteps.aloneHint}</p>
-      <NextStep to="write" />
+      <p className="state-actions">
+        <NextStep to="invite" />
+        <NextStep to="write" />
+      </p>
     </Empty>
   )
 }

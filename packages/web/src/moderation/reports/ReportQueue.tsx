@@ -6,7 +6,7 @@ import { reportsQuery, useAdmin } from "../../api/Admin.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { useMe } from "../../auth/Accounts.ts"
 import { PagedList } from "../../parts/LongList.tsx"
-import { Empty } from "../../parts/States.tsx"
+import { EmptyQueue } from "../../admin/EmptyQueue.tsx"
 import { nameOf } from "../../posts/Addresses.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { reports } from "../../words/en/reports.ts"
@@ -56,11 +56,7 @@ const OpenReports = (): ReactNode => {
       </div>
       <PagedList
         query={query}
-        empty={
-          <Empty title={moderation.noOpen}>
-            <p>{moderation.noOpenHint}</p>
-          </Empty>
-        }
+        empty={<EmptyQueue title={moderation.noOpen} hint={moderation.noOpenHint} />}
       >
         {(report) => {
           const account = targetOf(report)
@@ -88,7 +84,7 @@ const OpenReports = (): ReactNode => {
 const ResolvedReports = (): ReactNode => (
   <PagedList
     query={useInfiniteQuery(reportsQuery(useAdmin(), { resolved: true }))}
-    empty={<Empty title={useWords().moderation.noResolved} />}
+    empty={<EmptyQueue title={useWords().moderation.noResolved} />}
   >
     {(report) => <ReportRow key={report.id} report={report} />}
   </PagedList>

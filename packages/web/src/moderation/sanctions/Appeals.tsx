@@ -7,7 +7,7 @@ import { useMe } from "../../auth/Accounts.ts"
 import { roleOf } from "../../auth/Roles.ts"
 import { Avatar } from "../../parts/Avatar.tsx"
 import { PagedList } from "../../parts/LongList.tsx"
-import { Empty } from "../../parts/States.tsx"
+import { EmptyQueue } from "../../admin/EmptyQueue.tsx"
 import { nameOf } from "../../posts/Addresses.ts"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
@@ -32,7 +32,7 @@ export default function Appeals(): ReactNode {
   const texts = useTexts("sanctions", sanctions)
   const query = useInfiniteQuery({ ...appealsQuery(useAdmin()), staleTime: 0 })
   return (
-    <PagedList query={query} empty={<Empty title={texts.noAppeals} />}>
+    <PagedList query={query} empty={<EmptyQueue title={texts.noAppeals} />}>
       {(sanction) => (
         <SanctionCard
           key={sanction.id}

@@ -118,14 +118,6 @@ export default function ServerSection(): ReactNode {
               isOn={settings.forYou}
               onChange={(isOn) => void save({ for_you: isOn })}
             />
-            {settings.forYou && (
-              <Switch
-                label={ranking.tuning.learn}
-                hint={ranking.tuning.learnHint}
-                isOn={settings.forYouLearning}
-                onChange={(isOn) => void save({ for_you_learning: isOn })}
-              />
-            )}
           </Panel>
           <Panel title={checklist.title}>
             <Switch

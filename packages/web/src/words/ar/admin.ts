@@ -2,6 +2,7 @@
 export const admin = {
   overview: "نظرة عامة",
   overviewHint: "ما ينتظرك وما حدث",
+  toOverview: "عرض ما ينتظر",
   find: "ابحث عن صفحة",
   notFound: "لا توجد صفحة مطابقة",
   groups: {

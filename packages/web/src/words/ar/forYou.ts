@@ -40,6 +40,9 @@ export const forYou = {
   addLanguage: "إضافة لغة",
   removeLanguage: (name: string) => `إزالة ${isolated(name)}`,
   tuning: {
+    learning: "التعلّم",
+    weights: "الأوزان",
+    weightsHint: "مقدار تأثير كل مصدر في الترتيب.",
     learn: "التعلّم من هذا الخادم",
     learnHint: "تتكيّف المدد والأوزان مع ما يعجب الأعضاء، وإلا بقيت ثابتة.",
     hint: "جودة الترتيب وما تعلّمه الخادم",

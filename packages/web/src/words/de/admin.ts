@@ -2,6 +2,7 @@
 export const admin = {
   overview: "Übersicht",
   overviewHint: "Was auf dich wartet und was passiert ist",
+  toOverview: "Sehen, was wartet",
   find: "Seite finden",
   notFound: "Keine Seite passt",
   groups: {

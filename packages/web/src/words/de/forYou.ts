@@ -39,6 +39,9 @@ export const forYou = {
   addLanguage: "Sprache hinzufügen",
   removeLanguage: (name: string) => `${name} entfernen`,
   tuning: {
+    learning: "Lernen",
+    weights: "Gewichte",
+    weightsHint: "Wie stark jede Quelle in der Reihenfolge zählt.",
     learn: "Von diesem Server lernen",
     learnHint: "„Für dich“ passt Zeiträume und Gewichte an das an, was Mitgliedern gefällt. Sonst bleiben sie fest.",
     hint: "Wie gut es sortiert und was es gelernt hat",

@@ -26,7 +26,8 @@ export const mail = {
   changeAddress: "E-Mail-Adresse ändern",
   owner: {
     hint: "Welche E-Mails Mitglieder standardmäßig bekommen",
-    noServer: "Dieser Server hat noch keinen Mailserver. Setze SMTP_URL und starte ihn neu.",
+    server: "Mailserver",
+    hasServer: "E-Mails gehen über den Mailserver aus SMTP_URL hinaus.",
     defaults: "Vorgaben für Mitglieder",
     defaultsHint: "Sie gelten, bis Mitglieder selbst wählen. Was ein Mitglied ausgeschaltet hat, bleibt aus.",
     postTexts: "Text der Beiträge mitschicken",

@@ -14,7 +14,8 @@ export const setup = {
     people: "Folge ein paar Leuten",
     peopleHint: "Ihre Beiträge erscheinen in deiner Timeline.",
     alone: "Noch ist sonst niemand hier",
-    aloneHint: "Schick die Adresse dieses Servers an deine Freunde, und schreib den ersten Beitrag."
+    aloneHint: "Lade deine Freunde ein, und schreib den ersten Beitrag.",
+    invite: "Leute einladen"
   },
   server: {
     title: "Server",

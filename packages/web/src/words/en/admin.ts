@@ -2,6 +2,7 @@
 export const admin = {
   overview: "Overview",
   overviewHint: "What waits for you, and what has happened",
+  toOverview: "See what waits",
   find: "Find a page",
   notFound: "No page matches",
   groups: {

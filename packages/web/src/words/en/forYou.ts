@@ -39,6 +39,9 @@ export const forYou = {
   addLanguage: "Add a language",
   removeLanguage: (name: string) => `Remove ${name}`,
   tuning: {
+    learning: "Learning",
+    weights: "Weights",
+    weightsHint: "How much each source counts in the ranking.",
     learn: "Learn from this server",
     learnHint: "“For you” adapts its time scales and weights to what members like. Otherwise they stay fixed.",
     hint: "How well it ranks, and what it has learned",

@@ -26,7 +26,8 @@ export const mail = {
   changeAddress: "Change email address",
   owner: {
     hint: "Which emails members get by default",
-    noServer: "This server has no mail server yet. Set SMTP_URL and restart it.",
+    server: "Mail server",
+    hasServer: "Email goes out through the mail server in SMTP_URL.",
     defaults: "Defaults for members",
     defaultsHint: "These apply until members choose for themselves. What a member has turned off stays off.",
     postTexts: "Include the text of posts",

@@ -14,7 +14,8 @@ export const setup = {
     people: "Follow a few people",
     peopleHint: "Their posts appear in your timeline.",
     alone: "Nobody else is here yet",
-    aloneHint: "Send this server's address to your friends, and write the first post."
+    aloneHint: "Invite your friends, and write the first post.",
+    invite: "Invite people"
   },
   server: {
     title: "Server",

@@ -2,6 +2,7 @@
 export const admin = {
   overview: "Resumen",
   overviewHint: "Lo que te espera y lo que ha pasado",
+  toOverview: "Ver lo pendiente",
   find: "Buscar una página",
   notFound: "Ninguna página coincide",
   groups: {

@@ -39,6 +39,9 @@ export const forYou = {
   addLanguage: "Añadir un idioma",
   removeLanguage: (name: string) => `Quitar ${name}`,
   tuning: {
+    learning: "Aprendizaje",
+    weights: "Pesos",
+    weightsHint: "Cuánto cuenta cada fuente en el orden.",
     learn: "Aprender de este servidor",
     learnHint: "«Para ti» adapta sus plazos y pesos a lo que gusta a los miembros. Si no, quedan fijos.",
     hint: "Qué tal ordena y qué ha aprendido",

@@ -26,7 +26,8 @@ export const mail = {
   changeAddress: "Cambiar la dirección de correo",
   owner: {
     hint: "Qué correos reciben los miembros por defecto",
-    noServer: "Este servidor aún no tiene servidor de correo. Define SMTP_URL y reinícialo.",
+    server: "Servidor de correo",
+    hasServer: "El correo sale por el servidor indicado en SMTP_URL.",
     defaults: "Valores por defecto para los miembros",
     defaultsHint: "Se aplican hasta que cada miembro elige. Lo que un miembro desactivó sigue desactivado.",
     postTexts: "Incluir el texto de las publicaciones",

@@ -14,7 +14,8 @@ export const setup = {
     people: "Sigue a algunas personas",
     peopleHint: "Lo que publiquen aparecerá en tu cronología.",
     alone: "Todavía no hay nadie más",
-    aloneHint: "Envía la dirección de este servidor a tus amistades y escribe la primera publicación."
+    aloneHint: "Invita a tus amistades y escribe la primera publicación.",
+    invite: "Invita a gente"
   },
   server: {
     title: "Servidor",

@@ -2,6 +2,7 @@
 export const admin = {
   overview: "概要",
   overviewHint: "対応待ちの項目と最近の動き",
+  toOverview: "対応待ちを見る",
   find: "ページを検索",
   notFound: "該当するページはありません",
   groups: {

@@ -39,6 +39,9 @@ export const forYou = {
   addLanguage: "言語を追加",
   removeLanguage: (name: string) => `${name}を削除`,
   tuning: {
+    learning: "学習",
+    weights: "重み",
+    weightsHint: "各ソースが順位に与える影響の大きさです。",
     learn: "このサーバーから学習する",
     learnHint: "メンバーの反応に合わせて、おすすめの時間の尺度と重みを調整します。オフの場合は固定されます。",
     hint: "順位付けの精度と学習した内容",

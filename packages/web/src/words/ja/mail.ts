@@ -26,7 +26,8 @@ export const mail = {
   changeAddress: "メールアドレスを変更",
   owner: {
     hint: "メンバーに既定で届くメール",
-    noServer: "メールサーバーが未設定です。SMTP_URL を設定して再起動してください。",
+    server: "メールサーバー",
+    hasServer: "メールは SMTP_URL のメールサーバーから送信されます。",
     defaults: "メンバーの既定値",
     defaultsHint: "メンバーが自分で選ぶまで適用されます。メンバーがオフにしたものはオフのままです。",
     postTexts: "投稿の本文を含める",

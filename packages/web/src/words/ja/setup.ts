@@ -13,7 +13,8 @@ export const setup = {
     people: "だれかをフォローしましょう",
     peopleHint: "フォローした人の投稿がタイムラインに表示されます。",
     alone: "まだほかの人はいません",
-    aloneHint: "このサーバーのアドレスを友だちに送って、最初の投稿をしてみましょう。"
+    aloneHint: "友だちを招待して、最初の投稿をしてみましょう。",
+    invite: "メンバーを招待"
   },
   server: {
     title: "サーバー",

@@ -2,6 +2,7 @@
 export const admin = {
   overview: "概览",
   overviewHint: "待处理的事项和最近的动态",
+  toOverview: "查看待办事项",
   find: "查找页面",
   notFound: "没有匹配的页面",
   groups: {

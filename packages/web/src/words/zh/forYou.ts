@@ -38,6 +38,9 @@ export const forYou = {
   addLanguage: "添加语言",
   removeLanguage: (name: string) => `移除${name}`,
   tuning: {
+    learning: "学习",
+    weights: "权重",
+    weightsHint: "每个来源在排序中所占的分量。",
     learn: "从本服务器学习",
     learnHint: "根据成员的喜好调整推荐的时间尺度和权重。关闭后保持固定。",
     hint: "排序效果及学到的内容",

@@ -26,7 +26,8 @@ export const mail = {
   changeAddress: "更改邮箱",
   owner: {
     hint: "成员默认收到哪些邮件",
-    noServer: "此服务器还没有邮件服务器。请设置 SMTP_URL 并重启。",
+    server: "邮件服务器",
+    hasServer: "邮件通过 SMTP_URL 中的邮件服务器发送。",
     defaults: "成员的默认设置",
     defaultsHint: "在成员自己选择之前适用。成员关闭的项目会保持关闭。",
     postTexts: "包含帖子正文",

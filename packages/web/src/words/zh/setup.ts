@@ -13,7 +13,8 @@ export const setup = {
     people: "关注几个人",
     peopleHint: "他们的帖子会出现在你的时间线上。",
     alone: "这里还没有其他人",
-    aloneHint: "把这个服务器的地址发给朋友，并发布第一条帖子吧。"
+    aloneHint: "邀请朋友加入，并发布第一条帖子吧。",
+    invite: "邀请成员"
   },
   server: {
     title: "服务器",

@@ -1,0 +1,32 @@
+/** Says how to do a step of the setup that happens on the server's machine. */
+import "../styles/welcome.css"
+import type { ReactNode } from "react"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
+
+export const guides = {
+  mail: {
+    lines: ["SMTP_URL=smtps://USER:PASSWORD@smtp.example.org", "SMTP_FROM=rookery@example.org"],
+    manual: "docs/operations/mail.md"
+  },
+  address: {
+    lines: ["PUBLIC_URL=https://social.example.org", "TRUSTED_PROXIES=127.0.0.1"],
+    manual: "docs/operations/install.md"
+  },
+  backup: { lines: ["rookery backup rookery.backup"], manual: "docs/operations/backup.md" }
+}
+
+export type Guided = keyof typeof guides
+
+export const Guide = ({ step }: { readonly step: Guided }): ReactNode => {
+  const { checklist: texts } = useTexts("admin", admin)
+  return (
+    <>
+      <p>{texts.guides[step]}</p>
+      <pre className="checklist-code" dir="ltr">{guides[step].lines.join("\n")}</pre>
+      <p className="quiet">
+        {texts.manual} <code dir="ltr">{guides[step].manual}</code>
+      </p>
+    </>
+  )
+}
