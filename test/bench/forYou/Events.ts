@@ -34,7 +34,8 @@ const secondsMax = 1e11
 const isNumber = (cell = ""): boolean => (numberIn(cell, "point") ?? numberIn(cell, "comma")) !== undefined
 const isHeader = (cells: Cells): boolean => names.every((some) => Table.columnsNamed(cells, some).length > 0)
 const isRow = (cells: Cells): boolean => Table.filledWidth(cells) >= 3 && isNumber(cells[0])
-const isTitle = (cells: Cells): boolean => /^\D/.test(cells[0] ?? "") && !isRow(cells) && !cells.slice(1, 3).some(isNumber)
+const isTitle = (cells: Cells): boolean =>
+  /^\D/.test(cells[0] ?? "") && !isRow(cells) && !cells.slice(1, 3).some(isNumber)
 
 const refuse = ({ line, text }: Row, why: string): never => {
   throw new RangeError(`line ${line} ${why}: ${JSON.stringify(text.slice(0, 80))}`)

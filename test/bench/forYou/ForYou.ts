@@ -13,7 +13,8 @@ import * as Scale from "./Scale.ts"
 
 const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 5_000, followers: 100 }
 
-const nothingToAsk = 'no event of the last fifth has an item that "For you" could show: one that is new to the person, ' +
+const nothingToAsk =
+  'no event of the last fifth has an item that "For you" could show: one that is new to the person, ' +
   "and had its first event earlier, but at most 14 days earlier. The columns must be `seconds person item`"
 
 const runReplay = Effect.fnUntraced(function*(options: BenchOptions) {

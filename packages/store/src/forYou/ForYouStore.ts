@@ -90,7 +90,9 @@ const history = (sql: SqlClient.SqlClient, reader: AccountId) => sql<History>`
 const start = (sql: SqlClient.SqlClient, reader: AccountId, no: number) =>
   Effect.map(
     sql<ChoicesRow & Omit<Start, keyof Choices>>`
-      SELECT *, ARRAY(${communityPosts(sql, no)}) AS community FROM (${choices(sql, reader)}) c, (${history(sql, reader)}) h`,
+      SELECT *, ARRAY(${communityPosts(sql, no)}) AS community FROM (${choices(sql, reader)}) c, (${
+        history(sql, reader)
+      }) h`,
     ([row]): Start => ({ ...choicesOf(row!), seen: row!.seen, liked: row!.liked, community: row!.community })
   )
 

@@ -32,36 +32,36 @@ const Figures = ({ hitRate, popularityHitRate, trials, weights }: Tuning): React
   return (
     <>
       <Panel title={texts.hitRate} hint={texts.about}>
-      {hitRate === null || popularityHitRate === null ? <p>{texts.none}</p> : (
-        <dl className="hit-rates">
-          {[
-            [texts.hitRate, percent.format(hitRate)],
-            [texts.popularity, percent.format(popularityHitRate)],
-            [texts.trials, trials.toLocaleString(code)]
-          ].map(([name, value]) => (
-            <div key={name}>
-              <dt>{name}</dt>
-              <dd>{value}</dd>
-            </div>
-          ))}
-        </dl>
-      )}
+        {hitRate === null || popularityHitRate === null ? <p>{texts.none}</p> : (
+          <dl className="hit-rates">
+            {[
+              [texts.hitRate, percent.format(hitRate)],
+              [texts.popularity, percent.format(popularityHitRate)],
+              [texts.trials, trials.toLocaleString(code)]
+            ].map(([name, value]) => (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>{value}</dd>
+              </div>
+            ))}
+          </dl>
+        )}
       </Panel>
       <section className="admin-block">
-      <header>
-        <h2>{texts.weights}</h2>
-        <p className="quiet">{texts.weightsHint}</p>
-      </header>
-      <Table columns={[texts.source, texts.weight, texts.origin]}>
-        {weights.map(({ origin, source, weight }) => (
-          <tr key={source}>
-            <td>{names[source]}</td>
-            <td>{weight.toLocaleString(code, { maximumSignificantDigits: 3 })}</td>
-            <td>{texts.origins[origin]}</td>
-          </tr>
-        ))}
-      </Table>
-</section>
+        <header>
+          <h2>{texts.weights}</h2>
+          <p className="quiet">{texts.weightsHint}</p>
+        </header>
+        <Table columns={[texts.source, texts.weight, texts.origin]}>
+          {weights.map(({ origin, source, weight }) => (
+            <tr key={source}>
+              <td>{names[source]}</td>
+              <td>{weight.toLocaleString(code, { maximumSignificantDigits: 3 })}</td>
+              <td>{texts.origins[origin]}</td>
+            </tr>
+          ))}
+        </Table>
+      </section>
     </>
   )
 }

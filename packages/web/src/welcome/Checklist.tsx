@@ -43,9 +43,7 @@ const Row = ({ isDone, step }: { readonly step: Step; readonly isDone: boolean }
   return (
     <li data-done={isDone}>
       {isGuided(step)
-        ? (
-          <button type="button" onClick={() => openDialog(texts.steps[step], () => guideTo(step))}>{content}</button>
-        )
+        ? <button type="button" onClick={() => openDialog(texts.steps[step], () => guideTo(step))}>{content}</button>
         : <a href={pages[step]}>{content}</a>}
     </li>
   )

@@ -9,8 +9,8 @@ import { useApi } from "../../api/ApiContext.ts"
 import { itemsOf } from "../../api/Pages.ts"
 import { limitedTo } from "../../LimitedTo.ts"
 import { ListEnd } from "../../parts/LongList.tsx"
-import { reasonOf } from "../../parts/ReasonOf.ts"
 import { NextStep } from "../../parts/NextStep.tsx"
+import { reasonOf } from "../../parts/ReasonOf.ts"
 import { Empty, Failed, Loading } from "../../parts/States.tsx"
 import { useTexts } from "../../words/Areas.ts"
 import { sanctions } from "../../words/en/sanctions.ts"
@@ -55,10 +55,12 @@ export default function OwnSanctions(): ReactNode {
   if (query.data === undefined) return query.isError ? <Failed onRetry={() => void query.refetch()} /> : <Loading />
   const items = itemsOf(query.data)
   if (items.length === 0) {
-return (<Empty title={texts.none}>
-<NextStep to="home" />
-</Empty>)
-}
+    return (
+      <Empty title={texts.none}>
+        <NextStep to="home" />
+      </Empty>
+    )
+  }
   return (
     <>
       {items.map((sanction) => (
