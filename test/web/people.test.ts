@@ -116,6 +116,27 @@ describe("For you", () => {
     await page.getByRole("button", { name: "Look for more" }).waitFor()
     assert.deepStrictEqual(await finish(sam), [])
   })
+
+  it("counts only posts on the screen as seen, and shows earlier ones when all are seen", async () => {
+    const read = async (query: string) =>
+      Object.values(await callAs(site(), "noor", "GET", `../x/timelines/for-you?limit=40&${query}`))
+        .map(({ id }: { id: string }) => id)
+    const before = await read("mark_seen=false")
+    const noor = await visitAs(site(), "noor", "/")
+    const { page } = noor
+    await page.setViewportSize({ width: 1_024, height: 400 })
+    await page.getByRole("link", { name: "For you" }).click()
+    const first = page.locator(".ranked:visible .post").first()
+    const shown = (await first.getAttribute("data-href"))!.split("/").at(-1)
+    await soon(async () => assert.notInclude(await read("mark_seen=false"), shown))
+    assert.isAtLeast((await read("mark_seen=false")).length, Math.max(1, before.length - 3))
+
+    await soon(async () => assert.isEmpty(await read("mark_seen=true")))
+    await page.reload()
+    await page.locator(".ranked-end ~ .ranked").waitFor()
+    assert.isTrue(await page.locator(".ranked-end + .ranked .post").first().and(first).isVisible())
+    assert.deepStrictEqual(await finish(noor), [])
+  })
 })
 
 describe("a report", () => {
