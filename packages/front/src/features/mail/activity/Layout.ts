@@ -28,7 +28,7 @@ export const textOf = ({ action, entries, heading, more }: Content, frame: Frame
   const handle = (name: string) => frame.words.language.direction === "rtl" ? isolated(`@${name}`) : `@${name}`
   const entryText = ({ lines, link, name, notes, title, username }: Entry) =>
     [
-      `${title(name)} (${handle(username)})`,
+      title(`${name} (${handle(username)})`),
       ...lines.map((line) => `> ${line}`.trimEnd()),
       ...notes.map((note) => `[${note}]`),
       link
@@ -54,10 +54,12 @@ const line = "border-top:1px solid #e4dfd5"
 
 const linesHtml = (lines: Entry["lines"]): Markup => ({ markup: lines.map((one) => html`${one}`.markup).join("<br>") })
 
+const personHtml = (name: string, username: string): Markup =>
+  html`<b dir="auto">${name}</b> <span class="quiet" dir="ltr" style="${quiet}">@${username}</span>`
+
 const entryHtml = (open: string) => ({ lines, link, name, notes, title, username }: Entry): Markup => html`
 <div class="entry" style="${line};padding:16px 0">
-<div>${inSentence(title, html`<b dir="auto">${name}</b>`)}
-<span class="quiet" dir="ltr" style="${quiet}">@${username}</span></div>
+<div>${inSentence(title, personHtml(name, username))}</div>
 ${lines.length === 0 ? undefined : html`<div dir="auto" style="margin-top:4px">${linesHtml(lines)}</div>`}
 ${notes.map((note) => html`<div class="quiet" style="${quiet};margin-top:4px">${note}</div>`)}
 <div style="margin-top:4px"><a class="link" href="${link}" style="color:#4a3fc0;font-size:14px">${open}</a></div>
