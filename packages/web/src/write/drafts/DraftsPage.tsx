@@ -156,6 +156,7 @@ const Scheduled = ({ me }: { readonly me: SignedIn }): ReactNode => {
       {data?.length === 0 && (
         <Empty title={words.scheduledEmpty}>
           <p>{words.scheduledEmptyHint}</p>
+          <NextStep to="write" />
         </Empty>
       )}
       <ul>
