@@ -7,6 +7,7 @@ import { backup } from "./backup/Backup.ts"
 import { barePostsChild, runBarePostsChild } from "./baselines/BarePosts.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
+import { cells } from "./cells/Cells.ts"
 import { clients } from "./clients/Clients.ts"
 import { compare } from "./compare/Compare.ts"
 import { datacenterLatency } from "./datacenterLatency/DatacenterLatency.ts"
@@ -57,6 +58,7 @@ const benches: ReadonlyArray<Bench> = [
   notify,
   stream,
   hotPost,
+  cells,
   gossip,
   archive,
   datacenterLatency,

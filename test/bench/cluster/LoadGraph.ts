@@ -55,7 +55,7 @@ const textBytes = 140
  * Maps an id to a shard as `effect/cluster` does. A wrong result would leave readers without deliveries, and the
  * benches would fail.
  */
-const shardOf = (id: bigint): number => Math.abs(Hash.string(String(id)) % shardsPerGroup) + 1
+export const shardOf = (id: bigint): number => Math.abs(Hash.string(String(id)) % shardsPerGroup) + 1
 
 const idAt = (millis: number, counter: number): bigint =>
   Snowflake.make(millis, machineFrom + ((counter >> 12) & 63), counter & Snowflake.sequenceMax)
@@ -122,7 +122,11 @@ const insertPosts = ({ ids, nos }: LoadedGraph, options: LoadOptions) => {
     ))
 }
 
-const insertTokens = (sql: PgClient.PgClient, ids: BigInt64Array, token: (index: number) => string | undefined) =>
+export const insertTokens = (
+  sql: SqlClient.SqlClient,
+  ids: BigInt64Array,
+  token: (index: number) => string | undefined
+) =>
   Effect.gen(function*() {
     const rows = yield* sql<{ id: bigint }>`
       INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes)

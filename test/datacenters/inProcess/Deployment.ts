@@ -40,7 +40,7 @@ export interface Options {
 const tombstoneMillis = 40 * 86_400_000
 
 const wellKnown = ["east", "west", "south", "north"]
-const machinesEach = 100
+const machinesEach = (names: ReadonlyArray<string>): number => Math.min(100, Math.floor(1_024 / names.length))
 
 type Cluster = Layer.Success<ReturnType<typeof TestCluster.layer>>
 type CommandServices = Layer.Success<ReturnType<typeof TestCluster.withoutActors>>
@@ -87,7 +87,10 @@ interface Plan {
 
 const topology = (names: ReadonlyArray<string>, own: string) =>
   Datacenters.make(
-    names.map((name, i) => ({ name, machines: { first: machinesEach * i, last: machinesEach * (i + 1) - 1 } })),
+    names.map((name, i) => ({
+      name,
+      machines: { first: machinesEach(names) * i, last: machinesEach(names) * (i + 1) - 1 }
+    })),
     own
   )
 
@@ -180,11 +183,13 @@ const makeOne = (plan: Plan, name: string, number: number) =>
       ...of,
       running: () => running,
       start: Effect.suspend(() =>
-        running !== undefined ? Effect.void : begin(plan, databaseUrl, of, machinesEach * number + starts++).pipe(
-          Effect.provideService(Clock.Clock, clock),
-          Scope.provide(scope),
-          Effect.map((begun) => void (running = begun))
-        )
+        running !== undefined ?
+          Effect.void :
+          begin(plan, databaseUrl, of, machinesEach(plan.names) * number + starts++).pipe(
+            Effect.provideService(Clock.Clock, clock),
+            Scope.provide(scope),
+            Effect.map((begun) => void (running = begun))
+          )
       ),
       stop: Effect.suspend(() => {
         if (running === undefined) return Effect.void

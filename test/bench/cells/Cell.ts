@@ -1,0 +1,39 @@
+/** A running cell, as the bench uses it: through its front and its database. */
+import { Effect, Schedule } from "effect"
+import type { SqlClient } from "effect/sql"
+
+export interface Cell {
+  /** Of a front. */
+  readonly port: number
+  readonly sql: SqlClient.SqlClient
+}
+
+const patience = "300 seconds"
+
+/** Waits until the numbers that `query` selects as `n` in all cells add up to `expected`. */
+export const awaitSum = (cells: ReadonlyArray<Cell>, what: string, expected: number, query: string) =>
+  Effect.forEach(cells, ({ sql }) => sql.unsafe<{ n: number }>(`SELECT coalesce(n, 0)::int AS n FROM (${query}) q`))
+    .pipe(
+      Effect.map((answers) => answers.reduce((sum, [row]) => sum + row!.n, 0)),
+      Effect.filterOrFail((sum) => sum === expected, (sum) => new Error(`${what}: ${sum} instead of ${expected}`)),
+      Effect.retry(Schedule.upTo(Schedule.spaced("200 millis"), { duration: patience }))
+    )
+
+/** A message between cells is in neither's queue for a moment, so one look is not enough. */
+const looks = 3
+
+/** Waits until no cell has work that follows from a write. */
+export const awaitQuiet = (cells: ReadonlyArray<Cell>) =>
+  Effect.replicateEffect(
+    Effect.delay(
+      awaitSum(
+        cells,
+        "waiting rows",
+        0,
+        "SELECT (SELECT count(*) FROM outbox) + (SELECT count(*) FROM gossip_outbox) AS n"
+      ),
+      "200 millis"
+    ),
+    looks,
+    { discard: true }
+  )

@@ -1,0 +1,60 @@
+/**
+ * Cells in this process, each with the real front, actors, gossip and search index. Their databases share one Postgres,
+ * and their links are in memory.
+ */
+import * as SearchAndTrends from "@rookery/cluster/jobs/SearchAndTrends"
+import * as Derive from "@rookery/cluster/programs/Derive"
+import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
+import * as Load from "@rookery/config/Load"
+import * as ForFronts from "@rookery/datacenters/ForFronts"
+import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
+import * as Front from "@rookery/front/Front"
+import * as OtherDatacenters from "@rookery/front/OtherDatacenters"
+import * as NoSnapshots from "@rookery/testkit/NoSnapshots"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { ConfigProvider, Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
+import { join } from "node:path"
+import * as Deployment from "../../datacenters/inProcess/Deployment.ts"
+import { temporaryFolder } from "../harness/TemporaryFolder.ts"
+import type { Cell } from "./Cell.ts"
+import { postgresSettings, serverSettings } from "./Settings.ts"
+
+const configured = Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromUnknown(serverSettings)))
+
+const serve = Effect.fnUntraced(function*(replication?: GossipContext.GossipContext) {
+  const configuration = yield* configured
+  const settings = { ...Derive.front(configuration, "bench"), port: 0 }
+  const others = replication === undefined
+    ? yield* OtherDatacenters.none
+    : yield* ForFronts.connect(settings, {
+      ...replication,
+      fronts: replication.datacenters.names.map(() => []),
+      media: []
+    })
+  yield* Layer.build(Layer.fresh(SearchAndTrends.layer(configuration)))
+  const { port } = yield* Front.serve(settings, others)
+  return { port, sql: yield* SqlClient.SqlClient } satisfies Cell
+})
+
+const alone = Effect.fnUntraced(function*(postgresUrl: string) {
+  const databaseUrl = yield* TestCluster.database(postgresUrl)
+  const context = yield* Layer.build(TestCluster.layer({ databaseUrl, snapshots: NoSnapshots.layer }))
+  return [yield* Effect.provideContext(serve(), context)]
+})
+
+const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
+  const { all } = yield* Deployment.make({ postgresUrl, seed: 1, datacenters: count, gossip: GossipContext.defaults })
+  return yield* Effect.forEach(all, (datacenter) => {
+    const { context, replication } = datacenter.running()!
+    return Effect.provideContext(serve(replication), context)
+  })
+})
+
+/** One cell is a server without datacenters. All end with the scope. */
+export const start = Effect.fnUntraced(function*(count: number) {
+  const folder = join(yield* temporaryFolder, "postgres")
+  const { url } = yield* EmbeddedPostgres.start({ folder, settings: { ...postgresSettings, max_connections: "1000" } })
+  const cells: ReadonlyArray<Cell> = yield* count === 1 ? alone(url) : linked(url, count)
+  return cells
+})

@@ -1,0 +1,65 @@
+/** Puts the people of a workload into cells. Each cell imports its own, and gossip tells the others. */
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Import from "@rookery/store/graph/BulkImport"
+import { Array as Arrays, Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { insertTokens, shardOf, usernameOf } from "../cluster/LoadGraph.ts"
+import { tokenOf } from "../load/Tokens.ts"
+import { awaitQuiet, awaitSum, type Cell } from "./Cell.ts"
+import type { Workload } from "./Workload.ts"
+
+export interface Person {
+  readonly id: AccountId
+  readonly token: string
+  readonly cell: Cell
+}
+
+const edgesAtOnce = 5_000
+const dayMillis = 86_400_000
+
+/** Processes lease the lowest machine numbers of their cell, so the highest is free. */
+const freeMachine = ({ sql }: Cell) =>
+  Effect.map(
+    sql<{ machine: number }>`
+      SELECT max(m) AS machine FROM generate_series(0, ${Snowflake.machineMax}::int) m
+      WHERE NOT is_remote(m::bigint << 12)`,
+    ([row]) => row!.machine
+  )
+
+const inCell = ({ sql }: Cell) => Effect.provideService(SqlClient.SqlClient, sql)
+
+/** `cellOf` gives the index of a person's cell. Returns when all cells know what they must. */
+export const load = Effect.fnUntraced(
+  function*(cells: ReadonlyArray<Cell>, workload: Workload, cellOf: (person: number) => number) {
+    const machines = yield* Effect.forEach(cells, freeMachine)
+    const joined = Date.now() - dayMillis
+    const people = Array.from({ length: workload.people }, (_, i): Person => ({
+      id: AccountId.make(Snowflake.make(joined + i, machines[cellOf(i)]!, 0)),
+      token: tokenOf(i),
+      cell: cells[cellOf(i)]!
+    }))
+    const ids = BigInt64Array.from(people, ({ id }) => id)
+    for (const cell of cells) {
+      const accounts = people.flatMap(({ cell: own, id }, i) =>
+        own === cell ? [{ id, shard: shardOf(id), username: usernameOf(i) }] : []
+      )
+      yield* inCell(cell)(Import.importAccounts(accounts))
+      yield* insertTokens(cell.sql, ids, (i) => people[i]!.cell === cell ? tokenOf(i) : undefined)
+    }
+    yield* awaitSum(cells, "profiles", cells.length * people.length, "SELECT count(*) AS n FROM accounts")
+
+    const edges = workload.followers.flatMap((followers, author) =>
+      followers.map((follower) => ({ follower: people[follower]!, followee: people[author]! }))
+    )
+    for (const [cell, own] of Map.groupBy(edges, ({ follower }) => follower.cell)) {
+      const rows = own.map(({ followee, follower }) => ({ follower: follower.id, followee: followee.id }))
+      yield* inCell(cell)(Effect.forEach(Arrays.chunksOf(rows, edgesAtOnce), Import.importEdges))
+    }
+    const accepted = "SELECT count(*) AS n FROM follows WHERE active AND NOT is_remote(followee)"
+    yield* awaitSum(cells, "follows", edges.length, accepted)
+    yield* awaitQuiet(cells)
+    yield* Effect.forEach(cells, ({ sql }) => sql`VACUUM (ANALYZE) accounts, authors, readers, follows, oauth_tokens`)
+    return people
+  }
+)

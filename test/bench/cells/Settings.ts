@@ -1,0 +1,19 @@
+/** The settings that all kinds of cells in this bench share. */
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+
+/** The log has no images of pages and no work of the vacuum: both depend on the time of a run, not on its writes. */
+export const postgresSettings: Readonly<Record<string, string>> = {
+  ...UNSAFE_BUT_FAST,
+  autovacuum: "off",
+  wal_keep_size: "4GB",
+  max_wal_size: "8GB"
+}
+
+/** All requests come from one address, and none may be refused. */
+export const serverSettings: Readonly<Record<string, string>> = {
+  LOG_LEVEL: "Warn",
+  LINK_PREVIEWS: "false",
+  RATE_LIMITS: "off",
+  RATE_LIMIT_EXEMPT: "127.0.0.1",
+  REQUEST_WAIT_MILLIS_MAX: "0"
+}
