@@ -29,8 +29,12 @@ export const datacentersMax = 64
 /** Most addresses in one list. */
 const addressesMax = 32
 
+const Name = Schema.String.check(Schema.isPattern(/^[\w-]{1,32}$/))
+
 export const Datacenter = Schema.Struct({
-  name: Schema.String.check(Schema.isPattern(/^[\w-]{1,32}$/)),
+  name: Name,
+  /** Datacenters with the same site are its cells. They share new accounts, and look like one to members. */
+  site: Schema.optionalKey(Name),
   /** The machine ids, both ends inclusive. */
   machines: Schema.Struct({ first: Machine, last: Machine }),
   /**

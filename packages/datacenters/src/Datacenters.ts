@@ -4,10 +4,11 @@
  */
 import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Effect } from "effect"
 
 /**
  * Datacenters are numbered by their position in the topology. Positions never change: new datacenters are added at the
- * end.
+ * end. That may happen while the process runs (`add`), so read the lists when you need them.
  */
 export interface Datacenters {
   readonly names: ReadonlyArray<string>
@@ -17,10 +18,17 @@ export interface Datacenters {
   readonly machineOwners: Int16Array
   /** For each username slot, the number of its datacenter. */
   readonly slotOwners: Int16Array
+  /** The name of this datacenter's site, if it is a cell. */
+  readonly site: string | undefined
+  /** The numbers of the datacenters at this site, ascending, with its own. Without a site, only its own. */
+  readonly cells: ReadonlyArray<number>
+  /** Each is called with the number of a datacenter that was added. See `Topology.forEachOther`. */
+  readonly listeners: Set<(added: number) => Effect.Effect<void>>
 }
 
 export interface Datacenter {
   readonly name: string
+  readonly site?: string | undefined
   readonly machines: UsernameSlots.Range
   /** If no datacenter names its slots, they are split evenly, in the topology's order. */
   readonly slots?: ReadonlyArray<UsernameSlots.Range> | undefined
@@ -32,13 +40,27 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
   topology.forEach(({ machines }, i) => machineOwners.fill(i, machines.first, machines.last + 1))
   const names = topology.map((datacenter) => datacenter.name)
   if (!names.includes(own)) throw new RangeError(`there is no datacenter ${own} in the topology`)
+  const { site } = topology[names.indexOf(own)]!
   return {
     names,
     own: names.indexOf(own),
     machineOwners,
-    slotOwners: UsernameSlots.assign(topology.map((datacenter) => datacenter.slots))
+    slotOwners: UsernameSlots.assign(topology.map((datacenter) => datacenter.slots)),
+    site,
+    cells: topology.flatMap((one, i) => one.name === own || (site !== undefined && one.site === site) ? [i] : []),
+    listeners: new Set()
   }
 }
+
+/** Adds a datacenter without username slots at the end, in place. Its link must be open. */
+export const add = (datacenters: Datacenters, { machines, name, site }: Datacenter): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    const append = <A>(list: ReadonlyArray<A>, item: A): number => (list as Array<A>).push(item) - 1
+    const number = append(datacenters.names, name)
+    datacenters.machineOwners.fill(number, machines.first, machines.last + 1)
+    if (site !== undefined && site === datacenters.site) append(datacenters.cells, number)
+    return Effect.forEach([...datacenters.listeners], (listener) => listener(number), { discard: true })
+  })
 
 /** The number of the datacenter that owns an id, or undefined if the id's machine belongs to none. */
 export const ownerOf = (datacenters: Datacenters, id: bigint): number | undefined => {
@@ -48,6 +70,10 @@ export const ownerOf = (datacenters: Datacenters, id: bigint): number | undefine
 
 export const isOwn = (datacenters: Datacenters, id: bigint): boolean =>
   datacenters.machineOwners[Snowflake.machineOf(id)] === datacenters.own
+
+/** Whether this datacenter or another cell of its site owns the id. */
+export const isAtSite = (datacenters: Datacenters, id: bigint): boolean =>
+  datacenters.cells.includes(datacenters.machineOwners[Snowflake.machineOf(id)]!)
 
 /** The number of the datacenter that decides who gets a username. `usernameKey` is the name in its normalized form. */
 export const usernameOwnerOf = (datacenters: Datacenters, usernameKey: string): number =>

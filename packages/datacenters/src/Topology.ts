@@ -1,4 +1,5 @@
 /** The list of datacenters, and the ways to reach them. */
+import { Effect, type Scope } from "effect"
 import * as Datacenters from "./Datacenters.ts"
 import type { Links } from "./links/Links.ts"
 import type { RemotePostCache } from "./posts/RemotePostCache.ts"
@@ -30,3 +31,22 @@ export const remoteOwnerOf = ({ datacenters }: Known, id: bigint): number | unde
 /** Returns the numbers of the other datacenters. */
 export const others = ({ datacenters: { names, own } }: Known): ReadonlyArray<number> =>
   names.map((_, number) => number).filter((number) => number !== own)
+
+/** Returns the numbers of the other cells of this site. */
+export const otherCells = ({ datacenters: { cells, own } }: Known): ReadonlyArray<number> =>
+  cells.filter((number) => number !== own)
+
+/** Runs `start` for each other datacenter: now, and for each one that is added until the scope closes. */
+export const forEachOther = <R>(
+  known: Known,
+  start: (datacenter: number) => Effect.Effect<unknown, never, R>
+): Effect.Effect<void, never, R | Scope.Scope> =>
+  Effect.gen(function*() {
+    const { listeners } = known.datacenters
+    const context = yield* Effect.context<R>()
+    const listener = (added: number) => Effect.asVoid(Effect.provideContext(start(added), context))
+    const present = others(known)
+    listeners.add(listener)
+    yield* Effect.addFinalizer(() => Effect.sync(() => listeners.delete(listener)))
+    yield* Effect.forEach(present, start, { discard: true })
+  })

@@ -23,7 +23,7 @@ import * as Votes from "../posts/Votes.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
-import { others, remoteOwnerOf } from "../Topology.ts"
+import { forEachOther, remoteOwnerOf } from "../Topology.ts"
 import * as Applier from "./Applier.ts"
 import * as ApplyListener from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
@@ -88,12 +88,8 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
     yield* Moves.serve(context)
     yield* TableReplication.start(context)
     yield* Shipper.start(context, due)
-    yield* Effect.forEach(others(context), (origin) => Applier.start(context, origin, { listener, askPosts }), {
-      discard: true
-    })
-    yield* Effect.forEach(others(context), (origin) => RemoteSearchText.start(context, listener, origin), {
-      discard: true
-    })
+    yield* forEachOther(context, (origin) => Applier.start(context, origin, { listener, askPosts }))
+    yield* forEachOther(context, (origin) => RemoteSearchText.start(context, listener, origin))
     yield* RepairLoop.start(context, listener)
     return RemoteContentFetcherLive(contents)
   })

@@ -10,7 +10,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
 import { Clock, Effect, Semaphore } from "effect"
 import { LinkDown } from "../links/Links.ts"
-import { nameOf, others } from "../Topology.ts"
+import { forEachOther, nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import { buckets, type GossipKind, gossipKinds, type GossipRange } from "./GossipStore.ts"
@@ -159,7 +159,7 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
 }
 
 export const start = (context: GossipContext, listener: ApplyListener) =>
-  Effect.forEach(others(context), (origin) => {
+  forEachOther(context, (origin) => {
     // Start with new state each time this runner gets the singleton.
     const loops = Effect.suspend(() => {
       const compare = inTurn(Semaphore.makeUnsafe(1))
@@ -169,4 +169,4 @@ export const start = (context: GossipContext, listener: ApplyListener) =>
       })
     })
     return Jobs.onOneRunner(`gossip-repair-${nameOf(context, origin)}`, loops)
-  }, { discard: true })
+  })

@@ -68,7 +68,7 @@ export const start = (topology: Topology.Linked) =>
       TableRequests.changes,
       ({ after, table }) => Effect.map(rows.changes(table, after), (versions) => ({ versions }))
     )
-    for (const from of Topology.others(topology)) {
+    yield* Topology.forEachOther(topology, (from) => {
       const name = Topology.nameOf(topology, from)
       const failure = `copying the tables of ${name} failed; retrying`
       const job: Jobs.Job = {
@@ -77,6 +77,6 @@ export const start = (topology: Topology.Linked) =>
         retryMillis: "backoff",
         failure
       }
-      yield* Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, rows, from)))
-    }
+      return Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, rows, from)))
+    })
   })
