@@ -14,7 +14,7 @@ import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { FollowStore } from "@rookery/store/relations/FollowStore"
 import { RelationStore } from "@rookery/store/relations/RelationStore"
-import { Effect, Stream } from "effect"
+import { Context, Effect, Stream } from "effect"
 import * as ActorCalls from "./ActorCalls.ts"
 import * as Overload from "./admission/Overload.ts"
 import * as Peers from "./admission/Peers.ts"
@@ -37,6 +37,7 @@ import * as ClientAddress from "./http/ClientAddress.ts"
 import * as Upload from "./http/input/Upload.ts"
 import * as PublicApi from "./http/PublicApi.ts"
 import * as RequestHandler from "./http/RequestHandler.ts"
+import type { Route } from "./http/Route.ts"
 import * as Router from "./http/Router.ts"
 import * as Server from "./http/Server.ts"
 import * as RequestLog from "./http/telemetry/RequestLog.ts"
@@ -103,17 +104,24 @@ const makeDeps = (
     return deps
   })
 
+/** Applied to each route at the start. Tests use it to compare answers with the OpenAPI document. */
+export const RouteWrapper = Context.Reference<(route: Route) => Route>("@rookery/front/Front/RouteWrapper", {
+  defaultValue: () => (route) => route
+})
+
 /** Returns the router of the API and of pages for browsers. Those pages read the API too. */
 const makeRouter = (features: AllFeatures.AllFeatures, overload: Overload.Overload) =>
-  Effect.map(Effect.context<never>(), (services) => {
-    const api = Router.make(features.routes)
+  Effect.gen(function*() {
+    const services = yield* Effect.context<never>()
+    const wrap = yield* RouteWrapper
+    const api = Router.make(features.routes.map(wrap))
     const readAdmitted = PublicApi.make(
       api,
       services,
       ({ priority }, from) => !overload.isSaving() || overload.admits(priority, ClientAddress.networkOf(from.address()))
     )
     const pages = features.pages({ readAdmitted, readAlways: PublicApi.make(api, services) })
-    return Router.withPages(api, Router.make(pages))
+    return Router.withPages(api, Router.make(pages.map(wrap)))
   })
 
 /**

@@ -18,7 +18,6 @@ import * as InsightFeature from "./insights/InsightFeature.ts"
 import type { RemoteCounts } from "./insights/RemoteCounts.ts"
 import type { Instance } from "./instance/Instance.ts"
 import * as InstanceFeature from "./instance/InstanceFeature.ts"
-import * as OpenApiRoutes from "./instance/OpenApiRoutes.ts"
 import * as LinkFeature from "./links/LinkFeature.ts"
 import * as ListFeature from "./lists/ListFeature.ts"
 import * as LogInFeature from "./logIn/LogInFeature.ts"
@@ -30,6 +29,7 @@ import * as ModerationFeature from "./moderation/ModerationFeature.ts"
 import * as ReportFeature from "./moderation/reports/ReportFeature.ts"
 import * as SanctionFeature from "./moderation/sanctions/SanctionFeature.ts"
 import * as NotificationFeature from "./notifications/NotificationFeature.ts"
+import * as OpenApiFeature from "./openApi/OpenApiFeature.ts"
 import * as OperationsFeature from "./operations/OperationsFeature.ts"
 import * as PageFeature from "./pages/PageFeature.ts"
 import type { WebApp } from "./pages/WebApp.ts"
@@ -122,10 +122,10 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* TrendFeature.make({ ...deps, ...search.shared })
     ]
 
-    const routes = features.flatMap((feature) => feature.routes ?? [])
+    const { pages, routes } = OpenApiFeature.make(deps, features)
     const all: AllFeatures = {
-      routes: MembersOnlyFeature.make(deps, instance, [...routes, ...OpenApiRoutes.routes(deps.settings, routes)]),
-      pages: (api) => features.flatMap((feature) => feature.pages?.(api) ?? []),
+      routes: MembersOnlyFeature.make(deps, instance, routes),
+      pages,
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,
       networkAccess: signUp.networkAccess,

@@ -4,12 +4,14 @@
  */
 import type { Listener } from "../cache/Invalidations.ts"
 import type { ReadAs } from "../http/PublicApi.ts"
-import type { Route } from "../http/Route.ts"
+import type { Operation, Route } from "../http/Route.ts"
 
 export interface Feature {
   readonly routes?: ReadonlyArray<Route>
   /** Routes for GET that read the API themselves. They are tried if the API has no such path. */
   readonly pages?: (api: ApiReaders) => ReadonlyArray<Route>
+  /** What the feature serves beside the router, for the OpenAPI document. */
+  readonly beside?: ReadonlyArray<Operation>
   /** Keeps caches current when other processes write. It comes from the feature's `…Changes.ts`. */
   readonly listener?: Listener
 }

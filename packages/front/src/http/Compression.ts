@@ -15,12 +15,13 @@ const bytesMin = 1_400
 
 const vary = ["vary", "Accept-Encoding"]
 
+export const acceptsGzip = ({ headers }: Pick<Request, "headers">): boolean =>
+  /\bgzip\b/.test(headers["accept-encoding"] ?? "")
+
 /** Compresses the body with gzip if the client accepts it. It uses another thread. */
 export const gzipped = (request: Pick<Request, "headers">, answer: Answer): Effect.Effect<Answer> => {
   const headers = [...(answer.headers ?? []), ...vary]
-  const accepted = request.headers["accept-encoding"]
-  const isAccepted = typeof accepted === "string" && /\bgzip\b/.test(accepted)
-  if (!isAccepted || answer.body.length < bytesMin) return Effect.succeed({ ...answer, headers })
+  if (!acceptsGzip(request) || answer.body.length < bytesMin) return Effect.succeed({ ...answer, headers })
   return Effect.map(Effect.promise(() => compress(answer.body, { level: constants.Z_BEST_SPEED })), (body) => ({
     ...answer,
     body,

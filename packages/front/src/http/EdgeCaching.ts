@@ -14,7 +14,7 @@ const secondsMax = 180
 const tagOf = (body: Answer["body"]): string => `"${createHash("sha1").update(body).digest("base64url")}"`
 
 /** Whether the client already has this answer. Weak tags count as strong ones here. */
-const has = (request: Request, tag: string): boolean => {
+export const has = (request: Request, tag: string): boolean => {
   const known = request.headers["if-none-match"]
   return known !== undefined &&
     known.split(",").some((one) => one.trim() === "*" || one.trim().replace(/^W\//, "") === tag)

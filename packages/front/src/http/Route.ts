@@ -10,8 +10,10 @@ import type { Account, Identity } from "../features/auth/Identity.ts"
 import type { Answer } from "./Answer.ts"
 import type { ApiError } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
+import type { Reader } from "./input/Input.ts"
 import type { Spool, SpooledFile } from "./input/Spool.ts"
 import type { FileNames } from "./input/Upload.ts"
+import type { Answers } from "./Output.ts"
 
 export interface Request {
   readonly method: string
@@ -87,17 +89,32 @@ export interface Route {
   readonly spool?: Spool
   /** Can refuse a request before its files are read. For routes that take files from callers without a token. */
   readonly guard?: (headers: IncomingHttpHeaders) => Effect.Effect<void, ApiError | StoreError>
-  /** Description for the served OpenAPI page, for a route that is not part of the contract. */
+  /** For the OpenAPI document. A test fails for a route without it. */
   readonly doc?: RouteDoc
 }
 
+/** What the OpenAPI document needs besides the route's method, path, access, role and files. */
 export interface RouteDoc {
+  /** The first sentence is the title. */
   readonly summary: string
-  /** Descriptions of the request's fields, by name. */
+  /** The decoders that the handler calls. Names, types and limits of the request's fields come from their Schemas. */
+  readonly input?: Reader | ReadonlyArray<Reader>
+  /** Sentences about fields, files and parameters of the path, by name. */
   readonly fields?: Readonly<Record<string, string>>
-  /** What a successful answer contains. */
-  readonly answer: string
+  /** Files, and fields that are optional in their Schema because the handler has its own error for a missing one. */
+  readonly required?: ReadonlyArray<string>
+  /** Fields of a shared decoder that have no effect here. */
+  readonly ignored?: ReadonlyArray<string>
+  /** Sentences about headers of the request, by name. */
+  readonly headers?: Readonly<Record<string, string>>
+  /** Programs of a release pass a sentence. */
+  readonly answer: Answers | string
+  /** Sentences by status. Errors that follow from the access, the path and the input need none. */
+  readonly errors?: Readonly<Record<number, string>>
 }
+
+/** A route without its handler. Streams have only this, since they are served beside the router. */
+export type Operation = Pick<Route, "access" | "doc" | "files" | "method" | "pattern" | "rateClass" | "role">
 
 /** Returns the route with another rate limit class than the default for its method. */
 export const withRateClass = (rateClass: RouteClass, route: Route): Route => ({ ...route, rateClass })

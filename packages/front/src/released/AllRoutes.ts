@@ -17,7 +17,6 @@ import * as FeaturedTagRoutes from "../features/hashtags/FeaturedTagRoutes.ts"
 import * as FollowedTagRoutes from "../features/hashtags/FollowedTagRoutes.ts"
 import * as AdminSettingsRoutes from "../features/instance/AdminSettingsRoutes.ts"
 import * as InstanceRoutes from "../features/instance/InstanceRoutes.ts"
-import * as OpenApiRoutes from "../features/instance/OpenApiRoutes.ts"
 import * as SetupRoutes from "../features/instance/SetupRoutes.ts"
 import * as UnsupportedRoutes from "../features/instance/UnsupportedRoutes.ts"
 import * as WellKnownRoutes from "../features/instance/WellKnownRoutes.ts"
@@ -28,6 +27,7 @@ import * as WebLogInRoutes from "../features/logIn/WebLogInRoutes.ts"
 import * as MediaFileRoutes from "../features/media/MediaFileRoutes.ts"
 import * as AdminReportRoutes from "../features/moderation/reports/AdminReportRoutes.ts"
 import * as NotificationPolicyRoutes from "../features/notifications/NotificationPolicyRoutes.ts"
+import * as OpenApiRoutes from "../features/openApi/OpenApiRoutes.ts"
 import * as AdminFigureRoutes from "../features/operations/AdminFigureRoutes.ts"
 import * as ServerStatusRoutes from "../features/operations/ServerStatusRoutes.ts"
 import * as PageFileRoutes from "../features/pages/PageFileRoutes.ts"
@@ -121,5 +121,5 @@ export const routes = (deps: Needs, hasWebApp = false): ReadonlyArray<Route> => 
   const recovery = RecoveryRoutes.routes(deps, hasWebApp ? logInPath : undefined)
   const pages = hasWebApp ? WebLogInRoutes.routes(deps) : WelcomeRoutes.routes(deps)
   const described = [...api(deps), ...recovery, ...SetupRoutes.routes(deps, hasWebApp), ...pages]
-  return [...described, ...OpenApiRoutes.routes(deps.settings, described)]
+  return [...described, ...OpenApiRoutes.routes(deps.settings, () => described)]
 }

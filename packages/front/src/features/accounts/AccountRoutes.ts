@@ -7,9 +7,11 @@ import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { optional, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, optional, type Route, route } from "../../http/Route.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import * as AccountJson from "./AccountJson.ts"
+import * as AccountSchemas from "./AccountSchemas.ts"
 
 type Needs = Pick<Deps, "accounts" | "settings">
 
@@ -63,4 +65,20 @@ const one = (deps: Needs) =>
       return EdgeCaching.cacheable(request, deps.settings.limits, answer)
     }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [lookup(deps), many(deps), one(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(lookup(deps), {
+    summary: "Find an account by its name",
+    input: decodeLookup,
+    fields: { acct: "The username, with or without `@` and this server's host" },
+    required: ["acct"],
+    answer: AccountSchemas.Account,
+    errors: { 404: "Nobody has this name" }
+  }),
+  documented(many(deps), {
+    summary: "Several accounts. Unknown ids are left out",
+    input: decodeIds,
+    fields: { id: `Only the first ${idsMax} count` },
+    answer: Output.list(AccountSchemas.Account)
+  }),
+  documented(one(deps), { summary: "One account", answer: [AccountSchemas.Account, Output.notModified] })
+]

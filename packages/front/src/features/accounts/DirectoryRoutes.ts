@@ -3,9 +3,11 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import { extra, optional, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, extra, optional, type Route, route } from "../../http/Route.ts"
 import { accountPage, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
+import * as AccountSchemas from "./AccountSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings"> {
   readonly searchAndTrends: SearchAndTrends
@@ -18,10 +20,18 @@ const decode = Input.decoder(Schema.Struct({
 }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  extra(route("GET", "/api/v1/directory", optional("read:accounts"), (request) =>
-    Effect.gen(function*() {
-      const input = yield* decode(request.fields)
-      const ids = yield* deps.searchAndTrends.directory(input.order || "active", input.local === true)
-      return Answer.json(yield* accountPage(deps, ids, viewerOf(request), Input.offsetBounds(input, 40, 80)))
-    })))
+  documented(
+    extra(route("GET", "/api/v1/directory", optional("read:accounts"), (request) =>
+      Effect.gen(function*() {
+        const input = yield* decode(request.fields)
+        const ids = yield* deps.searchAndTrends.directory(input.order || "active", input.local === true)
+        return Answer.json(yield* accountPage(deps, ids, viewerOf(request), Input.offsetBounds(input, 40, 80)))
+      }))),
+    {
+      summary: "Accounts that want to be found",
+      input: decode,
+      fields: { order: "By their last post (the default), or by their age", local: "Only accounts of this datacenter" },
+      answer: Output.list(AccountSchemas.Account)
+    }
+  )
 ]

@@ -13,6 +13,7 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, notFound, tooMany } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { alsoFor, documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { confirm } from "../logIn/passwords/Confirmation.ts"
@@ -22,6 +23,7 @@ import { hashFor } from "../logIn/passwords/NewPassword.ts"
 import type { MailSender } from "../mail/MailSender.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import * as AccountChanges from "./AccountChanges.ts"
+import * as AccountSchemas from "./AccountSchemas.ts"
 import * as OwnRemoval from "./OwnRemoval.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings" | "tokens">, OwnRemoval.Needs {
@@ -76,8 +78,11 @@ const changePassword = (deps: Needs) => {
     ),
     {
       summary: "Change the password. Ends all other log-ins, but not the one that sends this. Five times an hour",
+      input: decodePasswords,
       fields: { password: "The current password", new_password: "The new one: 8 to 128 characters" },
-      answer: "An empty object. Status 422 names what is wrong in `details.password` or `details.new_password`"
+      required: ["new_password"],
+      answer: Output.empty,
+      errors: { 422: "`details.password` or `details.new_password` names what is wrong" }
     }
   )
 }
@@ -110,8 +115,7 @@ const readLogins = (deps: Needs) =>
     ),
     {
       summary: "Apps and browsers that are logged in to my account, the last used first; at most 200",
-      answer:
-        "A list of `{id, app: {name, website}, device, created_at, last_used_on, current}`. `device` is a browser such as `Firefox on Linux`, or null. `last_used_on` is a day"
+      answer: Output.list(AccountSchemas.Login)
     }
   )
 
@@ -134,7 +138,7 @@ const endLogins = (
 const endOthers = (deps: Needs) =>
   documented(personal("DELETE", `${path}/logins`, "write", (request, me) => endLogins(deps, request, me)), {
     summary: "End all other log-ins of my account",
-    answer: "An empty object"
+    answer: Output.empty
   })
 
 const endOne = (deps: Needs) =>
@@ -143,7 +147,7 @@ const endOne = (deps: Needs) =>
       const id = request.params[0]!
       return /^[0-9a-f]{32}$/.test(id) ? endLogins(deps, request, me, id) : Effect.fail(notFound())
     }),
-    { summary: "End another log-in of my account. To end your own, revoke its token", answer: "An empty object" }
+    { summary: "End another log-in of my account. To end your own, revoke its token", answer: Output.empty }
   )
 
 const remove = (deps: Needs) =>
@@ -160,8 +164,11 @@ const remove = (deps: Needs) =>
     {
       summary:
         "Delete my account for ever. It disappears for others at once, and its data within minutes. Nobody else can have the name. It also works while I am suspended or frozen; then my address cannot sign up again",
+      input: decodePasswords,
       fields: { password: "The current password" },
-      answer: "An empty object. Status 422 if the password is wrong"
+      ignored: ["new_password"],
+      answer: Output.empty,
+      errors: { 422: "The password is wrong" }
     }
   )
 
@@ -175,7 +182,10 @@ const read = (deps: Needs) =>
       })),
     {
       summary: "Private facts about my account",
-      answer: "`email`, and `sends_mail`: whether this server can send a link there if I forget my password"
+      answer: Output.object({
+        email: Output.orNull(Output.Text),
+        sends_mail: Output.about(Output.Flag, "Whether this server can send a link there if I forget my password")
+      })
     }
   )
 

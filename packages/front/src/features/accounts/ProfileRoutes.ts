@@ -7,12 +7,13 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
-import { core, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
+import { core, documented, personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
 import type { Account as Person } from "../auth/Identity.ts"
 import type { MediaUpload } from "../media/MediaUpload.ts"
 import { activeAccount, ownAccount } from "../RouteSteps.ts"
 import * as AccountChanges from "./AccountChanges.ts"
 import * as AccountJson from "./AccountJson.ts"
+import * as AccountSchemas from "./AccountSchemas.ts"
 import * as ProfileInput from "./ProfileInput.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "hydration" | "settings"> {
@@ -47,6 +48,8 @@ const changed = (deps: Needs, me: Person, row: AccountRow, render: Render) =>
     return Answer.json(yield* render(row))
   })
 
+const pictureFields = { avatar: "A picture", header: "A wide picture", note: "The text of the profile" }
+
 const update = (deps: Needs, path: string, render: Render) =>
   withRateClass(
     "upload",
@@ -74,11 +77,35 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     Effect.map(deps.relations.requestCount(row.id), (requests) => AccountJson.credentials(row, deps.settings, requests))
   const profile: Render = (row) => Effect.succeed(AccountJson.profile(row, deps.settings))
   return [
-    core(read(deps, "/api/v1/accounts/verify_credentials", "profile", credentials)),
-    update(deps, "/api/v1/accounts/update_credentials", credentials),
-    read(deps, "/api/v1/profile", "profile", profile),
-    update(deps, "/api/v1/profile", profile),
-    ...pictures.map((which) => removePicture(deps, which, credentials)),
-    read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(AccountJson.preferences(row)))
+    documented(core(read(deps, "/api/v1/accounts/verify_credentials", "profile", credentials)), {
+      summary: "My account",
+      answer: AccountSchemas.CredentialAccount
+    }),
+    documented(update(deps, "/api/v1/accounts/update_credentials", credentials), {
+      summary: "Change my account. Fields that are left out stay as they are",
+      input: ProfileInput.decode,
+      fields: pictureFields,
+      answer: AccountSchemas.CredentialAccount
+    }),
+    documented(read(deps, "/api/v1/profile", "profile", profile), {
+      summary: "My profile, as I typed it",
+      answer: AccountSchemas.Profile
+    }),
+    documented(update(deps, "/api/v1/profile", profile), {
+      summary: "Change my profile. Fields that are left out stay as they are",
+      input: ProfileInput.decode,
+      fields: pictureFields,
+      answer: AccountSchemas.Profile
+    }),
+    ...pictures.map((which) =>
+      documented(removePicture(deps, which, credentials), {
+        summary: `Remove my ${which}`,
+        answer: AccountSchemas.CredentialAccount
+      })
+    ),
+    documented(
+      read(deps, "/api/v1/preferences", "read:accounts", (row) => Effect.succeed(AccountJson.preferences(row))),
+      { summary: "My defaults for all clients", answer: AccountSchemas.Preferences }
+    )
   ]
 }

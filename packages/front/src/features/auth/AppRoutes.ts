@@ -6,7 +6,8 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, unauthorized } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, open, type Route, route, token, withRateClass } from "../../http/Route.ts"
+import { core, documented, open, type Route, route, token, withRateClass } from "../../http/Route.ts"
+import * as AuthSchemas from "./AuthSchemas.ts"
 import * as RedirectUri from "./RedirectUri.ts"
 import * as Scopes from "./Scopes.ts"
 import * as Secrets from "./Secrets.ts"
@@ -111,6 +112,16 @@ const verify = (deps: Needs) =>
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(withRateClass("new-app", create(deps))),
-  core(verify(deps))
+  documented(core(withRateClass("new-app", create(deps))), {
+    summary: "Register a client",
+    input: decodeApp,
+    fields: {
+      redirect_uris:
+        "Where people return after they have allowed it. `urn:ietf:wg:oauth:2.0:oob` shows them the code instead",
+      scopes: "The most that its tokens may have, separated by spaces. Default: `read`"
+    },
+    required: ["client_name", "redirect_uris"],
+    answer: AuthSchemas.CredentialApplication
+  }),
+  documented(core(verify(deps)), { summary: "The client of my token", answer: AuthSchemas.Application })
 ]

@@ -14,7 +14,7 @@ const stateMax = 4_096
 /** A SHA-256 in base64url. */
 const challengePattern = /^[A-Za-z0-9_-]{43}$/
 
-const decode = Input.decoder(Schema.Struct({
+export const decode = Input.decoder(Schema.Struct({
   client_id: Schema.optionalKey(Input.Text),
   redirect_uri: Schema.optionalKey(Input.Text),
   response_type: Schema.optionalKey(Input.Text),

@@ -11,7 +11,8 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import * as SecondFactor from "../logIn/factors/SecondFactor.ts"
 import * as OtherWays from "../logIn/OtherWays.ts"
@@ -185,23 +186,45 @@ const act = (
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(
-    route(
-      "GET",
-      AuthorizePages.path,
-      open,
-      (request) => withAuthRequest(deps, request, (authRequest, browser) => show(deps, request, authRequest, browser))
-    )
-  ),
-  core(
-    withRateClass(
-      "log-in",
+  documented(
+    core(
       route(
-        "POST",
+        "GET",
         AuthorizePages.path,
         open,
-        (request) => withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser))
+        (request) => withAuthRequest(deps, request, (authRequest, browser) => show(deps, request, authRequest, browser))
       )
-    )
+    ),
+    {
+      summary: "The page on which a person logs in, and allows or denies a client",
+      input: AuthorizeRequest.decode,
+      fields: {
+        response_type: "`code`",
+        scope: "Scopes, separated by spaces. Default: `read`",
+        code_challenge: "For PKCE",
+        code_challenge_method: "`S256`"
+      },
+      required: ["client_id", "redirect_uri", "response_type"],
+      answer: Output.page
+    }
+  ),
+  documented(
+    core(
+      withRateClass(
+        "log-in",
+        route(
+          "POST",
+          AuthorizePages.path,
+          open,
+          (request) =>
+            withAuthRequest(deps, request, (authRequest, browser) => act(deps, request, authRequest, browser))
+        )
+      )
+    ),
+    {
+      summary: "The form of that page",
+      input: [AuthorizeRequest.decode, readForm, BrowserSession.readToken],
+      answer: Output.page
+    }
   )
 ]

@@ -13,13 +13,15 @@ import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import { logIn } from "../logIn/passwords/LogIn.ts"
 import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as AuthChanges from "./AuthChanges.ts"
+import * as AuthSchemas from "./AuthSchemas.ts"
 import * as Clients from "./Clients.ts"
 import * as Secrets from "./Secrets.ts"
 
@@ -202,8 +204,28 @@ const userinfo = (deps: Needs, method: "GET" | "POST") =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(withRateClass("log-in", create(deps))),
-  revoke(deps),
-  core(userinfo(deps, "GET")),
-  core(userinfo(deps, "POST"))
+  documented(core(withRateClass("log-in", create(deps))), {
+    summary: "Get a token. The client's id and secret can also be sent as HTTP Basic authentication",
+    input: decodeToken,
+    fields: {
+      grant_type: "`authorization_code`, `client_credentials`, or `password` if the server allows it",
+      code: "From `/oauth/authorize`",
+      code_verifier: "For PKCE",
+      scope: "Scopes, separated by spaces. Default: `read`",
+      otp: "The code of a second factor, with a password"
+    },
+    required: ["grant_type"],
+    answer: AuthSchemas.Token,
+    errors: { 400: "The grant or the scope is invalid", 401: "The client is unknown, or its secret is wrong" }
+  }),
+  documented(revoke(deps), {
+    summary: "Revoke a token",
+    input: decodeRevoke,
+    required: ["token"],
+    answer: Output.empty,
+    errors: { 403: "The token belongs to another client, or the secret is wrong" }
+  }),
+  ...(["GET", "POST"] as const).map((method) =>
+    documented(core(userinfo(deps, method)), { summary: "Who I am, for OpenID Connect", answer: AuthSchemas.UserInfo })
+  )
 ]

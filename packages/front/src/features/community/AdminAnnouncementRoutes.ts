@@ -6,11 +6,13 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import type { Request, Route } from "../../http/Route.ts"
-import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import { actOf, administrative, decodeReason } from "../moderation/AdminAccess.ts"
 import { found, idIn } from "../RouteSteps.ts"
 import * as AnnouncementJson from "./AnnouncementJson.ts"
 import type { Community } from "./Community.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 import * as Markdown from "./Markdown.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
@@ -54,8 +56,6 @@ const fields = {
   ends_at: "Until when they see it. Null: until it is deleted"
 }
 
-const answer = "The `Announcement`, with its `text` and `content_type`"
-
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { announcements, community: { announcements: board }, settings } = deps
   const entity = (one: Announcement) => ({
@@ -66,8 +66,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const saved = (one: Announcement) => Effect.map(board.reload, () => Answer.json(entity(one)))
   return [
     administrative(deps, "GET", "announcements", "admin:read", {
-      summary: "All announcements, also those that have not started or have ended",
-      answer: "A list of `Announcement`, each with its `text`, newest first"
+      summary: "All announcements, newest first. Also those that have not started or have ended",
+      answer: Output.list(CommunitySchemas.AdminAnnouncement)
     }, () => Effect.map(board.reload, () => Answer.json(board.current().all.map(entity).toReversed()))),
     administrative(
       deps,
@@ -76,8 +76,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Add an announcement",
+        input: [decode, decodeReason],
         fields,
-        answer
+        required: ["text"],
+        answer: CommunitySchemas.AdminAnnouncement
       },
       Effect.fnUntraced(function*(request, me) {
         const draft = yield* read(request, { text: "", startsAt: null, endsAt: null })
@@ -96,8 +98,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Change an announcement. Fields that are left out stay as they are",
+        input: [decode, decodeReason],
         fields,
-        answer
+        answer: CommunitySchemas.AdminAnnouncement
       },
       Effect.fnUntraced(function*(request, me) {
         const id = yield* idIn(request)
@@ -112,7 +115,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Delete an announcement with its reactions",
-        answer
+        input: decodeReason,
+        answer: CommunitySchemas.AdminAnnouncement
       },
       Effect.fnUntraced(function*(request, me) {
         return yield* saved(yield* found(yield* announcements.remove(yield* idIn(request), yield* actOf(request, me))))

@@ -7,10 +7,12 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
-import { core, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import { found, idIn } from "../RouteSteps.ts"
 import * as AnnouncementJson from "./AnnouncementJson.ts"
 import type { Community } from "./Community.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly announcements: AnnouncementStore["Service"]
@@ -36,6 +38,8 @@ const emojiOf = (text: string): string | undefined => {
 
 const reactionPath = "/api/v1/announcements/:id/reactions/:name"
 
+const reactionFields = { name: "An emoji, or the shortcode of a custom one" }
+
 export const routes = ({ announcements, community, settings }: Needs): ReadonlyArray<Route> => {
   const board = community.announcements
   const shownIn = (request: Request) =>
@@ -47,42 +51,62 @@ export const routes = ({ announcements, community, settings }: Needs): ReadonlyA
   const done = Answer.json({})
   return [
     // Apps ask when they start, some of them before the log-in. Only members get announcements.
-    core(route("GET", "/api/v1/announcements", optional(), ({ identity }) => {
-      const now = board.current()
-      const shown = AnnouncementJson.shownOn(now)
-      if (!identity?.account || shown.length === 0) return Effect.succeed(Answer.json([]))
-      return Effect.map(
-        announcements.actionsOf(identity.account.id),
-        (actions) => Answer.json(shown.map((one) => AnnouncementJson.entity(one, now, settings, actions)))
-      )
-    })),
-    personal(
-      "POST",
-      "/api/v1/announcements/:id/dismiss",
-      "write:accounts",
-      (request, me) => Effect.as(Effect.flatMap(shownIn(request), (id) => announcements.dismiss(me.id, id)), done)
+    documented(
+      core(route("GET", "/api/v1/announcements", optional(), ({ identity }) => {
+        const now = board.current()
+        const shown = AnnouncementJson.shownOn(now)
+        if (!identity?.account || shown.length === 0) return Effect.succeed(Answer.json([]))
+        return Effect.map(
+          announcements.actionsOf(identity.account.id),
+          (actions) => Answer.json(shown.map((one) => AnnouncementJson.entity(one, now, settings, actions)))
+        )
+      })),
+      {
+        summary: "The current announcements. Without an account, the list is empty",
+        answer: Output.list(CommunitySchemas.Announcement)
+      }
     ),
-    personal(
-      "PUT",
-      reactionPath,
-      "write:favourites",
-      Effect.fnUntraced(function*(request, me) {
-        const result = yield* announcements.react(me.id, yield* shownIn(request), yield* nameIn(request))
-        if (result === "NotFound") return yield* Effect.fail(notFound())
-        if (result === "Full") {
-          return yield* refuse(`An announcement can have at most ${reactionsMax} different reactions`)
-        }
-        return yield* Effect.as(board.reload, done)
-      })
+    documented(
+      personal(
+        "POST",
+        "/api/v1/announcements/:id/dismiss",
+        "write:accounts",
+        (request, me) => Effect.as(Effect.flatMap(shownIn(request), (id) => announcements.dismiss(me.id, id)), done)
+      ),
+      { summary: "Mark an announcement as read", answer: Output.empty }
     ),
-    personal(
-      "DELETE",
-      reactionPath,
-      "write:favourites",
-      Effect.fnUntraced(function*(request, me) {
-        yield* announcements.unreact(me.id, yield* shownIn(request), yield* nameIn(request))
-        return yield* Effect.as(board.reload, done)
-      })
+    documented(
+      personal(
+        "PUT",
+        reactionPath,
+        "write:favourites",
+        Effect.fnUntraced(function*(request, me) {
+          const result = yield* announcements.react(me.id, yield* shownIn(request), yield* nameIn(request))
+          if (result === "NotFound") return yield* Effect.fail(notFound())
+          if (result === "Full") {
+            return yield* refuse(`An announcement can have at most ${reactionsMax} different reactions`)
+          }
+          return yield* Effect.as(board.reload, done)
+        })
+      ),
+      {
+        summary: "React to an announcement",
+        fields: reactionFields,
+        answer: Output.empty,
+        errors: { 422: "This is no emoji, or the announcement has too many different ones" }
+      }
+    ),
+    documented(
+      personal(
+        "DELETE",
+        reactionPath,
+        "write:favourites",
+        Effect.fnUntraced(function*(request, me) {
+          yield* announcements.unreact(me.id, yield* shownIn(request), yield* nameIn(request))
+          return yield* Effect.as(board.reload, done)
+        })
+      ),
+      { summary: "Take back a reaction", fields: reactionFields, answer: Output.empty }
     )
   ]
 }

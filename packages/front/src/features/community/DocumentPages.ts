@@ -5,7 +5,8 @@ import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
-import { open, type Request, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, open, type Request, type Route, route } from "../../http/Route.ts"
 import { html, page, wantsPage } from "../pages/Html.ts"
 import * as Documents from "./Documents.ts"
 
@@ -45,11 +46,14 @@ const pageOf = (
 export const routes = (deps: Needs): ReadonlyArray<Route> =>
   kinds.flatMap((kind) =>
     [paths[kind], `${paths[kind]}/:date`].map((pattern) =>
-      route("GET", pattern, open, (request) => {
-        const shown = Documents.find(deps.settings, kind, request.params[0])
-        return shown === undefined && !wantsPage(request)
-          ? Effect.fail(notFound())
-          : Effect.succeed(pageOf(deps, request, kind, shown))
-      })
+      documented(
+        route("GET", pattern, open, (request) => {
+          const shown = Documents.find(deps.settings, kind, request.params[0])
+          return shown === undefined && !wantsPage(request)
+            ? Effect.fail(notFound())
+            : Effect.succeed(pageOf(deps, request, kind, shown))
+        }),
+        { summary: kind === "terms" ? "The page of the terms" : "The page of the privacy policy", answer: Output.page }
+      )
     )
   )

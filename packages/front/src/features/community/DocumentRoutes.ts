@@ -7,10 +7,12 @@ import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import { open, type Request, type Route, route } from "../../http/Route.ts"
-import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, open, type Request, type Route, route } from "../../http/Route.ts"
+import { actOf, administrative, decodeReason } from "../moderation/AdminAccess.ts"
 import { found } from "../RouteSteps.ts"
 import type { Community } from "./Community.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 import * as Documents from "./Documents.ts"
 import * as Markdown from "./Markdown.ts"
 
@@ -53,7 +55,7 @@ const adminEntity = (version: Version) => ({
   ...Documents.entity(version)
 })
 
-const answer = "The document's versions, newest first: `{effective_date, text, content, updated_at}`"
+const answer = Output.json(Output.list(CommunitySchemas.DocumentVersion), "The document's versions, newest first")
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { community, documents, settings } = deps
@@ -68,14 +70,26 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     return Answer.json(Documents.versionsOf(settings, kind).map(adminEntity))
   })
   return [
-    route(
-      "GET",
-      "/api/v1/instance/privacy_policy",
-      open,
-      () => Effect.map(found(Documents.find(settings, "privacy")), (version) => Answer.json(Documents.entity(version)))
+    documented(
+      route(
+        "GET",
+        "/api/v1/instance/privacy_policy",
+        open,
+        () =>
+          Effect.map(found(Documents.find(settings, "privacy")), (version) => Answer.json(Documents.entity(version)))
+      ),
+      { summary: "The privacy policy", answer: CommunitySchemas.ServerText, errors: { 404: "The server has none" } }
     ),
-    route("GET", "/api/v1/instance/terms_of_service", open, terms),
-    route("GET", "/api/v1/instance/terms_of_service/:date", open, terms),
+    documented(route("GET", "/api/v1/instance/terms_of_service", open, terms), {
+      summary: "The terms that apply today",
+      answer: CommunitySchemas.TermsOfService,
+      errors: { 404: "The server has none" }
+    }),
+    documented(route("GET", "/api/v1/instance/terms_of_service/:date", open, terms), {
+      summary: "One version of the terms",
+      fields: { date: "Its first day, such as 2026-01-31" },
+      answer: CommunitySchemas.TermsOfService
+    }),
     administrative(deps, "GET", "documents/:kind", "admin:read", {
       summary: "A document: `about`, `privacy` or `terms`",
       answer
@@ -87,6 +101,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Publish a version of a document. It replaces one with the same date. `about` has only one version",
+        input: [decode, decodeReason],
         fields: {
           text: `Markdown, at most ${textMax} characters`,
           effective_date: "The day from which it applies, in UTC. Default: today"
@@ -105,6 +120,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Delete a version of a document",
+        input: decodeReason,
         answer
       },
       Effect.fnUntraced(function*(request, me) {

@@ -14,12 +14,14 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { optionalText, refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as Picture from "../media/pictures/Picture.ts"
-import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import { actOf, administrative, decodeReason } from "../moderation/AdminAccess.ts"
 import { found } from "../RouteSteps.ts"
 import { type Encode, newKey, withImage } from "./Artwork.ts"
 import type { Community } from "./Community.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 import * as Emoji from "./Emoji.ts"
 
 type PictureCache = LoadingCache.LoadingCache<string, EmojiPictures>
@@ -94,14 +96,18 @@ const fields = {
   visible_in_picker: "Whether pickers offer it. Default: true"
 }
 
-const answer = "The `CustomEmoji`"
-
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { artwork, community, encode, settings } = deps
   const saved = (emoji: CustomEmoji) => Effect.as(community.emoji.reload, Answer.json(Emoji.entity(emoji, settings)))
   return [
-    core(list(deps)),
-    core(withRateClass("file", picture(deps))),
+    documented(core(list(deps)), {
+      summary: "The custom emoji that pickers offer",
+      answer: Output.list(CommunitySchemas.CustomEmoji)
+    }),
+    documented(core(withRateClass("file", picture(deps))), {
+      summary: "The picture of a custom emoji",
+      answer: Output.file("image/webp")
+    }),
     administrative(
       deps,
       "GET",
@@ -109,7 +115,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:read",
       {
         summary: "All custom emoji, also those that pickers do not offer",
-        answer: "A list of `CustomEmoji`"
+        answer: Output.list(CommunitySchemas.CustomEmoji)
       },
       () =>
         Effect.map(
@@ -124,8 +130,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Add a custom emoji",
+        input: [decode, decodeReason],
         fields: { shortcode: `2 to ${shortcodeMax} letters, digits and underscores`, image: "The picture", ...fields },
-        answer
+        required: ["shortcode", "image"],
+        answer: CommunitySchemas.CustomEmoji
       },
       Effect.fnUntraced(function*(request, me) {
         const { given, shortcode } = yield* read(request)
@@ -147,8 +155,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Change a custom emoji. Fields that are left out stay as they are",
+        input: [decode, decodeReason],
         fields,
-        answer
+        ignored: ["shortcode"],
+        answer: CommunitySchemas.CustomEmoji
       },
       Effect.fnUntraced(function*(request, me) {
         const { given } = yield* read(request)
@@ -163,7 +173,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Delete a custom emoji. Posts then show its shortcode as text",
-        answer
+        input: decodeReason,
+        answer: CommunitySchemas.CustomEmoji
       },
       Effect.fnUntraced(function*(request, me) {
         return yield* saved(

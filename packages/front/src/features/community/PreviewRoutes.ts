@@ -6,9 +6,11 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { optionalText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { type Route, withRateClass } from "../../http/Route.ts"
 import { administrative } from "../moderation/AdminAccess.ts"
 import * as AnnouncementMarkdown from "./AnnouncementMarkdown.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 import * as Emoji from "./Emoji.ts"
 import * as Markdown from "./Markdown.ts"
 
@@ -16,8 +18,9 @@ const decode = Input.decoder(Schema.Struct({ text: Input.Text, kind: Schema.Lite
 
 const doc = {
   summary: "Convert Markdown to HTML, without saving it",
-  fields: { text: "Markdown", kind: "`announcement` or `document`" },
-  answer: "`{content, emojis}`"
+  input: decode,
+  fields: { text: "Markdown" },
+  answer: Output.object({ content: Output.Html, emojis: Output.list(CommunitySchemas.CustomEmoji) })
 }
 
 export const routes = (deps: Pick<Deps, "accounts" | "settings">): ReadonlyArray<Route> => [

@@ -6,10 +6,12 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { optionalText, refuse, requiredText } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, open, type Route, route } from "../../http/Route.ts"
-import { actOf, administrative } from "../moderation/AdminAccess.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, type Route, route } from "../../http/Route.ts"
+import { actOf, administrative, decodeReason } from "../moderation/AdminAccess.ts"
 import { found, idIn } from "../RouteSteps.ts"
 import type { Community } from "./Community.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 import * as Rules from "./Rules.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
@@ -33,10 +35,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const list = () => Answer.json(Rules.inForce(settings).map(Rules.entity))
   const saved = (rule: Rule) => Effect.as(community.rules.reload, Answer.json(Rules.entity(rule)))
   return [
-    core(route("GET", "/api/v1/instance/rules", open, () => Effect.sync(list))),
+    documented(core(route("GET", "/api/v1/instance/rules", open, () => Effect.sync(list))), {
+      summary: "The server's rules",
+      answer: Output.list(CommunitySchemas.Rule)
+    }),
     administrative(deps, "GET", "rules", "admin:read", {
       summary: "The rules, including changes that other fronts have saved a moment ago",
-      answer: "A list of `Rule`"
+      answer: Output.list(CommunitySchemas.Rule)
     }, () => Effect.map(community.rules.reload, list)),
     administrative(
       deps,
@@ -45,8 +50,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Add a rule after the others",
+        input: [decode, decodeReason],
         fields,
-        answer: "The `Rule`"
+        required: ["text"],
+        ignored: ["position"],
+        answer: CommunitySchemas.Rule
       },
       Effect.fnUntraced(function*(request, me) {
         const input = yield* decode(request.fields)
@@ -63,8 +71,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Change or move a rule. Fields that are left out stay as they are",
+        input: [decode, decodeReason],
         fields: { ...fields, position: "Its place in the list, from 0" },
-        answer: "The `Rule`"
+        answer: CommunitySchemas.Rule
       },
       Effect.fnUntraced(function*(request, me) {
         const { hint, position, text } = yield* decode(request.fields)
@@ -83,7 +92,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       "admin:write",
       {
         summary: "Delete a rule. Reports that cite it still name it",
-        answer: "The `Rule`"
+        input: decodeReason,
+        answer: CommunitySchemas.Rule
       },
       Effect.fnUntraced(function*(request, me) {
         return yield* saved(yield* found(yield* rules.remove(yield* idIn(request), yield* actOf(request, me))))

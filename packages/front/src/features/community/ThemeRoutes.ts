@@ -5,14 +5,25 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, type Handler, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import {
+  core,
+  documented,
+  type Handler,
+  open,
+  type Request,
+  type Route,
+  route,
+  withRateClass
+} from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Picture from "../media/pictures/Picture.ts"
-import { actOf, forRole } from "../moderation/AdminAccess.ts"
+import { actOf, decodeReason, forRole } from "../moderation/AdminAccess.ts"
 import * as PageStyle from "../pages/PageStyle.ts"
 import { found } from "../RouteSteps.ts"
 import { type Encode, newKey, withImage } from "./Artwork.ts"
 import type { Community } from "./Community.ts"
+import * as CommunitySchemas from "./CommunitySchemas.ts"
 import * as Theme from "./Theme.ts"
 
 const hasVersion = Input.has("v")
@@ -40,8 +51,6 @@ const defaultIcon: Answer.Answer = {
 
 const file = (path: string, handle: Handler): Route => core(withRateClass("file", route("GET", path, open, handle)))
 
-const answer = "`{url}`: the address of the icon, or null"
-
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const { artwork, community, encode, settings } = deps
   // A cached page may still name the key of an earlier logo. It gets the current one.
@@ -60,16 +69,25 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     return Answer.json({ url: icon === undefined ? null : settings.publicUrl + icon.src })
   })
   return [
-    file(
-      Theme.stylePath,
-      ({ fields }) =>
-        Effect.succeed({
-          ...Answer.text(Theme.styleOf(settings), "text/css; charset=utf-8"),
-          cache: hasVersion(fields) ? briefly : "no-cache"
-        })
+    documented(
+      file(
+        Theme.stylePath,
+        ({ fields }) =>
+          Effect.succeed({
+            ...Answer.text(Theme.styleOf(settings), "text/css; charset=utf-8"),
+            cache: hasVersion(fields) ? briefly : "no-cache"
+          })
+      ),
+      { summary: "The style sheet with the server's accent colour", answer: Output.file("text/css") }
     ),
-    file("/logo/:key/:name", ({ params: [key, name] }) => logo(name!, key)),
-    file("/favicon.ico", () => community.logo.current().length > 0 ? logo("icon.png") : Effect.succeed(defaultIcon)),
+    documented(file("/logo/:key/:name", ({ params: [key, name] }) => logo(name!, key)), {
+      summary: "The server's logo, in one of its sizes",
+      answer: Output.file("image/*")
+    }),
+    documented(
+      file("/favicon.ico", () => community.logo.current().length > 0 ? logo("icon.png") : Effect.succeed(defaultIcon)),
+      { summary: "The server's icon", answer: Output.file("image/*") }
+    ),
     withImage(
       forRole("owner")(
         deps,
@@ -77,9 +95,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         "logo",
         "admin:write",
         {
-          summary: "Set the server's logo, as its owner",
+          summary: "Set the server's logo",
+          input: decodeReason,
           fields: { image: "The picture. A square of 512 pixels or more looks best" },
-          answer
+          required: ["image"],
+          answer: CommunitySchemas.Logo
         },
         Effect.fnUntraced(function*(request, me) {
           const { banner, icon, large } = yield* encode(request, Picture.logo)
@@ -94,8 +114,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       )
     ),
     forRole("owner")(deps, "DELETE", "logo", "admin:write", {
-      summary: "Go back to the default logo, as the server's owner",
-      answer
+      summary: "Go back to the default logo",
+      input: decodeReason,
+      answer: CommunitySchemas.Logo
     }, (request, me) => save(request, me, []))
   ]
 }

@@ -8,10 +8,13 @@ import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as ConversationJson from "./ConversationJson.ts"
+import * as ConversationSchemas from "./ConversationSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
   readonly conversations: ConversationStore["Service"]
@@ -85,18 +88,26 @@ const history = (deps: Needs) =>
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  list(deps),
-  mark(deps, "read"),
-  mark(deps, "unread"),
-  remove(deps),
-  timeline(deps),
+  documented(list(deps), {
+    summary: "My conversations, the last active first",
+    input: decodePage,
+    answer: Output.paged(ConversationSchemas.Conversation)
+  }),
+  documented(mark(deps, "read"), { summary: "Mark a conversation as read", answer: ConversationSchemas.Conversation }),
+  documented(mark(deps, "unread"), {
+    summary: "Mark a conversation as unread",
+    answer: ConversationSchemas.Conversation
+  }),
+  documented(remove(deps), { summary: "Remove a conversation from my list", answer: Output.empty }),
+  documented(timeline(deps), {
+    summary: "My direct posts, for clients that do not know conversations",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.Status)
+  }),
   documented(history(deps), {
     summary: "The direct posts between you and exactly these people, from all your conversations with them",
-    fields: {
-      "account_ids[]":
-        `The ids of the other people, at most ${mentionsMax}; your own id for posts that reached nobody else`,
-      "max_id": "Returns older posts than this one. `min_id`, `since_id` and `limit` work as in timelines"
-    },
-    answer: "Statuses, newest first, with a `Link` header"
+    input: [decodePeople, decodePage],
+    fields: { account_ids: "The other people. Your own id for posts that reached nobody else" },
+    answer: Output.paged(PostSchemas.Status)
   })
 ]

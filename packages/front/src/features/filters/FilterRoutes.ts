@@ -10,12 +10,14 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, unavailable } from "../../http/Errors.ts"
-import { personal, type Request, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 import * as FilterChanges from "./FilterChanges.ts"
 import * as FilterInput from "./FilterInput.ts"
 import * as FilterJson from "./FilterJson.ts"
+import * as FilterSchemas from "./FilterSchemas.ts"
 
 interface Needs extends Pick<Deps, "blocksAndMutes" | "bus" | "reader"> {
   readonly filters: FilterStore["Service"]
@@ -271,34 +273,97 @@ const v1Remove = (deps: Needs) => personal("DELETE", "/api/v1/filters/:id", "wri
     Answer.json({})
   ))
 
+const expiry = { expires_in: "Seconds until the filter ends. Null for never" }
+
+const filterFields = {
+  ...expiry,
+  keywords_attributes: "New keywords, and changes to those with an `id`. `_destroy` removes one"
+}
+
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  list(deps),
-  create(deps),
-  part(deps, "/api/v2/filters/:id", hasId, FilterJson.entity),
-  update(deps),
-  remove(deps),
-  part(deps, "/api/v2/filters/:id/keywords", hasId, ({ keywords }) => keywords.map(FilterJson.keywordEntity)),
-  addKeyword(deps),
-  part(
-    deps,
-    "/api/v2/filters/keywords/:id",
-    hasKeyword,
-    (filter, id) => FilterJson.keywordEntity(keywordOf(filter, id))
+  documented(list(deps), { summary: "My filters", answer: Output.list(FilterSchemas.Filter) }),
+  documented(create(deps), {
+    summary: "Make a filter",
+    input: FilterInput.decodeFilter,
+    fields: filterFields,
+    required: ["title", "context"],
+    answer: FilterSchemas.Filter
+  }),
+  documented(part(deps, "/api/v2/filters/:id", hasId, FilterJson.entity), {
+    summary: "One filter",
+    answer: FilterSchemas.Filter
+  }),
+  documented(update(deps), {
+    summary: "Change a filter",
+    input: FilterInput.decodeFilter,
+    fields: filterFields,
+    answer: FilterSchemas.Filter
+  }),
+  documented(remove(deps), { summary: "Delete a filter", answer: Output.empty }),
+  documented(
+    part(deps, "/api/v2/filters/:id/keywords", hasId, ({ keywords }) => keywords.map(FilterJson.keywordEntity)),
+    { summary: "The keywords of a filter", answer: Output.list(FilterSchemas.FilterKeyword) }
   ),
-  updateKeyword(deps),
-  removeKeyword(deps),
-  part(deps, "/api/v2/filters/:id/statuses", hasId, ({ posts }) => posts.map(FilterJson.postEntity)),
-  addPost(deps),
-  part(deps, "/api/v2/filters/statuses/:id", hasPost, (filter, id) => FilterJson.postEntity(postOf(filter, id))),
-  removePost(deps),
-  v1List(deps),
-  v1Create(deps),
-  part(
-    deps,
-    "/api/v1/filters/:id",
-    hasKeyword,
-    (filter, id) => FilterJson.v1Entity(filter, keywordOf(filter, id))
+  documented(addKeyword(deps), {
+    summary: "Add a keyword to a filter",
+    input: FilterInput.decodeKeyword,
+    required: ["keyword"],
+    answer: FilterSchemas.FilterKeyword
+  }),
+  documented(
+    part(
+      deps,
+      "/api/v2/filters/keywords/:id",
+      hasKeyword,
+      (filter, id) => FilterJson.keywordEntity(keywordOf(filter, id))
+    ),
+    { summary: "One keyword", answer: FilterSchemas.FilterKeyword }
   ),
-  v1Update(deps),
-  v1Remove(deps)
+  documented(updateKeyword(deps), {
+    summary: "Change a keyword",
+    input: FilterInput.decodeKeyword,
+    answer: FilterSchemas.FilterKeyword
+  }),
+  documented(removeKeyword(deps), { summary: "Remove a keyword from its filter", answer: Output.empty }),
+  documented(part(deps, "/api/v2/filters/:id/statuses", hasId, ({ posts }) => posts.map(FilterJson.postEntity)), {
+    summary: "The single posts of a filter",
+    answer: Output.list(FilterSchemas.FilterStatus)
+  }),
+  documented(addPost(deps), {
+    summary: "Add a post to a filter",
+    input: FilterInput.decodePost,
+    answer: FilterSchemas.FilterStatus
+  }),
+  documented(
+    part(deps, "/api/v2/filters/statuses/:id", hasPost, (filter, id) => FilterJson.postEntity(postOf(filter, id))),
+    { summary: "One post of a filter", answer: FilterSchemas.FilterStatus }
+  ),
+  documented(removePost(deps), { summary: "Remove a post from its filter", answer: FilterSchemas.FilterStatus }),
+  documented(v1List(deps), { summary: "My keywords, each as a filter", answer: Output.list(FilterSchemas.FilterV1) }),
+  documented(v1Create(deps), {
+    summary: "Make a filter with one keyword",
+    input: FilterInput.decodeV1,
+    fields: expiry,
+    required: ["phrase", "context"],
+    answer: FilterSchemas.FilterV1
+  }),
+  documented(
+    part(
+      deps,
+      "/api/v1/filters/:id",
+      hasKeyword,
+      (filter, id) => FilterJson.v1Entity(filter, keywordOf(filter, id))
+    ),
+    { summary: "One keyword, as a filter", answer: FilterSchemas.FilterV1 }
+  ),
+  documented(v1Update(deps), {
+    summary: "Change a keyword and its filter",
+    input: FilterInput.decodeV1,
+    fields: expiry,
+    answer: FilterSchemas.FilterV1
+  }),
+  documented(v1Remove(deps), {
+    summary: "Remove a keyword, and its filter if that is empty then",
+    answer: Output.empty
+  })
 ]

@@ -5,11 +5,13 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as Explanation from "./Explanation.ts"
+import * as ForYouSchemas from "./ForYouSchemas.ts"
 import * as Pages from "./Pages.ts"
 import * as Reader from "./Reader.ts"
 
@@ -126,50 +128,52 @@ const undoShowLess = (deps: Needs) =>
       return yield* controlsAnswer(deps, me)
     }))
 
-const controlsDoc = "`strangers`, `languages`, and the ids of the posts in `show_less`"
-
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(ifOn(deps, timeline(deps)), {
     summary: "Ranked posts that you have not seen here yet. Each call without a cursor starts a new list",
+    input: decodePage,
     fields: {
       limit: "How many posts to return; the default is 20",
       cursor: "From the `Link` header of the page before",
       earlier: "If true, the best posts that you have seen or missed follow the new ones, with `earlier` in `for_you`",
       mark_seen: "If false, the page's posts do not count as seen until you report them"
     },
-    answer: "A list of `Status`, each with its strongest source in `for_you`. The last page has no `Link` header"
+    answer: Output.paged(ForYouSchemas.RankedStatus),
+    errors: { 404: "The owner has turned it off" }
   }),
   documented(ifOn(deps, markSeen(deps)), {
     summary: 'Report posts of "For you" as seen',
-    fields: { status_ids: `The ids of at most ${seenAtOnce} posts` },
-    answer: "An empty object"
+    input: decodeSeen,
+    answer: Output.empty
   }),
   documented(withRateClass("search", extra(ifOn(deps, explain(deps)))), {
     summary: 'Why a post is in your "For you" timeline, or why it is not',
-    fields: { status_id: "The id of the post" },
-    answer: "`shown`; `reason`; `score`; `show_less_factor`; and `sources`, each with its `value` and `weight`"
+    input: decodePost,
+    answer: ForYouSchemas.RankExplanation
   }),
   documented(personal("GET", `${path}/controls`, "read:accounts", (_, me) => controlsAnswer(deps, me)), {
     summary: 'Your controls of "For you"',
-    answer: controlsDoc
+    answer: ForYouSchemas.ForYouControls
   }),
   documented(setControls(deps), {
     summary: 'Change your controls of "For you"',
+    input: decodeControls,
     fields: {
       strangers: "The share of posts by people whom you do not follow, from 0 to 100",
       languages:
         "The languages that you want, such as `en`. An empty list means all. People whom you follow always appear"
     },
-    answer: controlsDoc
+    answer: ForYouSchemas.ForYouControls
   }),
   documented(showLess(deps), {
     summary: 'Hide a post from "For you", and see less of its author and its hashtags',
-    fields: { status_id: "The id of the post" },
-    answer: controlsDoc
+    input: decodePost,
+    answer: ForYouSchemas.ForYouControls
   }),
   documented(undoShowLess(deps), {
     summary: 'Take back a "show less"',
+    input: decodeMaybePost,
     fields: { status_id: "The id of the post. Without it, all are taken back" },
-    answer: controlsDoc
+    answer: ForYouSchemas.ForYouControls
   })
 ]

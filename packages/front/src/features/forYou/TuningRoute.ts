@@ -6,6 +6,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { Route } from "../../http/Route.ts"
 import * as AdminAccess from "../moderation/AdminAccess.ts"
+import * as ForYouSchemas from "./ForYouSchemas.ts"
 import type * as Reader from "./Reader.ts"
 
 const originOf = (given: Score.Settings, inUse: Score.Settings, source: Score.Source): string => {
@@ -41,6 +42,5 @@ const entity = (given: Score.Settings, tuning: Tuning.Tuning | undefined) => {
 export const route = (deps: Pick<Deps, "accounts"> & Pick<Reader.Needs, "forYou" | "scoring">): Route =>
   AdminAccess.administrative(deps, "GET", "for_you", "admin:read", {
     summary: 'What "For you" has learned from this server',
-    answer: "`hit_rate` and `popularity_hit_rate` (0 to 1, or null) in `trials` replayed engagements; `measured_at`; " +
-      "`fade_minutes`; `pace_minutes`; and `weights`, each with its `origin`: `default`, `learned` or `setting`"
+    answer: ForYouSchemas.ForYouTuning
   }, () => Effect.map(deps.forYou.tuning, (tuning) => Answer.json(entity(Tuning.apply(deps.scoring), tuning))))

@@ -5,8 +5,10 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, extra, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import * as FollowGraph from "./FollowGraph.ts"
 
@@ -69,15 +71,23 @@ export const routes = (deps: Needs): ReadonlyArray<Route> =>
   [
     documented(common(deps), {
       summary: "The accounts that two people both follow",
+      input: decodeCommon,
       fields: {
         with: "The id of the other person; you by default",
         limit: `How many accounts to return, from 1 to ${pageMost}; the default is ${pageDefault}`
       },
-      answer: '`{"count", "accounts"}`, without follows that you may not see'
+      answer: Output.object({
+        count: Output.Count,
+        accounts: Output.about(Output.list(AccountSchemas.Account), "Without follows that you may not see")
+      })
     }),
     documented(path(deps), {
       summary: "The shortest chain of follows from one person to another, of up to three follows",
+      input: decodePath,
       fields: { to: "The id of the person at the end" },
-      answer: "A list of `Account` with both ends. Empty if there is no such chain, or none that you may see"
+      answer: Output.json(
+        Output.list(AccountSchemas.Account),
+        "The chain with both ends. Empty if there is none that you may see"
+      )
     })
   ].map(asSearch)

@@ -8,12 +8,15 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, extra, personal, type Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import * as FollowGraph from "./FollowGraph.ts"
+import * as GraphSchemas from "./GraphSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "overload" | "settings"> {
   readonly graph: GraphStore["Service"]
@@ -121,12 +124,19 @@ const dismiss = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  list(deps, "/api/v1/suggestions", ({ row }) => entity(deps, row)),
-  list(deps, "/api/v2/suggestions", ({ reason, row }) => ({
-    account: entity(deps, row),
-    source: reason === "featured" ? "staff" : "global",
-    sources: [sources[reason]]
-  })),
+  documented(list(deps, "/api/v1/suggestions", ({ row }) => entity(deps, row)), {
+    summary: "People whom I may want to follow, for older clients",
+    input: decode,
+    answer: Output.list(AccountSchemas.Account)
+  }),
+  documented(
+    list(deps, "/api/v2/suggestions", ({ reason, row }) => ({
+      account: entity(deps, row),
+      source: reason === "featured" ? "staff" : "global",
+      sources: [sources[reason]]
+    })),
+    { summary: "People whom I may want to follow", input: decode, answer: Output.list(GraphSchemas.Suggestion) }
+  ),
   documented(
     list(deps, "/api/x/suggestions", ({ followedBy: { count, people }, reason, row }) => ({
       account: entity(deps, row),
@@ -136,12 +146,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     })),
     {
       summary: "People whom you may want to follow, with the reason",
+      input: decode,
       fields: { limit: `How many, from 1 to ${pageMost}; the default is ${pageDefault}` },
-      answer:
-        'A list of `{"account", "reason", "count", "followed_by"}`. `count` says how many people whom you follow also follow this one, and ' +
-        "`followed_by` has up to three of them. `reason`: `featured` for the owner's choice, `friends` for these people, `similar` for people who follow the same accounts as you, `tags` for " +
-        "posts with hashtags that you follow, `popular` for the number of followers"
+      answer: Output.list(GraphSchemas.ExplainedSuggestion)
     }
   ),
-  dismiss(deps)
+  documented(dismiss(deps), { summary: "Do not suggest this account again", answer: Output.empty })
 ]

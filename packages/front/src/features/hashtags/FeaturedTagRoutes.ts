@@ -10,13 +10,15 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import { profileUrl } from "../accounts/AccountJson.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
 import { activeAccount, anyAccount, ownAccount, tagList, tagNamed } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import { spelledTagList } from "../search/SearchTags.ts"
+import * as HashtagSchemas from "./HashtagSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings" | "remoteProfiles"> {
   readonly featuredTags: FeaturedTagStore["Service"]
@@ -106,11 +108,28 @@ const setFeatured = (deps: Needs, name: "feature" | "unfeature") =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  own(deps),
-  ofAccount(deps),
-  add(deps),
-  remove(deps),
-  suggestions(deps),
-  setFeatured(deps, "feature"),
-  setFeatured(deps, "unfeature")
+  documented(own(deps), { summary: "The hashtags on my profile", answer: Output.list(HashtagSchemas.FeaturedTag) }),
+  documented(ofAccount(deps), {
+    summary: "The hashtags on a profile",
+    answer: Output.list(HashtagSchemas.FeaturedTag)
+  }),
+  documented(add(deps), {
+    summary: "Put a hashtag on my profile",
+    input: decodeName,
+    required: ["name"],
+    answer: HashtagSchemas.FeaturedTag
+  }),
+  documented(remove(deps), { summary: "Remove a hashtag from my profile", answer: Output.empty }),
+  documented(suggestions(deps), {
+    summary: "Hashtags that I use, and that are not on my profile",
+    answer: Output.list(HashtagSchemas.Tag)
+  }),
+  documented(setFeatured(deps, "feature"), {
+    summary: "Put a hashtag on my profile, by its name",
+    answer: HashtagSchemas.Tag
+  }),
+  documented(setFeatured(deps, "unfeature"), {
+    summary: "Remove a hashtag from my profile, by its name",
+    answer: HashtagSchemas.Tag
+  })
 ]

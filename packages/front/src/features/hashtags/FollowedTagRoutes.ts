@@ -8,10 +8,12 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import { addressOf, tagList, tagNamed } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import * as HashtagChanges from "./HashtagChanges.ts"
+import * as HashtagSchemas from "./HashtagSchemas.ts"
 
 interface Needs extends Pick<Deps, "blocksAndMutes" | "bus" | "calls" | "settings"> {
   readonly featuredTags: FeaturedTagStore["Service"]
@@ -61,7 +63,14 @@ const list = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  withRateClass("follow", setFollowed(deps, true)),
-  setFollowed(deps, false),
-  list(deps)
+  documented(withRateClass("follow", setFollowed(deps, true)), {
+    summary: "Follow a hashtag. Its public posts appear in my home timeline",
+    answer: HashtagSchemas.Tag
+  }),
+  documented(setFollowed(deps, false), { summary: "Unfollow a hashtag", answer: HashtagSchemas.Tag }),
+  documented(list(deps), {
+    summary: "The hashtags that I follow",
+    input: decodePage,
+    answer: Output.paged(HashtagSchemas.Tag)
+  })
 ]

@@ -10,7 +10,9 @@ export type Time = Pick<Question, "from" | "to">
 
 const defaultDays = 30
 
-const decodeTime = Input.decoder(Schema.Struct({ start_at: Input.maybe(Input.Text), end_at: Input.maybe(Input.Text) }))
+export const decodeTime = Input.decoder(
+  Schema.Struct({ start_at: Input.maybe(Input.Text), end_at: Input.maybe(Input.Text) })
+)
 
 /** Takes the date of a text as it is written, and ignores its time, as Mastodon does. */
 const midnightOf = (
@@ -38,15 +40,24 @@ export const timeOf = (fields: Fields, daysMax: number): Effect.Effect<Time, Api
 
 const keysMax = 30
 
-const decodeKeys = Input.decoder(Schema.Struct({ keys: Input.listOf(Input.Text, keysMax) }))
+export const decodeKeys = Input.decoder(Schema.Struct({ keys: Input.listOf(Input.Text, keysMax) }))
 
 export const keysOf = (fields: Fields): Effect.Effect<ReadonlyArray<string>, ApiError> =>
   Effect.map(decodeKeys(fields), ({ keys }) => [...new Set(Input.asList<string>(keys))])
 
+const isAboutTag = (key: string): boolean => key.startsWith("tag_")
+
+const NamedTag = Schema.Struct({ id: Schema.String })
+
+/** Describes the fields that `tagOf` reads for these keys. */
+export const tagsOf = (keys: ReadonlyArray<string>): Input.Reader => ({
+  schema: Schema.Struct(Object.fromEntries(keys.filter(isAboutTag).map((key) => [key, Schema.optionalKey(NamedTag)])))
+})
+
 /** Returns the hashtag in a field such as `tag_uses[id]`, or "" for a key that needs none. A tag's id is its name. */
 export const tagOf = (fields: Fields, key: string): Effect.Effect<string, ApiError> => {
-  if (!key.startsWith("tag_")) return Effect.succeed("")
-  const given = Schema.decodeUnknownOption(Schema.Struct({ [key]: Schema.Struct({ id: Schema.String }) }))(fields)
+  if (!isAboutTag(key)) return Effect.succeed("")
+  const given = Schema.decodeUnknownOption(Schema.Struct({ [key]: NamedTag }))(fields)
   const tag = given._tag === "Some" ? TextTokens.tagNamed(given.value[key]!.id) : undefined
   return tag === undefined
     ? Effect.fail(invalid(`Validation failed: ${key}[id] must be a hashtag`))

@@ -8,10 +8,12 @@ import * as Answer from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
-import { extra, type Route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, extra, type Route, withRateClass } from "../../http/Route.ts"
 import { languages } from "../instance/Languages.ts"
 import { staffRoute } from "../moderation/AdminAccess.ts"
-import { keysOf, tagOf, type Time, timeOf } from "./InsightInput.ts"
+import { decodeKeys, decodeTime, keysOf, tagOf, tagsOf, type Time, timeOf } from "./InsightInput.ts"
+import * as InsightSchemas from "./InsightSchemas.ts"
 import type { RemoteCounts } from "./RemoteCounts.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
@@ -126,6 +128,11 @@ const retention = Effect.fnUntraced(function*(deps: Needs, fields: Fields) {
   }))
 })
 
+const days = {
+  start_at: "The first day, such as 2026-01-31. Default: 30 days before the last",
+  end_at: "The last day. Default: today"
+}
+
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const ask = (path: string, answer: (fields: Fields) => Found<unknown>): Route =>
     extra(withRateClass(
@@ -140,8 +147,23 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       )
     ))
   return [
-    ask("measures", (fields) => forKeys(deps, fields, measure)),
-    ask("dimensions", (fields) => forKeys(deps, fields, dimension)),
-    ask("retention", (fields) => retention(deps, fields))
+    documented(ask("measures", (fields) => forKeys(deps, fields, measure)), {
+      summary: "Counts for each day",
+      input: [decodeKeys, decodeTime, tagsOf(Insights.daily)],
+      fields: { ...days, keys: `What to count: members, ${Insights.daily.join(", ")}` },
+      answer: Output.list(InsightSchemas.Measure)
+    }),
+    documented(ask("dimensions", (fields) => forKeys(deps, fields, dimension)), {
+      summary: "Totals by language, client and the like",
+      input: [decodeKeys, decodeTime, decodeLimit, tagsOf(["tag_languages"])],
+      fields: { ...days, keys: "What to divide by: languages, tag_languages, sources, space_usage, software_versions" },
+      answer: Output.list(InsightSchemas.Dimension)
+    }),
+    documented(ask("retention", (fields) => retention(deps, fields)), {
+      summary: "How many new members stay active",
+      input: [decodeTime, decodeFrequency],
+      fields: days,
+      answer: Output.list(InsightSchemas.Cohort)
+    })
   ]
 }

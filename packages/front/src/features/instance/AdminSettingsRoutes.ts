@@ -1,7 +1,6 @@
 /** Lets the owner read and change the server's name, description, contact address and options. */
 import { AccountId } from "@rookery/domain/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
-import * as Options from "@rookery/domain/instance/Options"
 import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -15,6 +14,7 @@ import { forRole } from "../moderation/AdminAccess.ts"
 import { modeOf } from "../signUp/Joining.ts"
 import type { Instance } from "./Instance.ts"
 import { contactOf } from "./InstanceJson.ts"
+import * as InstanceSchemas from "./InstanceSchemas.ts"
 import { fieldNames, read, readOptions } from "./SettingsInput.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
@@ -26,11 +26,6 @@ const decode = Input.decoder(Schema.Struct({
   description: Schema.optionalKey(Input.Text),
   contact_email: Schema.optionalKey(Input.Text)
 }))
-
-const answer =
-  "`{title, description, contact_email, fixed_by}` and the options. `fixed_by` has the first three fields: " +
-  "the name of the environment variable that sets the value, or null. `sign_up_limited`: whether " +
-  "`REGISTRATIONS_OPEN` allows only `invitation` and `closed`. `sends_mail`: whether there is a mail server"
 
 /** Reads the database first: another front may have saved a change a moment ago. */
 const shown = ({ instance, settings }: Needs) =>
@@ -66,14 +61,15 @@ const unknownAmong = ({ accounts, settings }: Needs, ids: ReadonlyArray<string>)
 
 const update = (deps: Needs) =>
   forRole("owner")(deps, "PATCH", "settings", "admin:write", {
-    summary: "Change the server's settings, as its owner. Fields that are left out stay as they are",
+    summary: "Change the server's settings. Fields that are left out stay as they are",
+    input: [decode, InstanceSchemas.sentOptions],
     fields: {
       title: `The server's name, at most ${InstanceSettings.lengthMax.title} characters`,
       description: `What it is for, at most ${InstanceSettings.lengthMax.description} characters`,
-      contact_email: "A public e-mail address of the people who run it",
-      ...Object.fromEntries(Options.names.map((name) => [name, Options.definitions[name].doc]))
+      contact_email: "A public e-mail address of the people who run it"
     },
-    answer: `${answer}. Status 422 names what is wrong in \`details\`, also a value that the environment sets`
+    answer: InstanceSchemas.ServerSettings,
+    errors: { 422: "`details` names what is wrong, also a value that the environment sets" }
   }, (request, me) =>
     Effect.gen(function*() {
       const input = yield* decode(request.fields)
@@ -105,8 +101,8 @@ const update = (deps: Needs) =>
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   forRole("owner")(deps, "GET", "settings", "admin:read", {
-    summary: "The server's settings, for its owner",
-    answer
+    summary: "The server's settings",
+    answer: InstanceSchemas.ServerSettings
   }, () => shown(deps)),
   update(deps)
 ]

@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import { isIP } from "node:net"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
+import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import { optionsOf } from "../../Settings.ts"
@@ -26,9 +27,11 @@ export const isPublicAddress = (url: string): boolean => {
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   forRole("owner")(deps, "GET", "checklist", "admin:read", {
-    summary: "Which first steps of a new server are done, for its owner",
-    answer: "`{shown, done}`. `shown` is the option `owner_checklist`. `done` has true or false for `logo`, `rules`, " +
-      "`post`, `invite`, `mail`, `address` and `backup`"
+    summary: "Which first steps of a new server are done",
+    answer: Output.object({
+      shown: Output.about(Output.Flag, "The option `owner_checklist`"),
+      done: Output.object(Output.each(["logo", "rules", "post", "invite", "mail", "address", "backup"], Output.Flag))
+    })
   }, (_, me) =>
     Effect.gen(function*() {
       const { instance, settings } = deps

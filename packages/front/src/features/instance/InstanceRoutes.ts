@@ -2,10 +2,13 @@
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import type { Instance } from "./Instance.ts"
 import * as InstanceJson from "./InstanceJson.ts"
+import * as InstanceSchemas from "./InstanceSchemas.ts"
 import { languages } from "./Languages.ts"
 import type { Activity, Totals } from "./Totals.ts"
 
@@ -31,32 +34,69 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const withTotals = (pattern: string, render: (totals: InstanceJson.Totals) => unknown) =>
     route("GET", pattern, open, () => Effect.map(totals, (now) => Answer.json(render(now))))
   return [
-    core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now))),
-    route(
-      "GET",
-      "/api/v1/instance/extended_description",
-      open,
-      () => Effect.succeed(Answer.json(InstanceJson.extendedDescription(settings, instance.changedAt())))
+    documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now))), {
+      summary: "About the server, for older clients",
+      answer: InstanceSchemas.InstanceV1
+    }),
+    documented(
+      route(
+        "GET",
+        "/api/v1/instance/extended_description",
+        open,
+        () => Effect.succeed(Answer.json(InstanceJson.extendedDescription(settings, instance.changedAt())))
+      ),
+      { summary: "The server's about page", answer: CommunitySchemas.ServerText }
     ),
-    core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now))),
-    route(
-      "GET",
-      "/api/v1/instance/activity",
-      open,
-      () => Effect.map(activity, (weeks) => Answer.json(InstanceJson.activity(weeks)))
+    documented(core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now))), {
+      summary: "About the server, with its limits and features",
+      answer: InstanceSchemas.Instance
+    }),
+    documented(
+      route(
+        "GET",
+        "/api/v1/instance/activity",
+        open,
+        () => Effect.map(activity, (weeks) => Answer.json(InstanceJson.activity(weeks)))
+      ),
+      {
+        summary: "The activity of recent weeks",
+        answer: Output.list(Output.object(Output.each(["week", "statuses", "logins", "registrations"], Output.Digits)))
+      }
     ),
-    route("GET", "/api/v1/instance/languages", open, () => Effect.succeed(Answer.json(languages))),
-    route(
-      "GET",
-      "/nodeinfo/2.0",
-      open,
-      () => Effect.map(totals, (now) => Answer.text(JSON.stringify(InstanceJson.nodeinfo(settings, now)), nodeinfoType))
+    documented(route("GET", "/api/v1/instance/languages", open, () => Effect.succeed(Answer.json(languages))), {
+      summary: "The languages that posts can have",
+      answer: Output.list(Output.object({ code: Output.Text, name: Output.Text }))
+    }),
+    documented(
+      route(
+        "GET",
+        "/nodeinfo/2.0",
+        open,
+        () =>
+          Effect.map(totals, (now) => Answer.text(JSON.stringify(InstanceJson.nodeinfo(settings, now)), nodeinfoType))
+      ),
+      { summary: "About the server, for directories", answer: InstanceSchemas.NodeInfo }
     ),
-    route("GET", "/.well-known/nodeinfo", open, () =>
-      Effect.succeed(Answer.json({
-        links: [{ rel: "http://nodeinfo.diaspora.software/ns/schema/2.0", href: `${settings.publicUrl}/nodeinfo/2.0` }]
-      }))),
-    core(withRateClass("file", route("GET", AccountJson.avatarPath, open, () => picture(avatar)))),
-    core(withRateClass("file", route("GET", AccountJson.headerPath, open, () => picture(header))))
+    documented(
+      route("GET", "/.well-known/nodeinfo", open, () =>
+        Effect.succeed(Answer.json({
+          links: [{
+            rel: "http://nodeinfo.diaspora.software/ns/schema/2.0",
+            href: `${settings.publicUrl}/nodeinfo/2.0`
+          }]
+        }))),
+      {
+        summary: "Where NodeInfo is",
+        answer: Output.object({ links: Output.list(Output.object({ rel: Output.Text, href: Output.Url })) })
+      }
+    ),
+    documented(core(withRateClass("file", route("GET", AccountJson.avatarPath, open, () => picture(avatar)))), {
+      summary: "The default avatar of earlier versions",
+      answer: Output.file("image/svg+xml")
+    }),
+    documented(core(withRateClass("file", route("GET", AccountJson.headerPath, open, () => picture(header)))), {
+      summary: "The default header of a profile",
+      answer: Output.file("image/svg+xml")
+    })
   ]
 }

@@ -17,7 +17,8 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
-import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { headersOf, problemOf } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
@@ -161,15 +162,27 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
 
 export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
   // Terminals and chat programs open links for a preview, so only the form uses up the key.
-  route(
-    "GET",
-    SetupLink.path,
-    open,
-    (request) =>
-      Effect.map(SetupLink.isValid(deps.instance, readForm(request.fields).key), (isValid) =>
-        isValid
-          ? SetupPages.form(deps.settings, wordsFor(request), formOf(deps, request))
-          : SetupPages.expired(deps.settings, wordsFor(request)))
+  documented(
+    route(
+      "GET",
+      SetupLink.path,
+      open,
+      (request) =>
+        Effect.map(SetupLink.isValid(deps.instance, readForm(request.fields).key), (isValid) =>
+          isValid
+            ? SetupPages.form(deps.settings, wordsFor(request), formOf(deps, request))
+            : SetupPages.expired(deps.settings, wordsFor(request)))
+    ),
+    {
+      summary: "The page that gives a new server its owner",
+      input: readForm,
+      ignored: ["password", "otp"],
+      answer: Output.page
+    }
   ),
-  withRateClass("log-in", route("POST", SetupLink.path, open, submit(deps, hasWebApp)))
+  documented(withRateClass("log-in", route("POST", SetupLink.path, open, submit(deps, hasWebApp))), {
+    summary: "The form that gives a new server its owner",
+    input: [readForm, readSettings],
+    answer: Output.page
+  })
 ]

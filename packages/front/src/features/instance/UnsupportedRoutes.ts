@@ -4,7 +4,8 @@
  */
 import { Effect } from "effect"
 import * as Answer from "../../http/Answer.ts"
-import { type Access, core, open, optional, person, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { type Access, core, documented, open, optional, person, type Route, route } from "../../http/Route.ts"
 
 const lists: ReadonlyArray<readonly [pattern: string, access: Access]> = [
   ["/api/v1/accounts/:id/identity_proofs", optional()],
@@ -22,7 +23,10 @@ const fixed: ReadonlyArray<readonly [pattern: string, access: Access, value: unk
 ]
 
 const emptyList = ([pattern, access]: (typeof lists)[number]): Route =>
-  core(route("GET", pattern, access, () => Effect.succeed(Answer.json([]))))
+  documented(core(route("GET", pattern, access, () => Effect.succeed(Answer.json([])))), {
+    summary: "For Mastodon's clients. The list is always empty",
+    answer: Output.list(Output.Anything)
+  })
 
 /** For released/AllRoutes.ts, which lacks features/community and features/links. */
 export const withoutCommunity: ReadonlyArray<Route> = [
@@ -36,5 +40,10 @@ export const withoutCommunity: ReadonlyArray<Route> = [
 /** The lists are `core`. Apps ask for them when they start, and a refusal would cost as much as the answer. */
 export const routes: ReadonlyArray<Route> = [
   ...lists.map(emptyList),
-  ...fixed.map(([pattern, access, value]) => route("GET", pattern, access, () => Effect.succeed(Answer.json(value))))
+  ...fixed.map(([pattern, access, value]) =>
+    documented(route("GET", pattern, access, () => Effect.succeed(Answer.json(value))), {
+      summary: `For Mastodon's clients. The answer is always \`${JSON.stringify(value)}\``,
+      answer: Output.map(Output.Anything)
+    })
+  )
 ]

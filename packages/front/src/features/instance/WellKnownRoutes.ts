@@ -5,11 +5,13 @@ import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import { badRequest, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, open, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, type Route, route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import { grantTypes } from "../auth/TokenRoutes.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
+import * as InstanceSchemas from "./InstanceSchemas.ts"
 
 type Needs = Pick<Deps, "accounts" | "settings">
 
@@ -54,13 +56,19 @@ const hostMeta = (publicUrl: string): ReadonlyArray<Route> => {
     `<Link rel="lrdd" template="${TextHtml.escape(template)}"/></XRD>\n`
   const json = Answer.json({ links: [{ rel: "lrdd", template }] })
   return [
-    route(
-      "GET",
-      "/.well-known/host-meta",
-      open,
-      () => Effect.succeed(Answer.text(xml, "application/xrd+xml; charset=utf-8"))
+    documented(
+      route(
+        "GET",
+        "/.well-known/host-meta",
+        open,
+        () => Effect.succeed(Answer.text(xml, "application/xrd+xml; charset=utf-8"))
+      ),
+      { summary: "Where WebFinger is, as XML", answer: Output.file("application/xrd+xml") }
     ),
-    route("GET", "/.well-known/host-meta.json", open, () => Effect.succeed(json))
+    documented(route("GET", "/.well-known/host-meta.json", open, () => Effect.succeed(json)), {
+      summary: "Where WebFinger is",
+      answer: Output.object({ links: Output.list(Output.object({ rel: Output.Text, template: Output.Text })) })
+    })
   ]
 }
 
@@ -86,7 +94,17 @@ const authorizationServer = ({ settings }: Needs): Route => {
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  webfinger(deps),
+  documented(webfinger(deps), {
+    summary: "Find an account by its address (WebFinger)",
+    input: decodeResource,
+    fields: { resource: "`acct:name@host`, or the URL of a profile" },
+    required: ["resource"],
+    answer: { ...Output.json(InstanceSchemas.WebFinger), type: "application/jrd+json" },
+    errors: { 404: "Nobody has this address" }
+  }),
   ...hostMeta(deps.settings.publicUrl),
-  core(authorizationServer(deps))
+  documented(core(authorizationServer(deps)), {
+    summary: "Where the OAuth routes are, and what they support",
+    answer: InstanceSchemas.OAuthMetadata
+  })
 ]

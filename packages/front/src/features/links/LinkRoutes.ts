@@ -12,12 +12,15 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { extra, open, optional, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, extra, open, optional, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import { isPromoted } from "../../read/Rules.ts"
 import { historyOf } from "../hashtags/TagJson.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, found, viewerOf } from "../RouteSteps.ts"
 import { type Reviewed, reviewRoutes } from "../trends/TrendReviewRoutes.ts"
+import * as LinkSchemas from "./LinkSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
   readonly linkTrends: LinkTrendStore["Service"]
@@ -79,6 +82,7 @@ const timeline = (deps: Needs) =>
 const reviewedLinks = (deps: Needs): Reviewed<string> => ({
   kind: "link",
   path: "links",
+  fields: () => ({ id: Output.Id, ...LinkSchemas.TrendingLink.fields() }),
   candidates: deps.linkTrends.candidates,
   keyOf: (id) => found(Snowflake.parse(id)?.toString()),
   show: Effect.fnUntraced(function*(ids) {
@@ -91,6 +95,7 @@ const reviewedLinks = (deps: Needs): Reviewed<string> => ({
 const reviewedPublishers = ({ linkTrends }: Needs): Reviewed<string> => ({
   kind: "publisher",
   path: "links/publishers",
+  fields: () => ({ id: Output.about(Output.Id, "The host name"), domain: Output.Text }),
   candidates: linkTrends.publishers,
   keyOf: (id) =>
     found(id.length <= 253 && id.includes(".") && URL.parse(`http://${id}`)?.hostname === id ? id : undefined),
@@ -99,8 +104,18 @@ const reviewedPublishers = ({ linkTrends }: Needs): Reviewed<string> => ({
 })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  extra(trending(deps)),
-  timeline(deps),
+  documented(extra(trending(deps)), {
+    summary: "Trending links",
+    input: decodePage,
+    answer: [Output.list(LinkSchemas.TrendingLink), Output.notModified]
+  }),
+  documented(timeline(deps), {
+    summary: "Public posts that share a link",
+    input: decodeTimeline,
+    required: ["url"],
+    answer: Output.paged(PostSchemas.Status),
+    errors: { 404: "Nobody has shared it" }
+  }),
   ...reviewRoutes(deps, reviewedLinks(deps)),
   ...reviewRoutes(deps, reviewedPublishers(deps))
 ]

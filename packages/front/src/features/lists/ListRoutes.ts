@@ -9,11 +9,15 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Request, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Request, type Route } from "../../http/Route.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { accountList, addressOf, anyAccount, found } from "../RouteSteps.ts"
 import * as ListChanges from "./ListChanges.ts"
 import type { ListFeeds } from "./ListFeeds.ts"
+import * as ListSchemas from "./ListSchemas.ts"
 import * as ListTimeline from "./ListTimeline.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "reader" | "settings"> {
@@ -188,14 +192,32 @@ const timeline = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  all(deps),
-  one(deps),
-  create(deps),
-  change(deps),
-  remove(deps),
-  members(deps),
-  addMembers(deps),
-  removeMembers(deps),
-  containing(deps),
-  timeline(deps)
+  documented(all(deps), { summary: "My lists", answer: Output.list(ListSchemas.List) }),
+  documented(one(deps), { summary: "One list", answer: ListSchemas.List }),
+  documented(create(deps), {
+    summary: "Make a list",
+    input: decodeSettings,
+    required: ["title"],
+    answer: ListSchemas.List
+  }),
+  documented(change(deps), { summary: "Change a list", input: decodeSettings, answer: ListSchemas.List }),
+  documented(remove(deps), { summary: "Delete a list", answer: Output.empty }),
+  documented(members(deps), {
+    summary: "The accounts in a list",
+    input: decodePage,
+    fields: { limit: "How many to return. 0 returns all" },
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(addMembers(deps), { summary: "Add accounts to a list", input: decodeMembers, answer: Output.empty }),
+  documented(removeMembers(deps), {
+    summary: "Remove accounts from a list",
+    input: decodeMembers,
+    answer: Output.empty
+  }),
+  documented(containing(deps), { summary: "My lists that have this account", answer: Output.list(ListSchemas.List) }),
+  documented(timeline(deps), {
+    summary: "The timeline of a list",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.Status)
+  })
 ]

@@ -85,7 +85,7 @@ export const lockedOut = (deps: Needs, browser: BrowserSession): Effect.Effect<A
 
 export const csrfToken = (browser: BrowserSession): string => Secrets.digest(`form of ${browser.secret}`)
 
-const readToken = Input.tokens(csrfField)
+export const readToken = Input.tokens(csrfField)
 
 /**
  * Whether the form is from our page and for this browser. Without a cookie the browser gets a new secret, which matches

@@ -19,7 +19,7 @@ import * as BrowserSession from "./BrowserSession.ts"
 import * as StepPages from "./StepPages.ts"
 import * as Steps from "./Steps.ts"
 
-const readForm = Input.texts("to")
+export const readDestination = Input.texts("to")
 
 export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
   readonly joining: Joining
@@ -60,7 +60,7 @@ const toMax = 15_000
 
 /** Returns the path to open at the end. Addresses of other sites are replaced by the start page. */
 export const destinationOf = ({ fields }: Request): string => {
-  const to = readForm(fields).to
+  const to = readDestination(fields).to
   return to.length <= toMax && /^\/(?![/\\])[!-~]*$/.test(to) ? to : "/"
 }
 

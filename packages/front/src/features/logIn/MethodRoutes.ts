@@ -13,6 +13,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import {
   alsoFor,
   documented,
@@ -27,11 +28,13 @@ import type { Account } from "../auth/Identity.ts"
 import { remainingAccount } from "../RouteSteps.ts"
 import * as Codes from "./factors/Codes.ts"
 import * as Passkeys from "./factors/Passkeys.ts"
+import * as LogInSchemas from "./LogInSchemas.ts"
 import * as MethodChanges from "./MethodChanges.ts"
 import * as Confirmation from "./passwords/Confirmation.ts"
 import * as Steps from "./Steps.ts"
 
-const readForm = Input.texts("password", "otp")
+const readPassword = Input.texts("password")
+const readCode = Input.texts("otp")
 
 type Needs =
   Confirmation.Needs &
@@ -49,9 +52,6 @@ const decodePasskey = Input.decoder(Schema.Struct({ name: Input.Text, credential
 
 const passwordField = { password: "The current password, if the account has one" }
 
-const added = "`recovery_codes`: ten codes if this is the first second factor, which also ends all other log-ins. " +
-  "Otherwise null"
-
 const change = (pattern: string, doc: RouteDoc, handle: Parameters<typeof personal>[3]): Route =>
   documented(withRateClass("log-in", personal("POST", `${path}/${pattern}`, "write", handle)), doc)
 
@@ -59,7 +59,7 @@ const tokenOf = (request: Request): string => request.identity!.tokenHash
 
 const confirm = (deps: Needs, request: Request, me: Account) =>
   Effect.tap(
-    Confirmation.confirm(deps, request, me, readForm(request.fields).password),
+    Confirmation.confirm(deps, request, me, readPassword(request.fields).password),
     () => MethodChanges.count(deps, me.id)
   )
 
@@ -91,11 +91,7 @@ const read = (deps: Needs): Route =>
       })),
     {
       summary: "How I can log in",
-      answer: "`methods`: a list of `{id, type, name, created_at, last_used_at}`, where `type` is `totp`, `passkey` " +
-        "or `sso`. A passkey has `needs_password`, which is true if it is only a second factor. " +
-        "Also `recovery_codes_left`, `second_factor_required`, `has_password`, `confirmed` (whether the " +
-        "provider has just confirmed me), `passkey_origin` (where passkeys work, or null), and `provider`: " +
-        "`{name, issuer}` or null"
+      answer: LogInSchemas.LogInMethods
     }
   )
 
@@ -116,8 +112,13 @@ const add = (deps: Needs, request: Request, me: Account, step: "new passkey" | "
 const totpRoutes = (deps: Needs): ReadonlyArray<Route> => [
   change("totp/new", {
     summary: "Begin to add an authenticator app. Nothing changes until one of its codes is sent",
+    input: readPassword,
     fields: passwordField,
-    answer: "`secret` in Base32, the `uri` for the app, and that as a `qr_code`: the data URL of a picture"
+    answer: Output.object({
+      secret: Output.about(Output.Text, "In Base32"),
+      uri: Output.about(Output.Text, "For the app"),
+      qr_code: Output.about(Output.Text, "The data URL of a picture of `uri`")
+    })
   }, (request, me) =>
     Effect.gen(function*() {
       const { username } = yield* confirm(deps, request, me)
@@ -127,13 +128,15 @@ const totpRoutes = (deps: Needs): ReadonlyArray<Route> => [
     })),
   change("totp", {
     summary: "Add the authenticator app, in place of an earlier one",
+    input: readCode,
     fields: { otp: "The code that it shows now" },
-    answer: added
+    required: ["otp"],
+    answer: LogInSchemas.AddedFactor
   }, (request, me) =>
     Effect.gen(function*() {
       const begun = yield* Steps.findForToken(deps.oauth, "new totp", tokenOf(request))
       if (begun === undefined) return yield* Effect.fail(notBegun)
-      const counter = yield* Codes.stepOf(begun.secret, readForm(request.fields).otp)
+      const counter = yield* Codes.stepOf(begun.secret, readCode(request.fields).otp)
       if (counter === undefined) return yield* Effect.fail(invalid("The code is wrong", { otp: [Confirmation.wrong] }))
       const method = { kind: "totp", secret: begun.secret, name: "", counter, publicKey: null, handle: null } as const
       return yield* add(deps, request, me, "new totp", method)
@@ -145,8 +148,9 @@ const noPasskeys = invalid("Passkeys need a server with a host name and an https
 const passkeyRoutes = (deps: Needs): ReadonlyArray<Route> => [
   change("passkeys/new", {
     summary: "Begin to add a passkey",
+    input: readPassword,
     fields: passwordField,
-    answer: "The options for `navigator.credentials.create`, as JSON"
+    answer: Output.json(Output.map(Output.Anything), "The options for `navigator.credentials.create`")
   }, (request, me) =>
     Effect.gen(function*() {
       const party = Passkeys.partyOf(deps.settings)
@@ -163,8 +167,9 @@ const passkeyRoutes = (deps: Needs): ReadonlyArray<Route> => [
     })),
   change("passkeys", {
     summary: `Add the passkey. An account can have ${passkeysMax}`,
+    input: decodePasskey,
     fields: { name: `What I call it, at most ${nameMax} characters`, credential: "The new credential, as a JSON text" },
-    answer: added
+    answer: LogInSchemas.AddedFactor
   }, (request, me) =>
     Effect.gen(function*() {
       const { credential, name } = yield* decodePasskey(request.fields)
@@ -185,8 +190,9 @@ const passkeyRoutes = (deps: Needs): ReadonlyArray<Route> => [
 const renewCodes = (deps: Needs): Route =>
   change("recovery-codes", {
     summary: "Replace my recovery codes. Each works once, in place of a second factor",
+    input: readPassword,
     fields: passwordField,
-    answer: "`recovery_codes`. They are not shown again"
+    answer: Output.object({ recovery_codes: Output.about(Output.list(Output.Text), "They are not shown again") })
   }, (request, me) =>
     Effect.gen(function*() {
       yield* confirm(deps, request, me)
@@ -201,8 +207,10 @@ const renewCodes = (deps: Needs): Route =>
 const remove = (deps: Needs): Route =>
   change("methods/:id/delete", {
     summary: "Remove an authenticator app, a passkey or the link to the provider",
+    input: readPassword,
     fields: passwordField,
-    answer: "An empty object. Status 422 for a second factor that I must keep, or the provider if I have no password"
+    answer: Output.empty,
+    errors: { 422: "I must keep this second factor, or have no password besides the provider" }
   }, (request, me) =>
     Effect.gen(function*() {
       const method = (yield* deps.oauth.methods(me.id)).find(({ id }) => String(id) === request.params[0])

@@ -3,7 +3,8 @@ import { isSecondFactor } from "@rookery/store/logIn/LogInStore"
 import { Effect } from "effect"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, type Route } from "../../http/Route.ts"
 import { goTo, headersOf } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import * as Codes from "./factors/Codes.ts"
@@ -97,13 +98,29 @@ const byPasskey = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
   })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  secondStep(deps, "GET", ask),
-  secondStep(deps, "POST", answer),
-  Finish.pageRoute(
-    deps,
-    "GET",
-    Paths.passkey,
-    (visit) => askForPasskey(deps, visit, Finish.destinationOf(visit.request), {})
+  documented(secondStep(deps, "GET", ask), {
+    summary: "The page that asks for a second factor",
+    input: readKey,
+    answer: Output.page
+  }),
+  documented(secondStep(deps, "POST", answer), {
+    summary: "The form with a second factor",
+    input: [readKey, readForm],
+    answer: Output.page
+  }),
+  documented(
+    Finish.pageRoute(
+      deps,
+      "GET",
+      Paths.passkey,
+      (visit) => askForPasskey(deps, visit, Finish.destinationOf(visit.request), {})
+    ),
+    { summary: "The page that logs in with a passkey alone", input: Finish.readDestination, answer: Output.page }
   ),
-  Finish.pageRoute(deps, "POST", Paths.passkey, (visit) => byPasskey(deps, visit))
+  documented(Finish.pageRoute(deps, "POST", Paths.passkey, (visit) => byPasskey(deps, visit)), {
+    summary: "The form with a passkey",
+    input: [readKey, readForm],
+    ignored: ["otp"],
+    answer: Output.page
+  })
 ]

@@ -12,9 +12,21 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
-import { alsoFor, core, open, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import {
+  alsoFor,
+  core,
+  documented,
+  open,
+  personal,
+  type Request,
+  type Route,
+  route,
+  withRateClass
+} from "../../http/Route.ts"
 import * as AuthChanges from "../auth/AuthChanges.ts"
 import { goTo, headersOf, problemOf } from "../auth/AuthorizeRoutes.ts"
+import * as AuthSchemas from "../auth/AuthSchemas.ts"
 import { giveToken } from "../auth/TokenRoutes.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as SignUpPageRoutes from "../signUp/SignUpPageRoutes.ts"
@@ -72,55 +84,66 @@ const logInForm = (deps: Needs, request: Request) => {
 }
 
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
-  route(
-    "GET",
-    AccountPages.logInPath,
-    open,
-    (request) =>
-      Effect.map(
-        BrowserSession.read(deps, request),
-        (browser) => AccountPages.logIn(deps.settings, wordsFor(request), browser, logInForm(deps, request))
-      )
-  ),
-  withRateClass(
-    "log-in",
-    route("POST", AccountPages.logInPath, open, (request) =>
-      Effect.gen(function*() {
-        const words = wordsFor(request)
-        const browser = yield* BrowserSession.read(deps, request)
-        const name = readForm(request.fields).username.trim()
-        const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
-          AccountPages.logIn(deps.settings, words, browser, {
-            ...logInForm(deps, request),
-            name,
-            status,
-            problem,
-            headers
-          })
-        if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
-        const password = readForm(request.fields).password
-        return yield* logIn(deps, {
-          way: "page",
-          address: request.address(),
-          name,
-          password,
-          device: browser.device,
-          isGone: request.isGone
-        }).pipe(
-          Effect.flatMap((account) =>
-            account === undefined
-              ? Effect.succeed(again(422, words.wrongPassword))
-              : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => enter(nextOf(request), headers))
-          ),
-          Effect.catchTag(
-            "ApiError",
-            (error) =>
-              error instanceof SecondFactor.Missing
-                ? Effect.map(Steps.afterPassword(deps, browser, error.account, entranceTo(nextOf(request))), goTo)
-                : Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
-          )
+  documented(
+    route(
+      "GET",
+      AccountPages.logInPath,
+      open,
+      (request) =>
+        Effect.map(
+          BrowserSession.read(deps, request),
+          (browser) => AccountPages.logIn(deps.settings, wordsFor(request), browser, logInForm(deps, request))
         )
-      }))
+    ),
+    {
+      summary: "The log-in page of the web app",
+      input: readForm,
+      ignored: ["username", "password"],
+      answer: Output.page
+    }
+  ),
+  documented(
+    withRateClass(
+      "log-in",
+      route("POST", AccountPages.logInPath, open, (request) =>
+        Effect.gen(function*() {
+          const words = wordsFor(request)
+          const browser = yield* BrowserSession.read(deps, request)
+          const name = readForm(request.fields).username.trim()
+          const again = (status: number, problem: string, headers: ReadonlyArray<string> = []) =>
+            AccountPages.logIn(deps.settings, words, browser, {
+              ...logInForm(deps, request),
+              name,
+              status,
+              problem,
+              headers
+            })
+          if (!BrowserSession.hasCsrfToken(browser, request)) return again(403, words.outdated)
+          const password = readForm(request.fields).password
+          return yield* logIn(deps, {
+            way: "page",
+            address: request.address(),
+            name,
+            password,
+            device: browser.device,
+            isGone: request.isGone
+          }).pipe(
+            Effect.flatMap((account) =>
+              account === undefined
+                ? Effect.succeed(again(422, words.wrongPassword))
+                : Effect.map(BrowserSession.logIn(deps, browser, account), (headers) => enter(nextOf(request), headers))
+            ),
+            Effect.catchTag(
+              "ApiError",
+              (error) =>
+                error instanceof SecondFactor.Missing
+                  ? Effect.map(Steps.afterPassword(deps, browser, error.account, entranceTo(nextOf(request))), goTo)
+                  : Effect.succeed(again(error.status, problemOf(words, error), headersOf(error)))
+            )
+          )
+        }))
+    ),
+    { summary: "The form of the log-in page", input: [readForm, BrowserSession.readToken], answer: Output.page }
   )
 ]
 
@@ -173,6 +196,17 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     waysFor: (request, inviteCode) => OtherWays.toSignUp(deps, request, entranceTo(nextOf(request)), inviteCode),
     welcome: (next, headers) => enter(firstSteps(next), headers)
   }),
-  core(withRateClass("log-in", exchange(deps))),
-  alsoFor("lockedOut")(logOut(deps))
+  documented(core(withRateClass("log-in", exchange(deps))), {
+    summary: "Exchange the cookie of a log-in for a token. Only for the web app",
+    answer: AuthSchemas.Token,
+    errors: {
+      401: "Nobody is logged in",
+      403: "Another site sent the request",
+      423: "The account is suspended or frozen"
+    }
+  }),
+  documented(alsoFor("lockedOut")(logOut(deps)), {
+    summary: "End my token, and the log-in of its browser",
+    answer: Output.empty
+  })
 ]

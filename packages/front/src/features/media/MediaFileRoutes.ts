@@ -8,9 +8,10 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound, unavailable } from "../../http/Errors.ts"
-import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import type { MediaAccess } from "./MediaAccess.ts"
 import { path } from "./MediaJson.ts"
+import * as MediaSchemas from "./MediaSchemas.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly mediaAccess: MediaAccess
@@ -64,25 +65,28 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const [pictures, clips] = [{ streams: 0 }, { streams: 0 }]
   return [
     // Pictures are a part of the home timeline.
-    core(withRateClass(
-      "file",
-      route("GET", path, open, (request) =>
-        Effect.gen(function*() {
-          const [folder, name] = request.params
-          const key = `${folder}/${name}`
-          if (!Media.isKey(key) || Media.isUnconverted(key)) return yield* Effect.fail(notFound())
-          if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
-          if (isUnchanged(request, tagOf(name!))) {
-            return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
-          }
-          const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request)]
-          if (kind.streams >= streamsMax) return yield* Effect.fail(unavailable())
-          const found = yield* deps.objects.get(key, range)
-          if (found === undefined) return yield* Effect.fail(notFound())
-          kind.streams++
-          found.bytes.once("close", () => void kind.streams--)
-          return answerOf(name!, found, range)
-        }))
-    ))
+    documented(
+      core(withRateClass(
+        "file",
+        route("GET", path, open, (request) =>
+          Effect.gen(function*() {
+            const [folder, name] = request.params
+            const key = `${folder}/${name}`
+            if (!Media.isKey(key) || Media.isUnconverted(key)) return yield* Effect.fail(notFound())
+            if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
+            if (isUnchanged(request, tagOf(name!))) {
+              return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
+            }
+            const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request)]
+            if (kind.streams >= streamsMax) return yield* Effect.fail(unavailable())
+            const found = yield* deps.objects.get(key, range)
+            if (found === undefined) return yield* Effect.fail(notFound())
+            kind.streams++
+            found.bytes.once("close", () => void kind.streams--)
+            return answerOf(name!, found, range)
+          }))
+      )),
+      { summary: "A picture or a clip. Its URL is in the entity that shows it", answer: MediaSchemas.storedFile }
+    )
   ]
 }

@@ -8,11 +8,21 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Fields from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
-import { personal, type Request, type Route, withFiles, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import {
+  documented,
+  personal,
+  type Request,
+  type Route,
+  type RouteDoc,
+  withFiles,
+  withRateClass
+} from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
 import { About, aboutOf } from "./MediaInput.ts"
 import * as MediaJson from "./MediaJson.ts"
+import * as MediaSchemas from "./MediaSchemas.ts"
 import type { MediaUpload } from "./MediaUpload.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
@@ -118,10 +128,39 @@ const remove = (deps: Needs) =>
       return Answer.json({})
     }))
 
+const fields = {
+  description: "For people who cannot see or hear it",
+  focus: "The point to keep in a cropped picture, such as `0.5,-1`"
+}
+
+const uploading = (summary: string): RouteDoc => ({
+  summary,
+  input: decodeAbout,
+  fields,
+  required: ["file"],
+  answer: [
+    MediaSchemas.MediaAttachment,
+    Output.json(MediaSchemas.MediaAttachment, "A clip that is not converted yet", 202)
+  ],
+  errors: { 413: "The file is too large" }
+})
+
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  withRateClass("upload", add(deps, 1)),
-  withRateClass("upload", add(deps, 2)),
-  read(deps),
-  describe(deps),
-  remove(deps)
+  documented(withRateClass("upload", add(deps, 1)), uploading("Upload a file for a post, and wait for its conversion")),
+  documented(withRateClass("upload", add(deps, 2)), uploading("Upload a file for a post")),
+  documented(read(deps), {
+    summary: "An upload that no post uses yet",
+    answer: [
+      MediaSchemas.MediaAttachment,
+      Output.json(MediaSchemas.MediaAttachment, "A clip that is not converted yet", 206)
+    ],
+    errors: { 422: "Its conversion has failed" }
+  }),
+  documented(describe(deps), {
+    summary: "Describe an upload that no post uses yet",
+    input: decodeAbout,
+    fields,
+    answer: MediaSchemas.MediaAttachment
+  }),
+  documented(remove(deps), { summary: "Delete an upload", answer: Output.empty, errors: { 422: "A post uses it" } })
 ]

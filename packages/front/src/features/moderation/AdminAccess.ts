@@ -75,10 +75,13 @@ export const administrative = forRole("admin")
 
 export const moderating = forRole("moderator")
 
-const decodeReason = Input.decoder(Schema.Struct({ reason: Schema.optionalKey(Schema.NullOr(Input.Text)) }))
-
-/** Describes the `reason` field in the API documentation. */
+/** @public For descriptions in the released form. */
 export const reasonField = { reason: `The reason for the log, at most ${Moderation.commentMax} characters` }
+
+/** A route that calls `actOf` names this as its `input`. */
+export const decodeReason = Input.decoder(
+  Schema.Struct({ reason: Input.maybe(Input.Text).annotateKey({ description: reasonField.reason }) })
+)
 
 /** Returns who acts and for which reason. */
 export const actOf = (request: Request, me: Account) =>

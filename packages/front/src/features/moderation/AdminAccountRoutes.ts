@@ -9,12 +9,15 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { anyAccount, found, linkOf } from "../RouteSteps.ts"
-import { actOf, moderating, notAllowed, reasonField, requireRank } from "./AdminAccess.ts"
+import { actOf, decodeReason, moderating, notAllowed, requireRank } from "./AdminAccess.ts"
+import * as ModerationSchemas from "./ModerationSchemas.ts"
 
 interface Needs
   extends PostChanges.Needs, Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "reader" | "settings" | "tokens">
@@ -77,18 +80,15 @@ const named = (deps: Needs, username: string): Effect.Effect<ReadonlyArray<Moder
         : Effect.map(deps.moderation.account(row.id), (one) => one === undefined ? [] : [one])
   )
 
-const answer =
-  "`{id, username, email, created_at, admin, role, suspended_at, open_reports, account}`; `account` is complete, even if it is suspended"
-
 const list = (deps: Needs) =>
   moderating(deps, "GET", "accounts", "admin:read:accounts", {
     summary: "Accounts, newest first",
+    input: decodeFilter,
     fields: {
       suspended: "`true` for suspended accounts only, `false` for the others only",
-      username: "Only the account with this username",
-      max_id: "Only accounts below this id; `since_id`, `min_id` and `limit` work as everywhere"
+      username: "Only the account with this username"
     },
-    answer: `A list. Each: ${answer}`
+    answer: Output.paged(ModerationSchemas.ModeratedAccount)
   }, (request, me) =>
     Effect.gen(function*() {
       const { suspended, username, ...paging } = yield* decodeFilter(request.fields)
@@ -104,7 +104,7 @@ const read = (deps: Needs) =>
     "GET",
     "accounts/:id",
     "admin:read:accounts",
-    { summary: "One account", answer },
+    { summary: "One account", answer: ModerationSchemas.ModeratedAccount },
     (request, me) => Effect.flatMap(Input.accountId(request.params[0]!), (id) => shown(deps, me.id, id))
   )
 
@@ -113,8 +113,8 @@ const setSuspended = (deps: Needs, suspended: boolean) =>
     summary: suspended
       ? "Suspend an account of a lower role for good. It cannot be used, and its profile, its posts and their reposts are hidden"
       : "End a suspension. Everything is visible again",
-    fields: reasonField,
-    answer
+    input: decodeReason,
+    answer: ModerationSchemas.ModeratedAccount
   }, (request, me, role) =>
     Effect.gen(function*() {
       const row = yield* anyAccount(deps, yield* Input.accountId(request.params[0]!))
@@ -134,8 +134,8 @@ const withText = (deps: Needs, post: Post) =>
 const removePost = (deps: Needs) =>
   moderating(deps, "DELETE", "posts/:id", "admin:write", {
     summary: "Delete a post, with its reposts, unless its author has a higher role",
-    fields: reasonField,
-    answer: "The deleted `Status`, with its `text`"
+    input: decodeReason,
+    answer: PostSchemas.DeletedStatus
   }, (request, me, role) =>
     Effect.gen(function*() {
       const { by, reason } = yield* actOf(request, me)

@@ -10,12 +10,15 @@ import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Route } from "../../http/Route.ts"
 import type * as AccountJson from "../accounts/AccountJson.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
 import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
+import * as NotificationSchemas from "./NotificationSchemas.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings">, Notifications.NotificationDeps {
@@ -193,9 +196,20 @@ const unread = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  list(deps),
-  unread(deps),
-  read(deps),
-  accounts(deps),
-  dismiss(deps)
+  documented(list(deps), {
+    summary: "My notifications, in groups",
+    input: decodePage,
+    fields: { grouped_types: "The types to group. Default: all that can be grouped" },
+    answer: Output.linked(NotificationSchemas.GroupedNotifications)
+  }),
+  documented(unread(deps), {
+    summary: "The number of groups after my marker",
+    input: decodePage,
+    fields: { limit: "Where to stop counting" },
+    ignored: ["max_id", "since_id", "min_id", "expand_accounts"],
+    answer: Output.object({ count: Output.Count })
+  }),
+  documented(read(deps), { summary: "One group", answer: NotificationSchemas.GroupedNotifications }),
+  documented(accounts(deps), { summary: "The accounts of a group", answer: Output.list(AccountSchemas.Account) }),
+  documented(dismiss(deps), { summary: "Remove a group", answer: Output.empty })
 ]

@@ -12,12 +12,14 @@ import * as Answer from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
 import { pageOf, pathId } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
+import * as NotificationSchemas from "./NotificationSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
   readonly notificationPolicies: NotificationPolicyStore["Service"]
@@ -152,14 +154,37 @@ const accept: RequestAction = ({ notificationPolicies }) => notificationPolicies
 const dismiss: RequestAction = ({ notificationPolicies }) => notificationPolicies.dismissRequests
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  policy(deps),
-  setPolicy(deps, "PUT"),
-  setPolicy(deps, "PATCH"),
-  list(deps),
-  merged,
-  read(deps),
-  actOnOne(deps, "accept", accept),
-  actOnOne(deps, "dismiss", dismiss),
-  actOnMany(deps, "accept", accept),
-  actOnMany(deps, "dismiss", dismiss)
+  documented(policy(deps), { summary: "Whose notifications I accept", answer: NotificationSchemas.NotificationPolicy }),
+  ...(["PUT", "PATCH"] as const).map((method) =>
+    documented(setPolicy(deps, method), {
+      summary: "Change whose notifications I accept",
+      input: decodePolicy,
+      answer: NotificationSchemas.NotificationPolicy
+    })
+  ),
+  documented(list(deps), {
+    summary: "Accounts whose notifications my policy has filtered",
+    input: decodePage,
+    answer: Output.paged(NotificationSchemas.NotificationRequest)
+  }),
+  documented(merged, {
+    summary: "Whether accepted requests are among my notifications. They always are",
+    answer: Output.object({ merged: Output.Flag })
+  }),
+  documented(read(deps), { summary: "One request", answer: NotificationSchemas.NotificationRequest }),
+  documented(actOnOne(deps, "accept", accept), {
+    summary: "Accept the notifications of a request's account",
+    answer: Output.empty
+  }),
+  documented(actOnOne(deps, "dismiss", dismiss), { summary: "Dismiss a request", answer: Output.empty }),
+  documented(actOnMany(deps, "accept", accept), {
+    summary: "Accept several requests",
+    input: decodeIds,
+    answer: Output.empty
+  }),
+  documented(actOnMany(deps, "dismiss", dismiss), {
+    summary: "Dismiss several requests",
+    input: decodeIds,
+    answer: Output.empty
+  })
 ]

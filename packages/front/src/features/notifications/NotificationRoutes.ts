@@ -9,9 +9,11 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Route } from "../../http/Route.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as Notifications from "./Notifications.ts"
+import * as NotificationSchemas from "./NotificationSchemas.ts"
 
 interface Needs extends Pick<Deps, "hydration" | "notificationSubjects" | "reader" | "settings"> {
   readonly notifications: NotificationStore["Service"]
@@ -112,9 +114,20 @@ const unread = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  list(deps),
-  read(deps),
-  dismiss(deps),
-  clear(deps),
-  unread(deps)
+  documented(list(deps), {
+    summary: "My notifications, newest first",
+    input: decodePage,
+    fields: { account_id: "Only those from this account", include_filtered: "Also those that my policy has filtered" },
+    answer: Output.paged(NotificationSchemas.Notification)
+  }),
+  documented(read(deps), { summary: "One notification", answer: NotificationSchemas.Notification }),
+  documented(dismiss(deps), { summary: "Remove a notification", answer: Output.empty }),
+  documented(clear(deps), { summary: "Remove all my notifications", answer: Output.empty }),
+  documented(unread(deps), {
+    summary: "The number of notifications after my marker",
+    input: decodePage,
+    fields: { limit: "Where to stop counting" },
+    ignored: ["max_id", "since_id", "min_id"],
+    answer: Output.object({ count: Output.Count })
+  })
 ]

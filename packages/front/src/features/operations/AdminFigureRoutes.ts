@@ -11,6 +11,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { Route } from "../../http/Route.ts"
 import { administrative } from "../moderation/AdminAccess.ts"
+import * as OperationsSchemas from "./OperationsSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
@@ -70,18 +71,13 @@ const figures = () => {
   }
 }
 
-const answer =
-  "Counters since `started_at`, so a client computes rates from two answers with the same `started_at`. `answer_seconds` and " +
-  "`fanout_seconds` are histograms: `buckets[i]` counts times up to `bounds[i]`. Posts, deliveries and tasks are 0 unless the front's process " +
-  "is also a runner. `away` names the servers that do not respond"
-
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   administrative(
     deps,
     "GET",
     "figures",
     "admin:read",
-    { summary: "Live figures of the front that answers", answer },
+    { summary: "Live figures of the front that answers", answer: OperationsSchemas.Figures },
     () =>
       Effect.map(
         deps.readiness,

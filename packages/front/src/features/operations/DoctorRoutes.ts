@@ -6,6 +6,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { hopsOf, isAmong, unmapIpv4 } from "../../http/ClientAddress.ts"
 import { notFound } from "../../http/Errors.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, open, type Request, type Route, route, withFiles } from "../../http/Route.ts"
 import type { Instance } from "../instance/Instance.ts"
 import * as VideoSettings from "../video/VideoSettings.ts"
@@ -56,7 +57,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       },
       {
         summary: "Only for `rookery doctor`, which has a key from the database. Everybody else gets 404",
-        answer: "How the request arrived at the front"
+        answer: Output.json(Output.map(Output.Anything), "How the request arrived at the front")
       }
     )
   ]

@@ -10,6 +10,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { Route } from "../../http/Route.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
+import * as OperationsSchemas from "./OperationsSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
@@ -20,11 +21,8 @@ export type Stores = ModerationStore | SanctionStore | SignUpStore
 const newest = { before: undefined, after: undefined, limit: 100 }
 
 const doc = {
-  summary: "What waits for the staff",
-  answer:
-    `The counts \`reports\`, \`applications\` and \`appeals\`; the last two stop at ${newest.limit}. Admins also get ` +
-    "`away`, the servers that do not respond, and `failing_jobs` of the process that answers: a list of " +
-    "`{name, reason, succeeded_at}`. `reason` is null for a job that is overdue"
+  summary: `What waits for the staff. Applications and appeals are counted up to ${newest.limit}`,
+  answer: OperationsSchemas.Overview
 }
 
 const jobOf = ({ name, succeededAt, warning }: JobStates.State) => ({

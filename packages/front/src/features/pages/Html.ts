@@ -1,4 +1,4 @@
-/** Makes pages for browsers. They load nothing from other servers, and only passkeys need a script. */
+/** Makes pages for browsers. They load nothing from other servers. Only passkeys and the API's reference need a script. */
 import { createHash } from "node:crypto"
 import type { Answer } from "../../http/Answer.ts"
 import type { Request } from "../../http/Route.ts"
@@ -28,7 +28,9 @@ export const inSentence = (sentence: (part: string) => string, part: Markup): Ma
   markup: sentence("\0").split("\0").map(TextHtml.escape).join(part.markup)
 })
 
-const styleHash = createHash("sha256").update(style).digest("base64")
+const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`
+
+const styleHash = hashOf(style)
 
 /** Whether the request comes from a browser. API clients do not name `text/html` in `Accept`. */
 export const wantsPage = (request: Request): boolean => (request.headers.accept ?? "").includes("text/html")
@@ -46,6 +48,10 @@ export interface Page {
   readonly wide?: boolean
   /** A constant. No other script can run. */
   readonly script?: string
+  /** Whether the script may send requests to this server. */
+  readonly mayFetch?: boolean
+  /** Rules besides those of all pages. */
+  readonly moreStyle?: string
   /** More headers: name, value, name, value. */
   readonly headers?: ReadonlyArray<string>
 }
@@ -62,6 +68,8 @@ export const page = (
     formAction = "'none'",
     headers = [],
     language = english,
+    mayFetch = false,
+    moreStyle,
     script,
     server = "",
     status = 200,
@@ -76,14 +84,18 @@ export const page = (
       TextHtml.escape(title)
     }</title>` +
     `<meta name="viewport" content="width=device-width, initial-scale=1"><style>${style}</style>` +
-    `<link rel="stylesheet" href="${stylePath}"></head>` +
+    `${
+      moreStyle === undefined ? "" : `<style>${moreStyle}</style>`
+    }<link rel="stylesheet" href="${stylePath}"></head>` +
     `<body><header>${logo}<bdi>${TextHtml.escape(server)}</bdi></header>` +
     `<main${wide ? ' class="wide"' : ""}>${body.markup}</main>` +
     `${script === undefined ? "" : `<script type="module">${script}</script>`}</body></html>`,
   headers: [
     "content-security-policy",
-    `default-src 'none'; style-src 'sha256-${styleHash}' 'self'; img-src 'self'; font-src 'self'; form-action ${formAction}; ` +
-    (script === undefined ? "" : `script-src 'sha256-${createHash("sha256").update(script).digest("base64")}'; `) +
+    `default-src 'none'; style-src ${styleHash}${moreStyle === undefined ? "" : ` ${hashOf(moreStyle)}`} 'self'; ` +
+    `img-src 'self'; font-src 'self'; form-action ${formAction}; ` +
+    (script === undefined ? "" : `script-src ${hashOf(script)}; `) +
+    (mayFetch ? "connect-src 'self'; " : "") +
     "base-uri 'none'; frame-ancestors 'none'",
     "x-frame-options",
     "DENY",

@@ -3,7 +3,8 @@ import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound } from "../../http/Errors.ts"
-import { core, open, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { core, documented, open, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as DefaultAvatar from "../accounts/DefaultAvatar.ts"
 import { fontFiles, fontFolder } from "./PageStyle.ts"
 
@@ -49,6 +50,12 @@ const fontNamed = (name: string) =>
     : undefined
 
 export const routes = (): ReadonlyArray<Route> => [
-  files(DefaultAvatar.pathPattern, "image/png", avatarNamed),
-  files(`${fontFolder}/:name`, "font/woff2", fontNamed)
+  documented(files(DefaultAvatar.pathPattern, "image/png", avatarNamed), {
+    summary: "A default avatar",
+    answer: Output.file("image/png")
+  }),
+  documented(files(`${fontFolder}/:name`, "font/woff2", fontNamed), {
+    summary: "The font of the server's own pages",
+    answer: Output.file("font/woff2")
+  })
 ]

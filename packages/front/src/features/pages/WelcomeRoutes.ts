@@ -4,7 +4,8 @@ import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { ApiError } from "../../http/Errors.ts"
-import { open, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, open, type Route, route } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import type * as InstanceJson from "../instance/InstanceJson.ts"
 import type { Totals } from "../instance/Totals.ts"
@@ -45,25 +46,28 @@ ${totalsText(totals)}
 <h2>For developers and operators</h2>
 <ul>
 <li>The <a href="https://docs.joinmastodon.org/client/intro/">Mastodon client API</a>, and <a href="/api/v2/instance">this server's description</a></li>
-<li><a href="/api/x">Additions to that API</a>, also as <a href="/api/x/openapi.json">OpenAPI</a></li>
+<li><a href="/api/x">The reference of the API</a>, also as <a href="/api/x/openapi.json">OpenAPI</a></li>
 <li>For operators: <a href="/health">health</a>, <a href="/ready">readiness</a>; README.md and docs/operations/README.md in Rookery's sources</li>
 </ul>
 <p>Rookery ${settings.version}</p>`
   })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  route("GET", "/", open, (request) => {
-    // Monitors and clients send HEAD to check that the server runs.
-    if (request.method !== "HEAD" && !wantsPage(request)) return Effect.fail(nothing)
-    // Show the page even if the totals are unavailable.
-    return Effect.map(
-      Effect.option(deps.totals),
-      (totals) =>
-        EdgeCaching.cacheable(
-          request,
-          deps.settings.limits,
-          pageOf(deps.settings, totals._tag === "Some" ? totals.value : undefined)
-        )
-    )
-  })
+  documented(
+    route("GET", "/", open, (request) => {
+      // Monitors and clients send HEAD to check that the server runs.
+      if (request.method !== "HEAD" && !wantsPage(request)) return Effect.fail(nothing)
+      // Show the page even if the totals are unavailable.
+      return Effect.map(
+        Effect.option(deps.totals),
+        (totals) =>
+          EdgeCaching.cacheable(
+            request,
+            deps.settings.limits,
+            pageOf(deps.settings, totals._tag === "Some" ? totals.value : undefined)
+          )
+      )
+    }),
+    { summary: "The start page of a server without the web app", answer: [...Output.page, Output.notModified] }
+  )
 ]

@@ -6,11 +6,12 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { optional, personal, type Route, route } from "../../http/Route.ts"
+import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PopularPosts from "../posts/PopularPosts.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { targetOf, viewerOf } from "../RouteSteps.ts"
 
 type Needs = PostChanges.Needs & Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader">
@@ -46,4 +47,13 @@ const vote = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
       return yield* answer(deps, me, yield* deps.hydration.fromPost(post, before))
     }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [read(deps), vote(deps, PopularPosts.make(deps))]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(read(deps), { summary: "One poll", answer: PostSchemas.Poll }),
+  documented(vote(deps, PopularPosts.make(deps)), {
+    summary: "Vote in a poll",
+    input: decodeVote,
+    fields: { choices: "Positions of options, from 0" },
+    required: ["choices"],
+    answer: PostSchemas.Poll
+  })
+]

@@ -7,8 +7,10 @@ import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, optional, type Route, route, type RouteDoc } from "../../http/Route.ts"
 import { viewerOf } from "../RouteSteps.ts"
+import * as PostSchemas from "./PostSchemas.ts"
 import { batch } from "./StatusRoutes.ts"
 import type { Views } from "./Views.ts"
 
@@ -38,10 +40,14 @@ const idsOf = (given: string | ReadonlyArray<string> | undefined) => {
 }
 
 const manyDoc: RouteDoc = {
-  summary: "Many posts at once, for edge caches",
+  summary:
+    "Many posts at once, for edge caches. Without a token, shared caches may store the answer, and revalidate it with its `ETag`",
+  input: decodeIds,
   fields: { ids: `At most ${idsMax} ids of posts, separated by commas` },
-  answer: "A list of `Status`, in the order of the ids, without deleted and hidden posts. Without a token, " +
-    "shared caches may store the answer for as long as `Cache-Control` says, and revalidate it with its `ETag`"
+  answer: [
+    Output.json(Output.list(PostSchemas.Status), "In the order of the ids, without deleted and hidden posts"),
+    Output.notModified
+  ]
 }
 
 const many = (deps: Needs) =>
@@ -56,7 +62,10 @@ const many = (deps: Needs) =>
 
 const viewsDoc: RouteDoc = {
   summary: "The number of views of a post",
-  answer: '`{"id", "views"}`; the count is approximate and some seconds old'
+  answer: [
+    Output.object({ id: Output.Id, views: Output.about(Output.Count, "Approximate, and some seconds old") }),
+    Output.notModified
+  ]
 }
 
 const views = (deps: Needs) =>

@@ -10,12 +10,14 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Route } from "../../http/Route.ts"
 import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf, changedAnswer, targetOf } from "../RouteSteps.ts"
 import * as PostChanges from "./PostChanges.ts"
+import * as PostSchemas from "./PostSchemas.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
 interface Needs extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "bus" | "hydration" | "reader" | "settings"> {
@@ -135,12 +137,24 @@ const list = (deps: Needs, name: "bookmarks" | "favourites", read: Read) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  bookmark(deps),
-  unbookmark(deps),
-  setPin(deps, true),
-  setPin(deps, false),
-  mute(deps),
-  unmute(deps),
-  list(deps, "bookmarks", deps.savedPosts.bookmarks),
-  list(deps, "favourites", deps.savedPosts.favourites)
+  documented(bookmark(deps), { summary: "Bookmark a post", answer: PostSchemas.Status }),
+  documented(unbookmark(deps), { summary: "Remove a bookmark", answer: PostSchemas.Status }),
+  documented(setPin(deps, true), {
+    summary: "Pin one of my posts to my profile",
+    answer: PostSchemas.Status,
+    errors: { 422: "It is direct or somebody else's, or I have pinned too many" }
+  }),
+  documented(setPin(deps, false), { summary: "Unpin a post", answer: PostSchemas.Status }),
+  documented(mute(deps), { summary: "Get no notifications from a post's thread", answer: PostSchemas.Status }),
+  documented(unmute(deps), { summary: "Get notifications from a post's thread again", answer: PostSchemas.Status }),
+  documented(list(deps, "bookmarks", deps.savedPosts.bookmarks), {
+    summary: "My bookmarks",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.Status)
+  }),
+  documented(list(deps, "favourites", deps.savedPosts.favourites), {
+    summary: "The posts that I like",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.Status)
+  })
 ]

@@ -13,9 +13,11 @@ import * as Answer from "../../http/Answer.ts"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Request, type Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
+import * as PostSchemas from "./PostSchemas.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
@@ -118,4 +120,17 @@ const remove = (deps: Needs) =>
       return isRemoved ? Answer.json({}) : yield* Effect.fail(notFound())
     }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [list(deps), read(deps), reschedule(deps), remove(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(list(deps), {
+    summary: "My scheduled posts",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.ScheduledStatus)
+  }),
+  documented(read(deps), { summary: "One scheduled post", answer: PostSchemas.ScheduledStatus }),
+  documented(reschedule(deps), {
+    summary: "Change when a post is published",
+    input: decodeTime,
+    answer: PostSchemas.ScheduledStatus
+  }),
+  documented(remove(deps), { summary: "Cancel a scheduled post", answer: Output.empty })
+]

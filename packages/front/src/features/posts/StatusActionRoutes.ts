@@ -6,7 +6,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { personal, type Route, withRateClass } from "../../http/Route.ts"
+import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import { emptyState } from "../../read/ViewerState.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -15,6 +15,7 @@ import { statusAnswer, targetOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as PopularPosts from "./PopularPosts.ts"
 import * as PostChanges from "./PostChanges.ts"
+import * as PostSchemas from "./PostSchemas.ts"
 import * as RequestKeys from "./RequestKeys.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
@@ -104,9 +105,13 @@ const unreblog = (deps: Needs) =>
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const popularPosts = PopularPosts.make(deps)
   return [
-    favourite(deps, popularPosts),
-    unfavourite(deps, popularPosts),
-    withRateClass("post", reblog(deps)),
-    withRateClass("delete", unreblog(deps))
+    documented(favourite(deps, popularPosts), { summary: "Like a post", answer: PostSchemas.Status }),
+    documented(unfavourite(deps, popularPosts), { summary: "Take back a like", answer: PostSchemas.Status }),
+    documented(withRateClass("post", reblog(deps)), {
+      summary: "Repost a post. The answer is the repost",
+      input: decodeReblog,
+      answer: PostSchemas.Status
+    }),
+    documented(withRateClass("delete", unreblog(deps)), { summary: "Take back a repost", answer: PostSchemas.Status })
   ]
 }

@@ -9,15 +9,18 @@ import type { Addresses } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { optional, personal, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as Presentation from "../../read/Presentation.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
+import * as PostSchemas from "./PostSchemas.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
@@ -138,9 +141,26 @@ const people = (deps: Needs, name: string, read: People) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  context(deps),
-  history(deps),
-  source(deps),
-  people(deps, "favourited_by", deps.posts.likedBy),
-  people(deps, "reblogged_by", deps.posts.repostedBy)
+  documented(context(deps), {
+    summary: "The thread of a post",
+    answer: Output.object(Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status)))
+  }),
+  documented(history(deps), {
+    summary: "The versions of a post, oldest first",
+    answer: Output.list(PostSchemas.StatusEdit)
+  }),
+  documented(source(deps), {
+    summary: "The texts of a post as they were typed, for editing",
+    answer: Output.object({ id: Output.Id, text: Output.Text, spoiler_text: Output.Text })
+  }),
+  documented(people(deps, "favourited_by", deps.posts.likedBy), {
+    summary: "Who likes a post",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(people(deps, "reblogged_by", deps.posts.repostedBy), {
+    summary: "Who has reposted a post",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  })
 ]

@@ -9,7 +9,17 @@ import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
-import { core, optional, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import {
+  core,
+  documented,
+  optional,
+  personal,
+  type Request,
+  type Route,
+  route,
+  withRateClass
+} from "../../http/Route.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
@@ -20,6 +30,7 @@ import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
+import * as PostSchemas from "./PostSchemas.ts"
 import * as RequestKeys from "./RequestKeys.ts"
 import * as ScheduledStatusRoutes from "./ScheduledStatusRoutes.ts"
 import { editPost } from "./StatusEdit.ts"
@@ -146,13 +157,49 @@ const remove = (deps: Needs) =>
       return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
     }))
 
+const fields = {
+  status: "The text. A post with attachments or a quote needs none",
+  spoiler_text: "A content warning",
+  language: "A code such as `en`",
+  media_ids: "Uploads from `POST /api/v2/media`",
+  allowed_mentions: "If the text mentions other accounts than these, the post is refused",
+  poll: "A post cannot have both a poll and attachments"
+}
+
+const refused = Output.json(PostSchemas.InvalidStatus, "A field is invalid", 422)
+
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(withRateClass("post", create(deps))),
-  read(deps),
-  readMany(deps),
+  documented(core(withRateClass("post", create(deps))), {
+    summary: "Publish or schedule a post. My preferences fill in `visibility`, `sensitive` and `language`",
+    input: StatusInput.decodeStatus,
+    fields: { ...fields, scheduled_at: "When to publish it. The answer is then a `ScheduledStatus`" },
+    ignored: ["media_attributes"],
+    headers: { "Idempotency-Key": "A repeated request with the same key gets the first post" },
+    answer: [Output.either(PostSchemas.Status, PostSchemas.ScheduledStatus), refused],
+    errors: { 404: "The post replied to or quoted does not exist" }
+  }),
+  documented(read(deps), { summary: "One post", answer: PostSchemas.Status }),
+  documented(readMany(deps), {
+    summary: "Several posts. Deleted and hidden ones are left out",
+    input: decodeIds,
+    fields: { id: `Only the first ${idsMax} count` },
+    answer: [Output.list(PostSchemas.Status), Output.notModified]
+  }),
   // An edit is delivered to all followers, like a post.
-  withRateClass("post", edit(deps)),
-  withRateClass("delete", remove(deps))
+  documented(withRateClass("post", edit(deps)), {
+    summary:
+      "Edit a post. With `status`, a poll or content warning that is left out is removed. Without it, only the given fields change",
+    input: StatusInput.decodeStatus,
+    fields,
+    ignored: ["in_reply_to_id", "visibility", "scheduled_at"],
+    answer: [PostSchemas.Status, refused]
+  }),
+  documented(withRateClass("delete", remove(deps)), {
+    summary: "Delete a post",
+    input: decodeRemoval,
+    fields: { delete_media: "Whether its attachments go at once. Otherwise a new post can use them for a day" },
+    answer: PostSchemas.DeletedStatus
+  })
 ]
 
 /** @public These were released in this module. */

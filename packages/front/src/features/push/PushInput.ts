@@ -18,12 +18,12 @@ const Policy = Input.maybe(Schema.Literals(WebPush.policies))
 const Alerts = Schema.Struct(Object.fromEntries(Notification.kinds.map((kind) => [kind, Input.maybe(Input.Flag)])))
 
 /** Clients send the policy in either place. */
-const decodeChoices = Input.decoder(Schema.Struct({
+export const decodeChoices = Input.decoder(Schema.Struct({
   policy: Policy,
   data: Input.maybe(Schema.Struct({ policy: Policy, alerts: Input.maybe(Alerts) }))
 }))
 
-const decodeDevice = Input.decoder(Schema.Struct({
+export const decodeDevice = Input.decoder(Schema.Struct({
   subscription: Schema.Struct({
     endpoint: Input.shortText(endpointMax),
     keys: Schema.Struct({ p256dh: Input.shortText(keyMax), auth: Input.shortText(keyMax) }),

@@ -7,11 +7,13 @@ import * as Answer from "../../http/Answer.ts"
 import { tokenOf } from "../../http/Authorize.ts"
 import { notFound, unauthorized } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
-import { open, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import { idIn } from "../RouteSteps.ts"
 import * as PushInput from "./PushInput.ts"
+import * as PushSchemas from "./PushSchemas.ts"
 import * as SealedTokens from "./SealedTokens.ts"
 import * as ServerKeys from "./ServerKeys.ts"
 import * as UnsubscribeUrl from "./UnsubscribeUrl.ts"
@@ -79,13 +81,35 @@ const unsubscribeByKey = ({ push, settings }: Needs): Route =>
     }))
 
 export const routes = (needs: Needs): ReadonlyArray<Route> => [
-  subscribe(needs),
-  unsubscribeByKey(needs),
-  personal("GET", path, "push", (request) => Effect.flatMap(needs.push.ofToken(hashOf(request)), answer)),
-  personal("PUT", path, "push", (request) =>
-    PushInput.choicesOf(request.fields).pipe(
-      Effect.flatMap((choices) => needs.push.change(hashOf(request), choices)),
-      Effect.flatMap(answer)
-    )),
-  personal("DELETE", path, "push", (request) => Effect.as(needs.push.unsubscribe(hashOf(request)), Answer.json({})))
+  documented(subscribe(needs), {
+    summary: "Subscribe to Web Push, in place of this token's earlier subscription",
+    input: [PushInput.decodeDevice, PushInput.decodeChoices],
+    answer: PushSchemas.PushSubscription
+  }),
+  documented(unsubscribeByKey(needs), {
+    summary: "End a subscription without a token. Its messages have this address",
+    answer: Output.empty
+  }),
+  documented(personal("GET", path, "push", (request) => Effect.flatMap(needs.push.ofToken(hashOf(request)), answer)), {
+    summary: "The subscription of this token",
+    answer: PushSchemas.PushSubscription,
+    errors: { 404: "It has none" }
+  }),
+  documented(
+    personal("PUT", path, "push", (request) =>
+      PushInput.choicesOf(request.fields).pipe(
+        Effect.flatMap((choices) => needs.push.change(hashOf(request), choices)),
+        Effect.flatMap(answer)
+      )),
+    {
+      summary: "Change which notifications are pushed",
+      input: PushInput.decodeChoices,
+      answer: PushSchemas.PushSubscription,
+      errors: { 404: "The token has no subscription" }
+    }
+  ),
+  documented(
+    personal("DELETE", path, "push", (request) => Effect.as(needs.push.unsubscribe(hashOf(request)), Answer.json({}))),
+    { summary: "End the subscription of this token", answer: Output.empty }
+  )
 ]

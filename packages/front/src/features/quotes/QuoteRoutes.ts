@@ -12,9 +12,11 @@ import * as Answer from "../../http/Answer.ts"
 import { forbidden, notFound, unavailable } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { undoneAnswer, withoutContent } from "../posts/Undoing.ts"
 import { addressOf, statusAnswer, targetOf } from "../RouteSteps.ts"
 import * as QuoteChanges from "./QuoteChanges.ts"
@@ -105,8 +107,19 @@ const setPolicy = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  list(deps),
-  revoke(deps),
+  documented(list(deps), {
+    summary: "The posts that quote a post",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.Status)
+  }),
+  documented(revoke(deps), {
+    summary: "Remove my post from a post that quotes it. The answer is the quoting post",
+    answer: PostSchemas.Status
+  }),
   // A new policy is delivered to all followers, like a post.
-  withRateClass("post", setPolicy(deps))
+  documented(withRateClass("post", setPolicy(deps)), {
+    summary: "Change who may quote my post",
+    input: decodePolicy,
+    answer: PostSchemas.Status
+  })
 ]

@@ -9,11 +9,14 @@ import * as Answer from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as Rules from "../../read/Rules.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
+import * as RelationSchemas from "./RelationSchemas.ts"
 import { relationAnswer } from "./RelationshipRoutes.ts"
 
 interface Needs
@@ -116,13 +119,47 @@ const answerRequest = (deps: Needs, name: "authorize" | "reject") =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  listOf(deps, "followers", deps.follows.followers),
-  listOf(deps, "following", deps.follows.following),
-  listOf(deps, "endorsements", endorsements(deps)),
-  ownList(deps, "blocks", "read:blocks"),
-  ownList(deps, "mutes", "read:mutes"),
-  ownList(deps, "follow_requests", "read:follows"),
-  ownList(deps, "endorsements", "read:accounts"),
-  answerRequest(deps, "authorize"),
-  answerRequest(deps, "reject")
+  documented(listOf(deps, "followers", deps.follows.followers), {
+    summary: "The followers of an account",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(listOf(deps, "following", deps.follows.following), {
+    summary: "Whom an account follows",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(listOf(deps, "endorsements", endorsements(deps)), {
+    summary: "Whom an account features on its profile",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(ownList(deps, "blocks", "read:blocks"), {
+    summary: "Whom I block",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(ownList(deps, "mutes", "read:mutes"), {
+    summary: "Whom I mute",
+    input: decodePage,
+    answer: Output.paged(RelationSchemas.MutedAccount)
+  }),
+  documented(ownList(deps, "follow_requests", "read:follows"), {
+    summary: "Who asks to follow me",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(ownList(deps, "endorsements", "read:accounts"), {
+    summary: "Whom I feature on my profile",
+    input: decodePage,
+    answer: Output.paged(AccountSchemas.Account)
+  }),
+  documented(answerRequest(deps, "authorize"), {
+    summary: "Let an account follow me",
+    answer: RelationSchemas.Relationship
+  }),
+  documented(answerRequest(deps, "reject"), {
+    summary: "Reject an account's request to follow me",
+    answer: RelationSchemas.Relationship
+  })
 ]

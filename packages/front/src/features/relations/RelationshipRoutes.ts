@@ -13,12 +13,15 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Request, type Route, type RouteDoc, withRateClass } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "../graph/FollowGraph.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import * as RelationChanges from "./RelationChanges.ts"
+import * as RelationSchemas from "./RelationSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration" | "settings"> {
   readonly relations: RelationStore["Service"]
@@ -120,15 +123,18 @@ type Change = (me: Account, other: AccountId, request: Request) => Effect.Effect
  * Makes a route that changes the relation to the account in the path, and answers with it. Changes towards oneself are
  * refused.
  */
-const change = (deps: Needs, name: string, scope: string, make: Change) =>
-  personal("POST", `/api/v1/accounts/:id/${name}`, scope, (request, me) =>
-    Effect.gen(function*() {
-      const other = yield* Input.accountId(request.params[0]!)
-      if (other === me.id) return yield* Effect.fail(forbidden("This action is not allowed"))
-      yield* anyAccount(deps, other)
-      yield* make(me, other, request)
-      return yield* relationAnswer(deps, me, other)
-    }))
+const change = (deps: Needs, name: string, scope: string, doc: Omit<RouteDoc, "answer">, make: Change) =>
+  documented(
+    personal("POST", `/api/v1/accounts/:id/${name}`, scope, (request, me) =>
+      Effect.gen(function*() {
+        const other = yield* Input.accountId(request.params[0]!)
+        if (other === me.id) return yield* Effect.fail(forbidden("This action is not allowed"))
+        yield* anyAccount(deps, other)
+        yield* make(me, other, request)
+        return yield* relationAnswer(deps, me, other)
+      })),
+    { ...doc, answer: RelationSchemas.Relationship }
+  )
 
 /** Shortens codes such as `de-AT` to `de` and removes duplicates. Posts and the contract use only the short form. */
 const languagesOf = (codes: string | ReadonlyArray<string>): ReadonlyArray<string> => [
@@ -188,23 +194,88 @@ const endorse = (deps: Needs, endorsed: boolean): Change => (me, other) =>
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  relationships(deps),
-  familiar(deps),
-  withRateClass("follow", change(deps, "follow", "write:follows", follow(deps))),
-  change(deps, "unfollow", "write:follows", (me, other) => deps.calls.setFollow(me.id, other, false)),
-  change(deps, "remove_from_followers", "write:follows", (me, other) => deps.calls.removeFollower(me.id, other)),
-  change(deps, "block", "write:blocks", (me, other) => deps.calls.setBlock(me.id, other, true)),
-  change(deps, "unblock", "write:blocks", (me, other) => deps.calls.setBlock(me.id, other, false)),
-  change(deps, "mute", "write:mutes", mute(deps)),
+  documented(relationships(deps), {
+    summary: "How I am related to some accounts",
+    input: decodeIds,
+    fields: { id: `Only the first ${idsMax} count` },
+    answer: Output.list(RelationSchemas.Relationship)
+  }),
+  documented(familiar(deps), {
+    summary: "Which of the people whom I follow also follow some accounts",
+    input: decodeIds,
+    ignored: ["with_suspended"],
+    answer: Output.list(Output.object({ id: Output.Id, accounts: Output.list(AccountSchemas.Account) }))
+  }),
+  withRateClass(
+    "follow",
+    change(deps, "follow", "write:follows", {
+      summary: "Follow an account, or change how. A locked one gets a request",
+      input: decodeFollow,
+      fields: {
+        reblogs: "Whether I see its reposts",
+        notify: "Whether its posts notify me",
+        languages: "Only posts in these languages"
+      }
+    }, follow(deps))
+  ),
+  change(
+    deps,
+    "unfollow",
+    "write:follows",
+    { summary: "Unfollow an account, or take back my request" },
+    (me, other) => deps.calls.setFollow(me.id, other, false)
+  ),
+  change(
+    deps,
+    "remove_from_followers",
+    "write:follows",
+    { summary: "Remove a follower" },
+    (me, other) => deps.calls.removeFollower(me.id, other)
+  ),
+  change(
+    deps,
+    "block",
+    "write:blocks",
+    { summary: "Block an account" },
+    (me, other) => deps.calls.setBlock(me.id, other, true)
+  ),
+  change(
+    deps,
+    "unblock",
+    "write:blocks",
+    { summary: "Unblock an account" },
+    (me, other) => deps.calls.setBlock(me.id, other, false)
+  ),
+  change(deps, "mute", "write:mutes", {
+    summary: "Mute an account",
+    input: decodeMute,
+    fields: {
+      notifications: "Whether its notifications are muted too. Default: true",
+      duration: "Seconds. Default: for ever"
+    }
+  }, mute(deps)),
   change(
     deps,
     "unmute",
     "write:mutes",
+    { summary: "Unmute an account" },
     (me, other) => deps.calls.setMute(me.id, { other, muted: false, notifications: false, millis: null })
   ),
-  change(deps, "note", "write:accounts", note(deps)),
-  change(deps, "endorse", "write:accounts", endorse(deps, true)),
-  change(deps, "pin", "write:accounts", endorse(deps, true)),
-  change(deps, "unendorse", "write:accounts", endorse(deps, false)),
-  change(deps, "unpin", "write:accounts", endorse(deps, false))
+  change(
+    deps,
+    "note",
+    "write:accounts",
+    { summary: "Keep a private note about an account", input: decodeNote },
+    note(deps)
+  ),
+  change(
+    deps,
+    "endorse",
+    "write:accounts",
+    { summary: "Feature an account that I follow on my profile" },
+    endorse(deps, true)
+  ),
+  change(deps, "pin", "write:accounts", { summary: "The older name of `endorse`" }, endorse(deps, true)),
+  change(deps, "unendorse", "write:accounts", { summary: "Stop featuring an account" }, endorse(deps, false)),
+  change(deps, "unpin", "write:accounts", { summary: "The older name of `unendorse`" }, endorse(deps, false))
 ]

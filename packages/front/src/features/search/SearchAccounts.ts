@@ -9,9 +9,11 @@ import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import { extra, personal, type Route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import * as Rules from "../../read/Rules.ts"
 import { localName } from "../accounts/AccountRoutes.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountPage } from "../RouteSteps.ts"
 import { foundMax, type SearchAndTrends } from "./SearchAndTrends.ts"
@@ -62,19 +64,29 @@ const decode = Input.decoder(Schema.Struct({
 }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  extra(
-    withRateClass(
-      "search",
-      personal("GET", "/api/v1/accounts/search", "read:accounts", (request, me) =>
-        Effect.gen(function*() {
-          const input = yield* decode(request.fields)
-          const question = {
-            text: (input.q ?? "").slice(0, questionMax),
-            following: input.following === true,
-            ...Input.offsetBounds(input, 40, 80)
-          }
-          return Answer.json(yield* namesPage(deps, me, question))
-        }))
-    )
+  documented(
+    extra(
+      withRateClass(
+        "search",
+        personal("GET", "/api/v1/accounts/search", "read:accounts", (request, me) =>
+          Effect.gen(function*() {
+            const input = yield* decode(request.fields)
+            const question = {
+              text: (input.q ?? "").slice(0, questionMax),
+              following: input.following === true,
+              ...Input.offsetBounds(input, 40, 80)
+            }
+            return Answer.json(yield* namesPage(deps, me, question))
+          }))
+      )
+    ),
+    {
+      summary: "Search accounts by name",
+      input: decode,
+      fields: { following: "Only accounts that I follow" },
+      required: ["q"],
+      ignored: ["resolve"],
+      answer: Output.list(AccountSchemas.Account)
+    }
   )
 ]

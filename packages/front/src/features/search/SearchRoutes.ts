@@ -10,11 +10,15 @@ import type { Deps } from "../../Deps.ts"
 import type * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { extra, optional, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, extra, optional, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 import type { Tag } from "../hashtags/TagJson.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { accountList, viewerOf } from "../RouteSteps.ts"
 import type { PostSearch } from "./PostSearch.ts"
 import * as SearchAccounts from "./SearchAccounts.ts"
@@ -162,22 +166,43 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const offsetCursors = OffsetCursors.make(() => performance.now())
   return [
     ...SearchAccounts.routes(deps),
-    extra(
-      withRateClass(
-        "search",
-        route("GET", "/api/v2/search", optional("read:search"), (request) =>
-          Effect.gen(function*() {
-            const input = yield* decode(request.fields)
-            const viewer = viewerOf(request)
-            yield* checkAccess(viewer, input)
-            const text = (input.q ?? "").trim().slice(0, SearchAccounts.questionMax)
-            const path = ownPath(deps, text)
-            const find = path === undefined
-              ? makeFind(deps, request, input, text, offsetCursors)
-              : atPath(deps, viewer, path)
-            return yield* answer(deps, viewer, text === "" ? nothing : yield* find)
-          }))
-      )
+    documented(
+      extra(
+        withRateClass(
+          "search",
+          route("GET", "/api/v2/search", optional("read:search"), (request) =>
+            Effect.gen(function*() {
+              const input = yield* decode(request.fields)
+              const viewer = viewerOf(request)
+              yield* checkAccess(viewer, input)
+              const text = (input.q ?? "").trim().slice(0, SearchAccounts.questionMax)
+              const path = ownPath(deps, text)
+              const find = path === undefined
+                ? makeFind(deps, request, input, text, offsetCursors)
+                : atPath(deps, viewer, path)
+              return yield* answer(deps, viewer, text === "" ? nothing : yield* find)
+            }))
+        )
+      ),
+      {
+        summary: "Search accounts, hashtags and posts. Posts, `offset` and `resolve` need a token",
+        input: decode,
+        fields: {
+          q: "Words, a name, or a URL of this server",
+          offset: "How many to skip. It needs `type`",
+          following: "Only accounts that I follow",
+          account_id: "Only posts by this account"
+        },
+        required: ["q"],
+        ignored: ["exclude_unreviewed"],
+        answer: Output.linked(
+          Output.object({
+            accounts: Output.list(AccountSchemas.Account),
+            hashtags: Output.list(HashtagSchemas.Tag),
+            statuses: Output.list(PostSchemas.Status)
+          })
+        )
+      }
     )
   ]
 }

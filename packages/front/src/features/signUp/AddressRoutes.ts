@@ -3,11 +3,13 @@ import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { alsoFor, documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import { confirm } from "../logIn/passwords/Confirmation.ts"
 import { found } from "../RouteSteps.ts"
 import * as AddressChanges from "./AddressChanges.ts"
+import * as SignUpSchemas from "./SignUpSchemas.ts"
 
 type Needs = AddressChanges.Needs & Parameters<typeof confirm>[0]
 
@@ -39,11 +41,10 @@ const check = (deps: Needs) =>
       "read:accounts",
       (_, me) => Effect.map(stateOf(deps, me), ({ waitsFor }) => Answer.json(waitsFor !== "confirmation"))
     ),
-    { summary: "Whether my new account's address is confirmed. Mastodon has this route too", answer: "true or false" }
+    { summary: "Whether my new account's address is confirmed. Mastodon has this route too", answer: Output.Flag }
   )
 
 const path = "/api/x/account/email"
-const answer = "`{email, unconfirmed_email}`. The second is null unless a new address waits for its confirmation"
 
 const shown = (deps: Needs, me: Account) =>
   Effect.map(stateOf(deps, me), ({ email, unconfirmed }) => Answer.json({ email, unconfirmed_email: unconfirmed }))
@@ -59,15 +60,27 @@ const update = (deps: Needs, change: AddressChanges.ChangeAddress) =>
       })),
     {
       summary: `Change my e-mail address. The old one is told. ${AddressChanges.changesPerHour} times an hour`,
+      input: decode,
       fields: { email: "The new address", password: "The current password" },
-      answer: `${answer}. Status 422 names what is wrong in \`details.email\` or \`details.password\``
+      required: ["email"],
+      answer: SignUpSchemas.OwnAddress,
+      errors: { 422: "`details.email` or `details.password` names what is wrong" }
     }
   )
 
 export const routes = (deps: Needs, change: AddressChanges.ChangeAddress): ReadonlyArray<Route> => [
-  alsoFor("pending")(resend(deps, change)),
+  documented(alsoFor("pending")(resend(deps, change)), {
+    summary: "Send the mail that confirms my address again",
+    input: decode,
+    fields: { email: "Another address, while my account is new" },
+    ignored: ["password"],
+    answer: Output.empty
+  }),
   alsoFor("pending")(check(deps)),
-  documented(personal("GET", path, "read", (_, me) => shown(deps, me)), { summary: "My e-mail address", answer }),
+  documented(personal("GET", path, "read", (_, me) => shown(deps, me)), {
+    summary: "My e-mail address",
+    answer: SignUpSchemas.OwnAddress
+  }),
   withRateClass("log-in", update(deps, change)),
   documented(
     personal(
@@ -76,6 +89,6 @@ export const routes = (deps: Needs, change: AddressChanges.ChangeAddress): Reado
       "write",
       (_, me) => Effect.andThen(deps.joining.store.addresses.cancelChange(me.id), shown(deps, me))
     ),
-    { summary: "Cancel the change of my e-mail address", answer }
+    { summary: "Cancel the change of my e-mail address", answer: SignUpSchemas.OwnAddress }
   )
 ]

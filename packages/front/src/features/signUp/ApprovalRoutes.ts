@@ -5,13 +5,16 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, type Route } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
-import { actOf, moderating, staffRoute } from "../moderation/AdminAccess.ts"
+import { actOf, decodeReason, moderating, staffRoute } from "../moderation/AdminAccess.ts"
+import * as ModerationSchemas from "../moderation/ModerationSchemas.ts"
 import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import type { Joining } from "./Joining.ts"
 import * as Lists from "./Lists.ts"
+import * as SignUpSchemas from "./SignUpSchemas.ts"
 
 type Needs = Parameters<typeof AdminAccountJson.one>[0] & Pick<Deps, "accounts" | "bus" | "hydration" | "tokens"> & {
   readonly joining: Joining
@@ -46,8 +49,17 @@ const decide = (deps: Needs, isApproved: boolean) => {
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   moderating(deps, "GET", "applications", "admin:read:accounts", {
     summary: "Accounts that wait for approval, newest first. Mastodon's routes approve and reject them",
-    answer: "A list of `{id, username, email, confirmed, reason, ip, created_at}`"
+    input: Lists.decodePaging,
+    answer: Output.paged(SignUpSchemas.Applicant)
   }, (request) => Lists.pageAnswer(deps, request, deps.joining.store.applications.undecided, entityOf)),
-  decide(deps, true),
-  decide(deps, false)
+  documented(decide(deps, true), {
+    summary: "Approve an account that waits",
+    input: decodeReason,
+    answer: ModerationSchemas.AdminAccount
+  }),
+  documented(decide(deps, false), {
+    summary: "Reject an account that waits",
+    input: decodeReason,
+    answer: ModerationSchemas.AdminAccount
+  })
 ]

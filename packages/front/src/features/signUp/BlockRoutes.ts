@@ -11,13 +11,15 @@ import { isAmong } from "../../http/ClientAddress.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Request, Route } from "../../http/Route.ts"
-import { actOf, staffRoute } from "../moderation/AdminAccess.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, type Request, type Route } from "../../http/Route.ts"
+import { actOf, decodeReason, staffRoute } from "../moderation/AdminAccess.ts"
 import { found, idIn } from "../RouteSteps.ts"
 import { networkIn } from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
 import type { Joining } from "./Joining.ts"
 import * as Lists from "./Lists.ts"
+import * as SignUpSchemas from "./SignUpSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly joining: Joining
@@ -28,6 +30,12 @@ type Handle<A> = (request: Request, audit: AuditInfo) => Effect.Effect<A, ApiErr
 interface Kind<Block> {
   /** Names the path and the scopes. */
   readonly name: string
+  /** Completes "a block of …". */
+  readonly subject: string
+  /** What `create`, `update` and `test` read. */
+  readonly input: Input.Reader
+  readonly required: ReadonlyArray<string>
+  readonly answer: Output.Shape
   readonly blocks: BlockList<Block>
   readonly entityOf: (block: Block) => object
   readonly create: Handle<Block>
@@ -38,7 +46,8 @@ interface Kind<Block> {
 }
 
 const routesOf = <Block extends { readonly id: bigint }>(deps: Needs, kind: Kind<Block>): ReadonlyArray<Route> => {
-  const { afterChange = Effect.void, blocks, create, entityOf, name, test, update } = kind
+  const { afterChange = Effect.void, answer, blocks, create, entityOf, name, required, subject, test, update } = kind
+  const input = [kind.input, decodeReason]
   const path = `/api/v1/admin/${name}`
   const json = <A>(method: Route["method"], at: string, scope: string, handle: Handle<A>, render: (a: A) => object) =>
     staffRoute(deps, "admin", method, path + at, `admin:${scope}:${name}`, (request, me) =>
@@ -55,19 +64,48 @@ const routesOf = <Block extends { readonly id: bigint }>(deps: Needs, kind: Kind
       () => notFound()
     )
   return [
-    staffRoute(
-      deps,
-      "admin",
-      "GET",
-      path,
-      `admin:read:${name}`,
-      (request) => Lists.pageAnswer(deps, request, blocks.page, entityOf)
+    documented(
+      staffRoute(
+        deps,
+        "admin",
+        "GET",
+        path,
+        `admin:read:${name}`,
+        (request) => Lists.pageAnswer(deps, request, blocks.page, entityOf)
+      ),
+      { summary: `Every block of ${subject}`, input: Lists.decodePaging, answer: Output.paged(answer) }
     ),
-    json("GET", "/:id", "read", read, entityOf),
-    json("POST", "", "write", create, entityOf),
-    json("DELETE", "/:id", "write", remove, () => ({})),
-    ...update ? (["PUT", "PATCH"] as const).map((method) => json(method, "/:id", "write", update, entityOf)) : [],
-    ...test ? [json("POST", "/test", "read", test, (matches) => matches.map(entityOf))] : []
+    documented(json("GET", "/:id", "read", read, entityOf), {
+      summary: `One block of ${subject}`,
+      input: decodeReason,
+      ignored: ["reason"],
+      answer
+    }),
+    documented(json("POST", "", "write", create, entityOf), { summary: `Block ${subject}`, input, required, answer }),
+    documented(json("DELETE", "/:id", "write", remove, () => ({})), {
+      summary: `Remove a block of ${subject}`,
+      input: decodeReason,
+      answer: Output.empty
+    }),
+    ...update
+      ? (["PUT", "PATCH"] as const).map((method) =>
+        documented(json(method, "/:id", "write", update, entityOf), {
+          summary: `Change a block of ${subject}`,
+          input,
+          answer
+        })
+      )
+      : [],
+    ...test
+      ? [
+        documented(json("POST", "/test", "read", test, (matches) => matches.map(entityOf)), {
+          summary: `Find the blocks of ${subject}`,
+          input,
+          ignored: ["reason"],
+          answer: Output.list(answer)
+        })
+      ]
+      : []
   ]
 }
 
@@ -77,6 +115,10 @@ const decodeDomain = Input.decoder(Schema.Struct({ domain: Typed, allow_with_app
 
 const domains = ({ store: { emailBlocks } }: Joining): Kind<DomainBlock> => ({
   name: "email_domain_blocks",
+  subject: "a mail domain",
+  input: decodeDomain,
+  required: ["domain"],
+  answer: SignUpSchemas.EmailDomainBlock,
   blocks: emailBlocks.domains,
   entityOf: ({ allowsWithApproval, createdAt, domain, history, id }) => ({
     id: String(id),
@@ -112,6 +154,10 @@ const hashIn = (request: Request) =>
 
 const addresses = ({ store: { emailBlocks } }: Joining): Kind<CanonicalBlock> => ({
   name: "canonical_email_blocks",
+  subject: "an e-mail address",
+  input: decodeAddress,
+  required: [],
+  answer: SignUpSchemas.CanonicalEmailBlock,
   blocks: emailBlocks.canonical,
   entityOf: ({ hash, id }) => ({ id: String(id), canonical_email_hash: hash }),
   create: (request, audit) =>
@@ -157,6 +203,10 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
     })
   return {
     name: "ip_blocks",
+    subject: "a network",
+    input: decodeNetwork,
+    required: ["ip", "severity"],
+    answer: SignUpSchemas.IpBlock,
     blocks: ipBlocks,
     entityOf: ({ comment, createdAt, expiresAt, id, ip, severity }) => ({
       id: String(id),

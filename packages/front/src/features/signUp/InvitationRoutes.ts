@@ -8,6 +8,7 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden, invalid, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
@@ -18,6 +19,7 @@ import { wantsPage } from "../pages/Html.ts"
 import { anyAccount, found, idIn } from "../RouteSteps.ts"
 import * as Joining from "./Joining.ts"
 import * as Lists from "./Lists.ts"
+import * as SignUpSchemas from "./SignUpSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly joining: Joining.Joining
@@ -28,9 +30,6 @@ const linkPath = "/invite"
 
 /** Shown as hexadecimal digits: chat programs cut other characters off the end of a link. */
 const codeBytes = 12
-
-const answer =
-  "`{id, code, url, note, state, uses, max_uses, created_at, expires_at, account_id, username}`. `state` is `valid`, `revoked`, `expired`, `used_up`, or `suspended` if its maker is suspended or frozen"
 
 const entityOf = ({ settings }: Needs, invitation: Invitation) => ({
   id: String(invitation.id),
@@ -80,12 +79,13 @@ const create = (deps: Needs) =>
       })),
     {
       summary: "Make an invitation link, if the owner allows it for my role",
+      input: decode,
       fields: {
         expires_in: "Seconds until it expires. Default: never",
         max_uses: "How many people can sign up with it. Default: any number",
         note: `What it is for, at most ${SignUp.noteMax} characters`
       },
-      answer
+      answer: SignUpSchemas.Invitation
     }
   )
 
@@ -130,11 +130,26 @@ const link = (deps: Needs, hasWebApp: boolean) =>
   })
 
 export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
-  link(deps, hasWebApp),
+  documented(link(deps, hasWebApp), {
+    summary: "An invitation link. Browsers go on to the sign-up page",
+    answer: [
+      Output.object({
+        invite_code: Output.about(Output.Text, "For `POST /api/v1/accounts`"),
+        instance_api_url: Output.Url,
+        inviter: Output.orNull(Output.object({ username: Output.Text, display_name: Output.Text }))
+      }),
+      Output.redirect
+    ],
+    errors: { 403: "The invitation is not valid" }
+  }),
   create(deps),
   documented(
     personal("GET", path, "read:accounts", (request, me) => list(deps, request, me)),
-    { summary: "My invitations, newest first", answer: `A list. Each: ${answer}` }
+    {
+      summary: "My invitations, newest first",
+      input: Lists.decodePaging,
+      answer: Output.paged(SignUpSchemas.Invitation)
+    }
   ),
   documented(
     personal(
@@ -148,7 +163,10 @@ export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> =>
             Answer.json({ allowed: refusalFor(deps, role) === undefined, sign_up: Joining.modeOf(deps.settings) })
         )
     ),
-    { summary: "Whether I may make invitations", answer: "`{allowed, sign_up}`. The second is the mode of sign-up" }
+    {
+      summary: "Whether I may make invitations",
+      answer: Output.object({ allowed: Output.Flag, sign_up: Output.oneOf(SignUp.modes) })
+    }
   ),
   documented(
     personal(
@@ -157,14 +175,15 @@ export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> =>
       "write:accounts",
       (request, me) => Effect.flatMap(roleOf(deps, me), (role) => revoke(deps, request, me, role, false))
     ),
-    { summary: "Revoke one of my invitations", answer }
+    { summary: "Revoke one of my invitations", answer: SignUpSchemas.Invitation }
   ),
   moderating(deps, "GET", "invitations", "admin:read:accounts", {
     summary: "Everybody's invitations, newest first",
-    answer: `A list. Each: ${answer}`
+    input: Lists.decodePaging,
+    answer: Output.paged(SignUpSchemas.Invitation)
   }, (request) => list(deps, request, undefined)),
   moderating(deps, "POST", "invitations/:id/revoke", "admin:write:accounts", {
     summary: "Revoke an invitation, unless its maker has a higher role",
-    answer
+    answer: SignUpSchemas.Invitation
   }, (request, me, role) => revoke(deps, request, me, role, true))
 ]

@@ -6,7 +6,7 @@ import type { Request } from "../../http/Route.ts"
 import { checkbox } from "../logIn/AccountPages.ts"
 import { html, inSentence, type Markup } from "../pages/Html.ts"
 
-const readForm = Input.texts("follow_inviter")
+export const readForm = Input.texts("follow_inviter")
 
 /** The box is ticked at first. A form leaves it out if it is not. */
 export const wantsToFollow = (request: Request): boolean =>

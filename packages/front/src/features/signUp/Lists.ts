@@ -10,7 +10,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import { linkOf } from "../RouteSteps.ts"
 
-const decodePaging = Input.decoder(Schema.Struct(Input.Paging))
+export const decodePaging = Input.decoder(Schema.Struct(Input.Paging))
 
 const [pageDefault, pageMax] = [100, 200]
 

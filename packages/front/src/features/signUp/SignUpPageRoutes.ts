@@ -8,7 +8,8 @@ import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
-import { type Handler, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, type Handler, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { hidden } from "../auth/AuthorizePages.ts"
 import { goTo, headersOf } from "../auth/AuthorizeRoutes.ts"
@@ -145,7 +146,16 @@ export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
       )
     )
   return [
-    route("GET", AccountPages.signUpPath, open, visit(deps, onward, ({ form }) => Effect.succeed(form()))),
-    withRateClass("sign-up", route("POST", AccountPages.signUpPath, open, visit(deps, onward, submit)))
+    documented(route("GET", AccountPages.signUpPath, open, visit(deps, onward, ({ form }) => Effect.succeed(form()))), {
+      summary: "The sign-up page",
+      input: readForm,
+      ignored: ["username", "email", "password", "agreement"],
+      answer: Output.page
+    }),
+    documented(withRateClass("sign-up", route("POST", AccountPages.signUpPath, open, visit(deps, onward, submit))), {
+      summary: "The form of the sign-up page",
+      input: [readForm, InviterFields.readForm, BrowserSession.readToken],
+      answer: Output.page
+    })
   ]
 }

@@ -17,7 +17,8 @@ import { networkOf } from "../../http/ClientAddress.ts"
 import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
-import { type Request, type Route, route, token, withRateClass } from "../../http/Route.ts"
+import { documented, type Request, type Route, route, token, withRateClass } from "../../http/Route.ts"
+import * as AuthSchemas from "../auth/AuthSchemas.ts"
 import { giveToken } from "../auth/TokenRoutes.ts"
 import { rememberNetwork } from "../logIn/passwords/LogIn.ts"
 import { blank, type Detail, passwordProblem } from "../logIn/passwords/NewPassword.ts"
@@ -234,23 +235,37 @@ export const makeSignUp = (deps: Needs): Create<AccountId> => {
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const signUp = makeSignUp(deps)
   return [
-    withRateClass(
-      "sign-up",
-      route("POST", "/api/v1/accounts", token("write:accounts"), (request) =>
-        Effect.gen(function*() {
-          const { agreement = false, email = "", password = "", username = "", ...more } = yield* decodeSignUp(
-            request.fields
-          )
-          const optional = {
-            reason: more.reason ?? "",
-            inviteCode: more.invite_code ?? "",
-            locale: more.locale ?? "",
-            followsInviter: more.follow_inviter
-          }
-          const id = yield* signUp(request, { username, email, password, agreement, ...optional })
-          const { appId, scopes } = request.identity!
-          return Answer.json(yield* giveToken(deps, appId, id, [...scopes].join(" ")))
-        }))
+    documented(
+      withRateClass(
+        "sign-up",
+        route("POST", "/api/v1/accounts", token("write:accounts"), (request) =>
+          Effect.gen(function*() {
+            const { agreement = false, email = "", password = "", username = "", ...more } = yield* decodeSignUp(
+              request.fields
+            )
+            const optional = {
+              reason: more.reason ?? "",
+              inviteCode: more.invite_code ?? "",
+              locale: more.locale ?? "",
+              followsInviter: more.follow_inviter
+            }
+            const id = yield* signUp(request, { username, email, password, agreement, ...optional })
+            const { appId, scopes } = request.identity!
+            return Answer.json(yield* giveToken(deps, appId, id, [...scopes].join(" ")))
+          }))
+      ),
+      {
+        summary: "Sign up, with a client's token. The new token works once the account is confirmed and approved",
+        input: decodeSignUp,
+        fields: {
+          agreement: "Whether the person accepts the rules and the terms",
+          reason: "For the moderators, if the server approves accounts",
+          follow_inviter: "Whether to follow the maker of the invitation"
+        },
+        required: ["username", "email", "password", "agreement"],
+        answer: AuthSchemas.Token,
+        errors: { 403: "Sign-up is closed to this person", 422: "`details` names what is wrong" }
+      }
     )
   ]
 }

@@ -5,7 +5,8 @@ import { Effect } from "effect"
 import type { Answer } from "../../http/Answer.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
-import { open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
@@ -65,9 +66,28 @@ export const routes = (deps: Needs, change: ChangeAddress, hasWebApp: boolean): 
       )
     })
   return [
-    pageOfKey("GET", StatusLink.path, show),
-    withRateClass("log-in", pageOfKey("POST", StatusLink.path, sendAgain(change))),
-    pageOfKey("GET", StatusLink.confirmPath, ask),
-    withRateClass("log-in", pageOfKey("POST", StatusLink.confirmPath, confirm(deps)))
+    documented(pageOfKey("GET", StatusLink.path, show), {
+      summary: "The page that says what a new account waits for",
+      input: readForm,
+      ignored: ["email"],
+      answer: Output.page
+    }),
+    documented(withRateClass("log-in", pageOfKey("POST", StatusLink.path, sendAgain(change))), {
+      summary: "The form that sends the mail to confirm an address again",
+      input: readForm,
+      answer: Output.page
+    }),
+    documented(pageOfKey("GET", StatusLink.confirmPath, ask), {
+      summary: "The page of the link that confirms an address",
+      input: readForm,
+      ignored: ["email"],
+      answer: Output.page
+    }),
+    documented(withRateClass("log-in", pageOfKey("POST", StatusLink.confirmPath, confirm(deps))), {
+      summary: "The form that confirms an address",
+      input: readForm,
+      ignored: ["email"],
+      answer: Output.page
+    })
   ]
 }

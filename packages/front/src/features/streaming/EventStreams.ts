@@ -18,7 +18,9 @@ import * as StreamRequest from "./StreamRequest.ts"
 import * as Streams from "./Streams.ts"
 
 /** `cursorOf` refuses what is no cursor, with the same error as for the header. */
-const readCursor = Schema.decodeUnknownSync(Schema.Struct({ cursor: Schema.optionalKey(Schema.Unknown) }))
+export const CursorQuery = Schema.Struct({ cursor: Schema.optionalKey(Schema.Unknown) })
+
+const readCursor = Schema.decodeUnknownSync(CursorQuery)
 
 const resumable = "/api/x/stream"
 const health = `${StreamRequest.root}/health`

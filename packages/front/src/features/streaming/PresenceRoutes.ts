@@ -7,8 +7,10 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { core, documented, extra, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
+import { CursorQuery } from "./EventStreams.ts"
 
 interface Needs extends Pick<Deps, "calls" | "overload"> {
   readonly notificationPolicies: NotificationPolicyStore["Service"]
@@ -74,24 +76,31 @@ const stream = personal(
   () => Effect.fail(new ApiError({ status: 406, error: "This is a stream of server-sent events" }))
 )
 
-const answer =
-  "`visible`: whether my followers see that I am online. `online`: ids of followed accounts that are online"
+const Presence = Output.entity("Presence", "Who is online", () => ({
+  visible: Output.about(Output.Flag, "Whether my followers see that I am online"),
+  online: Output.about(Output.list(Output.Id), "Followed accounts that are online")
+}))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  documented(extra(read(deps)), { summary: "Which accounts that I follow are online", answer }),
+  documented(extra(read(deps)), { summary: "Which accounts that I follow are online", answer: Presence }),
   documented(write(deps), {
     summary: "Show or hide that I am online",
+    input: decodeSetting,
     fields: { visible: "Whether my followers see that I am online; the default is `true`" },
-    answer
+    required: ["visible"],
+    answer: Presence
   }),
   documented(core(withRateClass("stream", stream)), {
     summary:
       "Home timeline and notifications as server-sent events. A client can resume on any front without gaps or repeats",
+    input: { schema: CursorQuery },
     fields: {
       cursor:
         "The id of the last event that the client received; the header `Last-Event-ID` works too. Without it, the stream begins now"
     },
-    answer:
+    headers: { "Last-Event-ID": "The cursor, as browsers send it" },
+    answer: Output.events(
       "Events `update`, `status.update`, `delete` and `notification`, each with its cursor as `id`. An `id` without an event only moves the cursor"
+    )
   })
 ]

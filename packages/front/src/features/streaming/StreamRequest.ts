@@ -73,7 +73,7 @@ export const identify = (
   )
 }
 
-const readQuery = Input.tokens("stream", "only_media", "list", "tag")
+export const readQuery = Input.tokens("stream", "only_media", "list", "tag")
 
 const unlessEmpty = (text: string): string | undefined => text === "" ? undefined : text
 

@@ -17,6 +17,7 @@ import type * as ListFeature from "../lists/ListFeature.ts"
 import * as PresenceRoutes from "./PresenceRoutes.ts"
 import * as StreamChanges from "./StreamChanges.ts"
 import * as StreamingServer from "./StreamingServer.ts"
+import * as StreamOperations from "./StreamOperations.ts"
 import type { AuthorizeStream } from "./StreamRequest.ts"
 
 /** Streams are served beside the router. The front starts them once it has the throttle that admits them. */
@@ -57,5 +58,5 @@ export const make = (
         StreamingServer.make(needs, authorize, forwarder),
         (server) => ({ ...server, listener: StreamChanges.listener(server) })
       )
-    return { routes: PresenceRoutes.routes(needs), startStreams }
+    return { routes: PresenceRoutes.routes(needs), beside: StreamOperations.all, startStreams }
   })

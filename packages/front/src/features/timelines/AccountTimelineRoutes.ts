@@ -11,10 +11,12 @@ import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { optional, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, optional, type Route, route } from "../../http/Route.ts"
 import type { Page } from "../../read/Reader.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "./AuthorPages.ts"
 
@@ -66,23 +68,31 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  route("GET", "/api/v1/accounts/:id/statuses", optional("read:statuses"), (request) =>
-    Effect.gen(function*() {
-      const author = yield* Input.accountId(request.params[0]!)
-      const input = yield* decodeQuery(request.fields)
-      const viewer = viewerOf(request)
-      const filter = {
-        excludeReplies: input.exclude_replies === true,
-        excludeReposts: input.exclude_reblogs === true,
-        onlyMedia: input.only_media === true,
-        // The rules decide later whether this viewer may see private posts.
-        includePrivate: viewer !== undefined
-      }
-      const page = yield* pageOf(deps, author, viewer, input, filter)
-      // An empty page may mean that the account does not exist, so check that.
-      if (page.items.length === 0) yield* anyAccount(deps, author)
-      const bytes = yield* deps.reader.present(viewer, page.items)
-      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
-      return EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link))
-    }))
+  documented(
+    route("GET", "/api/v1/accounts/:id/statuses", optional("read:statuses"), (request) =>
+      Effect.gen(function*() {
+        const author = yield* Input.accountId(request.params[0]!)
+        const input = yield* decodeQuery(request.fields)
+        const viewer = viewerOf(request)
+        const filter = {
+          excludeReplies: input.exclude_replies === true,
+          excludeReposts: input.exclude_reblogs === true,
+          onlyMedia: input.only_media === true,
+          // The rules decide later whether this viewer may see private posts.
+          includePrivate: viewer !== undefined
+        }
+        const page = yield* pageOf(deps, author, viewer, input, filter)
+        // An empty page may mean that the account does not exist, so check that.
+        if (page.items.length === 0) yield* anyAccount(deps, author)
+        const bytes = yield* deps.reader.present(viewer, page.items)
+        const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
+        return EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link))
+      })),
+    {
+      summary: "The posts of an account, newest first",
+      input: decodeQuery,
+      fields: { pinned: "Only the pinned posts", tagged: "Only posts with this hashtag" },
+      answer: [Output.paged(PostSchemas.Status), Output.notModified]
+    }
+  )
 ]

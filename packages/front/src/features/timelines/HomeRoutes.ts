@@ -5,13 +5,16 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
+import * as Output from "../../http/Output.ts"
 import { core, documented, personal, type Route } from "../../http/Route.ts"
 import * as ReadAhead from "../../read/ReadAhead.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf } from "../RouteSteps.ts"
 import type { HomeCheck } from "./HomeCheck.ts"
 import * as HomeExplanation from "./HomeExplanation.ts"
 import * as HomeTimeline from "./HomeTimeline.ts"
+import * as TimelineSchemas from "./TimelineSchemas.ts"
 
 interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration" | "reader" | "settings" | "skeleton"> {
   readonly homeCheck: HomeCheck
@@ -57,12 +60,15 @@ const explain = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  core(home(deps)),
+  documented(core(home(deps)), {
+    summary: "My home timeline. Only the last page is short",
+    input: decodePage,
+    answer: Output.paged(PostSchemas.Status)
+  }),
   documented(explain(deps), {
     summary: "Why a post is in your home timeline, or why it is not",
+    input: decodeExplain,
     fields: { status_id: "The id of the post, or of the repost" },
-    answer:
-      "`shown`; `reason`, such as `followed_account`, `muted` or `reply_to_stranger`; the `account` that wrote or reposted it; the `hashtag` or " +
-      "the title of the `filter` that decides"
+    answer: TimelineSchemas.HomeExplanation
   })
 ]

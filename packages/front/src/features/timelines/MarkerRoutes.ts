@@ -4,7 +4,8 @@ import type { Marker, NotificationPolicyStore } from "@rookery/store/notificatio
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
-import { personal, type Route } from "../../http/Route.ts"
+import { documented, personal, type Route } from "../../http/Route.ts"
+import * as TimelineSchemas from "./TimelineSchemas.ts"
 
 interface Needs {
   readonly notificationPolicies: NotificationPolicyStore["Service"]
@@ -46,4 +47,11 @@ const write = (deps: Needs) =>
       )
     }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [read(deps), write(deps)]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(read(deps), { summary: "How far I have read", input: decodeNamed, answer: TimelineSchemas.Markers }),
+  documented(write(deps), {
+    summary: "Save how far I have read",
+    input: decodePositions,
+    answer: TimelineSchemas.Markers
+  })
+]

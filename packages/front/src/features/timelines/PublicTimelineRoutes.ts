@@ -11,9 +11,12 @@ import * as Answer from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
-import { optional, type Request, type Route, route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, optional, type Request, type Route, route } from "../../http/Route.ts"
 import type { Page, SkeletonRead } from "../../read/Reader.ts"
 import { isPromoted } from "../../read/Rules.ts"
+import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, tagList, tagNamed, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import type { PublicTimelineReads } from "./PublicTimelineReads.ts"
@@ -142,4 +145,25 @@ const one = (deps: Needs) => route("GET", "/api/v1/tags/:name", optional("read")
     return Answer.json((yield* tagList(deps, [name], viewerOf(request)))[0])
   }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [publicTimeline(deps), hashtagTimeline(deps), one(deps)]
+const fields = { local: "Only posts of this datacenter", remote: "Only posts of other datacenters" }
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(publicTimeline(deps), {
+    summary: "All public posts, newest first",
+    input: decodePublic,
+    fields,
+    answer: Output.paged(PostSchemas.Status)
+  }),
+  documented(hashtagTimeline(deps), {
+    summary: "Public posts with a hashtag",
+    input: decodeTag,
+    fields: {
+      ...fields,
+      any: "Also posts with one of these hashtags",
+      all: "Only posts that also have all of these",
+      none: "No posts with one of these"
+    },
+    answer: Output.paged(PostSchemas.Status)
+  }),
+  documented(one(deps), { summary: "One hashtag", answer: HashtagSchemas.Tag })
+]

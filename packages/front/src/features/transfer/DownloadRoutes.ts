@@ -11,6 +11,7 @@ import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
 import { tooMany } from "../../http/Errors.ts"
+import * as Output from "../../http/Output.ts"
 import type { ReadAs } from "../../http/PublicApi.ts"
 import {
   alsoFor,
@@ -76,7 +77,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   return [
     documented(alsoFor("lockedOut")(create), {
       summary: "Get a link to download all my data, also while I am suspended or frozen. Five times a day",
-      answer: "`url` of a ZIP file with posts, pictures and lists, which works without a token until `expires_at`"
+      answer: Output.object({
+        url: Output.about(Output.Url, "Of a ZIP file. It works without a token"),
+        expires_at: Output.Time
+      })
     })
   ]
 }
@@ -159,43 +163,49 @@ export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => 
   })
 
   return [
-    withRateClass(
-      "file",
-      route("GET", downloadPath, open, (request) =>
-        Effect.gen(function*() {
-          const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
-          if (id === undefined) {
-            return problem(
-              deps,
-              410,
-              "This link does not work any more",
-              "Get a new one in the settings of your account."
+    documented(
+      withRateClass(
+        "file",
+        route("GET", downloadPath, open, (request) =>
+          Effect.gen(function*() {
+            const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
+            if (id === undefined) {
+              return problem(
+                deps,
+                410,
+                "This link does not work any more",
+                "Get a new one in the settings of your account."
+              )
+            }
+            const network = networkOf(request.address())
+            if (
+              active.has(id) || active.size >= downloadsMax ||
+              [...active.values()].filter((other) => other === network).length >= downloadsMax / 2
+            ) {
+              return problem(
+                deps,
+                503,
+                "One moment",
+                "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes."
+              )
+            }
+            // Take the place before anything waits, so that simultaneous requests do not all pass the check.
+            return yield* Effect.acquireUseRelease(
+              Effect.sync(() => active.set(id, network)),
+              () => download(request, id),
+              (_, exit) =>
+                Effect.sync(() => {
+                  if (Exit.isSuccess(exit) && exit.value.stream !== undefined) {
+                    exit.value.stream.bytes.once("close", () => active.delete(id))
+                  } else active.delete(id)
+                })
             )
-          }
-          const network = networkOf(request.address())
-          if (
-            active.has(id) || active.size >= downloadsMax ||
-            [...active.values()].filter((other) => other === network).length >= downloadsMax / 2
-          ) {
-            return problem(
-              deps,
-              503,
-              "One moment",
-              "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes."
-            )
-          }
-          // Take the place before anything waits, so that simultaneous requests do not all pass the check.
-          return yield* Effect.acquireUseRelease(
-            Effect.sync(() => active.set(id, network)),
-            () => download(request, id),
-            (_, exit) =>
-              Effect.sync(() => {
-                if (Exit.isSuccess(exit) && exit.value.stream !== undefined) {
-                  exit.value.stream.bytes.once("close", () => active.delete(id))
-                } else active.delete(id)
-              })
-          )
-        }))
+          }))
+      ),
+      {
+        summary: "All data of an account. The link comes from `POST /api/x/account/archive`",
+        answer: [Output.file("application/zip"), Output.problemPage]
+      }
     )
   ]
 }

@@ -6,9 +6,12 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Route } from "../../http/Route.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, type Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
-import { actOf, staffRoute } from "../moderation/AdminAccess.ts"
+import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
+import { actOf, decodeReason, staffRoute } from "../moderation/AdminAccess.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { found, tagNamed } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 
@@ -31,6 +34,8 @@ export interface Reviewed<Key> {
   readonly kind: TrendKind
   /** Below `/api/v1/admin/trends/`. */
   readonly path: string
+  /** What `show` returns. */
+  readonly fields: () => Output.Fields
   readonly candidates: Effect.Effect<ReadonlyArray<Candidate<Key>>, StoreError>
   readonly keyOf: (id: string) => Effect.Effect<Key, ApiError>
   /** Keeps the order, and leaves out what does not exist or is hidden. */
@@ -41,7 +46,7 @@ const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
 
 export const reviewRoutes = <Key extends bigint | string>(
   deps: Pick<Needs, "accounts" | "reviews" | "settings">,
-  { candidates, keyOf, kind, path, show }: Reviewed<Key>
+  { candidates, fields, keyOf, kind, path, show }: Reviewed<Key>
 ): ReadonlyArray<Route> => {
   const root = `/api/v1/admin/trends/${path}`
   const withDecision = (entity: object, approved: boolean | null) => ({
@@ -75,12 +80,26 @@ export const reviewRoutes = <Key extends bigint | string>(
         return Answer.json(withDecision(entity, approved))
       })
     )
-  return [list, decide("approve", true), decide("reject", false)]
+  const answer = Output.entity(
+    `Reviewed${kind.charAt(0).toUpperCase()}${kind.slice(1)}`,
+    "What may trend, with the decision about it",
+    () => ({
+      ...fields(),
+      trendable: Output.Flag,
+      requires_review: Output.about(Output.Flag, "Whether nobody has decided yet")
+    })
+  )
+  return [
+    documented(list, { summary: `Each ${kind} that could trend`, input: decodePage, answer: Output.list(answer) }),
+    documented(decide("approve", true), { summary: `Let a ${kind} trend`, input: decodeReason, answer }),
+    documented(decide("reject", false), { summary: `Keep a ${kind} from trending`, input: decodeReason, answer })
+  ]
 }
 
 const tags = ({ reviews, searchAndTrends }: Needs): Reviewed<string> => ({
   kind: "tag",
   path: "tags",
+  fields: () => ({ ...HashtagSchemas.Tag.fields(), usable: Output.Flag, listable: Output.Flag }),
   candidates: reviews.tags,
   keyOf: tagNamed,
   show: (names) =>
@@ -96,6 +115,7 @@ const tags = ({ reviews, searchAndTrends }: Needs): Reviewed<string> => ({
 const posts = ({ reader, reviews }: Needs): Reviewed<bigint> => ({
   kind: "status",
   path: "statuses",
+  fields: PostSchemas.Status.fields,
   candidates: reviews.posts,
   keyOf: Input.postId,
   show: Effect.fnUntraced(function*(ids) {

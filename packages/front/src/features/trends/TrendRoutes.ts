@@ -5,7 +5,10 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
 import { documented, extra, optional, personal, type Request, type Route, route } from "../../http/Route.ts"
+import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
 import { tagList, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 
@@ -66,11 +69,30 @@ const community = (deps: Needs) =>
     ),
     {
       summary: "Trending posts by people in your community: a group of people who follow each other a lot",
-      fields: { limit: "How many posts to return; the default is 20", offset: "How many posts to skip" },
-      answer:
-        "A list of `Status`, at most 20 in all. Empty until the server has found your community, which it does once a day"
+      input: decodePage,
+      answer: Output.json(
+        Output.list(PostSchemas.Status),
+        "At most 20 in all. Empty until the server has found your community, which it does once a day"
+      )
     }
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> =>
-  [tags(deps, "/api/v1/trends/tags"), tags(deps, "/api/v1/trends"), statuses(deps), community(deps)].map(extra)
+  [
+    documented(tags(deps, "/api/v1/trends/tags"), {
+      summary: "Trending hashtags",
+      input: decodePage,
+      answer: [Output.list(HashtagSchemas.Tag), Output.notModified]
+    }),
+    documented(tags(deps, "/api/v1/trends"), {
+      summary: "Trending hashtags, for older clients",
+      input: decodePage,
+      answer: [Output.list(HashtagSchemas.Tag), Output.notModified]
+    }),
+    documented(statuses(deps), {
+      summary: "Trending posts",
+      input: decodePage,
+      answer: [Output.list(PostSchemas.Status), Output.notModified]
+    }),
+    community(deps)
+  ].map(extra)

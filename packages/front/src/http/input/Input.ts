@@ -74,7 +74,9 @@ export const instantOf = (text: string): number | undefined => {
 
 /** A time in ISO 8601, for `instantOf`. */
 export const Instant = Schema.String.check(
-  Schema.makeFilter((text) => instantOf(text) !== undefined || "expected a time such as 2026-01-31T12:00:00Z")
+  Schema.makeFilter((text) => instantOf(text) !== undefined || "expected a time such as 2026-01-31T12:00:00Z", {
+    format: "date-time"
+  })
 )
 
 /** Lower bound of a page. Some programs page upwards from 0, which is below every id. */
@@ -111,12 +113,16 @@ export const asList = <A>(value: A | ReadonlyArray<A> | undefined): ReadonlyArra
 
 export const WholeNumber = Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,9}$/))])
 
+const Limit = Schema.optionalKey(WholeNumber).annotateKey({
+  description: "How many to return. A number out of range counts as the nearest allowed one"
+})
+
 /** Parameters of a page of posts. */
 export const Paging = {
-  max_id: MaybeId,
-  since_id: LowerBound,
-  min_id: LowerBound,
-  limit: Schema.optionalKey(WholeNumber)
+  max_id: MaybeId.annotateKey({ description: "Returns what is older than this id. The `Link` header has it" }),
+  since_id: LowerBound.annotateKey({ description: "Returns the newest of what is newer than this id" }),
+  min_id: LowerBound.annotateKey({ description: "Returns the oldest of what is newer than this id" }),
+  limit: Limit
 }
 
 export interface PageBounds {
@@ -139,7 +145,10 @@ export const pageBounds = (input: PagingInput, standard = Limits.pageDefault, mo
 })
 
 /** Parameters of lists that are paged by `offset`. */
-export const Offsets = { limit: Schema.optionalKey(WholeNumber), offset: Schema.optionalKey(WholeNumber) }
+export const Offsets = {
+  limit: Limit,
+  offset: Schema.optionalKey(WholeNumber).annotateKey({ description: "How many to skip" })
+}
 
 export const offsetBounds = (input: Schema.Struct.Type<typeof Offsets>, standard: number, most: number) => ({
   limit: pageBounds(input, standard, most).limit,
@@ -166,6 +175,11 @@ const describe = (issue: SchemaIssue.Issue): ApiError => {
   return invalid(`Validation failed: ${path === "" ? "" : `${path}: `}${message}`)
 }
 
+/** Reads a request's fields. A route names it as its `input`, so that the OpenAPI document has them. */
+export interface Reader {
+  readonly schema: Pick<Schema.Constraint, "ast">
+}
+
 /**
  * Makes a decoder for a request's fields. Call it once for each route, since it compiles the schema. The decoder fails
  * with 422 and names the invalid field.
@@ -176,7 +190,7 @@ const describe = (issue: SchemaIssue.Issue): ApiError => {
  */
 export const decoder = <S extends Schema.ConstraintDecoder<unknown>>(schema: S) => {
   const decode = Schema.decodeUnknownExit(schema)
-  return (fields: Fields): Effect.Effect<S["Type"], ApiError> => {
+  const read = (fields: Fields): Effect.Effect<S["Type"], ApiError> => {
     let exit = decode(fields)
     if (Exit.isFailure(exit)) exit = decode(without(fields, ["undefined"]))
     if (Exit.isFailure(exit)) exit = decode(without(fields, placeholders))
@@ -184,6 +198,7 @@ export const decoder = <S extends Schema.ConstraintDecoder<unknown>>(schema: S) 
     const failure = Exit.findErrorOption(exit)
     return Exit.fail(failure._tag === "Some" ? describe(failure.value.issue) : invalid("Validation failed"))
   }
+  return Object.assign<typeof read, Reader>(read, { schema })
 }
 
 /** Makes a reader of fields that never fails: one that is missing, or that `schema` refuses, reads as "". */
@@ -191,10 +206,11 @@ const lenient = (schema: Schema.Codec<string>) => {
   const orEmpty = Schema.catchDecoding<typeof schema>(() => Effect.succeedSome(""))(schema).pipe(
     Schema.withDecodingDefaultKey(Effect.succeed(""))
   )
-  return <const Name extends string>(...names: ReadonlyArray<Name>) =>
-    Schema.decodeUnknownSync(Schema.Struct(Object.fromEntries(names.map((name) => [name, orEmpty])))) as (
-      fields: Fields
-    ) => Readonly<Record<Name, string>>
+  return <const Name extends string>(...names: ReadonlyArray<Name>) => {
+    const form = Schema.Struct(Object.fromEntries(names.map((name) => [name, orEmpty])))
+    const read = Schema.decodeUnknownSync(form) as (fields: Fields) => Readonly<Record<Name, string>>
+    return Object.assign<typeof read, Reader>(read, { schema: form })
+  }
 }
 
 /**

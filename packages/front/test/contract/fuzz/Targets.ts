@@ -19,6 +19,7 @@ export interface Target {
 interface Served {
   readonly parameters: ReadonlyArray<Parameter>
   readonly requestBody?: { readonly content: Readonly<Record<string, { readonly schema: JsonSchema }>> }
+  readonly responses: Readonly<Record<string, { readonly content?: object }>>
 }
 
 const ofContract: ReadonlyArray<Target> = operations.map((one) => ({
@@ -32,9 +33,10 @@ const ofContract: ReadonlyArray<Target> = operations.map((one) => ({
 
 const ofServed = (paths: Readonly<Record<string, Readonly<Record<string, Served>>>>): ReadonlyArray<Target> =>
   Object.entries(paths).flatMap(([path, methods]) =>
-    Object.entries(methods).map(([method, { parameters, requestBody }]) => {
+    Object.entries(methods).map(([method, { parameters, requestBody, responses }]) => {
       const [body] = Object.entries(requestBody?.content ?? {}).map(([type, { schema }]) => ({ type, schema }))
-      return { method: method.toUpperCase(), path, parameters, body, isStream: path === "/api/x/stream", isThere: true }
+      const isStream = "text/event-stream" in (responses["200"]?.content ?? {})
+      return { method: method.toUpperCase(), path, parameters, body, isStream, isThere: true }
     })
   )
 

@@ -14,7 +14,8 @@ import { networkOf } from "../../../http/ClientAddress.ts"
 import { tooMany } from "../../../http/Errors.ts"
 import { wordsFor } from "../../../http/input/AcceptLanguage.ts"
 import * as Input from "../../../http/input/Input.ts"
-import { open, type Request, type Route, route, withRateClass } from "../../../http/Route.ts"
+import * as Output from "../../../http/Output.ts"
+import { documented, open, type Request, type Route, route, withRateClass } from "../../../http/Route.ts"
 import * as AccountChanges from "../../accounts/AccountChanges.ts"
 import { forgotPath } from "../../auth/AuthorizePages.ts"
 import { headersOf } from "../../auth/AuthorizeRoutes.ts"
@@ -66,39 +67,53 @@ const askForLink = (deps: Needs) => {
 const forgotRoutes = (deps: Needs): ReadonlyArray<Route> => {
   const ask = askForLink(deps)
   return [
-    route(
-      "GET",
-      forgotPath,
-      open,
-      (request) =>
-        Effect.map(
-          BrowserSession.read(deps, request),
-          (browser) => RecoveryPages.forgot(deps.settings, wordsFor(request), browser)
-        )
-    ),
-    withRateClass(
-      "log-in",
-      route("POST", forgotPath, open, (request) =>
-        Effect.gen(function*() {
-          const words = wordsFor(request)
-          const browser = yield* BrowserSession.read(deps, request)
-          const name = readForm(request.fields).username.trim()
-          if (deps.settings.mail === undefined || name === "" || name.length > nameMax) {
-            return RecoveryPages.forgot(deps.settings, words, browser)
-          }
-          if (!BrowserSession.hasCsrfToken(browser, request)) {
-            return RecoveryPages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
-          }
-          return yield* ask(request, name).pipe(
-            Effect.as(RecoveryPages.sent(deps.settings, words)),
-            Effect.catchTag("ApiError", (error) =>
-              Effect.succeed(RecoveryPages.forgot(deps.settings, words, browser, {
-                status: error.status,
-                headers: headersOf(error),
-                problem: words.tooManyMails
-              })))
+    documented(
+      route(
+        "GET",
+        forgotPath,
+        open,
+        (request) =>
+          Effect.map(
+            BrowserSession.read(deps, request),
+            (browser) => RecoveryPages.forgot(deps.settings, wordsFor(request), browser)
           )
-        }))
+      ),
+      { summary: "The page for a forgotten password", answer: Output.page }
+    ),
+    documented(
+      withRateClass(
+        "log-in",
+        route("POST", forgotPath, open, (request) =>
+          Effect.gen(function*() {
+            const words = wordsFor(request)
+            const browser = yield* BrowserSession.read(deps, request)
+            const name = readForm(request.fields).username.trim()
+            if (deps.settings.mail === undefined || name === "" || name.length > nameMax) {
+              return RecoveryPages.forgot(deps.settings, words, browser)
+            }
+            if (!BrowserSession.hasCsrfToken(browser, request)) {
+              return RecoveryPages.forgot(deps.settings, words, browser, { status: 403, problem: words.outdated })
+            }
+            return yield* ask(request, name).pipe(
+              Effect.as(RecoveryPages.sent(deps.settings, words)),
+              Effect.catchTag(
+                "ApiError",
+                (error) =>
+                  Effect.succeed(RecoveryPages.forgot(deps.settings, words, browser, {
+                    status: error.status,
+                    headers: headersOf(error),
+                    problem: words.tooManyMails
+                  }))
+              )
+            )
+          }))
+      ),
+      {
+        summary: "The form that asks for a link to choose a new password",
+        input: [readForm, BrowserSession.readToken],
+        ignored: ["key", "password"],
+        answer: Output.page
+      }
     )
   ]
 }
@@ -151,7 +166,20 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
     return RecoveryPages.done(deps.settings, words, logInPath, yield* waysOf(row.id))
   })
   // Programs that check mails open their links, so only the form uses up the key.
-  return [route("GET", ResetLink.path, open, show), withRateClass("log-in", route("POST", ResetLink.path, open, save))]
+  return [
+    documented(route("GET", ResetLink.path, open, show), {
+      summary: "The page on which people choose a new password",
+      input: readForm,
+      ignored: ["username", "password"],
+      answer: Output.page
+    }),
+    documented(withRateClass("log-in", route("POST", ResetLink.path, open, save)), {
+      summary: "The form with a new password",
+      input: readForm,
+      ignored: ["username"],
+      answer: Output.page
+    })
+  ]
 }
 
 /** `logInPath` is the web app's log-in page, if there is one. */

@@ -8,7 +8,8 @@ import { Effect } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
 import type { ApiError } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
-import type { Route } from "../../../http/Route.ts"
+import * as Output from "../../../http/Output.ts"
+import { documented, type Route } from "../../../http/Route.ts"
 import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
@@ -180,6 +181,14 @@ const show = (deps: Needs): Take =>
   })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  stepRoute(deps, "GET", show(deps)),
-  stepRoute(deps, "POST", create(deps))
+  documented(stepRoute(deps, "GET", show(deps)), {
+    summary: "The page on which somebody from the provider chooses a username",
+    input: readKey,
+    answer: Output.page
+  }),
+  documented(stepRoute(deps, "POST", create(deps)), {
+    summary: "The form that makes an account for somebody from the provider",
+    input: [readKey, readForm, InviterFields.readForm],
+    answer: Output.page
+  })
 ]

@@ -9,6 +9,7 @@ import { invalid } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import type { Route } from "../../../http/Route.ts"
 import { forRole } from "../../moderation/AdminAccess.ts"
+import * as LogInSchemas from "../LogInSchemas.ts"
 import * as Issuers from "./Issuers.ts"
 import * as OpenId from "./OpenId.ts"
 
@@ -28,9 +29,6 @@ const decode = Input.decoder(Schema.Struct({
 
 const nameMax = 50
 const textMax = 1_000
-
-const answer = "`redirect_uri`, which the provider must know, and `provider`: " +
-  "`{name, issuer, client_id, admits_everybody}` or null"
 
 const shown = ({ settings, ssoProvider }: Needs) =>
   Effect.map(ssoProvider.reload, () => {
@@ -68,6 +66,7 @@ const problemOf = (deps: Needs, { clientId, clientSecret, issuer, name }: Provid
 const save = (deps: Needs): Route =>
   forRole("owner")(deps, "PUT", "sso", "admin:write", {
     summary: "Turn single sign-on on, or change its OpenID provider. The provider must answer",
+    input: decode,
     fields: {
       name: `What the log-in page calls it, at most ${nameMax} characters`,
       issuer: "Its issuer, such as `https://id.example.org`",
@@ -75,7 +74,7 @@ const save = (deps: Needs): Route =>
       client_secret: "The secret of this server there. It can be left out while `issuer` and `client_id` stay the same",
       admits_everybody: "Whether its people get an account whatever the sign-up mode is. Blocks still apply"
     },
-    answer
+    answer: LogInSchemas.SingleSignOn
   }, (request, me) =>
     Effect.gen(function*() {
       const input = yield* decode(request.fields)
@@ -103,12 +102,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     "GET",
     "sso",
     "admin:read",
-    { summary: "The settings of single sign-on", answer },
+    { summary: "The settings of single sign-on", answer: LogInSchemas.SingleSignOn },
     () => shown(deps)
   ),
   save(deps),
   forRole("owner")(deps, "DELETE", "sso", "admin:write", {
     summary: "Turn single sign-on off. Accounts without a password or a passkey then need a link to choose a password",
-    answer
+    answer: LogInSchemas.SingleSignOn
   }, (_, me) => Effect.andThen(deps.oauth.setProvider(undefined, { by: me.id, reason: "" }), shown(deps)))
 ]

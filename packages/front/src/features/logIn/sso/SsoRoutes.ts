@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import * as Answer from "../../../http/Answer.ts"
 import { ApiError, notFound } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
 import { alsoFor, documented, personal, type Request, type Route, withRateClass } from "../../../http/Route.ts"
 import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../../auth/Secrets.ts"
@@ -19,7 +20,9 @@ import * as Steps from "../Steps.ts"
 import * as NewMembers from "./NewMembers.ts"
 import * as OpenId from "./OpenId.ts"
 
-const readForm = Input.texts("password", "error", "error_description", "invite_code")
+const readPassword = Input.texts("password")
+const readRefusal = Input.texts("error", "error_description")
+const readInvitation = Input.texts("invite_code")
 const readKey = Input.tokens("state")
 
 type Needs = Confirmation.Needs & MethodChanges.Needs & NewMembers.Needs & { readonly openId: OpenId.OpenId }
@@ -70,7 +73,7 @@ const begin = (
   Effect.gen(function*() {
     const provider = deps.ssoProvider.current()
     if (provider === undefined) return yield* Effect.fail(notFound("This server has no single sign-on"))
-    const code = readForm(request.fields).invite_code
+    const code = readInvitation(request.fields).invite_code
     const invitation = code === "" ? undefined : yield* deps.joining.store.invitations.byCode(code)
     const data = {
       to: Finish.destinationOf(request),
@@ -127,7 +130,7 @@ const finish = (
       const problem = sentences.map((sentence) => sentence(provider.name)).join(" ")
       return StepPages.stopped(deps.settings, words, status, problem, again)
     }
-    const { error, error_description: description } = readForm(request.fields)
+    const { error, error_description: description } = readRefusal(request.fields)
     if (error !== "") {
       yield* Finish.logFailure(request, way, `the provider sent ${error}: ${description}`.slice(0, reasonMax))
       return declined.has(error) ? stop(403, texts.cancelled) : yield* Effect.fail(providerFailed)
@@ -174,7 +177,7 @@ const fromPage = (
   return explained(
     deps,
     visit,
-    startOf({ purpose, to: Finish.destinationOf(request) }, readForm(request.fields).invite_code),
+    startOf({ purpose, to: Finish.destinationOf(request) }, readInvitation(request.fields).invite_code),
     leave
   )
 }
@@ -194,7 +197,7 @@ const fromApp = (deps: Needs, purpose: "confirm" | "link", summary: string): Rou
       personal("POST", `${Paths.sso}/${purpose}`, "write", (request, me) =>
         Effect.gen(function*() {
           if (purpose === "link") {
-            yield* Confirmation.confirm(deps, request, me, readForm(request.fields).password)
+            yield* Confirmation.confirm(deps, request, me, readPassword(request.fields).password)
             yield* MethodChanges.count(deps, me.id)
           }
           const browser = yield* BrowserSession.read(deps, request)
@@ -211,14 +214,34 @@ const fromApp = (deps: Needs, purpose: "confirm" | "link", summary: string): Rou
         to: "The path on this server that opens afterwards",
         ...(purpose === "link" ? { password: "The current password" } : {})
       },
-      answer: "`url`: the provider's page. It works only in the browser that has the cookie of this answer"
+      input: [Finish.readDestination, readInvitation, ...purpose === "link" ? [readPassword] : []],
+      ignored: ["invite_code"],
+      answer: Output.object({
+        url: Output.about(
+          Output.Url,
+          "The provider's page. It works only in the browser that has the cookie of this answer"
+        )
+      }),
+      errors: { 404: "The server has no single sign-on", 502: "The provider does not answer" }
     }
   )
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  Finish.pageRoute(deps, "GET", Paths.sso, (visit) => fromPage(deps, visit, "log in")),
-  Finish.pageRoute(deps, "GET", Paths.ssoConfirm, (visit) => confirmBrowser(deps, visit)),
-  Finish.pageRoute(deps, "GET", Paths.ssoCallback, (visit) => comeBack(deps, visit)),
+  documented(Finish.pageRoute(deps, "GET", Paths.sso, (visit) => fromPage(deps, visit, "log in")), {
+    summary: "Leads to the provider, to log in",
+    input: [Finish.readDestination, readInvitation],
+    answer: Output.page
+  }),
+  documented(Finish.pageRoute(deps, "GET", Paths.ssoConfirm, (visit) => confirmBrowser(deps, visit)), {
+    summary: "Leads somebody who is locked out to the provider, to confirm who they are",
+    input: Finish.readDestination,
+    answer: Output.page
+  }),
+  documented(Finish.pageRoute(deps, "GET", Paths.ssoCallback, (visit) => comeBack(deps, visit)), {
+    summary: "Where the provider sends people back to",
+    input: [readKey, readRefusal],
+    answer: Output.page
+  }),
   ...NewMembers.routes(deps),
   fromApp(deps, "link", "Link my account to my identity at the provider"),
   alsoFor("lockedOut")(

@@ -9,6 +9,7 @@ import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
 import { notFound } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
 import { documented, personal, type Route } from "../../../http/Route.ts"
 import { optionsOf } from "../../../Settings.ts"
 import type { Account } from "../../auth/Identity.ts"
@@ -49,23 +50,28 @@ const change = (needs: Needs) =>
       return yield* answer(needs, me)
     }))
 
-const answerDoc = "`mentions`, `messages`, `follow_requests`, `digest` and `language`; and `obstacle`, which is null " +
-  "or says why you get no email: `no_mail_server`, `no_address` or `refused`"
+const EmailPreferences = Output.entity("EmailPreferences", "Which emails the caller gets", () => ({
+  ...Output.each(["mentions", "messages", "follow_requests"], Output.Flag),
+  digest: Output.oneOf(MailChoices.digests),
+  language: Output.Text,
+  obstacle: Output.about(Output.orNull(Output.oneOf(["no_mail_server", "no_address", "refused"])), "Why they get none")
+}))
 
 export const routes = (needs: Needs): ReadonlyArray<Route> => [
   documented(personal("GET", path, "read:accounts", (_, me) => answer(needs, me)), {
     summary: "Which emails you get. The server's defaults fill in what you have not chosen",
-    answer: answerDoc
+    answer: EmailPreferences
   }),
   documented(change(needs), {
     summary: "Choose which emails you get. What you leave out stays as it is",
+    input: decode,
     fields: {
       mentions: "Whether unread mentions and quotes are mailed",
       messages: "Whether unread direct posts are mailed",
       follow_requests: "Whether unread follow requests are mailed",
-      digest: "How often you get a digest while you are away: `off`, `daily` or `weekly`",
-      language: `The language of these emails: ${codes.join(", ")}`
+      digest: "How often you get a digest while you are away",
+      language: "The language of these emails"
     },
-    answer: answerDoc
+    answer: EmailPreferences
   })
 ]

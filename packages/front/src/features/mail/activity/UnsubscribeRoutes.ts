@@ -7,7 +7,8 @@ import type { ActivityMailStore } from "@rookery/store/mail/ActivityMailStore"
 import { Effect } from "effect"
 import { wordsFor } from "../../../http/input/AcceptLanguage.ts"
 import * as Input from "../../../http/input/Input.ts"
-import { open, type Request, type Route, route } from "../../../http/Route.ts"
+import * as Output from "../../../http/Output.ts"
+import { documented, open, type Request, type Route, route } from "../../../http/Route.ts"
 import { optionsOf } from "../../../Settings.ts"
 import { html, type Markup, page } from "../../pages/Html.ts"
 import * as UnsubscribeLink from "./UnsubscribeLink.ts"
@@ -56,5 +57,11 @@ const answer = (needs: Needs, request: Request) =>
 
 export const routes = (needs: Needs): ReadonlyArray<Route> =>
   (["GET", "POST"] as const).map((method) =>
-    route(method, UnsubscribeLink.path, open, (request) => answer(needs, request))
+    documented(route(method, UnsubscribeLink.path, open, (request) => answer(needs, request)), {
+      summary: method === "GET"
+        ? "The page of a mail's link to unsubscribe"
+        : "Unsubscribe from mails with one click (RFC 8058)",
+      input: read,
+      answer: Output.page
+    })
   )

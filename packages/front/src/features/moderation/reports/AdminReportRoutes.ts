@@ -6,12 +6,15 @@ import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
 import type { Route, RouteDoc } from "../../../http/Route.ts"
 import { linkOf } from "../../RouteSteps.ts"
-import { moderating, reasonField } from "../AdminAccess.ts"
+import { moderating } from "../AdminAccess.ts"
+import * as ModerationSchemas from "../ModerationSchemas.ts"
 import * as ReportAccess from "./ReportAccess.ts"
-import { type Change, changes } from "./ReportActions.ts"
+import { type Change, changes, inputOf } from "./ReportActions.ts"
 import * as ReportJson from "./ReportJson.ts"
+import * as ReportSchemas from "./ReportSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
   readonly moderation: ModerationStore["Service"]
@@ -22,20 +25,12 @@ const decodeFilter = Input.decoder(Schema.Struct({ account_id: Input.MaybeId, ..
 /** @public The released place of `linkOf`. */
 export { linkOf }
 
-const answer =
-  "A `Report` with `account` (who made it), `target_account` and `assigned_account`, each null if there is none; `automatic` (made by a keyword rule), `rules`, `resolved_by`, `may_act`; `statuses` as they were reported, each with `earlier_versions` and `since_report` (`edited`, `deleted` or null); and `evidence`: `{account, days, erased_at}`, or null if nothing is kept"
-
 const list = (deps: Needs) =>
   moderating(deps, "GET", "reports", "admin:read:reports", {
     summary: "Reports, newest first, without those about the caller",
-    fields: {
-      resolved: "`true` for resolved reports instead of open ones",
-      account_id: "Only reports by this account",
-      target_account_id: "Only reports about this account",
-      assigned_account_id: "Only reports that are assigned to this account",
-      max_id: "Only reports below this id; `since_id`, `min_id` and `limit` work as everywhere"
-    },
-    answer: `A list. Each: ${answer}`
+    input: ReportAccess.decodeFilter,
+    fields: ReportAccess.filterFields,
+    answer: Output.paged(ReportSchemas.ModeratedReport)
   }, (request, me, role) =>
     Effect.gen(function*() {
       const reports = yield* ReportAccess.listed(deps, request, me)
@@ -54,7 +49,7 @@ const read = (deps: Needs) =>
     "GET",
     "reports/:id",
     "admin:read:reports",
-    { summary: "One report", answer },
+    { summary: "One report", answer: ReportSchemas.ModeratedReport },
     (request, me, role) => Effect.flatMap(ReportAccess.readable(deps, request, me), shown(deps, role))
   )
 
@@ -72,7 +67,7 @@ export const changeRoute = (
     method,
     pattern,
     "admin:write:reports",
-    { summary, fields: { ...fields, ...reasonField }, answer },
+    { summary, input: inputOf(change), fields, answer: ReportSchemas.ModeratedReport },
     (request, me, role) => Effect.flatMap(change(deps, request, me, role), shown(deps, role))
   )
 
@@ -91,12 +86,9 @@ const logEntity = (entry: LogEntry) => ({
 const log = (deps: Needs) =>
   moderating(deps, "GET", "log", "admin:read", {
     summary: "The log of admin actions, newest first",
-    fields: {
-      account_id: "Only actions on this account",
-      max_id: "Only entries below this id; `since_id`, `min_id` and `limit` work as everywhere"
-    },
-    answer:
-      "A list of `{id, at, by, action, account_id, subject, post_id, report_id, reason}`; `by` is null for an operator at the terminal"
+    input: decodeFilter,
+    fields: { account_id: "Only actions on this account" },
+    answer: Output.paged(ModerationSchemas.LogEntry)
   }, (request, me) =>
     Effect.gen(function*() {
       const { account_id, ...paging } = yield* decodeFilter(request.fields)

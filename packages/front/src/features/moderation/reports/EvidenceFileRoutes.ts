@@ -9,6 +9,7 @@ import { notFound } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import { core, documented, open, type Route, route, withRateClass } from "../../../http/Route.ts"
 import * as MediaFileRoutes from "../../media/MediaFileRoutes.ts"
+import * as MediaSchemas from "../../media/MediaSchemas.ts"
 import * as EvidenceLinks from "./EvidenceLinks.ts"
 
 const readLink = Input.tokens("report", "until", "signature")
@@ -20,7 +21,8 @@ interface Needs extends Pick<Deps, "settings"> {
 
 const doc = {
   summary: "A file of a reported post or profile. Reports contain these URLs, which are valid for 30 to 60 minutes",
-  answer: "The file"
+  input: readLink,
+  answer: MediaSchemas.storedFile
 }
 
 export const routes = ({ moderation, objects, settings }: Needs): ReadonlyArray<Route> => {

@@ -8,9 +8,11 @@ import * as Answer from "../../../http/Answer.ts"
 import { notFound } from "../../../http/Errors.ts"
 import { refuse, requiredText } from "../../../http/input/Checks.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
 import type { Route } from "../../../http/Route.ts"
 import { idIn } from "../../RouteSteps.ts"
-import { actOf, moderating } from "../AdminAccess.ts"
+import { actOf, decodeReason, moderating } from "../AdminAccess.ts"
+import * as ReportSchemas from "./ReportSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
   readonly keywords: KeywordStore["Service"]
@@ -20,8 +22,6 @@ interface Needs extends Pick<Deps, "accounts"> {
 const decode = Input.decoder(Schema.Struct({ keyword: Input.Text, whole_word: Input.maybe(Input.Flag) }))
 
 const entity = ({ id, keyword, wholeWord }: KeywordRule) => ({ id: String(id), keyword, whole_word: wholeWord })
-
-const answer = "`{id, keyword, whole_word}`"
 
 type NewRule = Omit<KeywordRule, "id">
 
@@ -40,15 +40,16 @@ const problemWith = (rule: NewRule) => (others: ReadonlyArray<NewRule>): string 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   moderating(deps, "GET", "keywords", "admin:read:reports", {
     summary: "The keyword rules, newest first",
-    answer: `A list. Each: ${answer}`
+    answer: Output.list(ReportSchemas.KeywordRule)
   }, () => Effect.map(deps.keywords.all, (rules) => Answer.json(rules.map(entity)))),
   moderating(deps, "POST", "keywords", "admin:write:reports", {
     summary: "Add a keyword rule. A new or edited post with the keyword gets a report, unless it is direct",
+    input: [decode, decodeReason],
     fields: {
       keyword: `A word or phrase, at most ${Filters.keywordMax} characters`,
       whole_word: "`false` to match inside words too"
     },
-    answer
+    answer: ReportSchemas.KeywordRule
   }, (request, me) =>
     Effect.gen(function*() {
       const input = yield* decode(request.fields)
@@ -65,7 +66,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     })),
   moderating(deps, "DELETE", "keywords/:id", "admin:write:reports", {
     summary: "Remove a keyword rule. Its reports stay",
-    answer: "`{}`"
+    input: decodeReason,
+    answer: Output.empty
   }, (request, me) =>
     Effect.gen(function*() {
       if (!(yield* deps.keywords.remove(yield* idIn(request), yield* actOf(request, me)))) {

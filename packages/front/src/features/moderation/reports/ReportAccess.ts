@@ -46,7 +46,15 @@ export const readable = (deps: Needs, request: Request, me: Account): Result<Rep
 export const changeable = (deps: Needs, request: Request, me: Account, role: Roles.Role): Result<Report> =>
   Effect.flatMap(idIn(request), (id) => Effect.map(allChangeable(deps, me, role, [id]), ([one]) => one!))
 
-const decodeFilter = Input.decoder(Schema.Struct({
+/** Describes the fields of `decodeFilter`. */
+export const filterFields = {
+  resolved: "`true` for resolved reports instead of open ones",
+  account_id: "Only reports by this account",
+  target_account_id: "Only reports about this account",
+  assigned_account_id: "Only reports that are assigned to this account"
+}
+
+export const decodeFilter = Input.decoder(Schema.Struct({
   account_id: Input.MaybeId,
   target_account_id: Input.MaybeId,
   assigned_account_id: Input.MaybeId,

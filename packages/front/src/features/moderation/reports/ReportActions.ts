@@ -9,7 +9,7 @@ import type { ApiError } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import type { Request } from "../../../http/Route.ts"
 import type { Account } from "../../auth/Identity.ts"
-import { actOf } from "../AdminAccess.ts"
+import { actOf, decodeReason } from "../AdminAccess.ts"
 import * as ReportAccess from "./ReportAccess.ts"
 import * as ReportInput from "./ReportInput.ts"
 
@@ -41,3 +41,7 @@ export const changes = {
     yield* moderation.classifyReport(report, yield* ReportInput.classificationOf(settings, input, report), audit)
   }))
 }
+
+/** Returns the decoders that a change calls. */
+export const inputOf = (one: Change): ReadonlyArray<Input.Reader> =>
+  one === changes.classify ? [decodeClassification, decodeReason] : [decodeReason]

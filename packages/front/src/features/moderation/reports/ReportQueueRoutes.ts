@@ -7,14 +7,16 @@ import * as Answer from "../../../http/Answer.ts"
 import { notFound } from "../../../http/Errors.ts"
 import { refuse, requiredText } from "../../../http/input/Checks.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
 import type { Route } from "../../../http/Route.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import { idIn } from "../../RouteSteps.ts"
-import { actOf, moderating, reasonField } from "../AdminAccess.ts"
+import { actOf, decodeReason, moderating } from "../AdminAccess.ts"
 import { changeRoute } from "./AdminReportRoutes.ts"
 import * as ReportAccess from "./ReportAccess.ts"
 import { changes } from "./ReportActions.ts"
 import * as ReportJson from "./ReportJson.ts"
+import * as ReportSchemas from "./ReportSchemas.ts"
 
 type Needs = ReportJson.Needs
 
@@ -24,14 +26,14 @@ const decodeNote = Input.decoder(Schema.Struct({ text: Input.Text }))
 const count = (deps: Needs) =>
   moderating(deps, "GET", "reports/count", "admin:read:reports", {
     summary: "The number of open reports",
-    answer: "`{count}`"
+    answer: Output.object({ count: Output.Count })
   }, (_, me) => Effect.map(deps.moderation.openReportCount(me.id), (open) => Answer.json({ count: open })))
 
 const resolveMany = (deps: Needs) =>
   moderating(deps, "POST", "reports/resolve", "admin:write:reports", {
     summary: "Resolve several reports. If one is refused, none is resolved",
-    fields: { ids: `The ids of at most ${resolvedAtOnceMax} reports`, ...reasonField },
-    answer: "`{count}`: how many of them were open"
+    input: [decodeIds, decodeReason],
+    answer: Output.object({ count: Output.about(Output.Count, "How many of them were open") })
   }, (request, me, role) =>
     Effect.gen(function*() {
       const ids = Input.asList<bigint>((yield* decodeIds(request.fields)).ids)
@@ -51,12 +53,10 @@ const noteEntities = (deps: Needs, notes: ReadonlyArray<Note>) =>
       }))
   )
 
-const noteAnswer = "`{id, text, created_at, account}`; `account` is null if the author was deleted"
-
 const notes = (deps: Needs) =>
   moderating(deps, "GET", "reports/:id/notes", "admin:read:reports", {
     summary: "The notes on a report, oldest first",
-    answer: `A list. Each: ${noteAnswer}`
+    answer: Output.list(ReportSchemas.ReportNote)
   }, (request, me) =>
     Effect.gen(function*() {
       const report = yield* ReportAccess.readable(deps, request, me)
@@ -66,8 +66,9 @@ const notes = (deps: Needs) =>
 const addNote = (deps: Needs) =>
   moderating(deps, "POST", "reports/:id/notes", "admin:write:reports", {
     summary: "Leave a note for other moderators",
+    input: decodeNote,
     fields: { text: `At most ${commentMax} characters` },
-    answer: noteAnswer
+    answer: ReportSchemas.ReportNote
   }, (request, me, role) =>
     Effect.gen(function*() {
       const report = yield* ReportAccess.changeable(deps, request, me, role)
@@ -80,7 +81,7 @@ const addNote = (deps: Needs) =>
 const removeNote = (deps: Needs) =>
   moderating(deps, "DELETE", "reports/:id/notes/:note", "admin:write:reports", {
     summary: "Remove one's own note",
-    answer: "`{}`"
+    answer: Output.empty
   }, (request, me, role) =>
     Effect.gen(function*() {
       const report = yield* ReportAccess.changeable(deps, request, me, role)
@@ -94,7 +95,6 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   changeRoute(deps, "POST", "reports/:id/assign_to_self", "Take a report", changes.assign),
   changeRoute(deps, "POST", "reports/:id/unassign", "Leave a report to anybody", changes.unassign),
   changeRoute(deps, "PATCH", "reports/:id", "Change the category of a report, or its rules", changes.classify, {
-    category: "`spam`, `legal`, `violation` or `other`",
     rule_ids: "The rules that were broken. With them, the category is `violation`"
   }),
   notes(deps),

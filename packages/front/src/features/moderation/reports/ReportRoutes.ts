@@ -8,13 +8,14 @@ import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
 import { forbidden, invalid, notFound, unavailable } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
-import { personal, type Route, withRateClass } from "../../../http/Route.ts"
+import { documented, personal, type Route, withRateClass } from "../../../http/Route.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import type { Account } from "../../auth/Identity.ts"
 import { activeAccount } from "../../RouteSteps.ts"
 import * as Evidence from "./Evidence.ts"
 import * as ReportInput from "./ReportInput.ts"
 import * as ReportJson from "./ReportJson.ts"
+import * as ReportSchemas from "./ReportSchemas.ts"
 
 interface Needs extends Evidence.Needs, Pick<Deps, "accounts"> {
   readonly moderation: ModerationStore["Service"]
@@ -70,4 +71,15 @@ const create = (deps: Needs) =>
         : Answer.json({ ...entity(report), target_account: AccountJson.entity(target, deps.settings) })
     }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [withRateClass("report", create(deps))]
+export const routes = (deps: Needs): ReadonlyArray<Route> => [documented(withRateClass("report", create(deps)), {
+  summary: "Report an account to the moderators",
+  input: decodeReport,
+  fields: {
+    status_ids: "Posts of that account",
+    rule_ids: "The rules that were broken. With them, the category is `violation`"
+  },
+  required: ["account_id"],
+  ignored: ["forward"],
+  answer: ReportSchemas.Report,
+  errors: { 404: "The account or a post does not exist" }
+})]

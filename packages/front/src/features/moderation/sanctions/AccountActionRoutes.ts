@@ -7,10 +7,12 @@ import type { Deps } from "../../../Deps.ts"
 import * as Answer from "../../../http/Answer.ts"
 import { ApiError, forbidden, invalid } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
-import type { Request, Route } from "../../../http/Route.ts"
+import * as Output from "../../../http/Output.ts"
+import { documented, type Request, type Route } from "../../../http/Route.ts"
 import * as AccountChanges from "../../accounts/AccountChanges.ts"
 import { anyAccount } from "../../RouteSteps.ts"
-import { actOf, administrative, notAllowed, reasonField, staffRoute } from "../AdminAccess.ts"
+import { actOf, administrative, decodeReason, notAllowed, staffRoute } from "../AdminAccess.ts"
+import * as ModerationSchemas from "../ModerationSchemas.ts"
 import * as AdminAccountJson from "./AdminAccountJson.ts"
 import * as SanctionInput from "./SanctionInput.ts"
 
@@ -44,14 +46,17 @@ const impose = (deps: Needs) =>
       return Answer.json({})
     }))
 
-const lift = (deps: Needs, verb: string, kind: Restriction) =>
-  staffRoute(deps, "moderator", "POST", `${path}/${verb}`, scope, (request, me, role) =>
-    Effect.gen(function*() {
-      const row = yield* targetOf(deps, request, (target) => Roles.mayLift(role, target))
-      if (row.id === me.id) return yield* Effect.fail(notAllowed)
-      yield* deps.sanctions.lift(row.id, kind, yield* actOf(request, me))
-      return yield* shown(deps, row)
-    }))
+const lift = (deps: Needs, verb: string, kind: Restriction, summary: string) =>
+  documented(
+    staffRoute(deps, "moderator", "POST", `${path}/${verb}`, scope, (request, me, role) =>
+      Effect.gen(function*() {
+        const row = yield* targetOf(deps, request, (target) => Roles.mayLift(role, target))
+        if (row.id === me.id) return yield* Effect.fail(notAllowed)
+        yield* deps.sanctions.lift(row.id, kind, yield* actOf(request, me))
+        return yield* shown(deps, row)
+      })),
+    { summary, input: decodeReason, answer: ModerationSchemas.AdminAccount }
+  )
 
 const remove = (deps: Needs) =>
   staffRoute(deps, "admin", "DELETE", path, scope, (request, me, role) =>
@@ -74,8 +79,9 @@ const appoint = (deps: Needs) =>
   administrative(deps, "PUT", "accounts/:id/role", scope, {
     summary:
       "Change the role of an account below your own. Admins appoint moderators, and owners any role. Both may step down",
-    fields: { role: "`none`, `moderator`, `admin` or `owner`", ...reasonField },
-    answer: "The `Admin::Account`"
+    input: [decodeRole, decodeReason],
+    answer: ModerationSchemas.AdminAccount,
+    errors: { 409: "Its role has just changed" }
   }, (request, me, role) =>
     Effect.gen(function*() {
       const { role: to } = yield* decodeRole(request.fields)
@@ -86,11 +92,26 @@ const appoint = (deps: Needs) =>
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  impose(deps),
-  lift(deps, "unsensitive", "sensitive"),
-  lift(deps, "unsilence", "silence"),
-  lift(deps, "enable", "disable"),
-  lift(deps, "unsuspend", "suspend"),
-  remove(deps),
+  documented(impose(deps), {
+    summary: "Warn or restrict an account of a lower role",
+    input: [SanctionInput.decode, decodeReason],
+    fields: {
+      type: "`none` is a warning, `silence` limits the account, and `disable` freezes it",
+      text: "For the account's owner",
+      report_id: "The report that led to it. Its posts and rules count, unless the request names others",
+      duration: "Seconds until it ends. Default: never"
+    },
+    ignored: ["warning_preset_id"],
+    answer: Output.empty
+  }),
+  lift(deps, "unsensitive", "sensitive", "Stop marking an account's media as sensitive"),
+  lift(deps, "unsilence", "silence", "Stop limiting an account"),
+  lift(deps, "enable", "disable", "Unfreeze an account"),
+  lift(deps, "unsuspend", "suspend", "End a suspension"),
+  documented(remove(deps), {
+    summary: "Delete a suspended account for ever",
+    input: decodeReason,
+    answer: ModerationSchemas.AdminAccount
+  }),
   appoint(deps)
 ]

@@ -6,10 +6,12 @@ import { Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import * as Answer from "../../../http/Answer.ts"
 import * as Input from "../../../http/input/Input.ts"
-import type { Request, Route } from "../../../http/Route.ts"
+import * as Output from "../../../http/Output.ts"
+import { documented, type Request, type Route } from "../../../http/Route.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
 import { linkOf } from "../../RouteSteps.ts"
 import { staffRoute } from "../AdminAccess.ts"
+import * as ModerationSchemas from "../ModerationSchemas.ts"
 import * as AdminAccountJson from "./AdminAccountJson.ts"
 
 type Needs = AdminAccountJson.Needs
@@ -112,7 +114,27 @@ const one = (deps: Needs, request: Request) =>
     Effect.map((entity) => Answer.json(entity))
   )
 
-export const routes = (deps: Needs): ReadonlyArray<Route> =>
-  ([["v1/admin/accounts", first], ["v2/admin/accounts", second], ["v1/admin/accounts/:id", one]] as const).map((
-    [path, read]
-  ) => staffRoute(deps, "moderator", "GET", `/api/${path}`, "admin:read:accounts", (request) => read(deps, request)))
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const get = (path: string, read: (deps: Needs, request: Request) => ReturnType<Route["handle"]>) =>
+    staffRoute(deps, "moderator", "GET", path, "admin:read:accounts", (request) => read(deps, request))
+  const fields = { ip: "An address, or a network such as 192.0.2.0/24" }
+  const answer = Output.paged(ModerationSchemas.AdminAccount)
+  return [
+    documented(get("/api/v1/admin/accounts", first), {
+      summary: "Find accounts, for older clients. Without a status, it lists active ones",
+      input: decodeFirst,
+      fields,
+      answer
+    }),
+    documented(get("/api/v2/admin/accounts", second), {
+      summary: "Find accounts",
+      input: decodeSecond,
+      fields,
+      answer
+    }),
+    documented(get("/api/v1/admin/accounts/:id", one), {
+      summary: "One account",
+      answer: ModerationSchemas.AdminAccount
+    })
+  ]
+}

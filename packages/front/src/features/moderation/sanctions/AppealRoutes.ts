@@ -11,10 +11,12 @@ import * as Answer from "../../../http/Answer.ts"
 import { type ApiError, notFound } from "../../../http/Errors.ts"
 import { refuse, requiredText } from "../../../http/input/Checks.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as Output from "../../../http/Output.ts"
 import { alsoFor, documented, personal, type Request, type Route } from "../../../http/Route.ts"
 import * as AccountChanges from "../../accounts/AccountChanges.ts"
 import { anyAccount, found, linkOf } from "../../RouteSteps.ts"
-import { actOf, moderating, notAllowed, reasonField } from "../AdminAccess.ts"
+import { actOf, decodeReason, moderating, notAllowed } from "../AdminAccess.ts"
+import * as ModerationSchemas from "../ModerationSchemas.ts"
 import * as SanctionJson from "./SanctionJson.ts"
 import * as SanctionPosts from "./SanctionPosts.ts"
 
@@ -30,8 +32,6 @@ const decodeAppeals = Input.decoder(Schema.Struct({
   ...Input.Paging,
   state: Schema.optionalKey(Schema.Literals(Sanctions.appealStates))
 }))
-
-const paging = { max_id: "Only sanctions below this id; `since_id`, `min_id` and `limit` work as everywhere" }
 
 const sanctionOf = (deps: Needs, id: string) =>
   Effect.gen(function*() {
@@ -90,8 +90,8 @@ const forPeople = (deps: Needs): ReadonlyArray<Route> => [
     ),
     {
       summary: "My sanctions, newest first. It also works while I am suspended or frozen",
-      fields: paging,
-      answer: `A list. Each is ${SanctionJson.ownAnswer}`
+      input: decodePage,
+      answer: Output.paged(ModerationSchemas.Sanction)
     }
   ),
   documented(
@@ -102,8 +102,9 @@ const forPeople = (deps: Needs): ReadonlyArray<Route> => [
       })),
     {
       summary: "Appeal against an active sanction, once. It also works while I am suspended or frozen",
+      input: decodeText,
       fields: { text: `Why it should be lifted, at most ${Sanctions.textMax} characters` },
-      answer: `The sanction: ${SanctionJson.ownAnswer}`
+      answer: ModerationSchemas.Sanction
     }
   )
 ]
@@ -113,8 +114,8 @@ const decide = (deps: Needs, verb: "approve" | "reject") =>
     summary: `${
       verb === "approve" ? "Approve an appeal and lift its sanction" : "Reject an appeal"
     }, by the sanction's id`,
-    fields: reasonField,
-    answer: `The sanction: ${SanctionJson.staffAnswer}`
+    input: decodeReason,
+    answer: ModerationSchemas.Sanction
   }, (request, me, role) =>
     Effect.gen(function*() {
       const { account, appeal, id } = yield* sanctionOf(deps, request.params[0]!)
@@ -137,8 +138,8 @@ const forStaff = (deps: Needs): ReadonlyArray<Route> => [
     "admin:read:accounts",
     {
       summary: "The sanctions of an account, newest first",
-      fields: paging,
-      answer: `A list. Each is ${SanctionJson.staffAnswer}`
+      input: decodePage,
+      answer: Output.paged(ModerationSchemas.Sanction)
     },
     (request, me) =>
       Effect.flatMap(
@@ -148,8 +149,9 @@ const forStaff = (deps: Needs): ReadonlyArray<Route> => [
   ),
   moderating(deps, "GET", "appeals", "admin:read:accounts", {
     summary: "Sanctions with an appeal, newest first",
-    fields: { state: "`pending` (the default), `approved` or `rejected`", ...paging },
-    answer: `A list. Each is ${SanctionJson.staffAnswer}`
+    input: decodeAppeals,
+    fields: { state: "Default: `pending`" },
+    answer: Output.paged(ModerationSchemas.Sanction)
   }, (request, me) =>
     Effect.gen(function*() {
       const { state = "pending", ...bounds } = yield* decodeAppeals(request.fields)

@@ -17,7 +17,7 @@ export interface Needs extends Pick<Deps, "hydration" | "settings"> {
   readonly moderation: ModerationStore["Service"]
 }
 
-const decode = Input.decoder(Schema.Struct({
+export const decode = Input.decoder(Schema.Struct({
   type: Input.maybe(Schema.Literals(Sanctions.kinds)),
   text: Input.maybe(Input.Text),
   report_id: Input.MaybeId,

@@ -6,7 +6,6 @@ import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"
 import * as AccountJson from "../../accounts/AccountJson.ts"
-import * as SanctionPosts from "./SanctionPosts.ts"
 
 const timeOf = (millis: number | null): string | null => millis === null ? null : new Date(millis).toISOString()
 
@@ -21,9 +20,6 @@ export const warning = (sanction: Sanction, target: AccountRow, addresses: Addre
   created_at: timeOf(sanction.createdAt)
 })
 
-export const ownAnswer = "an `AccountWarning` with `rules` (their texts), `ends_at`, `lifted_at`, `active` and " +
-  SanctionPosts.answer
-
 export const own: typeof warning = (sanction, target, addresses) => ({
   ...warning(sanction, target, addresses),
   rules: sanction.rules,
@@ -31,8 +27,6 @@ export const own: typeof warning = (sanction, target, addresses) => ({
   lifted_at: timeOf(sanction.liftedAt),
   active: sanction.isActive
 })
-
-export const staffAnswer = `${ownAnswer}, \`by\` (null for an operator) and \`report_id\``
 
 export const forStaff: typeof warning = (sanction, target, addresses) => ({
   ...own(sanction, target, addresses),
@@ -54,3 +48,9 @@ export const list = (
       return row === undefined ? [] : [entity(sanction, row, deps.settings)]
     })
   })
+
+/** @public For descriptions in the released form. */
+export const ownAnswer = "an `AccountWarning` with `rules` (their texts), `ends_at`, `lifted_at` and `active`"
+
+/** @public */
+export const staffAnswer = `${ownAnswer}, \`by\` (null for an operator) and \`report_id\``

@@ -15,9 +15,6 @@ export interface Excerpt {
   readonly media_count: number
 }
 
-export const answer =
-  "`posts` (`{id, created_at, deleted, text, media_count}`; only their author gets the text of posts that are not public)"
-
 /** Loads the posts, and returns a function that gives those of one of the sanctions. */
 export const load = (
   { hydration }: Pick<Deps, "hydration">,

@@ -10,7 +10,8 @@ import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore
 import { Effect } from "effect"
 import { wordsFor } from "../../../http/input/AcceptLanguage.ts"
 import * as Input from "../../../http/input/Input.ts"
-import { core, open, type Request, type Route, route } from "../../../http/Route.ts"
+import * as Output from "../../../http/Output.ts"
+import { core, documented, open, type Request, type Route, route } from "../../../http/Route.ts"
 import { hidden, problemLine } from "../../auth/AuthorizePages.ts"
 import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import { logInPath } from "../../logIn/AccountPages.ts"
@@ -162,13 +163,20 @@ const act =
 
 export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> =>
   ([["GET", show], ["POST", act(DownloadRoutes.makeLinks(deps))]] as const).map(([method, answer]) =>
-    core(route(method, statusPath, open, (request) =>
-      Effect.gen(function*() {
-        const browser = yield* BrowserSession.read(deps, request)
-        const account = browser.account ?? (yield* BrowserSession.lockedOut(deps, browser))
-        if (account !== undefined) return yield* answer(deps, request, browser, account)
-        return hasWebApp
-          ? goTo(`${logInPath}?${new URLSearchParams({ next: statusPath }).toString()}`)
-          : frame(deps, request, 200, (words) => html`<p>${words.accountStatus.logInFirst}</p>`)
-      })))
+    documented(
+      core(route(method, statusPath, open, (request) =>
+        Effect.gen(function*() {
+          const browser = yield* BrowserSession.read(deps, request)
+          const account = browser.account ?? (yield* BrowserSession.lockedOut(deps, browser))
+          if (account !== undefined) return yield* answer(deps, request, browser, account)
+          return hasWebApp
+            ? goTo(`${logInPath}?${new URLSearchParams({ next: statusPath }).toString()}`)
+            : frame(deps, request, 200, (words) => html`<p>${words.accountStatus.logInFirst}</p>`)
+        }))),
+      {
+        summary: "The page on which people read their sanctions, appeal, or leave",
+        input: method === "GET" ? [] : [readForm, BrowserSession.readToken],
+        answer: Output.page
+      }
+    )
   )

@@ -1,0 +1,42 @@
+/** Describes ways to log in. */
+import {
+  about,
+  Count,
+  entity,
+  Flag,
+  Id,
+  list,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  Text,
+  Time,
+  Url
+} from "../../http/Output.ts"
+
+export const LogInMethods = entity("LogInMethods", "How the caller can log in", () => ({
+  methods: list(object({
+    id: Id,
+    type: oneOf(["totp", "passkey", "sso"]),
+    name: Text,
+    needs_password: about(optional(Flag), "Whether a passkey is only a second factor"),
+    created_at: Time,
+    last_used_at: orNull(Time)
+  })),
+  recovery_codes_left: Count,
+  second_factor_required: Flag,
+  has_password: Flag,
+  confirmed: about(Flag, "Whether the provider has just confirmed the caller"),
+  passkey_origin: about(orNull(Url), "Where passkeys work"),
+  provider: orNull(object({ name: Text, issuer: Url }))
+}))
+
+export const AddedFactor = entity("AddedFactor", "What follows from a new second factor", () => ({
+  recovery_codes: about(orNull(list(Text)), "Ten codes if it is the first one, which also ends all other log-ins")
+}))
+
+export const SingleSignOn = entity("SingleSignOn", "The settings of single sign-on", () => ({
+  redirect_uri: about(Url, "The provider must know it"),
+  provider: orNull(object({ name: Text, issuer: Url, client_id: Text, admits_everybody: Flag }))
+}))

@@ -1,0 +1,57 @@
+/** Describes the entity of MediaJson.ts, and the files behind it. */
+import {
+  about,
+  type Answers,
+  Count,
+  Decimal,
+  each,
+  entity,
+  file,
+  Id,
+  notModified,
+  Null,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  type Shape,
+  Text,
+  Url
+} from "../../http/Output.ts"
+
+const size = (shape = (one: Shape) => one) => ({
+  width: shape(Count),
+  height: shape(Count),
+  size: shape(Text),
+  aspect: shape(Decimal)
+})
+
+export const MediaAttachment = entity("MediaAttachment", "A picture, a video or an audio file", () => ({
+  id: Id,
+  type: about(oneOf(["image", "gifv", "video", "audio"]), "`gifv` is a video without sound"),
+  url: about(orNull(Url), "Null until a clip is converted"),
+  preview_url: Url,
+  ...each(["remote_url", "preview_remote_url", "text_url"], Null),
+  meta: object({
+    original: object({
+      ...size(optional),
+      frame_rate: optional(Text),
+      duration: optional(Decimal),
+      bitrate: optional(Decimal)
+    }),
+    small: object(size()),
+    focus: about(optional(object({ x: Decimal, y: Decimal })), "The point to keep in a cropped picture, from -1 to 1"),
+    ...size(optional),
+    length: optional(Text),
+    duration: about(optional(Decimal), "Seconds"),
+    fps: optional(Count)
+  }),
+  description: orNull(Text),
+  blurhash: Text
+}))
+
+export const storedFile: Answers = [
+  file("*/*"),
+  { ...file("*/*", "The part that the header `Range` names"), status: 206 },
+  notModified
+]

@@ -1,0 +1,84 @@
+/** Describes accounts as the staff sees them, sanctions, and the log. */
+import * as Sanctions from "@rookery/domain/moderation/Sanctions"
+import {
+  about,
+  Count,
+  each,
+  entity,
+  Flag,
+  Id,
+  list,
+  Null,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  Text,
+  Time
+} from "../../http/Output.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+
+export const AdminAccount = entity("AdminAccount", "An account in Mastodon's admin API", () => ({
+  id: Id,
+  username: Text,
+  domain: Null,
+  created_at: Time,
+  email: Text,
+  ip: about(orNull(Text), "The address from which it signed up"),
+  ips: list(object({ ip: Text, used_at: Time })),
+  locale: Text,
+  invite_request: about(orNull(Text), "Why the person wants to join"),
+  role: AccountSchemas.Role,
+  ...each(["confirmed", "approved", "disabled", "silenced", "suspended", "sensitized"], Flag),
+  account: AccountSchemas.Account,
+  invited_by_account_id: optional(Id)
+}))
+
+export const ModeratedAccount = entity("ModeratedAccount", "An account, for moderators", () => ({
+  id: Id,
+  username: Text,
+  email: orNull(Text),
+  created_at: Time,
+  admin: Flag,
+  role: AccountSchemas.Role,
+  suspended_at: orNull(Time),
+  open_reports: Count,
+  account: about(AccountSchemas.Account, "It is complete, even if it is suspended")
+}))
+
+export const AccountWarning = entity("AccountWarning", "A sanction, as a notification has it", () => ({
+  id: Id,
+  action: oneOf(Sanctions.kinds),
+  text: Text,
+  status_ids: list(Id),
+  target_account: AccountSchemas.Account,
+  appeal: orNull(object({ text: Text, state: oneOf(Sanctions.appealStates) })),
+  created_at: Time
+}))
+
+export const Sanction = entity("Sanction", "A warning or a restriction of an account", () => ({
+  ...AccountWarning.fields(),
+  rules: about(list(Text), "The texts of the broken rules"),
+  ends_at: orNull(Time),
+  lifted_at: orNull(Time),
+  active: Flag,
+  posts: list(object({
+    id: Id,
+    created_at: Time,
+    deleted: Flag,
+    text: about(Text, "Only their author gets the text of posts that are not public"),
+    media_count: Count
+  })),
+  by: about(optional(orNull(Id)), "Only for the staff. Null for an operator"),
+  report_id: about(optional(orNull(Id)), "Only for the staff")
+}))
+
+export const LogEntry = entity("LogEntry", "An action of the staff", () => ({
+  id: Id,
+  at: Time,
+  by: about(orNull(Id), "Null for an operator at the terminal"),
+  action: Text,
+  ...each(["account_id", "post_id", "report_id"], orNull(Id)),
+  subject: orNull(Text),
+  reason: Text
+}))

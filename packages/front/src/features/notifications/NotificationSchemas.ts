@@ -1,0 +1,79 @@
+/** Describes notifications, their groups, and the policy that filters them. */
+import { kinds, policyActions } from "@rookery/domain/notifications/Notification"
+import {
+  about,
+  Count,
+  Digits,
+  each,
+  entity,
+  Flag,
+  Id,
+  list,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  Text,
+  Time,
+  Url
+} from "../../http/Output.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as ModerationSchemas from "../moderation/ModerationSchemas.ts"
+import * as ReportSchemas from "../moderation/reports/ReportSchemas.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
+
+const shared = () => ({
+  type: oneOf(kinds),
+  group_key: Text,
+  report: optional(ReportSchemas.Report),
+  moderation_warning: optional(ModerationSchemas.AccountWarning)
+})
+
+export const Notification = entity("Notification", "Something that somebody did, and that concerns the caller", () => ({
+  id: Id,
+  ...shared(),
+  created_at: Time,
+  account: AccountSchemas.Account,
+  status: orNull(PostSchemas.Status)
+}))
+
+const NotificationGroup = entity("NotificationGroup", "Notifications of one kind about the same thing", () => ({
+  ...shared(),
+  notifications_count: Count,
+  most_recent_notification_id: about(Count, "A number, as in Mastodon"),
+  page_min_id: optional(Id),
+  page_max_id: optional(Id),
+  latest_page_notification_at: optional(Time),
+  sample_account_ids: list(Id),
+  status_id: orNull(Id)
+}))
+
+export const GroupedNotifications = entity(
+  "GroupedNotifications",
+  "Groups, with each of their accounts and posts once",
+  () => ({
+    notification_groups: list(NotificationGroup),
+    accounts: list(AccountSchemas.Account),
+    partial_accounts: optional(
+      list(object({ id: Id, acct: Text, url: Url, avatar: Url, avatar_static: Url, bot: Flag, locked: Flag }))
+    ),
+    statuses: list(PostSchemas.Status)
+  })
+)
+
+export const NotificationPolicy = entity("NotificationPolicy", "Whose notifications the caller accepts", () => ({
+  ...each(
+    ["for_not_following", "for_not_followers", "for_new_accounts", "for_private_mentions", "for_limited_accounts"],
+    oneOf(policyActions)
+  ),
+  summary: object({ pending_requests_count: Count, pending_notifications_count: Count })
+}))
+
+export const NotificationRequest = entity("NotificationRequest", "The filtered notifications from one account", () => ({
+  id: Id,
+  created_at: Time,
+  updated_at: Time,
+  notifications_count: Digits,
+  account: AccountSchemas.Account,
+  last_status: orNull(PostSchemas.Status)
+}))

@@ -1,0 +1,68 @@
+/** Describes what a front says about its own state. */
+import {
+  about,
+  Count,
+  Decimal,
+  each,
+  entity,
+  Flag,
+  list,
+  object,
+  optional,
+  orNull,
+  Text,
+  Time
+} from "../../http/Output.ts"
+
+const away = () => about(list(Text), "The servers that do not respond")
+
+const Histogram = entity("Histogram", "Counts of durations", () => ({
+  bounds: about(list(Decimal), "In seconds"),
+  buckets: about(list(Count), "Each counts the times up to its bound. The last one has the rest")
+}))
+
+export const Figures = entity(
+  "Figures",
+  "Counters of one process. Two answers with the same `started_at` give rates",
+  () => ({
+    started_at: Time,
+    at: Time,
+    ...each([
+      "requests",
+      "failed_requests",
+      "refused_requests",
+      "streams",
+      "stream_events",
+      "memory_bytes",
+      "heap_bytes"
+    ], Count),
+    answer_seconds: Histogram,
+    busy_seconds: Decimal,
+    ...each(["published", "deliveries", "waiting_tasks"], about(Count, "0 unless the process is also a runner")),
+    fanout_seconds: Histogram,
+    oldest_task_seconds: Decimal,
+    away: away()
+  })
+)
+
+export const Overview = entity(
+  "Overview",
+  "What waits for the staff. Only admins get `away` and `failing_jobs`",
+  () => ({
+    ...each(["reports", "applications", "appeals"], Count),
+    away: optional(away()),
+    failing_jobs: about(
+      optional(
+        list(object({ name: Text, reason: about(orNull(Text), "Null for an overdue job"), succeeded_at: orNull(Time) }))
+      ),
+      "Of the process that answers"
+    )
+  })
+)
+
+export const Readiness = entity("Readiness", "Whether a front can serve clients", () => ({
+  ready: Flag,
+  missing: about(list(Text), "What it needs and lacks"),
+  degraded: about(list(Text), "What it lacks, but can do without"),
+  error: optional(Text)
+}))

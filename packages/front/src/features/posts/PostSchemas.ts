@@ -1,0 +1,149 @@
+/** Describes posts as StatusJson.ts and the modules around it render them. */
+import { visibilities } from "@rookery/domain/posts/Post"
+import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
+import type { QuoteState } from "@rookery/domain/quotes/Quotes"
+import {
+  about,
+  Count,
+  each,
+  type Entity,
+  entity,
+  ErrorBody,
+  type Fields,
+  Flag,
+  Html,
+  Id,
+  list,
+  Null,
+  object,
+  oneOf,
+  optional,
+  orNull,
+  Text,
+  Time,
+  Url
+} from "../../http/Output.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as CommunitySchemas from "../community/CommunitySchemas.ts"
+import * as FilterSchemas from "../filters/FilterSchemas.ts"
+import * as LinkSchemas from "../links/LinkSchemas.ts"
+import * as MediaSchemas from "../media/MediaSchemas.ts"
+
+/** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
+const parts = (): Fields => ({})
+
+export const Poll = entity("Poll", "The poll of a post. It has the post's id", () => ({
+  id: Id,
+  expires_at: Time,
+  expired: Flag,
+  multiple: Flag,
+  votes_count: Count,
+  voters_count: Count,
+  voted: Flag,
+  own_votes: about(list(Count), "The positions that the caller chose, from 0"),
+  options: list(object({ title: Text, votes_count: about(orNull(Count), "Null while the totals are hidden") })),
+  emojis: list(CommunitySchemas.CustomEmoji)
+}))
+
+const quoteStates = Object.keys(
+  {
+    accepted: 0,
+    pending: 0,
+    revoked: 0,
+    deleted: 0,
+    unauthorized: 0,
+    blocked_account: 0,
+    muted_account: 0
+  } satisfies Record<QuoteState, 0>
+)
+
+const Quote: Entity = entity("Quote", "What a post quotes", () => ({
+  state: oneOf(quoteStates),
+  quoted_status: about(optional(orNull(Status)), "Null if the caller may not see it"),
+  quoted_status_id: about(optional(orNull(Id)), "In place of `quoted_status`, inside a quoted post")
+}))
+
+const content = () => ({
+  created_at: Time,
+  content: Html,
+  spoiler_text: about(Text, "The content warning"),
+  sensitive: Flag,
+  media_attachments: list(MediaSchemas.MediaAttachment),
+  emojis: list(CommunitySchemas.CustomEmoji),
+  ...parts()
+})
+
+export const Status: Entity = entity("Status", "A post or a repost, as the caller sees it", () => ({
+  id: Id,
+  account: AccountSchemas.Account,
+  ...content(),
+  visibility: oneOf(visibilities),
+  language: orNull(Text),
+  url: about(Url, "Its page"),
+  uri: Url,
+  edited_at: orNull(Time),
+  in_reply_to_id: orNull(Id),
+  in_reply_to_account_id: orNull(Id),
+  reblog: about(orNull(Status), "The reposted post"),
+  mentions: list(object({ id: Id, username: Text, acct: Text, url: Url })),
+  tags: list(object({ name: Text, url: Url })),
+  poll: orNull(Poll),
+  card: orNull(LinkSchemas.PreviewCard),
+  quote: orNull(Quote),
+  quote_approval: about(
+    orNull(object({ automatic: list(Text), manual: list(Text), current_user: oneOf(["automatic", "denied"]) })),
+    "Who may quote it. Null for a repost"
+  ),
+  ...each(["replies_count", "reblogs_count", "favourites_count", "quotes_count"], Count),
+  ...each(["favourited", "reblogged", "bookmarked", "pinned", "muted"], Flag),
+  filtered: list(FilterSchemas.FilterResult),
+  application: about(orNull(object({ name: Text, website: orNull(Text) })), "Only its author sees it")
+}))
+
+export const DeletedStatus = entity("DeletedStatus", "A post that was just deleted", () => ({
+  ...Status.fields(),
+  text: about(Text, "As it was typed, for writing it again")
+}))
+
+/** The fields of a version that depend on no viewer. */
+export const version = (): Fields => ({
+  ...content(),
+  poll: orNull(object({ options: list(object({ title: Text })) }))
+})
+
+export const StatusEdit = entity("StatusEdit", "One version of a post", () => ({
+  ...version(),
+  account: AccountSchemas.Account,
+  quote: orNull(Quote)
+}))
+
+export const ScheduledStatus = entity("ScheduledStatus", "A post that the server publishes later", () => ({
+  id: Id,
+  scheduled_at: Time,
+  params: object({
+    text: Text,
+    spoiler_text: Text,
+    sensitive: Flag,
+    visibility: oneOf(visibilities),
+    language: orNull(Text),
+    media_ids: orNull(list(Id)),
+    in_reply_to_id: about(orNull(Count), "A number, as in Mastodon. `JSON.parse` rounds it"),
+    poll: orNull(object({ options: list(Text), expires_in: Count, multiple: Flag, hide_totals: Flag })),
+    quoted_status_id: orNull(Id),
+    quote_approval_policy: oneOf(quotePolicies),
+    scheduled_at: Null,
+    idempotency: Null,
+    application_id: Count,
+    with_rate_limit: Flag,
+    ...parts()
+  }),
+  media_attachments: list(MediaSchemas.MediaAttachment)
+}))
+
+export const InvalidStatus = entity("InvalidStatus", "Why a post was refused", () => ({
+  ...ErrorBody.fields(),
+  unexpected_accounts: about(
+    optional(list(AccountSchemas.Account)),
+    "Mentioned accounts that are not in `allowed_mentions`"
+  )
+}))

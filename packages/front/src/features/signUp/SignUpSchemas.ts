@@ -1,0 +1,62 @@
+/** Describes invitations, applications, addresses and blocks. */
+import { severities } from "@rookery/domain/signUp/SignUp"
+import { about, Count, entity, Flag, Id, list, oneOf, orNull, Text, Time, Url } from "../../http/Output.ts"
+import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
+
+export const Invitation = entity("Invitation", "A link with which people can sign up", () => ({
+  id: Id,
+  code: Text,
+  url: Url,
+  note: Text,
+  state: about(
+    oneOf(["valid", "revoked", "expired", "used_up", "suspended"]),
+    "`suspended` while its maker is suspended or frozen"
+  ),
+  uses: Count,
+  max_uses: orNull(Count),
+  created_at: Time,
+  expires_at: orNull(Time),
+  account_id: about(Id, "Of its maker"),
+  username: Text
+}))
+
+export const Applicant = entity("Applicant", "An account that waits for approval", () => ({
+  id: Id,
+  username: Text,
+  email: orNull(Text),
+  confirmed: Flag,
+  reason: orNull(Text),
+  ip: orNull(Text),
+  created_at: Time
+}))
+
+export const OwnAddress = entity("OwnAddress", "The caller's e-mail address", () => ({
+  email: orNull(Text),
+  unconfirmed_email: about(orNull(Text), "A new address that waits for its confirmation")
+}))
+
+export const EmailDomainBlock = entity("EmailDomainBlock", "A mail domain whose addresses cannot sign up", () => ({
+  id: Id,
+  domain: Text,
+  created_at: Time,
+  allow_with_approval: Flag,
+  history: list(HashtagSchemas.UsageDay)
+}))
+
+export const CanonicalEmailBlock = entity(
+  "CanonicalEmailBlock",
+  "An address that cannot sign up, in any spelling",
+  () => ({
+    id: Id,
+    canonical_email_hash: Text
+  })
+)
+
+export const IpBlock = entity("IpBlock", "A network whose access is restricted", () => ({
+  id: Id,
+  ip: Text,
+  severity: oneOf(severities),
+  comment: Text,
+  created_at: Time,
+  expires_at: orNull(Time)
+}))
