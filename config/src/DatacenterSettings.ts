@@ -1,6 +1,6 @@
 /** The settings of a server with several datacenters. */
 import { natsStreamReplicas } from "./ServerSettings.ts"
-import { integer, path, text } from "./Setting.ts"
+import { fraction, integer, optional, path, text } from "./Setting.ts"
 
 export const datacenters = {
   topology: path("TOPOLOGY", {
@@ -34,6 +34,14 @@ export const datacenters = {
     fallback: 90,
     doc: "Days after which the content of a remote post is no longer cached"
   }),
+  remotePostDays: optional(
+    fraction("REMOTE_POST_DAYS", 0, 36_500, {
+      fallback: 7,
+      doc:
+        "Days for which rows of followed remote posts are kept. Other posts and all counters are fetched from their owners. 0 keeps everything"
+    }),
+    "7 in a new installation, 0 after an upgrade"
+  ),
   remotePrefetchFollowers: integer("REMOTE_PREFETCH_FOLLOWERS", 1, 100_000_000, {
     fallback: 100,
     doc: "Local follower count at which the content of a remote author's posts is prefetched"

@@ -47,7 +47,11 @@ export const call = (url: string, { body, method = body === undefined ? "GET" : 
         ...(body === undefined ? {} : { body: JSON.stringify(body) })
       })
       const text = await response.text()
-      return { status: response.status, json: text === "" ? undefined : JSON.parse(text) as unknown }
+      return {
+        status: response.status,
+        isPartial: response.headers.has("x-rookery-partial"),
+        json: text === "" ? undefined : JSON.parse(text) as unknown
+      }
     },
     catch: (cause) => new Error(`${method} ${url}: ${String(cause)}`)
   })

@@ -19,7 +19,7 @@ const rounds = millis === 0 ? 1 : Math.ceil(millis / (2 * roundMillis))
 const quietly = Effect.provideService(References.MinimumLogLevel, "Error")
 const tenMinutes = 600_000
 
-const round = (seed: number) =>
+const round = (rowMillis: number) => (seed: number) =>
   Effect.gen(function*() {
     const random = Seeded.make(seed)
     const deployment = yield* Deployment.make({
@@ -30,6 +30,7 @@ const round = (seed: number) =>
       duplicateShare: 0.15,
       delayMillisMax: 60,
       lostAnswerShare: 0.1,
+      gossip: { rowMillis },
       settings: { threshold: { promoteAt: 3 + random.int(3), demoteShare: 0.7 } }
     })
     const scenario = yield* Scenario.make(deployment, 12)
@@ -42,13 +43,18 @@ const round = (seed: number) =>
     console.log(`union: seed ${seed}`, JSON.stringify(report), JSON.stringify(scenario.done))
   }).pipe(Effect.scoped, quietly)
 
+const seeds = Array.from({ length: rounds }, (_, n) => firstSeed + n)
+
 describe("datacenters compared with the oracle", () => {
   it.live(
     "agree after cut links, stops, deleted streams and clocks ten minutes apart",
-    () =>
-      Effect.forEach(Array.from({ length: rounds }, (_, n) => firstSeed + n), round, {
-        discard: true
-      }),
+    () => Effect.forEach(seeds, round(0), { discard: true }),
+    millis * 3 + 240_000
+  )
+
+  it.live(
+    "agree through the same faults if rows of remote posts expire after a second",
+    () => Effect.forEach(seeds, round(1_000), { discard: true }),
     millis * 3 + 240_000
   )
 })

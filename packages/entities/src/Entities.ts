@@ -2,12 +2,14 @@
 import { RecommendationsLive } from "@rookery/graph/forYou/RecommendationsLive"
 import * as GraphUpdates from "@rookery/graph/GraphUpdates"
 import { RelationshipsLive } from "@rookery/graph/RelationshipsLive"
+import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
 import { Effect, Layer } from "effect"
 import * as AccountRemovals from "./accounts/AccountRemovals.ts"
 import { AuthorLive } from "./author/AuthorLive.ts"
 import * as Authors from "./author/Authors.ts"
 import * as Modes from "./author/Modes.ts"
 import { PublisherLive } from "./author/PublisherLive.ts"
+import * as RemotePosts from "./author/RemotePosts.ts"
 import * as BulkImports from "./graph/BulkImports.ts"
 import * as FollowedTags from "./hashtags/FollowedTags.ts"
 import * as Invalidations from "./Invalidations.ts"
@@ -66,7 +68,12 @@ export const layer = <R = never>(
         NotificationDelivery.wake(runner)
         OutboxSweeper.wake(runner)
       }
-      const replicationActors = yield* replication.start({ wake, publicTimelines: runner.publicTimelines })
+      const replicationActors = yield* replication.start({
+        wake,
+        publicTimelines: runner.publicTimelines,
+        deliverPosts: RemotePosts.make(runner, yield* OutboxStore),
+        deliverNotifications: (outboxId, all) => runner.runFork(NotificationDelivery.deliverMany(runner, outboxId, all))
+      })
       return Layer.mergeAll(
         replicationActors,
         TimelineShardLive(runner),

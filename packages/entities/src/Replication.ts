@@ -1,16 +1,24 @@
 /** Port: replication. Sends the changes of this datacenter to the others, and applies theirs. */
 import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
 import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
+import type { Announced } from "@rookery/store/outbox/OutboxStore"
 import type { Vote, VoteResult } from "@rookery/store/polls/PollStore"
 import { Effect, Layer, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
 import type { PublicTimelineDelivery } from "./timelines/PublicTimelineDelivery.ts"
+
+/** What the fan-out of a remote post needs. `visibility` is the database's number. */
+export type RemotePost = Pick<Post, "id" | "author" | "replyTo" | "repostOf"> & { readonly visibility: number }
 
 /** What replication uses of the runner. */
 export interface ReplicationRunner {
   /** Looks for new outbox rows and notifications at once. */
   readonly wake: () => void
   readonly publicTimelines: Pick<PublicTimelineDelivery, "toCaches">
+  /** These start the work of an outbox row that replication has written and claimed. */
+  readonly deliverPosts: (outboxId: bigint, posts: ReadonlyArray<RemotePost>) => void
+  readonly deliverNotifications: (outboxId: bigint, notifications: ReadonlyArray<Announced>) => void
 }
 
 export interface Replication {

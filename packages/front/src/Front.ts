@@ -61,7 +61,7 @@ const makeDeps = (
   Effect.gen(function*() {
     const { registry, remotePosts, remoteProfiles } = others
     const { limits } = settings
-    const accounts = yield* AccountStore
+    const accounts = remotePosts.owners.withTotals(yield* AccountStore, (id) => hydration.dropAccount(id))
     const follows = yield* FollowStore
     const oauth = yield* OAuthStore
     const posts = yield* PostStore
@@ -72,7 +72,7 @@ const makeDeps = (
       yield* PostBatches.make(directory, limits.writeMillisMax),
       yield* LikeEnvelopes.make(directory, limits.writeMillisMax)
     )
-    const hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
+    const hydration: Hydration.Hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
     const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
     const bus = yield* Bus
     const interactions = yield* Interactions.make(posts, bus)

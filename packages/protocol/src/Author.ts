@@ -2,7 +2,7 @@
  * Messages of the Author actor. It publishes one account's posts, holds its followers in this datacenter, and runs the
  * fan-out. Its entity id is the account's id in decimal.
  */
-import { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import { Post, PostDraft } from "@rookery/domain/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
@@ -73,11 +73,20 @@ export const Resume = Rpc.make("Resume", {
   error: Unavailable
 })
 
+/**
+ * Delivers a new post of a remote author to the followers here. Returns when that is done. The sender has the claim on
+ * the post's outbox row.
+ */
+export const Deliver = Rpc.make("Deliver", {
+  payload: { postId: PostId, replyTo: Schema.NullOr(PostId), repostOf: Schema.NullOr(PostId), visibility: Schema.Int },
+  error: Unavailable
+})
+
 /** Describes the actor's state, for operators and benches. */
 export const Describe = Rpc.make("Describe", {
   success: Schema.Struct({ mode: ModeRow, followers: Schema.Int, followerBytes: Schema.Int, backlog: Schema.Int }),
   error: Unavailable
 })
 
-export const Author = Entity.make("Author", [Publish, ApplyEdge, SetOverride, Resume, Describe])
+export const Author = Entity.make("Author", [Publish, ApplyEdge, SetOverride, Resume, Deliver, Describe])
   .annotate(ClusterSchema.ClientTracingEnabled, false)

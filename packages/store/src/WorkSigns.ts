@@ -18,6 +18,7 @@ export const dueIn = (table: string, due: string): WorkCheck.Sign => anyRow(`${t
 
 export const outboxRows = anyRow("outbox")
 export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
+export const backfills = anyRow("backfills")
 export const accountRemovals = anyRow("account_removals")
 export const inviterFollows = anyRow(
   "inviter_follows q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"

@@ -7,6 +7,7 @@ import type { Post, PostDraft } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { RemotePosts } from "@rookery/front/read/RemotePosts"
 import { Author } from "@rookery/protocol/Author"
 import * as LikeEnvelopes from "@rookery/protocol/likes/LikeEnvelopes"
 import * as PageBatch from "@rookery/protocol/PageBatch"
@@ -75,7 +76,7 @@ const failOnRemoteInterrupt = <A, E, R>(call: Effect.Effect<A, E, R>) =>
 const tagOf = (error: unknown): string =>
   Cause.isTimeoutError(error) ? "TimeoutError" : String((error as { readonly _tag?: unknown } | null)?._tag)
 
-export const make = Effect.fnUntraced(function*(options: Options) {
+export const make = Effect.fnUntraced(function*(options: Options, remotePosts?: RemotePosts) {
   const directory = yield* ShardDirectory.make
   const posts = yield* PostStore
   const followedTags = yield* FollowedTagStore
@@ -172,7 +173,7 @@ export const make = Effect.fnUntraced(function*(options: Options) {
       })
     )
 
-  const reader = yield* HomeReader.make(skeleton)
+  const reader = yield* HomeReader.make(skeleton, remotePosts)
 
   /** Reads one page as a front does. */
   const home = (person: Person, query: PageQuery): Effect.Effect<ReadonlyArray<Post>, RetriesExhausted> =>
@@ -217,6 +218,8 @@ export const make = Effect.fnUntraced(function*(options: Options) {
     edit,
     followTag,
     home,
+    load: reader.load,
+    owners: reader.owners,
     hydrate,
     list,
     publish,

@@ -8,6 +8,7 @@ import type { Entry, PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as ListFeeds from "@rookery/front/features/lists/ListFeeds"
 import * as ListTimeline from "@rookery/front/features/lists/ListTimeline"
 import * as Hydration from "@rookery/front/read/Hydration"
+import type { Owners } from "@rookery/front/read/Owners"
 import * as Reader from "@rookery/front/read/Reader"
 import * as RemotePosts from "@rookery/front/read/RemotePosts"
 import * as ViewerContext from "@rookery/front/read/ViewerContext"
@@ -32,6 +33,9 @@ export interface Person {
 const limits = { ...defaultLimits, postMillis: 0, accountMillis: 0, missingMillis: 0 }
 
 export interface HomeReader<E> {
+  /** Returns those posts that can be loaded now, whoever may see them. */
+  readonly load: (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyArray<Post>, StoreError>
+  readonly owners: Owners
   readonly home: (reader: Person, query: PageQuery) => Effect.Effect<ReadonlyArray<Post>, E | StoreError>
   readonly list: (owner: Person, list: bigint, query: PageQuery) => Effect.Effect<ReadonlyArray<Post>, StoreError>
   /** Returns the JSON array of the statuses among `ids` that the person may open. */
@@ -39,7 +43,10 @@ export interface HomeReader<E> {
 }
 
 /** `skeleton` reads the ids of a page from the actors. */
-export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.Effect<ReadonlyArray<Entry>, E>) =>
+export const make = <E>(
+  skeleton: (reader: Person, query: PageQuery) => Effect.Effect<ReadonlyArray<Entry>, E>,
+  remotePosts = RemotePosts.none
+) =>
   Effect.gen(function*() {
     const follows = yield* FollowStore
     const { homePage } = yield* TimelineStore
@@ -49,7 +56,7 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
       follows
     })
     const stores = { posts: yield* PostStore, accounts: yield* AccountStore }
-    const hydration = yield* Hydration.make(stores, { publicUrl: "http://localhost" }, limits, RemotePosts.none)
+    const hydration = yield* Hydration.make(stores, { publicUrl: "http://localhost" }, limits, remotePosts)
     const listFeeds = yield* ListFeeds.make(yield* ListStore, limits.listFeedBytes, limits.authorPageMillis)
     const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, { follows, blocksAndMutes })
 
@@ -80,8 +87,21 @@ export const make = <E>(skeleton: (reader: Person, query: PageQuery) => Effect.E
       )
 
     const made: HomeReader<E> = {
+      load: (ids) =>
+        Effect.map(
+          Effect.andThen(clear, hydration.posts(ids)),
+          (items) => items.flatMap((item) => item?.rendered.post ?? [])
+        ),
+      owners: reader.owners,
       home: (me, query) =>
-        withoutCaches(reader.readPage({ viewer: accountOf(me), context: "home", skeleton: idsOf(me) }, query)),
+        withoutCaches(
+          reader.readPage({
+            viewer: accountOf(me),
+            context: "home",
+            skeleton: idsOf(me),
+            source: { _tag: "Home", reader: me.id }
+          }, query)
+        ),
       list: (me, list, query) => withoutCaches(readList(me, list, query)),
       statuses: (me, ids) =>
         Effect.andThen(clear, reader.visible(accountOf(me), ids, "named")).pipe(

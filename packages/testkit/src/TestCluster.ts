@@ -7,6 +7,7 @@ import * as BusMemory from "@rookery/bus/memory/BusMemory"
 import * as Entities from "@rookery/entities/Entities"
 import * as Replication from "@rookery/entities/Replication"
 import type { Settings } from "@rookery/entities/Settings"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
 import * as RateLimitsMemory from "@rookery/store/admission/RateLimitsMemory"
 import type { AuthorStore } from "@rookery/store/author/AuthorStore"
 import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
@@ -19,6 +20,8 @@ import * as LocalIds from "@rookery/store/ids/LocalIds"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import type { PollStore } from "@rookery/store/polls/PollStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { QuoteStore } from "@rookery/store/quotes/QuoteStore"
+import type { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
 import { Effect, identity, Layer, Redacted, type Scope } from "effect"
@@ -34,16 +37,20 @@ import * as TestDatabase from "./TestDatabase.ts"
 export const shardsPerGroup = 127
 
 type ReplicationServices =
+  | AccountStore
   | AuthorStore
   | Bus
   | GraphStore
   | IdSource
   | PollStore
   | PostStore
+  | PublicTimelineStore
+  | QuoteStore
   | Scope.Scope
   | Sharding.Sharding
   | ShardingConfig.ShardingConfig
   | SqlClient.SqlClient
+  | TimelineStore
 
 export interface Options<E> {
   /** A migrated database, from {@link database}. */

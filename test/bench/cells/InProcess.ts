@@ -44,7 +44,12 @@ const alone = Effect.fnUntraced(function*(postgresUrl: string) {
 })
 
 const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
-  const { all } = yield* Deployment.make({ postgresUrl, seed: 1, datacenters: count, gossip: GossipContext.defaults })
+  const { all } = yield* Deployment.make({
+    postgresUrl,
+    seed: 1,
+    datacenters: count,
+    gossip: { ...GossipContext.defaults, rowMillis: 7 * 86_400_000 }
+  })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!
     return Effect.provideContext(serve(replication), context)

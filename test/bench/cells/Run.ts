@@ -1,4 +1,5 @@
 /** One run of a workload on some cells. */
+import * as Expiry from "@rookery/datacenters/rows/Expiry"
 import { Effect } from "effect"
 import { say } from "../cluster/BenchCluster.ts"
 import type { Cell } from "./Cell.ts"
@@ -24,6 +25,7 @@ export const run = Effect.fnUntraced(
     const before = yield* Effect.forEach(cells, Usage.stored)
     yield* say(`${workload.posts.length} posts and their likes`)
     const written = yield* Usage.writtenBy(cells, Traffic.play(cells, people, workload.posts))
+    yield* Effect.forEach(cells, ({ sql }) => Expiry.expireNow(sql, 1))
     const after = yield* Effect.forEach(cells, Usage.stored)
     return { written, before, kept: after.map((sizes, i) => Usage.difference(sizes, before[i]!)) } satisfies Run
   }

@@ -39,6 +39,9 @@ const everywhere: Readonly<
     FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id WHERE p.deleted_at IS NULL AND p.visibility < 3 ORDER BY p.id`
 }
 
+/** What sparse datacenters leave to the owners. `Verify.ts` reads it as fronts do. */
+const withOwners = new Set(["posts", "numbers", "counters"])
+
 /** Data that only the two datacenters of a pair of people have. */
 const pairs: Readonly<
   Record<
@@ -70,10 +73,11 @@ const compare = (what: string, here: readonly [string, Lines], there: readonly [
 }
 
 /** Fails with the first difference between two datacenters. */
-export const check = ({ all }: Deployment): Effect.Effect<void, unknown> =>
+export const check = ({ all, isSparse }: Deployment): Effect.Effect<void, unknown> =>
   Effect.gen(function*() {
     const [first, ...rest] = all as [Datacenter, ...Array<Datacenter>]
     for (const [what, statement] of Object.entries(everywhere)) {
+      if (isSparse && withOwners.has(what)) continue
       const expected = yield* lines(first, statement)
       for (const other of rest) {
         yield* compare(what, [first.name, expected], [other.name, yield* lines(other, statement)])

@@ -9,6 +9,7 @@ import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
 import { Links } from "@rookery/datacenters/links/Links"
 import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
 import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
+import * as RemotePosts from "@rookery/datacenters/posts/RemotePosts"
 import type { Settings } from "@rookery/entities/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
@@ -36,6 +37,8 @@ export interface Options {
   readonly copiesMax?: number
   readonly gossip?: Partial<GossipContext.GossipSettings>
 }
+
+const isSparse = ({ gossip }: Options): boolean => (gossip?.rowMillis ?? 0) > 0
 
 const tombstoneMillis = 40 * 86_400_000
 
@@ -74,6 +77,8 @@ export interface Datacenter {
 }
 
 export interface Deployment {
+  /** Whether datacenters keep only the remote rows that they need. */
+  readonly isSparse: boolean
   readonly all: Array<Datacenter>
   readonly network: Network.Network
 }
@@ -154,7 +159,13 @@ const begin = (plan: Plan, databaseUrl: string, of: Known, machine: number) =>
       Layer.makeMemoMapUnsafe(),
       scope
     )
-    const client = yield* Effect.provideContext(Client.make(patience), cluster)
+    const remotePosts = isSparse(plan.options)
+      ? RemotePosts.make({ ...context!, fronts: [], media: [] })
+      : Effect.undefined
+    const client = yield* Effect.flatMap(remotePosts, (port) => Client.make(patience, port)).pipe(
+      Scope.provide(scope),
+      Effect.provideContext(cluster)
+    )
     const running: RunningDatacenter = {
       context: Context.add(cluster, GossipStore.GossipStore, context!.gossip),
       client,
@@ -228,5 +239,5 @@ export const make = (options: Options) =>
     const network = yield* options.network?.(names) ?? Effect.succeed(Network.inMemory(names))
     const plan: Plan = { options, names, network, random: Seeded.make(options.seed).fork() }
     const all: Array<Datacenter> = yield* Effect.forEach(names, (name, i) => makeOne(plan, name, i))
-    return { all, network } satisfies Deployment
+    return { all, network, isSparse: isSparse(options) } satisfies Deployment
   })

@@ -86,11 +86,15 @@ export const make = (deployment: Deployment, people: number) =>
 
 type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag }>
 
-/** True if all posts have arrived in the person's datacenter and are not deleted there. */
-const areHere = (datacenter: Datacenter, ids: ReadonlyArray<PostId>) =>
-  datacenter.run(
-    Effect.map(Effect.flatMap(PostStore, (posts) => posts.byIds(ids)), (found) => found.length === ids.length)
-  )
+/**
+ * True if all posts have arrived in the person's datacenter and are not deleted there. A sparse one first stores those
+ * that it can read, as fronts do before a write.
+ */
+const areHere = Effect.fnUntraced(function*(datacenter: Datacenter, ids: ReadonlyArray<PostId>) {
+  const { load, owners } = datacenter.running()!.client
+  for (const { id, repostOf } of yield* load(ids)) yield* Effect.forEach([id, repostOf ?? []].flat(), owners.keep)
+  return (yield* datacenter.run(Effect.flatMap(PostStore, (posts) => posts.byIds(ids)))).length === ids.length
+})
 
 const isKnown = (datacenter: Datacenter, id: AccountId) =>
   datacenter.run(

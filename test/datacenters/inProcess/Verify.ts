@@ -30,7 +30,9 @@ const isQuiet = (at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const unsent = yield* (yield* GossipStore).backlog
     const undone = yield* (yield* OutboxStore).backlog
-    const [pendingChanges] = yield* (yield* SqlClient.SqlClient)<{ n: bigint }>`SELECT count(*) AS n FROM gossip_marks`
+    const [pendingChanges] = yield* (yield* SqlClient.SqlClient)<
+      { n: bigint }
+    >`SELECT (SELECT count(*) FROM gossip_marks) + (SELECT count(*) FROM backfills) AS n`
     if (unsent.rows + undone.rows + Number(pendingChanges!.n) > 0) {
       yield* violated("committed changes are sent and processed in time", {
         at: at.name,
@@ -129,13 +131,24 @@ const edgesOf = (at: Datacenter, id: bigint) =>
     }
   }))
 
+/** Reads posts from the rows, or as fronts do if rows may be missing. */
+const read = ({ deployment }: Scenario, at: Datacenter, ids: ReadonlyArray<PostId>) =>
+  deployment.isSparse ? at.running()!.client.load(ids) : Effect.flatMap(PostStore, (posts) => posts.byIds(ids))
+
+/** Checks that no deleted post can be read, although datacenters have cached its state and its text. */
+const deletions = ({ oracle }: Scenario, at: Datacenter) =>
+  Effect.flatMap(
+    at.running()!.client.load([...oracle.posts.values()].filter(({ deleted }) => deleted).map(({ id }) => id)),
+    (found) => found.length === 0 ? Effect.void : violated("a deleted post stays deleted (I3)", { at: at.name, found })
+  )
+
 const counters = (scenario: Scenario, at: Datacenter) =>
   at.run(Effect.gen(function*() {
     const { oracle, people } = scenario
     const ids = [...oracle.posts.values()].filter((post) => !post.deleted && post.visibility !== "direct").map((post) =>
       post.id as PostId
     )
-    const posts = yield* (yield* PostStore).byIds(ids.slice(-1_000))
+    const posts = yield* read(scenario, at, ids.slice(-1_000))
     if (posts.length !== Math.min(ids.length, 1_000)) {
       yield* violated("every datacenter has every post (I5)", {
         at: at.name,
@@ -150,7 +163,10 @@ const counters = (scenario: Scenario, at: Datacenter) =>
       }
     }
     for (
-      const { followers, following, id, statuses } of yield* (yield* AccountStore).byIds(
+      const { followers, following, id, statuses } of yield* at.running()!.client.owners.withTotals(
+        yield* AccountStore,
+        () => {}
+      ).byIds(
         people.map((person) => person.id)
       )
     ) {
@@ -171,10 +187,11 @@ const counters = (scenario: Scenario, at: Datacenter) =>
   }))
 
 /** Revocations travel in a replicated table, which `agreement` does not wait for. */
-const quotes = ({ oracle }: Scenario, at: Datacenter) =>
+const quotes = (scenario: Scenario, at: Datacenter) =>
   at.run(Effect.gen(function*() {
+    const { oracle } = scenario
     const ids = [...oracle.posts.keys()].slice(-1_000).map((id) => id as PostId)
-    for (const { id, isQuoteRevoked, quotes = 0 } of yield* (yield* PostStore).byIds(ids)) {
+    for (const { id, isQuoteRevoked, quotes = 0 } of yield* read(scenario, at, ids)) {
       const expected = { quotes: Oracle.quoteCount(oracle, id), revoked: oracle.posts.get(id)!.revoked }
       if (quotes === expected.quotes && isQuoteRevoked === expected.revoked) continue
       yield* violated("all datacenters agree on quotes (I5, I10)", {
@@ -198,7 +215,7 @@ const contents = (scenario: Scenario, at: Datacenter) =>
         !post.deleted && post.visibility !== "direct" && post.repostOf === null && ownerOf(scenario, post.author) !== at
       )
       .map((post) => post.id as PostId)
-    const posts = yield* (yield* PostStore).byIds(ids.slice(-contentsMax))
+    const posts = yield* read(scenario, at, ids.slice(-contentsMax))
     yield* Effect.forEach(posts, ({ author, id, version }) =>
       Effect.gen(function*() {
         const answer = yield* desk(fetcherIdOf(ownerOf(scenario, author).number, id)).Fetch({
@@ -215,17 +232,24 @@ const contents = (scenario: Scenario, at: Datacenter) =>
     })
   }))
 
+/** Sparse datacenters cache what owners have said for some seconds, and their tables do not show what is missing. */
+const catchUpMillis = 15_000
+
 /** Checks everything, once all datacenters agree. */
 export const verify = (scenario: Scenario, random: Seeded) =>
   Effect.gen(function*() {
+    const { all, isSparse } = scenario.deployment
+    const soon = <A, E>(check: Effect.Effect<A, E>) =>
+      isSparse ? Effect.retry(check, Schedule.upTo(Schedule.spaced("250 millis"), { duration: catchUpMillis })) : check
     yield* resolveContested(scenario)
-    yield* Effect.forEach(scenario.people, (reader) => walk(scenario, reader, random.fork()), {
+    yield* Effect.forEach(all, (at) => deletions(scenario, at), { discard: true })
+    yield* Effect.forEach(scenario.people, (reader) => soon(walk(scenario, reader, random.fork())), {
       concurrency: 4,
       discard: true
     })
     yield* Effect.forEach(
-      scenario.deployment.all,
-      (at) => Effect.all([counters(scenario, at), contents(scenario, at), quotes(scenario, at)]),
+      all,
+      (at) => Effect.all([soon(counters(scenario, at)), contents(scenario, at), quotes(scenario, at)]),
       { discard: true }
     )
   })

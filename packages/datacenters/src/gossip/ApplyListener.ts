@@ -6,6 +6,7 @@ import type { Bus } from "@rookery/bus/Bus"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Invalidations from "@rookery/entities/Invalidations"
+import type { ReplicationRunner } from "@rookery/entities/Replication"
 import { Clock, Effect } from "effect"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import type { AppliedChanges, RemotePostEvent } from "./GossipStore.ts"
@@ -92,5 +93,15 @@ export const make = (
       yield* inBatches(applied.relationsChanged, (ids) => Invalidations.relationsChanged(bus, ids))
       yield* inBatches(accountsOf(changes), (ids) => Invalidations.accountsChanged(bus, ids))
       if (applied.unknownAccounts.length > 0) askAccounts(applied.unknownAccounts)
+    })
+})
+
+/** Also starts the work of the outbox rows that the transaction has claimed, once the caches are invalidated. */
+export const withDelivery = (runner: ReplicationRunner, listener: ApplyListener): ApplyListener => ({
+  onApplied: (changes, applied) =>
+    Effect.map(listener.onApplied(changes, applied), () => {
+      const { fanout, notified } = applied
+      if (fanout !== undefined) runner.deliverPosts(fanout.outboxId, fanout.posts)
+      if (notified !== undefined) runner.deliverNotifications(notified.outboxId, notified.notifications)
     })
 })

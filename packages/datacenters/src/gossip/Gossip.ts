@@ -10,7 +10,6 @@ import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Latch, Queue } from "effect"
 import type { ShardingConfig } from "effect/cluster"
-import type { SqlClient } from "effect/sql"
 import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
 import * as Moves from "../moves/Moves.ts"
 import * as ContentAnswers from "../posts/ContentAnswers.ts"
@@ -22,6 +21,10 @@ import * as RemoteSearchText from "../posts/RemoteSearchText.ts"
 import * as Votes from "../posts/Votes.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
+import * as AccountRanks from "../rows/AccountRanks.ts"
+import * as Backfill from "../rows/Backfill.ts"
+import * as Expiry from "../rows/Expiry.ts"
+import * as ReadAnswers from "../rows/ReadAnswers.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import { forEachOther, remoteOwnerOf } from "../Topology.ts"
 import * as Applier from "./Applier.ts"
@@ -64,24 +67,30 @@ const throughFetchers = Effect.map(
 )
 
 /** Starts the loops for as long as the scope is open. Returns the layer of the actors that belong to them. */
-const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipContext, due: Latch.Latch) =>
+const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Latch) =>
   Effect.gen(function*() {
+    const { publicTimelines, wake } = runner
     yield* context.gossip.enable
+    yield* Expiry.start(context)
     const askLater = yield* asker
     const bus = yield* Bus
-    const listener: ApplyListener.ApplyListener = ApplyListener.make({
-      bus,
-      wake,
-      postsReceived: yield* ContentPrefetch.make(context, yield* AuthorStore, yield* throughFetchers),
-      timelinePostsReceived: yield* RemotePostDelivery.make(bus, publicTimelines),
-      askAccounts: (ids: ReadonlyArray<AccountId>) =>
-        askLater(Effect.suspend(() => OwnerRequests.accounts(context, listener, ids)))
-    })
+    const listener: ApplyListener.ApplyListener = ApplyListener.withDelivery(
+      runner,
+      ApplyListener.make({
+        bus,
+        wake,
+        postsReceived: yield* ContentPrefetch.make(context, yield* AuthorStore, yield* throughFetchers),
+        timelinePostsReceived: yield* RemotePostDelivery.make(bus, publicTimelines),
+        askAccounts: (ids: ReadonlyArray<AccountId>) =>
+          askLater(Effect.suspend(() => OwnerRequests.accounts(context, listener, ids)))
+      })
+    )
     const contents = yield* RemoteContents.make(context, listener)
     const askPosts = (origin: number, ids: ReadonlyArray<PostId>) =>
       askLater(OwnerRequests.posts(context, listener, origin, ids))
     yield* OwnerAnswers.start(context)
     yield* ContentAnswers.start(context, yield* PostStore)
+    yield* ReadAnswers.start(context)
     yield* Votes.answer(context, yield* PollStore, bus)
     yield* RemoteFollowees.answer(context, yield* GraphStore)
     yield* CopyAnswers.start(context)
@@ -90,6 +99,8 @@ const start = ({ publicTimelines, wake }: ReplicationRunner, context: GossipCont
     yield* Shipper.start(context, due)
     yield* forEachOther(context, (origin) => Applier.start(context, origin, { listener, askPosts }))
     yield* forEachOther(context, (origin) => RemoteSearchText.start(context, listener, origin))
+    yield* Backfill.start(context, listener, wake)
+    yield* AccountRanks.start(context)
     yield* RepairLoop.start(context, listener)
     return RemoteContentFetcherLive(contents)
   })
@@ -103,9 +114,8 @@ export const make = (context: GossipContext) =>
       | GraphStore
       | IdSource
       | PollStore
-      | PostStore
+      | ReadAnswers.Stores
       | ShardingConfig.ShardingConfig
-      | SqlClient.SqlClient
     >(),
     (services): Replication => {
       const due = Latch.makeUnsafe(false)

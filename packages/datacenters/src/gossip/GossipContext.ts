@@ -15,6 +15,11 @@ export interface GossipSettings {
   readonly countsMillis: number
   /** How often expired tombstones are deleted. */
   readonly sweepMillis: number
+  /**
+   * Age at which rows of remote posts expire. With 0, a datacenter that never had another value keeps all posts and
+   * counters. Undefined: seven days in a new installation, and 0 after an upgrade.
+   */
+  readonly rowMillis: number | undefined
   /** Age at which tombstones expire. */
   readonly tombstoneMillis: number
   /** Pause between two comparisons of recent records, for each origin. */
@@ -44,6 +49,7 @@ export const defaults: GossipSettings = {
   idleMillis: 100,
   countsMillis: 1_000,
   sweepMillis: 300_000,
+  rowMillis: 0,
   tombstoneMillis: 40 * 86_400_000,
   repairMillis: 15_000,
   fullScanMillis: 5_000,

@@ -17,6 +17,7 @@ import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
 import { changeOf, pollKind, type Settings } from "../postgres/Settings.ts"
 import type { PostContent } from "../posts/PostContent.ts"
+import * as Retention from "../rows/Retention.ts"
 import {
   type AppliedChanges,
   type CountedVote,
@@ -141,17 +142,20 @@ const make = (settings: Settings) =>
         backlog: Outgoing.backlog(sql),
         /**
          * Applies changes and writes their outbox rows in one transaction. Changes must have passed the decoder.
-         * `confirmed` means that the owner was asked, so old posts are accepted too. At most 10,000 changes.
+         * `confirmed` means that the owner was asked, so old posts are accepted too. The posts in `wanted` get rows
+         * even if nobody here follows them. At most 10,000 changes.
          */
         apply: (
           origin: number,
           changes: ReadonlyArray<ReplicatedChange>,
-          confirmed: boolean = false
+          confirmed: boolean = false,
+          wanted: ReadonlyArray<PostId> = []
         ): Sql<AppliedChanges> =>
           Effect.tap(
-            apply(sql, settings, origin, changes, confirmed),
+            apply(sql, settings, origin, changes, confirmed, wanted),
             () => Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes))
           ),
+        retention: Retention.read(sql),
         /** Whether no process of an earlier version runs here or in this datacenter, as `TableReplication` last heard. */
         readsReferences: (datacenter: number) =>
           Effect.map(

@@ -1,6 +1,7 @@
 /** What `GossipStore` takes and returns. */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import type { Announced } from "@rookery/store/outbox/OutboxStore"
+import type { ReplicatedChange, ReplicatedPost } from "../messages/ReplicatedChange.ts"
 
 /** A batch of changes with a fixed id. Sending it again sends the same changes in the same order. */
 export interface GossipBatch {
@@ -27,6 +28,18 @@ export interface RemotePostEvent {
   readonly recipients: ReadonlyArray<AccountId>
 }
 
+/** New posts that share an outbox row. The writer has its claim, and delivers them. */
+export interface ClaimedFanout {
+  readonly outboxId: bigint
+  readonly posts: ReadonlyArray<ReplicatedPost>
+}
+
+/** The same for notifications. */
+export interface ClaimedNotifications {
+  readonly outboxId: bigint
+  readonly notifications: ReadonlyArray<Announced>
+}
+
 export interface AppliedChanges {
   /**
    * Posts that were not applied: they are so old that their tombstones may be deleted. Ask the owner with `postsOf` and
@@ -46,6 +59,9 @@ export interface AppliedChanges {
   readonly relationsChanged: ReadonlyArray<AccountId>
   /** Whether the outbox has new rows, so that the caller can wake the sweeper or the notification drivers. */
   readonly hasOutboxRows: boolean
+  /** Work that the caller should do now. Otherwise the outbox does it when the claim has expired. */
+  readonly fanout?: ClaimedFanout
+  readonly notified?: ClaimedNotifications
 }
 
 /**
@@ -80,6 +96,8 @@ export interface GossipRange {
   readonly deletedAfter: number
   /** Includes all direct posts and their polls. Only for copies that go back to their owner. */
   readonly withAllDirect?: boolean
+  /** Set if the asker is sparse (rows/Retention.ts). The range then has only the records that it keeps. */
+  readonly rowsFrom?: bigint
 }
 
 /**

@@ -14,14 +14,15 @@ import { type GossipDigest, gossipKinds, type GossipRange } from "./GossipStore.
 export const ownRange = (
   { datacenters: { own } }: GossipContext,
   asker: number,
-  { deletedAfter, from, kind, to }: ReplicationRequests.Range
+  { deletedAfter, from, kind, rowsFrom, to }: ReplicationRequests.Range
 ): GossipRange => ({
   kind: gossipKinds[kind]!,
   origin: own,
   asker,
   from: BigInt(from),
   to: BigInt(to),
-  deletedAfter
+  deletedAfter,
+  ...(rowsFrom === undefined ? {} : { rowsFrom: BigInt(rowsFrom) })
 })
 
 /** A later version may compare more kinds of records. This one has none of them. */

@@ -28,11 +28,12 @@ export type RequestError = AskError | WrongAnswer | StoreError
 const request = <T>(context: GossipContext, owner: number, kind: string, codec: Schema.Codec<T, string>, value: T) =>
   context.links.ask(nameOf(context, owner), kind, JsonMessage.encode(codec, value), askMillis)
 
-export const rangeOf = ({ deletedAfter, from, kind, to }: GossipRange): ReplicationRequests.Range => ({
+export const rangeOf = ({ deletedAfter, from, kind, rowsFrom, to }: GossipRange): ReplicationRequests.Range => ({
   kind: gossipKinds.indexOf(kind),
   from: String(from),
   to: String(to),
-  deletedAfter
+  deletedAfter,
+  ...(rowsFrom === undefined ? {} : { rowsFrom: String(rowsFrom) })
 })
 
 /** Requests the origin's digests of its records, in the order of the ranges. */

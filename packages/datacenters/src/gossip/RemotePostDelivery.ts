@@ -6,7 +6,9 @@
  * the next read of a timeline shows what a stream missed.
  */
 import type { Bus } from "@rookery/bus/Bus"
+import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import type { PublicTimelineDelivery } from "@rookery/entities/timelines/PublicTimelineDelivery"
 import * as Jobs from "@rookery/observe/Jobs"
@@ -36,6 +38,26 @@ const chosen = (posts: ReadonlyArray<RemotePostEvent>): ReadonlyArray<RemotePost
     ? posts
     : posts.toSorted((a, b) => b.timelines.length - a.timelines.length).slice(0, postsMax)
 
+/** Number of recent posts whose timelines are remembered. */
+const rememberedMax = 20_000
+
+/**
+ * A post without a row may be announced twice, and its deletion names no timelines. So this drops repeats of recent
+ * posts, and adds their timelines to deletions.
+ */
+const makeRecall = () => {
+  const recent = new Map<PostId, RemotePostEvent>()
+  return (event: RemotePostEvent): ReadonlyArray<RemotePostEvent> => {
+    const known = recent.get(event.id)
+    if (event.kind === "delete") {
+      const timelines = [...new Set([...event.timelines, ...known?.timelines ?? []])]
+      return timelines.length + event.recipients.length === 0 ? [] : [{ ...known, ...event, timelines }]
+    }
+    RecentKeys.put(recent, event.id, event, rememberedMax)
+    return event.kind === "update" && known !== undefined ? [] : [event]
+  }
+}
+
 const toStreams = (
   bus: Bus["Service"],
   { id, kind, recipients: people, timelines, ...author }: RemotePostEvent,
@@ -55,9 +77,10 @@ const toStreams = (
 export const make = (bus: Bus["Service"], publicTimelines: Pick<PublicTimelineDelivery, "toCaches">) =>
   Effect.gen(function*() {
     const waiting = yield* Queue.dropping<ReadonlyArray<RemotePostEvent>>(waitingMax)
+    const recall = makeRecall()
     const deliver = (posts: ReadonlyArray<RemotePostEvent>) =>
       Effect.gen(function*() {
-        const selected = chosen(posts)
+        const selected = chosen(posts.flatMap(recall))
         const cacheable = selected.filter((one) => one.kind !== "delete" && one.timelines.length > 0)
         yield* Effect.forEach(cacheable, (one) => publicTimelines.toCaches(one.id, one.timelines), {
           concurrency: postsAtOnce,

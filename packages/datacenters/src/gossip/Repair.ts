@@ -9,6 +9,7 @@ import type { SqlError } from "effect/sql"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import type { Refused } from "../Refused.ts"
+import type { Retention } from "../rows/Retention.ts"
 import { nameOf } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
@@ -159,13 +160,20 @@ const repair = (state: Pass, found: Differing): Effect.Effect<void, RepairError>
     yield* applyPage(state, found, page)
   })
 
+/** Limits ranges to what this datacenter keeps. Otherwise repair would bring back all that it has skipped. */
+const kept = ({ askedOwners, rowsFrom }: Retention, ranges: ReadonlyArray<GossipRange>): ReadonlyArray<GossipRange> =>
+  ranges.flatMap((range) =>
+    !askedOwners.has(range.origin) ? [range] : range.kind === "accountCounts" ? [] : [{ ...range, rowsFrom }]
+  )
+
 /** Returns the ranges that differ or are too large for one digest. It makes one request, and repairs nothing. */
 export const differing = (
   state: Pass,
-  wanted: ReadonlyArray<GossipRange>
+  all: ReadonlyArray<GossipRange>
 ): Effect.Effect<ReadonlyArray<Differing>, RepairError> =>
   Effect.gen(function*() {
     const { origin, context } = state
+    const wanted = kept(yield* context.gossip.retention, all)
     // `cfd37728` refuses a request with this kind, and `86ea595e` answers that it has none.
     const older = wanted.filter(({ kind }) => kind !== "references")
     const ranges = older.length < wanted.length && (yield* context.gossip.readsReferences(origin)) ? wanted : older

@@ -88,11 +88,28 @@ const repeat = <E>(name: string, what: string, everyMillis: number, round: Effec
 /** How often a pass waits for the end of a backlog before it runs anyway. */
 const quietChecksMax = 40
 
+const abilityChecksMax = 20
+const abilityCheckMillis = 500
+
 /** Runs one comparison at a time for each origin, so that two loops do not fetch the same records. */
 type Compare = (pass: Repair.Pass, ranges: ReadonlyArray<GossipRange>) => Effect.Effect<void, Repair.RepairError>
 
 const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
   turn.withPermits(1)(Repair.compare(pass, ranges))
+
+/**
+ * A new sparse datacenter would copy all posts of an origin that has not said yet that it answers reads. That takes a
+ * second or two after the link is up. Origins of earlier versions never say it, so the wait is limited.
+ */
+const awaitAbilities = (context: GossipContext, origin: number) =>
+  Effect.gen(function*() {
+    for (let checks = 0; checks < abilityChecksMax;) {
+      const retention = yield* Effect.option(context.gossip.retention)
+      if (retention._tag === "Some" && (!retention.value.isSparse || retention.value.askedOwners.has(origin))) return
+      if (context.links.state(nameOf(context, origin)).connected) checks++
+      yield* Effect.sleep(abilityCheckMillis)
+    }
+  })
 
 const recent = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
   const name = nameOf(context, origin)
@@ -168,5 +185,8 @@ export const start = (context: GossipContext, listener: ApplyListener) =>
         discard: true
       })
     })
-    return Jobs.onOneRunner(`gossip-repair-${nameOf(context, origin)}`, loops)
+    return Jobs.onOneRunner(
+      `gossip-repair-${nameOf(context, origin)}`,
+      Effect.andThen(awaitAbilities(context, origin), loops)
+    )
   })

@@ -15,7 +15,7 @@ import type { GossipBatch } from "./GossipStore.ts"
 
 /** Maximum rows and batches that one read returns. */
 const rowsMax = 5_000
-const batchesMax = 50
+const batchesMax = 100
 
 /** Messages in one send. */
 const messagesMax = 100
@@ -25,6 +25,9 @@ const messagesMax = 100
  * their rows.
  */
 const busyMillis = 2_000
+
+/** The longest pause in which changes gather, in milliseconds. */
+const gatherMillisMax = 200
 
 /**
  * Splits a batch into messages. Most batches fit into one. The split depends only on the changes, so that a repeat has
@@ -73,7 +76,9 @@ const shipping = (context: GossipContext) => {
     const sent = yield* ship(context)
     if (sent > 0) sentAt = yield* Clock.currentTimeMillis
     if (sent >= rowsMax) return Jobs.after(0)
-    yield* Effect.sleep(batchMillis)
+    // A batch costs a transaction in every other datacenter, so batches grow with their number.
+    const gatherMillis = Math.min(gatherMillisMax, batchMillis * (context.datacenters.names.length - 1))
+    yield* Effect.sleep(sent > 0 ? gatherMillis : batchMillis)
     return Jobs.after((yield* Clock.currentTimeMillis) - sentAt < busyMillis ? batchMillis : idleMillis)
   })
 }

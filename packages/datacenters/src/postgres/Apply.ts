@@ -2,15 +2,19 @@
  * Applies changes from one datacenter in one transaction. Locks rows in the usual order: readers, authors, posts,
  * counters.
  */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import { int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { AppliedChanges } from "../gossip/GossipTypes.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
+import * as Needs from "../rows/Needs.ts"
+import * as Retention from "../rows/Retention.ts"
 import * as ApplyAccounts from "./ApplyAccounts.ts"
-import { counts } from "./ApplyCounts.ts"
+import { countLikes, counts } from "./ApplyCounts.ts"
 import { edges } from "./ApplyEdges.ts"
 import { polls } from "./ApplyPolls.ts"
-import { posts } from "./ApplyPosts.ts"
+import { nothing, posts } from "./ApplyPosts.ts"
 import { references } from "./ApplyReferences.ts"
 import * as ChangeSet from "./ChangeSet.ts"
 import * as LocalNotifications from "./LocalNotifications.ts"
@@ -23,42 +27,76 @@ import type { Settings } from "./Settings.ts"
 const applyLock = 721_503_020
 
 /** Turns the replication triggers off, since these changes must not be replicated again. */
-const begin = (sql: SqlClient.SqlClient, origin: number) =>
+export const begin = (sql: SqlClient.SqlClient, origin: number) =>
   sql`SELECT set_config('rookery.quiet', 'on', true), pg_advisory_xact_lock(${applyLock}::int, ${origin}::int)`
+
+/** Leaves out the counters for which this datacenter asks the owners. */
+const withoutCopies = ({ datacenters }: Settings, retention: Retention.Retention, set: ChangeSet.ChangeSet) => ({
+  ...set,
+  Counts: set.Counts.filter(({ post }) => !Retention.isAsked(datacenters, retention, post)),
+  AccountCounts: set.AccountCounts.filter(({ id }) => !Retention.isAsked(datacenters, retention, id))
+})
+
+/** Returns the polls whose posts have rows. */
+const withRows = (sql: SqlClient.SqlClient, changes: ChangeSet.ChangeSet["Poll"]) =>
+  changes.length === 0 ? Effect.succeed(changes) : Effect.map(
+    sql<{ id: PostId }>`SELECT id FROM posts WHERE id = ANY(${
+      int8s(changes.map(({ id }) => id))
+    }) AND deleted_at IS NULL`,
+    (rows) => {
+      const stored = new Set(rows.map(({ id }) => id))
+      return changes.filter(({ id }) => stored.has(id))
+    }
+  )
 
 const within = (
   sql: SqlClient.SqlClient,
   settings: Settings,
   origin: number,
   changes: ReadonlyArray<ReplicatedChange>,
-  confirmed: boolean
+  arrival: Needs.Arrival
 ): Effect.Effect<AppliedChanges, SqlError.SqlError> =>
   Effect.gen(function*() {
-    const set = ChangeSet.make(changes)
     yield* begin(sql, origin)
+    const retention = yield* Retention.read(sql)
+    const isAsked = retention.askedOwners.has(origin)
+    const set = withoutCopies(settings, retention, ChangeSet.make(changes))
     const missing = yield* ApplyAccounts.ensure(sql, settings, ChangeSet.accountsOf(set))
     const relations = yield* edges(sql, set)
     const reappeared = yield* ApplyAccounts.profiles(sql, set.Account)
     yield* ApplyAccounts.numbers(sql, set.AccountCounts)
-    const posted = yield* posts(sql, settings, set, confirmed)
+    const posted = set.Post.length + set.Tombstone.length === 0 ? nothing : yield* posts(
+      sql,
+      settings,
+      set,
+      arrival.confirmed,
+      isAsked ? yield* Needs.find(sql, settings.datacenters, retention, set, arrival) : Needs.everything
+    )
+    yield* countLikes(sql, relations.changedLikes)
     yield* counts(sql, origin, set.Counts)
-    yield* polls(sql, set.Poll)
+    yield* polls(sql, isAsked ? yield* withRows(sql, set.Poll) : set.Poll)
     yield* references(sql, set.Post, set.Tombstone)
     // Accounts that are new here have no earlier actions to notify about.
     const fresh = new Set(missing)
     const known = reappeared.filter((id) => !fresh.has(id))
     const visibleAgain = [...new Set([...known, ...relations.unblocking])]
     yield* LocalNotifications.ofQuotes(sql, set.Post.map((change) => change.id), visibleAgain)
-    yield* LocalNotifications.create(sql, posted.notifiable, relations, visibleAgain)
+    // Runners of earlier versions cannot deliver a shared outbox row. A sparse datacenter has none of them.
+    const [together, liked] = retention.isSparse ? [relations.liked, []] : [[], relations.liked]
+    yield* LocalNotifications.create(sql, posted.notifiable, { ...relations, liked }, visibleAgain)
+    const notified = yield* LocalNotifications.ofLikes(sql, together)
     const named = new Set(set.Account.map((change) => change.id))
+    const counted = relations.changedLikes.filter(({ step }) => step !== 0).map(({ post }) => post as PostId)
     return {
       unknownOldPosts: posted.unknownOldPosts,
       unknownAccounts: missing.filter((id) => !named.has(id)),
-      changedPosts: posted.changedPosts,
+      changedPosts: [...posted.changedPosts, ...counted],
       liveEvents: posted.liveEvents,
       relationsChanged: relations.related,
       hasOutboxRows: posted.hasOutboxRows || set.Post.some(({ quoted }) => quoted !== undefined) ||
-        relations.related.length + relations.liked.length + reappeared.length + posted.notifiable.length > 0
+        relations.related.length + liked.length + reappeared.length + posted.notifiable.length > 0,
+      ...(posted.fanout === undefined ? {} : { fanout: posted.fanout }),
+      ...(notified === undefined ? {} : { notified })
     }
   })
 
@@ -67,6 +105,7 @@ export const apply = (
   settings: Settings,
   origin: number,
   changes: ReadonlyArray<ReplicatedChange>,
-  confirmed: boolean
+  confirmed: boolean,
+  wanted: ReadonlyArray<PostId> = []
 ): Effect.Effect<AppliedChanges, SqlError.SqlError> =>
-  sql.withTransaction(within(sql, settings, origin, changes, confirmed))
+  sql.withTransaction(within(sql, settings, origin, changes, { confirmed, wanted }))

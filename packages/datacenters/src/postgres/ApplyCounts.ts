@@ -3,8 +3,27 @@ import { int4s, int8s } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { ReplicatedPostCounts } from "../messages/ReplicatedChange.ts"
+import type { ChangedLike } from "./ApplyEdges.ts"
 
-/** Changes the total of each post by the difference from that datacenter's previous report. */
+/** Counts the likes that no report covers. */
+export const countLikes = (
+  sql: SqlClient.SqlClient,
+  changed: ReadonlyArray<ChangedLike>
+): Effect.Effect<void, SqlError.SqlError> => {
+  const steps = changed.filter(({ step }) => step !== 0)
+  return steps.length === 0 ? Effect.void : Effect.asVoid(sql`
+    INSERT INTO post_counts AS c (post_id, likes)
+    SELECT post_id, sum(step) FROM unnest(${int8s(steps.map(({ post }) => post))}, ${
+      int4s(steps.map(({ step }) => step))
+    })
+      AS i (post_id, step) GROUP BY post_id ORDER BY post_id
+    ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes`)
+}
+
+/**
+ * Changes the total of each post by the difference from that datacenter's previous report. A first report replaces the
+ * likes that were counted one by one.
+ */
 export const counts = (
   sql: SqlClient.SqlClient,
   origin: number,
@@ -18,7 +37,7 @@ export const counts = (
       WITH locked AS MATERIALIZED (
         SELECT post_id FROM post_counts WHERE post_id = ANY(${ids}) ORDER BY post_id FOR NO KEY UPDATE
       ), fresh AS MATERIALIZED (
-        SELECT i.*, coalesce(e.likes, 0) AS old_likes, coalesce(e.reposts, 0) AS old_reposts, coalesce(e.replies, 0) AS old_replies
+        SELECT i.*, e.likes AS old_likes, coalesce(e.reposts, 0) AS old_reposts, coalesce(e.replies, 0) AS old_replies
         FROM unnest(${ids}, ${int8s(changes.map((change) => BigInt(change.version)))}, ${
           int4s(changes.map((change) => change.likes))
         },
@@ -27,13 +46,19 @@ export const counts = (
         JOIN locked ON locked.post_id = i.post_id
         LEFT JOIN post_counts_elsewhere e ON e.post_id = i.post_id AND e.datacenter = ${origin}::smallint
         WHERE e.post_id IS NULL OR e.version < i.version
+      ), replaced AS (
+        UPDATE remote_likes SET counted = false
+        WHERE post_id = ANY(ARRAY(SELECT post_id FROM fresh WHERE old_likes IS NULL)) AND active AND place IS NOT NULL
+          AND counted AND home_of(account) = ${origin}::smallint RETURNING post_id
       ), kept AS (
         INSERT INTO post_counts_elsewhere (post_id, datacenter, version, likes, reposts, replies)
         SELECT post_id, ${origin}::smallint, version, likes, reposts, replies FROM fresh ORDER BY post_id
         ON CONFLICT (post_id, datacenter) DO UPDATE SET version = excluded.version, likes = excluded.likes,
           reposts = excluded.reposts, replies = excluded.replies
       )
-      UPDATE post_counts c SET likes = c.likes + f.likes - f.old_likes, reposts = c.reposts + f.reposts - f.old_reposts,
+      UPDATE post_counts c SET likes = c.likes + f.likes
+          - coalesce(f.old_likes, (SELECT count(*) FROM replaced r WHERE r.post_id = f.post_id)),
+        reposts = c.reposts + f.reposts - f.old_reposts,
         replies = c.replies + f.replies - f.old_replies
       FROM fresh f WHERE c.post_id = f.post_id`
   })

@@ -69,16 +69,33 @@ const blocks = (
     return changes.filter((change) => keys.has(`${change.account} ${change.target}`))
   })
 
-/** Returns likes that are new. Withdraws the notifications of likes that ended. */
-const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>): Sql<ReadonlyArray<Pair>> => {
+/** A like that has changed, and by how much that changes the counter of its post. */
+export interface ChangedLike {
+  readonly account: bigint
+  readonly post: bigint
+  readonly active: boolean
+  readonly step: number
+}
+
+/**
+ * Withdraws the notifications of likes that ended. A sparse datacenter counts a like itself, unless the liker's
+ * datacenter reports its share of the post's counters (ApplyCounts.ts).
+ */
+const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>): Sql<ReadonlyArray<ChangedLike>> => {
   const [accounts, posts] = pairColumns(changes.map((change) => [change.account, change.post]))
-  return Effect.map(
-    sql<{ account: bigint; post: bigint }>`
+  return sql<ChangedLike>`
       WITH changed AS (
-        INSERT INTO remote_likes AS r (account, post_id, version, active)
-        SELECT * FROM unnest(${accounts}, ${posts}, ${versionsOf(changes)}, ${activeOf(changes)}) ORDER BY 1, 2
-        ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active
-        WHERE r.version < excluded.version RETURNING r.account, r.post_id, r.active
+        INSERT INTO remote_likes AS r (account, post_id, version, active, place, counted)
+        SELECT i.*, CASE WHEN i.active THEN nextval('likes_id_seq') END,
+          i.active AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL) AND NOT EXISTS (
+            SELECT FROM post_counts_elsewhere e WHERE e.post_id = i.post_id AND e.datacenter = home_of(i.account) OFFSET 0)
+        FROM unnest(${accounts}, ${posts}, ${versionsOf(changes)}, ${
+          activeOf(changes)
+        }) AS i (account, post_id, version, active)
+        ORDER BY 1, 2
+        ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active,
+          place = excluded.place, counted = excluded.counted
+        WHERE r.version < excluded.version RETURNING r.account, r.post_id, r.active, r.counted
       ), ${
         withdrawNotifications(
           sql,
@@ -86,9 +103,9 @@ const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>)
         JOIN posts p ON p.id = c.post_id WHERE NOT c.active`
         )
       }
-      SELECT account, post_id AS post FROM changed WHERE active`,
-    (rows) => rows.map((row) => [row.account, row.post] as const)
-  )
+      SELECT account, post_id AS post, active, counted::int - EXISTS (
+        SELECT FROM remote_likes b WHERE b.account = c.account AND b.post_id = c.post_id AND b.counted OFFSET 0)::int AS step
+      FROM changed c`
 }
 
 const bits = { began: 1, ended: 2, asked: 4, unasked: 8 } as const
@@ -98,6 +115,8 @@ export interface AppliedRelations {
   readonly followed: ReadonlyArray<Pair>
   readonly requested: ReadonlyArray<Pair>
   readonly liked: ReadonlyArray<Pair>
+  /** Counters are locked last, so the caller changes them. */
+  readonly changedLikes: ReadonlyArray<ChangedLike>
   /** Remote accounts that ended a block. Notifications that the block suppressed can be created now. */
   readonly unblocking: ReadonlyArray<AccountId>
   readonly related: ReadonlyArray<AccountId>
@@ -165,7 +184,7 @@ export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRela
       if (set.Block.length > 0) changedBlocks = yield* blocks(sql, set.Block)
       settled = yield* applyPairs(sql, pairs)
     }
-    const liked = set.Like.length > 0 ? yield* likes(sql, set.Like) : []
+    const changedLikes = set.Like.length > 0 ? yield* likes(sql, set.Like) : []
     const touched = [
       ...settled.changed.flatMap((row) => [row.follower, row.followee]),
       ...changedBlocks.flatMap((change) => [change.account, change.target])
@@ -173,7 +192,8 @@ export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRela
     return {
       followed: settled.followed,
       requested: settled.requested,
-      liked,
+      liked: changedLikes.filter(({ active }) => active).map(({ account, post }): Pair => [account, post]),
+      changedLikes,
       unblocking: changedBlocks.filter((change) => !change.active).map((change) => change.account),
       related: [...new Set(touched)] as Array<AccountId>
     }

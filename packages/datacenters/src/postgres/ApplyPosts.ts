@@ -7,15 +7,16 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
 import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
 import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
-import { taskKinds } from "@rookery/store/outbox/OutboxTask"
+import { followUpClaimMillis, taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { changeKinds, tagsOfChanged } from "@rookery/store/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/posts/PostRows"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
-import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
+import type { ClaimedFanout, RemotePostEvent } from "../gossip/GossipTypes.ts"
 import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import { everything, type Needs } from "../rows/Needs.ts"
 import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
 import { ageMarginMillis, type Settings } from "./Settings.ts"
@@ -25,6 +26,9 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 /** The changes, grouped by what must happen to the existing rows. */
 interface Sorted {
   readonly fresh: ReadonlyArray<ReplicatedPost>
+  /** Posts that get a row and nothing else, and posts that get no row. */
+  readonly stored: ReadonlyArray<ReplicatedPost>
+  readonly skipped: ReadonlyArray<ReplicatedPost>
   readonly edited: ReadonlyArray<ReplicatedPost>
   readonly ended: ReadonlyArray<ReplicatedTombstone>
   /** Tombstones of posts that never arrived. */
@@ -39,14 +43,20 @@ export interface AppliedPosts {
   /** Posts that may cause notifications here. */
   readonly notifiable: ReadonlyArray<PostId>
   readonly hasOutboxRows: boolean
+  readonly fanout?: ClaimedFanout
 }
 
-const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelow: bigint): Sorted => {
-  const unknownPosts = set.Post.filter((change) => !standing.has(change.id))
+const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelow: bigint, needs: Needs): Sorted => {
+  const { deliver = [], skip = [], store = [] } = Object.groupBy(
+    set.Post.filter(({ id }) => !standing.has(id)),
+    needs.of
+  )
   const isLive = ({ id }: ReplicatedTombstone) => (standing.get(id) ?? 0) > 0
   return {
-    fresh: unknownPosts.filter((change) => change.id >= oldBelow),
-    unknownOld: unknownPosts.filter((change) => change.id < oldBelow).map((change) => change.id),
+    fresh: deliver.filter((change) => change.id >= oldBelow),
+    stored: store,
+    skipped: skip,
+    unknownOld: deliver.filter((change) => change.id < oldBelow).map((change) => change.id),
     edited: set.Post.filter((change) =>
       (standing.get(change.id) ?? 0) > 0 && change.version > standing.get(change.id)!
     ),
@@ -105,40 +115,69 @@ const lateBelow = (now: number): bigint => Snowflake.floorAt(now - Limits.clockS
 const hourMillis = 3_600_000
 const endOfHour = (now: number): bigint => Snowflake.floorAt(Math.ceil(now / hourMillis) * hourMillis)
 
-/** Inserts posts. Only authors with followers here need a fan-out. Returns the posts that have one. */
+/** CTEs that insert the posts of `input`. */
+const rowsOfInput = `posted AS (
+    INSERT INTO posts (id, author, author_no, visibility, sensitive, version, reply_to, reply_to_author, repost_of,
+      conversation, edited_at, mentions, media, content)
+    SELECT i.id, i.author, a.no, i.visibility, i.sensitive, i.version, i.reply_to, i.reply_to_author, i.repost_of,
+      i.conversation, ${editedAt}, i.mentions::jsonb, ${media}, 1
+    FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
+  ), wrapping AS (
+    INSERT INTO reposts AS r (account, post_id, wrapper, private)
+    SELECT author, repost_of, max(id), min(visibility) >= 2 FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
+    ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
+  )`
+
+const fanoutPayload =
+  "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
+
+/** An outbox row for each post in `fanned`, which any runner may claim at once. */
+const rowForEach = `
+  SELECT author, ${taskKinds.Fanout}, id, ${fanoutPayload}, clock_timestamp() FROM fanned ORDER BY id`
+
+/** One row for all, as for the posts of one commit (migration `0073_shared_fanouts`). The writer has its claim. */
+const sharedRow = `
+  SELECT author, ${taskKinds.Fanout}, id, jsonb_strip_nulls(${fanoutPayload}
+      || jsonb_build_object('more', (SELECT jsonb_agg(f.id::text) FROM fanned f WHERE f.id <> oldest.id))),
+    clock_timestamp() + interval '${followUpClaimMillis} ms'
+  FROM (SELECT * FROM fanned ORDER BY id LIMIT 1) oldest`
+
+/** Inserts new posts. Only authors with followers here need a fan-out. Returns the posts that have one. */
 const insert = (
   sql: SqlClient.SqlClient,
   changes: ReadonlyArray<ReplicatedPost>,
-  now: number
-): Sql<ReadonlyArray<PostId>> =>
-  Effect.map(
-    sql<{ id: PostId }>`
-      WITH ${inputOf(sql, changes)}, posted AS (
-        INSERT INTO posts (id, author, author_no, visibility, sensitive, version, reply_to, reply_to_author, repost_of,
-          conversation, edited_at, mentions, media, content)
-        SELECT i.id, i.author, a.no, i.visibility, i.sensitive, i.version, i.reply_to, i.reply_to_author, i.repost_of,
-          i.conversation, ${sql.literal(editedAt)}, i.mentions::jsonb,
-          ${sql.literal(media)}, 1
-        FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
-      ), wrapping AS (
-        INSERT INTO reposts AS r (account, post_id, wrapper)
-        SELECT author, repost_of, max(id) FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
-        ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
-      ), late AS (
+  now: number,
+  outboxRows: string
+) => sql<{ id: PostId; outboxId: bigint }>`
+      WITH ${inputOf(sql, changes)}, ${sql.literal(rowsOfInput)}, late AS (
         INSERT INTO post_changes (post_id, author, kind)
         SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow(now)} RETURNING post_id
       ), for_snapshots AS (
         INSERT INTO late_posts (until, lowest)
         SELECT * FROM (SELECT ${endOfHour(now)}::bigint AS until, min(post_id) AS lowest FROM late) n
         WHERE lowest IS NOT NULL AND NOT EXISTS (SELECT FROM late_posts l WHERE l.until = n.until AND l.lowest <= n.lowest)
+      ), fanned AS MATERIALIZED (
+        SELECT i.* FROM input i JOIN authors a ON a.account = i.author WHERE a.followers > 0 AND i.visibility < 3
+      ), queued AS (
+        INSERT INTO outbox (owner, kind, post_id, payload, claimed_until) ${sql.literal(outboxRows)} RETURNING id
       )
-      INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-      SELECT i.author, ${taskKinds.Fanout}, i.id,
-        jsonb_build_object('replyTo', i.reply_to::text, 'repostOf', i.repost_of::text, 'visibility', i.visibility), clock_timestamp()
-      FROM input i JOIN authors a ON a.account = i.author WHERE a.followers > 0 AND i.visibility < 3 ORDER BY i.id
-      RETURNING post_id AS id`,
-    (rows) => rows.map((row) => row.id)
-  )
+      SELECT id, (SELECT min(id) FROM queued) AS "outboxId" FROM fanned ORDER BY id`
+
+/** Tells the followers of edits or deletions of posts whose rows have expired. */
+const announceWithoutRows = (
+  sql: SqlClient.SqlClient,
+  changes: ReadonlyArray<ReplicatedPost | ReplicatedTombstone>
+) => sql`
+    WITH changed AS MATERIALIZED (
+      SELECT * FROM unnest(${int8s(changes.map(({ id }) => id))}, ${int8s(changes.map(({ author }) => author))},
+        ${bools(changes.map(({ _tag }) => _tag === "Post"))}) AS i (id, author, is_edit)
+    ), logged AS (
+      INSERT INTO post_changes (post_id, author, kind)
+      SELECT id, author, CASE WHEN is_edit THEN ${changeKinds.edit}::int ELSE ${changeKinds.delete}::int END FROM changed
+    )
+    INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+    SELECT author, CASE WHEN is_edit THEN ${taskKinds.Edited}::int ELSE ${taskKinds.Removed}::int END, id, '{}', clock_timestamp()
+    FROM changed`
 
 /**
  * Removes direct posts from their conversations if the mentioned people changed. Creating the notifications adds them
@@ -248,42 +287,80 @@ const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicated
 const oldBelowOf = (settings: Settings, confirmed: boolean, now: number): bigint =>
   confirmed ? 0n : Snowflake.floorAt(now - settings.tombstoneMillis + ageMarginMillis)
 
+/** Writes the hashtags that need rows. A backfill of a hashtag also adds it to posts that have a row already. */
+const writeTags = (
+  sql: SqlClient.SqlClient,
+  needs: Needs,
+  added: ReadonlyArray<ReplicatedPost>,
+  edited: ReadonlyArray<ReplicatedPost>
+) => {
+  const narrowed = (change: ReplicatedPost): ReplicatedPost => ({ ...change, tags: needs.tagsOf(change) })
+  return ApplyTags.updateTags(sql, added.map(narrowed), edited.map(narrowed))
+}
+
+export const nothing: AppliedPosts = {
+  unknownOldPosts: [],
+  changedPosts: [],
+  liveEvents: [],
+  notifiable: [],
+  hasOutboxRows: false
+}
+
 export const posts = (
   sql: SqlClient.SqlClient,
   settings: Settings,
   set: ChangeSet,
-  confirmed: boolean
+  confirmed: boolean,
+  needs: Needs = everything
 ): Sql<AppliedPosts> =>
   Effect.gen(function*() {
-    if (set.Post.length + set.Tombstone.length === 0) {
-      return { unknownOldPosts: [], changedPosts: [], liveEvents: [], notifiable: [], hasOutboxRows: false }
-    }
     const now = yield* Clock.currentTimeMillis
-    const sorted = classify(set, yield* standingOf(sql, set), oldBelowOf(settings, confirmed, now))
-    const { early, edited, ended, fresh, unknownOld } = sorted
+    const standing = yield* standingOf(sql, set)
+    const sorted = classify(set, standing, oldBelowOf(settings, confirmed, now), needs)
+    const { early, edited, ended, fresh, stored, unknownOld } = sorted
+    // Posts without rows may still be in caches and streams. Answers to requests are no news to those.
+    const passing = confirmed ? [] : sorted.skipped
+    const withoutRows = needs.isSparse ? [...passing.filter(({ version }) => version > 1), ...early] : []
+    const expired = withoutRows.filter(needs.mayHaveExpired)
     if (early.length > 0) yield* insertTombstones(sql, early)
     const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
-    const fanned = fresh.length > 0 ? yield* insert(sql, fresh, now) : []
+    if (stored.length > 0) yield* sql`WITH ${inputOf(sql, stored)}, ${sql.literal(rowsOfInput)} SELECT`
+    const fanned = fresh.length > 0 ? yield* insert(sql, fresh, now, needs.isSparse ? sharedRow : rowForEach) : []
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* update(sql, edited)
-    yield* ApplyTags.updateTags(sql, fresh, edited)
+    if (expired.length > 0) yield* announceWithoutRows(sql, expired)
+    const unchanged = needs.isSparse && confirmed
+      ? set.Post.filter(({ id, version }) => standing.get(id) === version)
+      : []
+    yield* writeTags(sql, needs, [...fresh, ...stored, ...unchanged], edited)
     const mentioning = yield* updateMentions(sql, settings, [...fresh, ...edited], edited)
     const isOwn = (id: bigint | null): boolean => id !== null && Datacenters.isOwn(settings.datacenters, id)
     const reposting = fresh.filter((change) => isOwn(change.repostOf)).map((change) => change.id)
-    const changed = [...edited, ...ended].map((change) => change.id)
-    const notifiable = [...new Set([...fanned, ...mentioning, ...reposting])]
-    const authors = yield* ApplyTags.taggedAuthors(sql, [...fresh, ...edited])
+    const fannedIds = new Set(fanned.map(({ id }) => id))
+    const authors = yield* ApplyTags.taggedAuthors(sql, [...fresh, ...edited, ...passing])
+    const withEvents = new Set(goneFrom.map(({ id }) => id))
     const liveEvents = [
-      ...fresh.flatMap(ApplyTags.eventsOf("update", isOwn, authors)),
-      ...edited.flatMap(ApplyTags.eventsOf("edit", isOwn, authors)),
-      ...goneFrom
+      ...[...fresh, ...passing.filter(({ version }) => version === 1)].flatMap(
+        ApplyTags.eventsOf("update", isOwn, authors)
+      ),
+      ...[...edited, ...passing.filter(({ version }) => version > 1)].flatMap(
+        ApplyTags.eventsOf("edit", isOwn, authors)
+      ),
+      ...goneFrom,
+      // The delivery remembers the timelines that recent posts went to.
+      ...(needs.isSparse ? [...early, ...ended] : []).filter(({ id }) => !withEvents.has(id))
+        .map(({ id }): RemotePostEvent => ({ id, kind: "delete", timelines: [], recipients: [] }))
     ]
+    const isClaimed = needs.isSparse && fanned.length > 0
     return {
       unknownOldPosts: unknownOld,
-      changedPosts: changed,
+      changedPosts: [...edited, ...ended, ...withoutRows].map((change) => change.id),
       liveEvents,
-      notifiable,
-      hasOutboxRows: changed.length + fanned.length > 0
+      notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting])],
+      hasOutboxRows: edited.length + ended.length + expired.length + (isClaimed ? 0 : fanned.length) > 0,
+      ...(isClaimed
+        ? { fanout: { outboxId: fanned[0]!.outboxId, posts: fresh.filter(({ id }) => fannedIds.has(id)) } }
+        : {})
     }
   })

@@ -5,11 +5,18 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { int8s } from "@rookery/store/db/Statement"
-import { insertNotifications, notificationKind } from "@rookery/store/notifications/NotificationWrites"
+import {
+  announceTogether,
+  createNotifications,
+  insertNotifications,
+  notificationKind
+} from "@rookery/store/notifications/NotificationWrites"
+import { announcedOf, type ManyPayload } from "@rookery/store/outbox/OutboxTask"
 import { notifyNamedPeople, notifySubscribers } from "@rookery/store/posts/PostPublish"
 import { insertConversations } from "@rookery/store/posts/PublishMentionsAndTags"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
+import type { ClaimedNotifications } from "../gossip/GossipTypes.ts"
 import type { AppliedRelations } from "./ApplyEdges.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -56,6 +63,21 @@ const ofPairs = (sql: SqlClient.SqlClient, { followed, liked, requested }: Appli
       UNION ALL ${favourites(sql)}`
       )
     } SELECT`
+}
+
+/** Notifies the authors of liked posts, with one outbox row for all. The caller gets its claim. */
+export const ofLikes = (
+  sql: SqlClient.SqlClient,
+  liked: AppliedRelations["liked"]
+): Sql<ClaimedNotifications | undefined> => {
+  const [likers, posts] = pairs(liked)
+  return liked.length === 0 ? Effect.undefined : Effect.map(
+    sql<{ id: bigint; payload: ManyPayload }>`
+      WITH i AS MATERIALIZED (SELECT * FROM unnest(${likers}, ${posts}) AS l (account, post_id)),
+        ${createNotifications(sql, favourites(sql))}, ${announceTogether(sql)}
+      SELECT id, payload FROM noticed_told`,
+    ([row]) => row && { outboxId: row.id, notifications: announcedOf(row.payload) }
+  )
 }
 
 /**

@@ -3,66 +3,83 @@
  */
 import type { PostId } from "@rookery/domain/ids/Ids"
 import { int8s } from "@rookery/store/db/Statement"
-import { Effect } from "effect"
+import { Array as Arrays, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { createHash } from "node:crypto"
 import { batchChangesMax, type GossipBatch } from "../gossip/GossipTypes.ts"
+import { sendsCounts } from "../rows/Retention.ts"
 import { renewPolls } from "./ApplyPolls.ts"
 import { changeOf, lastKind, type Settings, type StoredChange } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
-/**
- * Puts free rows into batches, separately for each destination and in id order. Rows are selected by state, since
- * transactions commit late: a lower id that appears later belongs to a later batch.
- */
-const fill = (sql: SqlClient.SqlClient, limit: number) => sql`
-    WITH free AS MATERIALIZED (
-      SELECT id, destination FROM gossip_outbox WHERE batch IS NULL AND kind <= ${lastKind}::int
-      ORDER BY id LIMIT ${limit} FOR UPDATE SKIP LOCKED
-    ), placed AS MATERIALIZED (
-      SELECT id, destination, (row_number() OVER (PARTITION BY destination ORDER BY id) - 1) / ${batchChangesMax}::int AS part FROM free
-    ), made AS MATERIALIZED (
-      INSERT INTO gossip_batches (destination) SELECT destination FROM (SELECT DISTINCT destination, part FROM placed) p
-      ORDER BY destination, part RETURNING id, destination
-    ), numbered AS MATERIALIZED (
-      SELECT id, destination, row_number() OVER (PARTITION BY destination ORDER BY id) - 1 AS part FROM made
-    )
-    UPDATE gossip_outbox o SET batch = n.id FROM placed p JOIN numbered n ON n.destination = p.destination AND n.part = p.part
-    WHERE o.id = p.id`
-
 interface Row extends StoredChange {
-  readonly batch: bigint
+  readonly id: bigint
   readonly destination: number
+  readonly createdAt: Date
 }
 
-/** Leaves out batches that a later version has filled with kinds of its own. */
-const unshipped = (sql: SqlClient.SqlClient, batchesMax: number): Sql<ReadonlyArray<GossipBatch>> =>
-  Effect.map(
-    sql<Row>`
-      WITH waiting AS MATERIALIZED (
-        SELECT id, destination FROM gossip_batches b
-        WHERE (SELECT max(kind) FROM gossip_outbox WHERE batch = b.id) <= ${lastKind}::int ORDER BY id LIMIT ${batchesMax}
-      )
-      SELECT w.id AS batch, w.destination, o.kind, o.payload FROM waiting w JOIN gossip_outbox o ON o.batch = w.id
-      ORDER BY o.batch, o.id`,
-    (rows) =>
-      Array.from(Map.groupBy(rows, (row) => row.batch), ([id, own]) => ({
-        id,
-        destination: own[0]!.destination,
-        changes: own.map(changeOf)
-      }))
-  )
+/** A batch that the stream has not acknowledged yet, with the ids of its rows. */
+interface Unsent extends GossipBatch {
+  readonly rows: ReadonlyArray<bigint>
+}
 
+/**
+ * The stream drops a message whose id it has seen, so an id must stand for these rows alone. Their times count too,
+ * since a restored database repeats the ids of rows.
+ */
+const batchOf = (rows: ReadonlyArray<Row>): Unsent => ({
+  id: createHash("sha256").update(rows.map(({ createdAt, id }) => `${id} ${createdAt.getTime()}`).join())
+    .digest().readBigUInt64BE(),
+  destination: rows[0]!.destination,
+  changes: rows.map(changeOf),
+  rows: rows.map(({ id }) => id)
+})
+
+/**
+ * Batches are formed in memory, so a row is written once and deleted once. If another runner takes over, it may form
+ * other batches, and receivers get some changes twice. That does no harm.
+ */
+const unsentBatches = new WeakMap<SqlClient.SqlClient, Map<bigint, Unsent>>()
+
+const unsentOf = (sql: SqlClient.SqlClient): Map<bigint, Unsent> =>
+  unsentBatches.get(sql) ?? unsentBatches.set(sql, new Map()).get(sql)!
+
+/**
+ * Puts the oldest rows into batches, separately for each destination and in id order. Rows that stay keep their batch.
+ * Leaves out rows of kinds that only a later version knows.
+ */
 export const nextBatches = (
   sql: SqlClient.SqlClient,
   limit: number,
   batchesMax: number
-): Sql<ReadonlyArray<GossipBatch>> => Effect.andThen(fill(sql, limit), unshipped(sql, batchesMax))
+): Sql<ReadonlyArray<GossipBatch>> =>
+  Effect.map(
+    sql<Row>`
+      SELECT id, destination, kind, payload, created_at AS "createdAt" FROM gossip_outbox
+      WHERE kind <= ${lastKind}::int ORDER BY id LIMIT ${limit}`,
+    (rows) => {
+      const unsent = unsentOf(sql)
+      const waiting = new Set(rows.map(({ id }) => id))
+      const earlier = [...unsent.values()].filter((batch) => batch.rows.every((id) => waiting.has(id)))
+      const taken = new Set(earlier.flatMap((batch) => batch.rows))
+      const fresh = [...Map.groupBy(rows.filter(({ id }) => !taken.has(id)), (row) => row.destination)]
+        .sort(([one], [other]) => one - other)
+        .flatMap(([, own]) => Arrays.chunksOf(own, batchChangesMax).map(batchOf))
+      const batches = [...earlier, ...fresh].slice(0, batchesMax)
+      unsent.clear()
+      for (const batch of batches) unsent.set(batch.id, batch)
+      return batches.map(({ changes, destination, id }) => ({ id, destination, changes }))
+    }
+  )
 
 export const acknowledgeBatches = (sql: SqlClient.SqlClient, batches: ReadonlyArray<bigint>): Sql<void> =>
-  batches.length === 0 ? Effect.void : Effect.asVoid(sql`
-    WITH gone AS (DELETE FROM gossip_batches WHERE id = ANY(${int8s(batches)}))
-    DELETE FROM gossip_outbox WHERE batch = ANY(${int8s(batches)})`)
+  Effect.suspend(() => {
+    const rows = batches.flatMap((id) => unsentOf(sql).get(id)?.rows ?? [])
+    return rows.length === 0
+      ? Effect.void
+      : Effect.asVoid(sql`DELETE FROM gossip_outbox WHERE id = ANY(${int8s(rows)})`)
+  })
 
 export const backlog = (sql: SqlClient.SqlClient) =>
   Effect.map(
@@ -75,6 +92,7 @@ export const backlog = (sql: SqlClient.SqlClient) =>
 
 /**
  * Locks the rows before it deletes their marks. A concurrent change waits for the lock and then marks the row again.
+ * Unless a datacenter keeps all counters, only the owner of a post gets the report.
  */
 const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<number> =>
   sql.withTransaction(Effect.gen(function*() {
@@ -99,7 +117,10 @@ const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<n
           reposts = excluded.reposts, replies = excluded.replies
         WHERE (k.likes, k.reposts, k.replies) <> (excluded.likes, excluded.reposts, excluded.replies) RETURNING k
       )
-      INSERT INTO gossip_outbox (destination, kind, key, payload) SELECT -1, 9, (k).post_id, gossip_counts(k) FROM kept`
+      INSERT INTO gossip_outbox (destination, kind, key, payload)
+      SELECT CASE WHEN toward.everybody THEN -1 ELSE home_of((k).post_id) END, 9, (k).post_id, gossip_counts(k)
+      FROM kept, gossip_sends_counts() AS toward (everybody)
+      WHERE toward.everybody OR home_of((k).post_id) <> ${own}::smallint`
     return marks.length
   }))
 
@@ -112,6 +133,7 @@ const accountCounts = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
     yield* sql`SELECT account FROM readers WHERE account = ANY(${ids}) ORDER BY account FOR NO KEY UPDATE`
     yield* sql`SELECT account FROM authors WHERE account = ANY(${ids}) ORDER BY account FOR NO KEY UPDATE`
     yield* sql`DELETE FROM gossip_marks WHERE kind IN (1, 2) AND key = ANY(${ids})`
+    if (!(yield* sendsCounts(sql))) return marks.length
     yield* sql`
       WITH kept AS (
         INSERT INTO account_counts AS k (account, version, followers, following, statuses, last_status_at)

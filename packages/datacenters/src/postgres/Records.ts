@@ -21,14 +21,33 @@ const postPayload =
     partsOf("r")
   }) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
 
+/**
+ * Condition: the asker keeps the live post `p`. Both sides must find the same, so it leaves out posts that the asker
+ * keeps for reasons which the origin does not know, such as a followed hashtag.
+ */
+const isKept = (sql: SqlClient.SqlClient, { asker, rowsFrom }: GossipRange, post: string): Statement.Fragment => {
+  if (rowsFrom === undefined) return sql`true`
+  const [p, there] = [sql.literal(post), sql`${asker}::smallint`]
+  return sql`(${there} IN (home_of(${p}.reply_to), home_of(${p}.repost_of), home_of(${p}.conversation))
+    OR ${p}.id >= ${rowsFrom} AND EXISTS (
+      SELECT FROM follows f WHERE f.followee = ${p}.author AND f.active AND home_of(f.follower) = ${there} OFFSET 0)
+    OR EXISTS (SELECT FROM jsonb_array_elements(${p}.mentions) m WHERE home_of((m->>'id')::bigint) = ${there})
+    OR EXISTS (SELECT FROM quotes k WHERE k.post_id = ${p}.id AND home_of(k.quoted) = ${there} OFFSET 0)) IS TRUE`
+}
+
 /** Live direct posts are compared only with datacenters of mentioned people, their tombstones with all. */
 const posts = (
   sql: SqlClient.SqlClient,
-  { deletedAfter, from, origin, to }: GossipRange
-) => sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN version ELSE -1 END::bigint AS state,
-        home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN visibility < 3
+  range: GossipRange
+) => {
+  const { deletedAfter, from, origin, to } = range
+  return sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN version ELSE -1 END::bigint AS state,
+        home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN visibility < 3 AND ${
+          isKept(sql, range, "r")
+        }
           ELSE millis_of(deleted_at) >= ${BigInt(Math.floor(deletedAfter))} END AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to}`
+}
 
 const direct = (
   sql: SqlClient.SqlClient,
@@ -40,15 +59,20 @@ const direct = (
 /** Posts with a quote or a link. A process of an earlier version stores a post without them. */
 const references = (
   sql: SqlClient.SqlClient,
-  { asker, from, origin, to, withAllDirect = false }: GossipRange
-) => sql`SELECT post_id AS key, 0::bigint AS other, x.state,
-        home_of(post_id) = ${origin}::smallint AND ((p.r).visibility < 3 OR ${withAllDirect} OR EXISTS (
+  range: GossipRange
+) => {
+  const { asker, from, origin, to, withAllDirect = false } = range
+  return sql`SELECT post_id AS key, 0::bigint AS other, x.state,
+        home_of(post_id) = ${origin}::smallint AND ${
+          isKept(sql, range, "(p.r)")
+        } AND ((p.r).visibility < 3 OR ${withAllDirect} OR EXISTS (
           SELECT FROM jsonb_array_elements((p.r).mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, p.r
       FROM (
         SELECT post_id, quoted # coalesce((SELECT link FROM post_links l WHERE l.post_id = q.post_id), 0) AS state FROM quotes q
         UNION ALL SELECT post_id, link FROM post_links l WHERE NOT EXISTS (SELECT FROM quotes q WHERE q.post_id = l.post_id)
       ) x CROSS JOIN LATERAL (SELECT r FROM posts r WHERE id = post_id AND deleted_at IS NULL LIMIT 1) p
       WHERE post_id >= ${from} AND post_id < ${to}`
+}
 
 /** The datacenter that owns an account keeps a record of its deletion in `accounts_gone`. */
 const accounts = (
@@ -61,20 +85,31 @@ const accounts = (
       SELECT id, 0, version, home_of(id) = ${origin}::smallint, gossip_gone(id, version) FROM accounts_gone
       WHERE id >= ${from} AND id < ${to}`
 
-const numbersOf =
-  (table: string, key: string, whose: string) =>
-  (sql: SqlClient.SqlClient, { from, origin, to }: GossipRange) => sql`SELECT ${
-    sql.literal(key)
-  } AS key, 0::bigint AS other, version AS state, ${sql.literal(whose)} = ${origin}::smallint AS asked, r
-      FROM ${sql.literal(table)} r WHERE ${sql.literal(key)} >= ${from} AND ${sql.literal(key)} < ${to}`
+/** A sparse asker keeps only the reports about its own posts. */
+const postCounts = (
+  sql: SqlClient.SqlClient,
+  { asker, from, origin, rowsFrom, to }: GossipRange
+) => sql`SELECT post_id AS key, 0::bigint AS other, version AS state, datacenter = ${origin}::smallint
+        AND (${rowsFrom === undefined} OR home_of(post_id) = ${asker}::smallint) AS asked, r
+      FROM post_counts_elsewhere r WHERE post_id >= ${from} AND post_id < ${to}`
+
+const accountCounts = (
+  sql: SqlClient.SqlClient,
+  { from, origin, to }: GossipRange
+) => sql`SELECT account AS key, 0::bigint AS other, version AS state, home_of(account) = ${origin}::smallint AS asked, r
+      FROM account_counts r WHERE account >= ${from} AND account < ${to}`
 
 /** Polls of direct posts are not compared, since they are rare and end soon. */
 const polls = (
   sql: SqlClient.SqlClient,
-  { from, origin, to, withAllDirect = false }: GossipRange
-) => sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
-        SELECT FROM posts p WHERE p.id = r.post_id AND (${withAllDirect} OR p.visibility < 3) AND p.deleted_at IS NULL) AS asked, r
+  range: GossipRange
+) => {
+  const { from, origin, to, withAllDirect = false } = range
+  return sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
+        SELECT FROM posts p WHERE p.id = r.post_id AND (${withAllDirect} OR p.visibility < 3) AND p.deleted_at IS NULL
+          AND ${isKept(sql, range, "p")}) AS asked, r
       FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`
+}
 
 /** Selects pairs whose first side belongs to the origin and whose second side belongs to the asker. */
 const pairs =
@@ -109,11 +144,11 @@ export const sources: Readonly<Record<GossipKind, Source>> = {
     rows: references
   },
   accounts: { kind: "1", payload: "made", rows: accounts },
-  counts: { kind: "9", payload: "gossip_counts(r)", rows: numbersOf("post_counts_elsewhere", "post_id", "datacenter") },
+  counts: { kind: "9", payload: "gossip_counts(r)", rows: postCounts },
   accountCounts: {
     kind: "2",
     payload: "gossip_account_counts(r)",
-    rows: numbersOf("account_counts", "account", "home_of(account)")
+    rows: accountCounts
   },
   polls: { kind: "11", payload: "gossip_poll(r)", rows: polls },
   follows: {

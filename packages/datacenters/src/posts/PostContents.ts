@@ -23,6 +23,11 @@ export interface PostContents {
   readonly fill: (post: Post) => Effect.Effect<Post>
 }
 
+export interface Completing {
+  /** Like `byIds`, for posts that need no row. */
+  readonly complete: (posts: ReadonlyArray<Post>) => Effect.Effect<Effect.Success<ReturnType<PostSource["byIds"]>>>
+}
+
 /** Adds the content to a post that was announced without it. Returns any other post unchanged. */
 export const withContent = (
   announced: Post,
@@ -120,6 +125,20 @@ export const make = (topology: Topology, waitMillis: number) =>
     const wantsOf = (found: ReadonlyArray<Post>) =>
       found.filter((post) => post.absent === true && post.repostOf === null).map(({ id, version }) => ({ id, version }))
 
+    /** Separates the posts that have their content from those that may get it later. */
+    const outcome = (posts: ReadonlyArray<Post>, wants: ReadonlyArray<PostContentCodec.Want>, contents: Found) => {
+      const available = merge(posts, contents).filter((post) => post.absent !== true || post.repostOf !== null)
+      const ids = new Set(available.map((post) => post.id))
+      const later = wants.map(({ id }) => id).filter((id) => !ids.has(id) && contents.get(id) !== "missing")
+      Metrics.remoteContentUnavailable.value += later.length
+      return { posts: available, later }
+    }
+
+    const complete: Completing["complete"] = (announced) => {
+      const wants = wantsOf(announced)
+      return Effect.map(find(wants), (contents) => outcome(announced, wants, contents))
+    }
+
     const byIds: PostContents["byIds"] = (ids) =>
       Effect.gen(function*() {
         const found = yield* posts.byIds(ids)
@@ -129,13 +148,7 @@ export const make = (topology: Topology, waitMillis: number) =>
         const contents = yield* find(wants)
         // The fetcher has stored rows for the posts that the owner returned.
         const arrived = unknown.filter((id) => typeof contents.get(id) === "object")
-        const all = merge(arrived.length === 0 ? found : [...found, ...(yield* posts.byIds(arrived))], contents)
-        const available = new Set<bigint>(
-          all.filter((post) => post.absent !== true || post.repostOf !== null).map((post) => post.id)
-        )
-        const later = wants.map(({ id }) => id).filter((id) => !available.has(id) && contents.get(id) !== "missing")
-        Metrics.remoteContentUnavailable.value += later.length
-        return { posts: all.filter((post) => available.has(post.id)), later }
+        return outcome(arrived.length === 0 ? found : [...found, ...(yield* posts.byIds(arrived))], wants, contents)
       })
 
     const fill: PostContents["fill"] = (post) =>
@@ -143,6 +156,6 @@ export const make = (topology: Topology, waitMillis: number) =>
         ? Effect.succeed(post)
         : Effect.map(find(wantsOf([post])), (contents) => merge([post], contents)[0]!)
 
-    const contents: PostContents = { byIds, fill }
+    const contents: PostContents & Completing = { byIds, complete, fill }
     return contents
   })

@@ -3,7 +3,7 @@
  * datacenter. If many processes need a post at the same time, its owner gets only one request. Its entity id is the
  * number of the owning datacenter, `-`, and a part number. Each part handles some of the posts.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
+import { PostId } from "@rookery/domain/ids/Ids"
 import { Unavailable } from "@rookery/protocol/Errors"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
@@ -27,7 +27,13 @@ export const Fetch = Rpc.make("Fetch", {
   error: Unavailable
 })
 
-export const RemoteContentFetcher = Entity.make("RemoteContentFetcher", [Fetch]).annotate(
+/**
+ * Gives a post a row, because somebody is about to act on it. `changes` has its announcement and its poll, as its owner
+ * sent them (`encodeChanges`). So this works while the owner is away. A deleted post gets none.
+ */
+export const Keep = Rpc.make("Keep", { payload: { id: PostId, changes: Schema.Uint8Array }, error: Unavailable })
+
+export const RemoteContentFetcher = Entity.make("RemoteContentFetcher", [Fetch, Keep]).annotate(
   ClusterSchema.ClientTracingEnabled,
   false
 )

@@ -33,7 +33,12 @@ export const RemoteContentFetcherLive = (fetcher: Fetcher) =>
               catch: unreadable
             })
             return answerOf(request, yield* fetcher.fetch(origin, request.wants))
-          })
+          }),
+        Keep: ({ payload }) =>
+          Effect.mapError(
+            fetcher.keep(origin, payload.id, payload.changes),
+            (error) => new Unavailable({ reason: String(error) })
+          )
       })
     }),
     { concurrency: "unbounded", disableFatalDefects: true }

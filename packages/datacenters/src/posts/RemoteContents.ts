@@ -31,6 +31,8 @@ export type Fetched = CachedContent | "later"
 export interface Fetcher {
   /** Returns one result for each wanted post, in order. Never fails. The time is limited by the request's timeout. */
   readonly fetch: (origin: number, wants: ReadonlyArray<PostContentCodec.Want>) => Effect.Effect<ReadonlyArray<Fetched>>
+  /** Stores the row of a post from its encoded changes. */
+  readonly keep: (origin: number, id: PostId, changes: Uint8Array) => Effect.Effect<void, UnreadableAnswer | StoreError>
 }
 
 const askMillis = 3_000
@@ -209,5 +211,10 @@ export const make = (context: GossipContext, listener: ApplyListener): Effect.Ef
         const known = pending.get(want.id)
         return known !== undefined && known.version >= want.version ? Deferred.await(known.result) : begin(origin, want)
       })
-    return { fetch: (origin, wants) => Effect.forEach(wants, one(origin), { concurrency: "unbounded" }) }
+    const keep: Fetcher["keep"] = Effect.fnUntraced(function*(origin, id, bytes) {
+      const decoded = ReplicationRequests.decodeChanges(context.datacenters, origin, bytes)
+      if (decoded._tag === "Refused") return yield* new UnreadableAnswer({ message: decoded.reason, cause: undefined })
+      yield* listener.onApplied(decoded.changes, yield* context.gossip.apply(origin, decoded.changes, true, [id]))
+    })
+    return { keep, fetch: (origin, wants) => Effect.forEach(wants, one(origin), { concurrency: "unbounded" }) }
   })

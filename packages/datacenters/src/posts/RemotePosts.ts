@@ -1,6 +1,13 @@
 /** Implements the port `RemotePosts` of fronts. */
+import * as Owners from "@rookery/front/read/Owners"
 import type { PostCache, RemotePosts } from "@rookery/front/read/RemotePosts"
 import { Effect } from "effect"
+import * as AccountTotals from "../rows/AccountTotals.ts"
+import * as OwnerLists from "../rows/OwnerLists.ts"
+import * as Patience from "../rows/Patience.ts"
+import * as PostStates from "../rows/PostStates.ts"
+import * as RetentionWatch from "../rows/RetentionWatch.ts"
+import * as SparsePosts from "../rows/SparsePosts.ts"
 import { remoteOwnerOf, type Topology } from "../Topology.ts"
 import * as Histories from "./Histories.ts"
 import * as PostContents from "./PostContents.ts"
@@ -41,6 +48,7 @@ const combine = (own: PostCache, remote: PostCache, isRemote: (id: bigint) => bo
 export const of = (topology: Topology, { byIds, fill }: PostContents.PostContents): RemotePosts => {
   const isRemote = (id: bigint): boolean => remoteOwnerOf(topology, id) !== undefined
   return {
+    owners: Owners.none,
     isRemote,
     addTo: (own, makeCache) => Effect.map(makeCache({ byIds, loadsMax }), (remote) => combine(own, remote, isRemote)),
     fill: (post, before) =>
@@ -50,5 +58,49 @@ export const of = (topology: Topology, { byIds, fill }: PostContents.PostContent
   }
 }
 
-export const make = (topology: Topology) =>
-  Effect.map(PostContents.make(topology, waitMillis), (contents) => of(topology, contents))
+/** Nobody announces the counters of remote posts to a sparse datacenter. With `freshMillis` they are 10 s old at most. */
+const sparseMillis = 10_000 - PostStates.freshMillis
+
+/** Uses the first cache until the datacenter has become sparse, and the second from then on. */
+const switching = (retention: RetentionWatch.RetentionWatch, caches: readonly [PostCache, PostCache]): PostCache => {
+  const current = (): PostCache => caches[retention.last().isSparse ? 1 : 0]
+  return {
+    all: (ids) => Effect.flatMap(retention.current, () => current().all(ids)),
+    unavailablePosts: {
+      has: (id) => current().unavailablePosts.has(id),
+      record: (asked, unavailable) => current().unavailablePosts.record(asked, unavailable),
+      recordRepost: (id, target) => current().unavailablePosts.recordRepost(id, target)
+    },
+    invalidate: (id) => current().invalidate(id),
+    clear: () => current().clear(),
+    revalidate: () => current().revalidate()
+  }
+}
+
+export const make = Effect.fnUntraced(function*(topology: Topology) {
+  const retention = yield* RetentionWatch.make
+  const patiently = Patience.make(topology)
+  const contents = yield* PostContents.make(topology, waitMillis)
+  const accounts = yield* AccountTotals.make(topology, retention, patiently)
+  const states = PostStates.make(topology, patiently, accounts)
+  const sparse = yield* SparsePosts.make(topology, retention, states, contents)
+  const port = of(topology, sparse)
+  const made: RemotePosts = {
+    ...port,
+    owners: {
+      ...(yield* OwnerLists.make(topology, retention, patiently, states)),
+      keep: sparse.keep,
+      rowsFrom: Effect.map(retention.current, ({ rowsFrom }) => rowsFrom),
+      withTotals: accounts.withTotals
+    },
+    addTo: (own, makeCache) =>
+      Effect.map(
+        Effect.all([
+          makeCache({ byIds: contents.byIds, loadsMax }),
+          makeCache({ byIds: sparse.byIds, loadsMax, millis: sparseMillis })
+        ]),
+        (caches) => combine(own, switching(retention, caches), port.isRemote)
+      )
+  }
+  return made
+})

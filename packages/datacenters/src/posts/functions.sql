@@ -110,22 +110,28 @@ CREATE FUNCTION gossip_counts_made()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-   BEGIN
-     INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM new_rows WHERE (likes, reposts, replies) <> (0, 0, 0)
-     ORDER BY post_id ON CONFLICT DO NOTHING;
-     RETURN NULL;
-   END $function$;
+BEGIN
+  INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n
+  WHERE (n.likes, n.reposts, n.replies) <> (0, 0, 0) AND (
+    (SELECT gossip_sends_counts()) OR is_remote(n.post_id) AND ((n.reposts, n.replies) <> (0, 0) OR EXISTS (
+      SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
+  ORDER BY 2 ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;
 
 -- Marks changed counters of posts, to be sent later.
 CREATE FUNCTION gossip_counts_changed()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-   BEGIN
-     INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
-     WHERE (n.likes, n.reposts, n.replies) <> (o.likes, o.reposts, o.replies) ORDER BY 2 ON CONFLICT DO NOTHING;
-     RETURN NULL;
-   END $function$;
+BEGIN
+  INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
+  WHERE (n.likes, n.reposts, n.replies) <> (o.likes, o.reposts, o.replies) AND (
+    (SELECT gossip_sends_counts()) OR is_remote(n.post_id) AND ((n.reposts, n.replies) <> (o.reposts, o.replies) OR EXISTS (
+      SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
+  ORDER BY 2 ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;
 
 -- Returns a poll as it is sent.
 CREATE FUNCTION gossip_poll(q polls)

@@ -76,20 +76,22 @@ CREATE FUNCTION gossip_author_changed()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-   BEGIN
-     INSERT INTO gossip_marks (kind, key) SELECT 1, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
-     WHERE NOT is_remote(n.account) AND (n.followers + n.followers_elsewhere, n.statuses) <>
-       (o.followers + o.followers_elsewhere, o.statuses) ORDER BY 2 ON CONFLICT DO NOTHING;
-     RETURN NULL;
-   END $function$;
+BEGIN
+  IF NOT gossip_sends_counts() THEN RETURN NULL; END IF;
+  INSERT INTO gossip_marks (kind, key) SELECT 1, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
+  WHERE NOT is_remote(n.account) AND (n.followers + n.followers_elsewhere, n.statuses) <>
+    (o.followers + o.followers_elsewhere, o.statuses) ORDER BY 2 ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;
 
 -- Marks a changed number of followees, to be sent later.
 CREATE FUNCTION gossip_reader_changed()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-   BEGIN
-     INSERT INTO gossip_marks (kind, key) SELECT 2, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
-     WHERE n.following <> o.following ORDER BY 2 ON CONFLICT DO NOTHING;
-     RETURN NULL;
-   END $function$;
+BEGIN
+  IF NOT gossip_sends_counts() THEN RETURN NULL; END IF;
+  INSERT INTO gossip_marks (kind, key) SELECT 2, n.account FROM new_rows n JOIN old_rows o ON o.account = n.account
+  WHERE n.following <> o.following ORDER BY 2 ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;

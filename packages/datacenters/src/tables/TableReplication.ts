@@ -3,18 +3,21 @@
  */
 import * as Jobs from "@rookery/observe/Jobs"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"
 import * as TableRequests from "../messages/requests/TableRequests.ts"
+import * as Retention from "../rows/Retention.ts"
 import * as Topology from "../Topology.ts"
 import * as TableRows from "./TableRows.ts"
 
 const idleMillis = 1_000
 
 /** Copies one page of each table that has changed in a datacenter. A table that fails does not hold up the others. */
-const round = (topology: Topology.Linked, rows: TableRows.TableRows, from: number) =>
+const round = (topology: Topology.Linked, sql: SqlClient.SqlClient, rows: TableRows.TableRows, from: number) =>
   Effect.gen(function*() {
-    const { positions, readsReferences = false } = yield* ask(topology, from, TableRequests.positions, {})
+    const { positions, readsReferences = false, ...abilities } = yield* ask(topology, from, TableRequests.positions, {})
     yield* rows.saveReadsReferences(from, readsReferences)
+    yield* Retention.save(sql, from, abilities)
     const behind = (yield* rows.cursors(from)).filter(({ name, position }) =>
       BigInt(positions[name] ?? 0) > BigInt(position)
     )
@@ -58,10 +61,16 @@ export const catchUp = Effect.fnUntraced(
 export const start = (topology: Topology.Linked) =>
   Effect.gen(function*() {
     const rows = yield* TableRows.make
+    const sql = yield* SqlClient.SqlClient
     yield* answer(
       topology,
       TableRequests.positions,
-      () => Effect.all({ positions: rows.positions, readsReferences: rows.readsReferences })
+      () =>
+        Effect.zipWith(
+          Effect.all({ positions: rows.positions, readsReferences: rows.readsReferences }),
+          Retention.abilities(sql),
+          (tables, abilities) => ({ ...tables, ...abilities })
+        )
     )
     yield* answer(
       topology,
@@ -77,6 +86,6 @@ export const start = (topology: Topology.Linked) =>
         retryMillis: "backoff",
         failure
       }
-      return Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, rows, from)))
+      return Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, sql, rows, from)))
     })
   })

@@ -14,6 +14,7 @@ import type * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as RemotePostCacheMemory from "../../src/memory/RemotePostCacheMemory.ts"
 import type { ReplicatedChange, ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
 import * as RemotePostCache from "../../src/posts/RemotePostCache.ts"
+import { complete } from "../../src/rows/Retention.ts"
 
 export const names = ["east", "west"] as const
 
@@ -56,7 +57,12 @@ export const nothingApplied = {
 export const store = (methods: Partial<GossipStore["Service"]>): GossipStore["Service"] => {
   const applied: GossipStore["Service"]["apply"] = () => Effect.succeed(nothingApplied)
   return new Proxy(
-    { apply: applied, readsReferences: () => Effect.succeed(true), ...methods } as GossipStore["Service"],
+    {
+      apply: applied,
+      readsReferences: () => Effect.succeed(true),
+      retention: Effect.succeed(complete),
+      ...methods
+    } as GossipStore["Service"],
     {
       get: (target, name) =>
         Reflect.get(target, name) ?? (() => Effect.die(new Error(`${String(name)} was called unexpectedly`)))

@@ -62,6 +62,8 @@ export const AuthorLive = (runner: FanoutDriver.Needs, running: Authors) =>
             return AuthorState.modeRow(row)
           })),
         Resume: ({ payload }) => orUnavailable(resume(payload.outboxId)),
+        Deliver: ({ payload }) =>
+          orUnavailable(FanoutDriver.deliverRemote(runner, state, { _tag: "Fanout", ...payload })),
         Describe: () =>
           orUnavailable(Effect.gen(function*() {
             const followers = yield* AuthorState.followers(state)

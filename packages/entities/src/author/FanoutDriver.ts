@@ -183,6 +183,23 @@ const deliverPost = (
   )
 }
 
+/** Delivers a remote post whose outbox row another runner looks after (`RemotePosts.ts`). */
+export const deliverRemote = (
+  runner: Needs,
+  state: AuthorState.AuthorState,
+  task: Extract<Task["task"], { readonly _tag: "Fanout" }>
+): Effect.Effect<void, DriveError> =>
+  Effect.suspend(() => {
+    state.backlog++
+    const startedAt = runner.now()
+    const progress = ShardBitmap.make(runner.directory.shardCount, noProgress)
+    return Invalidations.parentsChanged(runner, [{ ...task, author: state.account }]).pipe(
+      Effect.andThen(deliverToFollowers(runner, state, progress, task.postId)),
+      Effect.map(() => fanoutSeconds.observe((runner.now() - startedAt) / 1_000)),
+      Effect.ensuring(Effect.sync(() => state.backlog--))
+    )
+  })
+
 /** Delivers an edit or a deletion to the windows that got the post. */
 const deliverChange = (
   runner: Needs,

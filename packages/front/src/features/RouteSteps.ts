@@ -115,7 +115,11 @@ export const targetOf = (
 ): Effect.Effect<Hydrated, ApiError | StoreError> =>
   Effect.flatMap(
     Input.postId(request.params[0]!),
-    (id) => Effect.map(deps.reader.one(viewerOf(request), id), (item) => item.inner ?? item)
+    (id) =>
+      Effect.map(
+        deps.reader[request.method === "POST" ? "toActOn" : "one"](viewerOf(request), id),
+        (item) => item.inner ?? item
+      )
   )
 
 /** Answers with one status, as the viewer sees it. */

@@ -30,3 +30,10 @@ export const bytes = (body: Uint8Array, link?: string): Answer => ({ status: 200
 export const page = (body: Uint8Array, link?: string): Answer => ({ status: 200, body, link, isPooled: true })
 
 export const text = (body: string, type = "text/plain; charset=utf-8"): Answer => ({ status: 200, body, type })
+
+/** Says that the answer may lack something, because another datacenter did not answer. No cache may store it then. */
+export const partial = (answer: Answer, isPartial: boolean | undefined): Answer => {
+  if (isPartial !== true) return answer
+  const { cache: _cache, ...rest } = answer
+  return { ...rest, headers: [...answer.headers ?? [], "x-rookery-partial", "true"] }
+}

@@ -17,6 +17,7 @@ import type { Addresses } from "../http/Addresses.ts"
 import { type ApiError, notFound } from "../http/Errors.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as CompactPosts from "./CompactPosts.ts"
+import type { Owners } from "./Owners.ts"
 import type * as RemotePosts from "./RemotePosts.ts"
 import * as RenderedAccounts from "./RenderedAccounts.ts"
 import * as UnavailablePosts from "./UnavailablePosts.ts"
@@ -29,6 +30,7 @@ export interface Hydrated {
 }
 
 export interface Hydration {
+  readonly owners: Owners
   /** Returns posts in the order of `ids`. Undefined for a deleted post, or a repost of one. */
   readonly posts: (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyArray<Hydrated | undefined>, StoreError>
   /**
@@ -78,7 +80,7 @@ const ownPosts = (posts: PostStore["Service"]): RemotePosts.PostSource => ({
 })
 
 const makePosts = (
-  { byIds, loadsMax }: RemotePosts.PostSource,
+  { byIds, loadsMax, millis }: RemotePosts.PostSource,
   accounts: RenderedAccounts.RenderedAccounts,
   addresses: Addresses,
   limits: Limits
@@ -89,7 +91,8 @@ const makePosts = (
     bytesMax: limits.postCacheBytes,
     sizeOf: CompactPosts.sizeOf,
     compact: CompactPosts.compact,
-    millis: limits.postMillis,
+    millis: Math.min(limits.postMillis, millis ?? Infinity),
+    refreshesAhead: millis !== undefined,
     missingMillis: (id) => unavailablePosts.has(id) ? UnavailablePosts.retryMillis : remember(id),
     slots: SlotAllocator.ofIds,
     batchMax,
@@ -169,6 +172,7 @@ export const make = (
         const [item] = yield* withAuthors([rendered(post)], new Map([[post.repostOf, target]]))
         return item ?? { rendered: rendered({ ...post, repostOf: null }), author, inner: undefined }
       }),
+      owners: remotePosts.owners,
       accounts: accounts.all,
       isUnavailable: posts.unavailablePosts.has,
       dropPost: posts.invalidate,

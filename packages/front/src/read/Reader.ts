@@ -15,6 +15,7 @@ import * as PollJson from "../features/polls/PollJson.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
 import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
+import * as Owners from "./Owners.ts"
 import * as Presentation from "./Presentation.ts"
 import * as Refill from "./Refill.ts"
 import * as RepeatedReposts from "./RepeatedReposts.ts"
@@ -39,6 +40,9 @@ export interface Reader {
    * cannot answer now.
    */
   readonly one: (viewer: Account | undefined, id: bigint) => Effect.Effect<Hydrated, ApiError | StoreError>
+  /** Like `one`, before a write that refers to the post: it has a row afterwards, and so has the post that it reposts. */
+  readonly toActOn: Reader["one"]
+  readonly owners: Owners.Owners
   readonly present: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<Buffer, StoreError>
   /** `committed` has what the viewer did with the post, if a write has just returned that. */
   readonly presentOne: (
@@ -89,6 +93,8 @@ export interface Timeline<E> {
   readonly viewer: Account | undefined
   readonly skeleton: SkeletonRead<E>
   readonly context: DisplayContext
+  /** Set if `skeleton` knows only local rows, so that other datacenters may have more. */
+  readonly source?: Owners.Source | undefined
   /** Chooses which visible posts belong on the page. Default: all. */
   readonly belongs?: ((item: Hydrated) => boolean) | undefined
   /**
@@ -105,6 +111,8 @@ export interface Page {
    * the last id is the last one that was read, and the next page continues there.
    */
   readonly cursors: { readonly first: bigint; readonly last: bigint } | undefined
+  /** Set if posts may be missing because another datacenter did not answer. */
+  readonly isPartial?: true
 }
 
 /**
@@ -159,26 +167,55 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     } satisfies Refill.Part
   })
 
-  const readPage: Reader["readPage"] = (timeline, query) => {
+  const readFull: Reader["readPage"] = (timeline, query) => {
     const filled = isOwnTimeline(timeline.context)
       ? Refill.untilFull({ query, read: (part) => readWithoutRepeats(timeline, part) })
       : fillVisible(timeline, query)
     return Effect.map(filled, (found) => pageOf(found, query))
   }
 
+  const { owners } = hydration
+
+  const readPage = <E>(timeline: Timeline<E>, query: PageQuery): Effect.Effect<Page, E | StoreError> => {
+    const { source } = timeline
+    if (source === undefined || owners === Owners.none) return readFull(timeline, query)
+    let isPartial = false
+    const read: Array<bigint> = []
+    const skeleton: SkeletonRead<E | StoreError> = (part) =>
+      Effect.flatMap(timeline.skeleton(part), (local) =>
+        Effect.map(owners.page(source, part, local), (completed) => {
+          isPartial ||= completed.isPartial
+          read.push(...completed.value)
+          return completed.value
+        }))
+    return Effect.map(
+      readFull({ ...timeline, skeleton }, query),
+      (page): Page => isPartial || read.some(hydration.isUnavailable) ? { ...page, isPartial: true } : page
+    )
+  }
+
   const visible: Reader["visible"] = (viewer, ids, context = "offered", filterContext) =>
     Effect.flatMap(hydration.posts(ids), (posts) => Rules.visible(relations, viewer, posts, context, filterContext))
 
+  const one: Reader["one"] = (viewer, id) =>
+    Effect.flatMap(
+      visible(viewer, [id], "named"),
+      ([item]) =>
+        item === undefined
+          ? Effect.fail(hydration.isUnavailable(id) ? ownerUnreachable : notFound())
+          : Effect.succeed(item)
+    )
+
+  const keep = ({ inner, rendered }: Hydrated) =>
+    inner === undefined
+      ? owners.keep(rendered.id)
+      : Effect.andThen(owners.keep(rendered.id), owners.keep(inner.rendered.id))
+
   return {
     visible,
-    one: (viewer, id) =>
-      Effect.flatMap(
-        visible(viewer, [id], "named"),
-        ([item]) =>
-          item === undefined
-            ? Effect.fail(hydration.isUnavailable(id) ? ownerUnreachable : notFound())
-            : Effect.succeed(item)
-      ),
+    one,
+    toActOn: owners === Owners.none ? one : (viewer, id) => Effect.tap(one(viewer, id), keep),
+    owners,
     present,
     presentOne: (viewer, item, committed) =>
       Effect.map(withQuotes.of(viewer, [item], committed), (own) => Presentation.one(item, own, viewer === undefined)),

@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import type { LoadingCache } from "../cache/LoadingCache.ts"
 import type { RenderedPost } from "../features/posts/StatusJson.ts"
 import type { ApiError } from "../http/Errors.ts"
+import * as Owners from "./Owners.ts"
 import type { UnavailablePosts } from "./UnavailablePosts.ts"
 
 /** Rendered posts in memory. */
@@ -27,11 +28,14 @@ export interface PostSource {
   ) => Effect.Effect<{ readonly posts: ReadonlyArray<Post>; readonly later: ReadonlyArray<bigint> }, StoreError>
   /** Maximum concurrent calls of `byIds`. */
   readonly loadsMax: number
+  /** Lifetime of its posts in milliseconds, if nobody announces their changes. Posts in use are reloaded ahead. */
+  readonly millis?: number
 }
 
 type Origin = NonNullable<PublicTimelinePageQuery["origin"]>
 
 export interface RemotePosts {
+  readonly owners: Owners.Owners
   /** Whether another datacenter owns this post or picture. */
   readonly isRemote: (id: bigint) => boolean
   /**
@@ -61,6 +65,7 @@ export interface RemotePosts {
 
 /** For a single datacenter, which owns all posts. */
 export const none: RemotePosts = {
+  owners: Owners.none,
   isRemote: () => false,
   addTo: Effect.succeed,
   fill: Effect.succeed,

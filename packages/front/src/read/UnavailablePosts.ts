@@ -29,7 +29,7 @@ export const make = (now: () => number = () => performance.now()): UnavailablePo
     return repost !== undefined && repost.until > now() && isUnavailable(repost.target)
   }
   return {
-    has: (id) => isUnavailable(id) || isRepostOfUnavailable(id),
+    has: (id) => until.size > 0 && (isUnavailable(id) || isRepostOfUnavailable(id)),
     record: (asked, unavailable) => {
       for (const id of asked) until.delete(id)
       for (const id of unavailable) RecentKeys.put(until, id, now() + rememberedMillis, unavailableMax)

@@ -24,6 +24,7 @@ const elsewhere = (column: string): string => `(
   WHERE e.post_id = i.id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own))`
 
 const openPosts = "posts p WHERE p.deleted_at IS NULL AND p.visibility <= 1 AND NOT is_remote(p.id)"
+const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
 const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
 const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"
@@ -56,7 +57,7 @@ const all: ReadonlyArray<Counters> = [{
   key: "post_id",
   isSparse: true,
   columns: {
-    likes: `${countOf("likes l WHERE l.post_id = i.id")} + ${elsewhere("likes")}`,
+    likes: `${countOf("likes l WHERE l.post_id = i.id")} + ${elsewhere("likes")} + ${countOf(unreportedLikes)}`,
     replies: `${countOf(`${openPosts} AND p.reply_to = i.id`)} + ${elsewhere("replies")}`,
     reposts: `${countOf(`${ownReposts} AND NOT r.private`)} + ${elsewhere("reposts")}`,
     private_reposts: countOf(`${ownReposts} AND r.private`)

@@ -61,6 +61,7 @@ import quotesWithPosts from "./migrations/0075_quotes_with_posts.ts"
 import firstSteps from "./migrations/0077_first_steps.ts"
 import activityMail from "./migrations/0079_activity_mail.ts"
 import forYouTuning from "./migrations/0080_for_you_tuning.ts"
+import sparseRows from "./migrations/0081_sparse_rows.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -123,7 +124,8 @@ const migrations = {
   "0075_quotes_with_posts": quotesWithPosts,
   "0077_first_steps": firstSteps,
   "0079_activity_mail": activityMail,
-  "0080_for_you_tuning": forYouTuning
+  "0080_for_you_tuning": forYouTuning,
+  "0081_sparse_rows": sparseRows
 }
 
 const table = "rookery_migrations"

@@ -208,6 +208,19 @@ ALTER TABLE authors ADD CONSTRAINT authors_account_fkey FOREIGN KEY (account) RE
 ALTER TABLE authors ADD CONSTRAINT authors_pkey PRIMARY KEY (account);
 CREATE INDEX authors_disabled ON authors USING btree (account) WHERE disabled;
 CREATE INDEX authors_unpushed ON authors USING btree (account) WHERE mode <> 0;
+CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW WHEN (old.followers = 0 AND new.followers > 0) EXECUTE FUNCTION backfill_author();
+
+CREATE TABLE backfills (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  datacenter smallint NOT NULL,
+  author bigint,
+  tag text,
+  followed_at bigint DEFAULT ((((date_part('epoch'::text, clock_timestamp()) * (1000)::double precision))::bigint - '1735689600000'::bigint) << 22) NOT NULL,
+  below bigint DEFAULT '9223372036854775807'::bigint NOT NULL
+);
+ALTER TABLE backfills ADD CONSTRAINT backfills_pkey PRIMARY KEY (id);
+CREATE INDEX backfills_of_author ON backfills USING btree (author);
+CREATE INDEX backfills_of_datacenter ON backfills USING btree (datacenter, id);
 
 CREATE TABLE blocks (
   account bigint NOT NULL,
@@ -402,7 +415,9 @@ CREATE TABLE followed_tags (
 );
 ALTER TABLE followed_tags ADD CONSTRAINT followed_tags_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE followed_tags ADD CONSTRAINT followed_tags_pkey PRIMARY KEY (account, tag);
+CREATE INDEX followed_tags_of_tag ON followed_tags USING btree (tag);
 CREATE INDEX followed_tags_outdated ON followed_tags USING btree (tag, id) WHERE is_outdated;
+CREATE TRIGGER backfill_tag AFTER INSERT ON followed_tags FOR EACH ROW EXECUTE FUNCTION backfill_tag();
 
 CREATE TABLE follows (
   follower bigint NOT NULL,
@@ -480,7 +495,12 @@ CREATE TABLE gossip_datacenters (
   name text NOT NULL,
   own boolean NOT NULL,
   homes smallint[] NOT NULL,
-  reads_references boolean
+  reads_references boolean,
+  gets_all_counts boolean DEFAULT gossip_sends_counts() NOT NULL,
+  answers_reads boolean,
+  rows_from bigint,
+  raised_at timestamp with time zone,
+  expired_to bigint DEFAULT 0 NOT NULL
 );
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_name_key UNIQUE (name);
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_pkey PRIMARY KEY (number);
@@ -1328,10 +1348,13 @@ CREATE TABLE remote_likes (
   post_id bigint NOT NULL,
   version bigint NOT NULL,
   active boolean NOT NULL,
-  bucket integer GENERATED ALWAYS AS (((hashint8extended(account, post_id) & (65535)::bigint))::integer) STORED
+  bucket integer GENERATED ALWAYS AS (((hashint8extended(account, post_id) & (65535)::bigint))::integer) STORED,
+  place bigint,
+  counted boolean DEFAULT false NOT NULL
 );
 ALTER TABLE remote_likes ADD CONSTRAINT remote_likes_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX remote_likes_bucket ON remote_likes USING btree (bucket);
+CREATE INDEX remote_likes_of_post ON remote_likes USING btree (post_id, place DESC) WHERE active AND place IS NOT NULL;
 CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW EXECUTE FUNCTION engagement_liked_elsewhere();
 
 CREATE TABLE replicated_cursors (

@@ -39,6 +39,10 @@ const conversationDepthMax = 1_000
 /** Maximum number of reposts that a delete removes at once. Sweep.ts removes the rest, which stay hidden meanwhile. */
 const repostsPerStep = 1_000
 
+/** The likes of this datacenter's people, and those that its posts got from other datacenters. */
+const allLikes = `SELECT post_id, account AS id, id AS cursor FROM likes
+  UNION ALL SELECT post_id, account, place FROM remote_likes WHERE active AND place IS NOT NULL`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const idsOf = <A>(rows: ReadonlyArray<{ readonly id: A }>): ReadonlyArray<A> => rows.map((row) => row.id)
 
@@ -190,7 +194,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       descendants,
       /** Returns the people who liked the post, latest first. */
       likedBy: (id: PostId, query: CursorQuery): Sql<ReadonlyArray<InteractingAccount>> =>
-        interactingAccounts("SELECT account AS id, id AS cursor FROM likes", id, query),
+        interactingAccounts(`SELECT id, cursor FROM (${allLikes}) l`, id, query),
       repostedBy: (id: PostId, query: CursorQuery): Sql<ReadonlyArray<InteractingAccount>> =>
         interactingAccounts("SELECT account AS id, wrapper AS cursor FROM reposts", id, query, "AND NOT private")
     }),

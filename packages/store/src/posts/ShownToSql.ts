@@ -104,9 +104,9 @@ export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, i
       isOwn && viewer !== undefined ? belongsInOwn(sql, viewer, place) : sql``
     }
       ${place === "offered" ? notWithheld(sql, viewer) : sql``}
-      AND (shown.repost_of IS NULL OR (SELECT ${
+      AND (shown.repost_of IS NULL OR coalesce((SELECT ${
         readable(sql, viewer, "original", place !== "named")
-      } FROM posts original WHERE original.id = shown.repost_of))
+      } FROM posts original WHERE original.id = shown.repost_of), is_remote(shown.repost_of)))
     FROM posts shown WHERE shown.id = ${sql.literal(id)}
   )`
 }

@@ -87,7 +87,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const since = sql`${String(from.transaction)}::text::xid8`
     const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
     const floor = Snowflake.floorAt(from.millis - lookBackMillis)
-    return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint }>`
+    return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint; expiredTo: bigint }>`
       WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), authors AS MATERIALIZED (
         SELECT followee AS author FROM follows WHERE follower = ${account} AND active UNION ALL SELECT ${account}
       ), tags AS MATERIALIZED (
@@ -122,7 +122,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         GROUP BY arrived, kind, id ORDER BY arrived, kind, id LIMIT ${limit}
       )
       SELECT snap.oldest, snap.next, snap.millis AS now, page.kind, page.id, page.arrived::text::bigint AS transaction, page.millis,
-        ${sql.literal(Moments.millisOf("restoredAt"))} AS "restoredAt"
+        ${sql.literal(Moments.millisOf("restoredAt"))} AS "restoredAt",
+        (SELECT coalesce(max(expired_to), 0) FROM gossip_datacenters) AS "expiredTo"
       FROM (SELECT ${sql.literal(snapshotColumns)} FROM s) snap LEFT JOIN page ON true
       ORDER BY page.arrived, page.kind, page.id`
   }
@@ -135,7 +136,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const after = (account: AccountId, from: Position, limit: number): Sql<StreamEventPage | undefined> =>
     Effect.map(rows(account, from, limit), (found): StreamEventPage | undefined => {
-      const { next, now, oldest, restoredAt } = found[0]!
+      const { expiredTo, next, now, oldest, restoredAt } = found[0]!
+      // Remote posts that arrived after the position may have lost their rows.
+      if (expiredTo > 0n && from.millis < Snowflake.millisOf(expiredTo)) return undefined
       // A position from before a restore counts the transactions of another server.
       if (from.millis < restoredAt || !isReadable(from, { oldest, next, millis: now })) return undefined
       const events = found[0]!.id === null ? [] : found.map(eventOf)

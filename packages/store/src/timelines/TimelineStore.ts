@@ -21,10 +21,11 @@ const direction = (upwards: boolean): string => upwards ? "ASC" : "DESC"
 
 /**
  * Condition that hides reposts of deleted posts and of suspended authors. It is a scalar subquery, so that it runs only
- * for the few reposts.
+ * for the few reposts. A remote original may have no row here.
  */
-const isRepostVisible = `(p.repost_of IS NULL OR
-  (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM posts o JOIN authors w ON w.account = o.author WHERE o.id = p.repost_of))`
+const isRepostVisible = `(p.repost_of IS NULL OR coalesce(
+  (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM posts o JOIN authors w ON w.account = o.author WHERE o.id = p.repost_of),
+  is_remote(p.repost_of)))`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /**

@@ -29,7 +29,9 @@ export const Range = Schema.Struct({
   from: Id,
   to: Id,
   /** Leaves out tombstones before this time, in milliseconds since 1970. */
-  deletedAfter: Schema.Number
+  deletedAfter: Schema.Number,
+  /** Set by a sparse datacenter, which compares only the records that it keeps. */
+  rowsFrom: Schema.optionalKey(Id)
 })
 export type Range = typeof Range.Type
 

@@ -24,7 +24,10 @@ export const positions = kind(
   {
     positions: Schema.Record(Schema.String, Id),
     /** Whether all of its processes take quotes and links from the announcements of posts. */
-    readsReferences: Schema.optionalKey(Schema.Boolean)
+    readsReferences: Schema.optionalKey(Schema.Boolean),
+    /** See `Abilities` in rows/Retention.ts. */
+    answersReads: Schema.optionalKey(Schema.Boolean),
+    isSparse: Schema.optionalKey(Schema.Boolean)
   }
 )
 

@@ -188,7 +188,8 @@ const timeline = (deps: Needs) =>
       const feed = yield* found(yield* deps.listFeeds.of(me.id, yield* listId(request)))
       const page = yield* ListTimeline.page(deps, me, feed, bounds)
       const bytes = yield* deps.reader.present(me, page.items)
-      return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
+      return Answer.partial(Answer.page(bytes, link), page.isPartial)
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -38,6 +38,7 @@ export const page = (
     viewer: owner,
     context: "list",
     skeleton: listFeeds.idsOf(feed),
+    source: { _tag: "List", list: feed.list.id },
     belongs: isListed,
     readsRepliesTo: readsRepliesTo(feed)
   }, query)

@@ -48,7 +48,7 @@ export const make = (deps: Needs): PopularPosts => {
       const found = known.get(id)
       if (found !== undefined && found.until > performance.now()) return ifVisible(deps, me, found.item)
       known.delete(id)
-      return Effect.tap(deps.reader.one(me, id), (item) => Effect.sync(() => remember(id, item)))
+      return Effect.tap(deps.reader.toActOn(me, id), (item) => Effect.sync(() => remember(id, item)))
     })
   return {
     targetOf: (request, me) =>

@@ -1,8 +1,6 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import type { InteractingAccount, PostEdit, PostStore } from "@rookery/store/posts/PostStore"
-import type { CursorQuery } from "@rookery/store/relations/FollowStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { PostEdit, PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"
@@ -61,12 +59,13 @@ const context = (deps: Needs) =>
     Effect.gen(function*() {
       const viewer = viewerOf(request)
       const { post } = (yield* targetOf(deps, request)).rendered
-      const [above, below] = yield* Effect.all([
-        deps.posts.ancestors(post.id, ancestorsMax),
-        repliesTo(deps, viewer, post.id)
-      ], { concurrency: 2 })
+      const local = yield* Effect.all(
+        { ancestors: deps.posts.ancestors(post.id, ancestorsMax), descendants: repliesTo(deps, viewer, post.id) },
+        { concurrency: 2 }
+      )
+      const { isPartial, value } = yield* deps.reader.owners.thread(post.id, { ancestorsMax, descendantsMax }, local)
       const [older, newer] = yield* Effect.all(
-        [above, below].map((ids) => deps.reader.visible(viewer, ids, "offered", "thread")),
+        [value.ancestors, value.descendants].map((ids) => deps.reader.visible(viewer, ids, "offered", "thread")),
         { concurrency: 2 }
       )
       const nearest = [
@@ -76,13 +75,16 @@ const context = (deps: Needs) =>
       const [ancestors, descendants] = yield* Effect.all(nearest.map((items) => deps.reader.present(viewer, items)), {
         concurrency: 2
       })
-      return Answer.bytes(Buffer.concat([
-        Buffer.from('{"ancestors":'),
-        ancestors!,
-        Buffer.from(',"descendants":'),
-        descendants!,
-        Buffer.from("}")
-      ]))
+      return Answer.partial(
+        Answer.bytes(Buffer.concat([
+          Buffer.from('{"ancestors":'),
+          ancestors!,
+          Buffer.from(',"descendants":'),
+          descendants!,
+          Buffer.from("}")
+        ])),
+        isPartial
+      )
     }))
 
 /** The `StatusEdit` entity. */
@@ -125,17 +127,16 @@ const source = (deps: Needs) =>
       )
   )
 
-type People = (id: PostId, query: CursorQuery) => Effect.Effect<ReadonlyArray<InteractingAccount>, StoreError>
-
-const people = (deps: Needs, name: string, read: People) =>
+const people = (deps: Needs, name: string, which: "likedBy" | "repostedBy") =>
   route("GET", `/api/v1/statuses/:id/${name}`, optional("read:statuses"), (request) =>
     Effect.gen(function*() {
       const { post } = (yield* targetOf(deps, request)).rendered
       const query = Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax)
-      const markers = yield* read(post.id, query)
+      const local = yield* deps.posts[which](post.id, query)
+      const { isPartial, value: markers } = yield* deps.reader.owners.people(which, post.id, query, local)
       const list = yield* accountList(deps, markers.map((marker) => marker.id), viewerOf(request))
       return {
-        ...Answer.json(list),
+        ...Answer.partial(Answer.json(list), isPartial),
         link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(markers))
       }
     }))
@@ -153,12 +154,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "The texts of a post as they were typed, for editing",
     answer: Output.object({ id: Output.Id, text: Output.Text, spoiler_text: Output.Text })
   }),
-  documented(people(deps, "favourited_by", deps.posts.likedBy), {
+  documented(people(deps, "favourited_by", "likedBy"), {
     summary: "Who likes a post",
     input: decodePage,
     answer: Output.paged(AccountSchemas.Account)
   }),
-  documented(people(deps, "reblogged_by", deps.posts.repostedBy), {
+  documented(people(deps, "reblogged_by", "repostedBy"), {
     summary: "Who has reposted a post",
     input: decodePage,
     answer: Output.paged(AccountSchemas.Account)

@@ -69,7 +69,7 @@ const create = (deps: Needs) =>
       const parts = yield* PartsInput.blobOf(input, quoting.parts)
       const poll = yield* pollOf(input.poll, media.length > 0)
       const parentId = Input.idOf(input.in_reply_to_id)
-      const parent = parentId === undefined ? undefined : yield* deps.reader.one(me, parentId)
+      const parent = parentId === undefined ? undefined : yield* deps.reader.toActOn(me, parentId)
       const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
       const mentions = TextTokens.namesOf(text.text, hostOf(deps.settings.publicUrl))
       yield* QuoteInput.checkMentions(quoting, mentions)

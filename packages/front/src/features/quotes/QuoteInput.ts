@@ -45,7 +45,7 @@ export const ofNew = Effect.fnUntraced(function*(
   if (id === undefined) {
     return { visibility: wanted, parts: { quotePolicy: Quotes.storedPolicy(policy, wanted) }, mustMention: undefined }
   }
-  const item = yield* deps.reader.one(me, id)
+  const item = yield* deps.reader.toActOn(me, id)
   const { author: { row }, rendered } = item.inner ?? item
   const self = row.id === me.id
   const isFollowed = rendered.quotePolicy === "followers"

@@ -14,6 +14,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
+import type { Page } from "../../read/Reader.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -54,15 +55,17 @@ const list = (deps: Needs) =>
     Effect.gen(function*() {
       const { author, rendered: { id } } = yield* targetOf(deps, request)
       const bounds = Input.pageBounds(yield* decodePage(request.fields))
-      const page = author.row.id === me.id
+      const page: Page = author.row.id === me.id
         ? yield* pageForAuthor(deps, me, id, bounds)
         : yield* deps.reader.readPage({
           viewer: me,
           context: "offered",
+          source: { _tag: "Quotes", post: id },
           skeleton: (query) => deps.quotes.page(id, query)
         }, bounds)
       const bytes = yield* deps.reader.present(me, page.items)
-      return Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
+      return Answer.partial(Answer.bytes(bytes, link), page.isPartial)
     }))
 
 /** Returns the status in the path; 403 if it is somebody else's. */

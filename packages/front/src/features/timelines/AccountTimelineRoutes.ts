@@ -60,6 +60,7 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
   return deps.reader.readPage({
     viewer,
     context: "profile",
+    source: { _tag: "Profile", author, tag, filter },
     skeleton: (query) => {
       const full = { ...query, ...filter }
       return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)
@@ -86,7 +87,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
         if (page.items.length === 0) yield* anyAccount(deps, author)
         const bytes = yield* deps.reader.present(viewer, page.items)
         const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
-        return EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link))
+        return Answer.partial(
+          EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link)),
+          page.isPartial
+        )
       })),
     {
       summary: "The posts of an account, newest first",

@@ -50,12 +50,12 @@ const lackedBy = (page: ReadonlyArray<bigint>, ids: ReadonlyArray<bigint>): Read
 }
 
 /** Reads the newest entries below `maxId` in both ways. Returns undefined if they are equal. */
-const compare = (deps: Needs, reader: Account, maxId: bigint) => {
+const compare = (deps: Needs, reader: Account, maxId: bigint, sinceId: bigint) => {
   const page = <E>(skeleton: SkeletonRead<E>) =>
     Effect.map(
       deps.reader.readPage(
         { viewer: reader, context: "home", skeleton },
-        { maxId, sinceId: 0n, minId: 0n, limit: entriesMax }
+        { maxId, sinceId, minId: 0n, limit: entriesMax }
       ),
       ({ items }) => items.map((item) => item.rendered.id)
     )
@@ -85,10 +85,12 @@ const report = (deps: Needs, reader: Account, { extra, missing }: Difference) =>
 const check = (deps: Needs, reader: Account, settleMillis: number) =>
   Effect.gen(function*() {
     const maxId = Snowflake.floorAt((yield* Clock.currentTimeMillis) - settleMillis)
-    let difference = yield* compare(deps, reader, maxId)
+    // Windows keep the ids of remote posts whose rows have expired.
+    const compareNow = Effect.flatMap(deps.reader.owners.rowsFrom, (sinceId) => compare(deps, reader, maxId, sinceId))
+    let difference = yield* compareNow
     for (let look = 0; difference !== undefined && look < looksMax; look++) {
       yield* Effect.sleep(settleMillis)
-      difference = yield* compare(deps, reader, maxId)
+      difference = yield* compareNow
     }
     results[difference === undefined ? "equal" : "different"].value++
     if (difference !== undefined) yield* report(deps, reader, difference)

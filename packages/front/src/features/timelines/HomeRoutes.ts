@@ -30,12 +30,18 @@ const home = (deps: Needs) =>
     Effect.gen(function*() {
       const bounds = Input.pageBounds(yield* decodePage(request.fields))
       const page = yield* deps.reader.readPage(
-        { viewer: me, context: "home", skeleton: ReadAhead.of(HomeTimeline.idsOf(deps, me)) },
+        {
+          viewer: me,
+          context: "home",
+          skeleton: ReadAhead.of(HomeTimeline.idsOf(deps, me)),
+          source: { _tag: "Home", reader: me.id }
+        },
         bounds
       )
       const bytes = yield* deps.reader.present(me, page.items)
       deps.homeCheck.read(me)
-      return Answer.page(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
+      return Answer.partial(Answer.page(bytes, link), page.isPartial)
     }))
 
 const explain = (deps: Needs) =>
@@ -48,7 +54,7 @@ const explain = (deps: Needs) =>
         deps,
         me,
         id,
-        HomeTimeline.idsOf(deps, me)
+        HomeTimeline.allIdsOf(deps, me)
       )
       return Answer.json({
         shown: isShown,

@@ -1,0 +1,95 @@
+/** Requests with which a sparse datacenter reads what it has no rows for. The owner of the posts or accounts answers. */
+import { Schema } from "effect"
+import { Account, kind, Post } from "../JsonMessage.ts"
+
+/** Most posts in a request for states, and most ids in a page. */
+export const postsMax = 200
+export const accountsMax = 1_000
+export const tagsMax = 100
+
+const list = <S extends Schema.Top>(item: S, max: number) => Schema.Array(item).check(Schema.isMaxLength(max))
+
+const Bound = Schema.BigIntFromString
+const Limit = Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: postsMax }))
+
+const AccountTotals = Schema.Struct({
+  id: Account,
+  followers: Schema.Int,
+  following: Schema.Int,
+  statuses: Schema.Int,
+  /** Milliseconds since 1970. */
+  lastStatusAt: Schema.NullOr(Schema.Number)
+})
+export type AccountTotals = typeof AccountTotals.Type
+
+const PostTotals = Schema.Struct({
+  id: Post,
+  likes: Schema.Int,
+  reposts: Schema.Int,
+  replies: Schema.Int,
+  quotes: Schema.Int,
+  isQuoteRevoked: Schema.Boolean
+})
+export type PostTotals = typeof PostTotals.Type
+
+/**
+ * Asks how posts are now. `changes` has their announcements and polls (`encodeChanges`). A post without totals does not
+ * exist, or the asker may not have it.
+ */
+export const states = kind(
+  "post-states",
+  { ids: list(Post, postsMax) },
+  { changes: Schema.Uint8ArrayFromBase64, totals: list(PostTotals, postsMax), authors: list(AccountTotals, postsMax) }
+)
+
+export const accounts = kind(
+  "account-totals",
+  { ids: list(Account, accountsMax) },
+  { totals: list(AccountTotals, accountsMax) }
+)
+
+/** The bounds of a page, as in `PageQuery`. */
+const page = { maxId: Bound, sinceId: Bound, minId: Bound, limit: Limit }
+/** Newest first. The asker applies the rules of visibility. */
+const ids = { ids: list(Post, postsMax) }
+
+/** Asks for the posts that followers of these authors and hashtags get. */
+export const followed = kind("followed-posts", {
+  ...page,
+  authors: list(Account, accountsMax),
+  tags: list(Schema.String, tagsMax)
+}, ids)
+
+/** With `viewer`, the owner leaves out what it knows to be hidden. Null stands for somebody who is not signed in. */
+export const profile = kind("profile-posts", {
+  ...page,
+  author: Account,
+  tag: Schema.String,
+  excludeReplies: Schema.Boolean,
+  excludeReposts: Schema.Boolean,
+  onlyMedia: Schema.Boolean,
+  includePrivate: Schema.Boolean,
+  viewer: Schema.optionalKey(Schema.NullOr(Account))
+}, ids)
+
+export const quotes = kind("quoting-posts", { ...page, post: Post }, ids)
+
+/** Goes to the owner of the thread's first post, who has rows for all replies. Both lists have the oldest first. */
+export const thread = kind(
+  "thread",
+  { post: Post, ancestorsMax: Limit, descendantsMax: Limit },
+  { ancestors: list(Post, postsMax), descendants: list(Post, postsMax) }
+)
+
+export const people = kind(
+  "post-people",
+  {
+    post: Post,
+    which: Schema.Literals(["likedBy", "repostedBy"]),
+    before: Schema.NullOr(Bound),
+    after: Schema.NullOr(Bound),
+    upwards: Schema.Boolean,
+    limit: Limit
+  },
+  { people: list(Schema.Struct({ id: Account, cursor: Bound }), postsMax) }
+)

@@ -1,0 +1,107 @@
+/**
+ * Fetches the recent posts of an author or a hashtag that has got its first follower here. Triggers queue the work in
+ * `backfills`. The posts get rows without fan-out or notifications (Needs.ts); the followers' home timelines load again
+ * instead.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { int8s } from "@rookery/store/db/Statement"
+import { reloadWindow } from "@rookery/store/timelines/WindowReload"
+import * as WorkSigns from "@rookery/store/WorkSigns"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import type { ApplyListener } from "../gossip/ApplyListener.ts"
+import type { GossipContext } from "../gossip/GossipContext.ts"
+import * as OwnerRequests from "../gossip/OwnerRequests.ts"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import { begin } from "../postgres/Apply.ts"
+import { nameOf } from "../Topology.ts"
+import * as StateRequests from "./StateRequests.ts"
+
+interface Waiting {
+  readonly id: bigint
+  readonly author: AccountId | null
+  readonly tag: string | null
+  readonly below: bigint
+}
+
+const everyMillis = 250
+const ownersAtOnce = 4
+
+/** Returns the oldest backfills of an owner that have come equally far, so that they can share a request. */
+const next = (sql: SqlClient.SqlClient, owner: number) =>
+  Effect.map(
+    sql<Waiting>`
+      SELECT id, author, tag, below FROM backfills WHERE datacenter = ${owner}::smallint
+      ORDER BY id LIMIT ${ReadRequests.tagsMax}`,
+    (rows) => rows.filter(({ below }) => below === rows[0]!.below)
+  )
+
+/**
+ * Waits for transactions that store posts of this owner, since they may count on the reload. Authors without posts
+ * change no timeline.
+ */
+const finish = (sql: SqlClient.SqlClient, owner: number, done: ReadonlyArray<Waiting>) =>
+  sql.withTransaction(Effect.gen(function*() {
+    yield* begin(sql, owner)
+    const readers = yield* sql<{ follower: AccountId }>`
+      WITH done AS (DELETE FROM backfills WHERE id = ANY(${int8s(done.map(({ id }) => id))}) RETURNING author)
+      SELECT DISTINCT f.follower FROM done JOIN follows f ON f.followee = done.author AND f.active
+      WHERE EXISTS (SELECT FROM posts p WHERE p.author = done.author AND p.deleted_at IS NULL) ORDER BY 1`
+    const rows = yield* Effect.forEach(readers, ({ follower }) => reloadWindow(sql, follower))
+    // No actor is told of these rows, so the sweeper may have them at once.
+    yield* sql`UPDATE outbox SET claimed_until = clock_timestamp() WHERE id = ANY(${
+      int8s(rows.flatMap((id) => id ?? []))
+    })`
+  }))
+
+/** Fetches one page. Returns false if nothing waits for this owner. */
+export const step = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, context: GossipContext, listener: ApplyListener, owner: number) {
+    const waiting = yield* next(sql, owner)
+    if (waiting.length === 0) return false
+    const { rowsFrom } = yield* context.gossip.retention
+    const { ids } = yield* DatacenterCalls.ask(context, owner, ReadRequests.followed, {
+      authors: waiting.flatMap(({ author }) => author ?? []),
+      tags: waiting.flatMap(({ tag }) => tag ?? []),
+      maxId: waiting[0]!.below,
+      sinceId: rowsFrom === 0n ? 0n : rowsFrom - 1n,
+      minId: 0n,
+      limit: ReadRequests.postsMax
+    })
+    if (ids.length > 0) {
+      const { changes } = yield* StateRequests.ask(context, owner, ids)
+      yield* OwnerRequests.applyAnswer(context, listener, owner, changes)
+    }
+    yield* ids.length < ReadRequests.postsMax
+      ? finish(sql, owner, waiting)
+      : sql`UPDATE backfills SET below = ${ids.at(-1)!} WHERE id = ANY(${int8s(waiting.map(({ id }) => id))})`
+    return true
+  }
+)
+
+/** `wake` looks for new outbox rows. Backfills of an owner that is away wait for it. */
+export const start = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, wake: () => void) {
+  const sql = yield* SqlClient.SqlClient
+  const stepIfReachable = (owner: number) =>
+    context.links.state(nameOf(context, owner)).connected
+      ? Effect.catchTag(step(sql, context, listener, owner), "DatacenterUnreachable", () => Effect.succeed(false))
+      : Effect.succeed(false)
+  const round = Effect.gen(function*() {
+    const { askedOwners } = yield* context.gossip.retention
+    const worked = yield* Effect.forEach(askedOwners, stepIfReachable, { concurrency: ownersAtOnce })
+    if (!worked.includes(true)) return undefined
+    wake()
+    return Jobs.after(0)
+  })
+  const failure = "fetching the posts of newly followed accounts failed; retrying"
+  const job: Jobs.Job = {
+    name: "remote-backfill",
+    everyMillis,
+    sign: WorkSigns.backfills,
+    retryMillis: "backoff",
+    failure
+  }
+  yield* Jobs.onOneRunner("gossip-backfill", Jobs.run(job, round))
+})

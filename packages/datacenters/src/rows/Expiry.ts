@@ -1,0 +1,114 @@
+/**
+ * Deletes the rows of old remote posts that nothing here refers to. It passes each id once, so a row that is kept then
+ * stays for good. Tombstones have their own sweep.
+ */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Jobs from "@rookery/observe/Jobs"
+import { int8s } from "@rookery/store/db/Statement"
+import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import type { GossipContext } from "../gossip/GossipContext.ts"
+import * as Retention from "./Retention.ts"
+
+/** Rows that one step looks at, those of this datacenter included. */
+const rowsPerStep = 2_000
+
+/** How long fronts get to learn of a higher `rows_from`, in milliseconds. They read it once a second. */
+const noticeMillis = 2_000
+
+const isAsked = (id: string): string => `home_of(${id}) IN (SELECT number FROM gossip_datacenters WHERE answers_reads)`
+const has = (rows: string): string => `EXISTS (SELECT FROM ${rows} OFFSET 0)`
+
+/** Conditions that keep the remote post `p`: it concerns this datacenter (Needs.ts), or somebody here has acted on it. */
+const reasons = [
+  "p.visibility = 3",
+  ...["p.reply_to", "p.repost_of", "p.conversation"].map((id) => `${id} IS NOT NULL AND NOT ${isAsked(id)}`),
+  has("post_mentions WHERE post_id = p.id"),
+  has(`quotes WHERE post_id = p.id AND NOT ${isAsked("quoted")}`),
+  has("likes WHERE post_id = p.id"),
+  has("reposts WHERE post_id = p.id AND NOT is_remote(account)"),
+  has("posts r WHERE r.reply_to = p.id AND NOT is_remote(r.id)"),
+  has("quotes WHERE quoted = p.id AND NOT revoked AND NOT is_remote(post_id)"),
+  has("poll_votes WHERE post_id = p.id"),
+  has("post_counts WHERE post_id = p.id AND bookmarks > 0"),
+  // The owner has this datacenter's share of the counters, or is about to get it.
+  has("post_counts_elsewhere WHERE post_id = p.id AND datacenter = (SELECT own_datacenter())"),
+  has("gossip_marks WHERE kind = 0 AND key = p.id"),
+  has(`follows f JOIN notifications n ON n.account = f.follower AND n.kind = ${notificationKind.status}
+    AND n.object = p.id AND n.from_account = p.author WHERE f.followee = p.author AND f.active AND f.notify`),
+  "p.id::text IN (SELECT v #>> '{}' FROM scheduled_posts, LATERAL (VALUES (draft->'replyTo'), ((draft->>'parts')::jsonb->'quote')) AS d (v) WHERE jsonb_typeof(v) = 'string')"
+]
+
+const isExpendable = `p.deleted_at IS NULL AND ${isAsked("p.id")} AND (${
+  reasons.map((one) => `(${one})`).join(" OR ")
+}) IS NOT TRUE`
+
+/** A deletion of a quote or link that travels as a row of a replicated table would reach its owner. */
+const remove = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) => sql`
+    WITH gone AS (
+      DELETE FROM posts p WHERE p.id = ANY(${int8s(ids)}) AND ${
+        sql.literal(isExpendable)
+      } RETURNING p.id, p.author, p.repost_of, p.mentions
+    ), unwrapped AS (
+      DELETE FROM reposts r USING gone WHERE r.account = gone.author AND r.post_id = gone.repost_of AND r.wrapper = gone.id
+    ), unmentioned AS (
+      DELETE FROM private_mentions d USING gone, jsonb_array_elements(gone.mentions) m
+      WHERE d.account = (m->>'id')::bigint AND d.author = gone.author AND d.post_id = gone.id
+    ), unquoted AS (
+      DELETE FROM quotes WHERE post_id = ANY(ARRAY(SELECT id FROM gone)) AND NOT revoked AND NOT is_copied_by_table('quotes', post_id)
+    ), unlinked AS (
+      DELETE FROM post_links WHERE post_id = ANY(ARRAY(SELECT id FROM gone)) AND NOT is_copied_by_table('post_links', post_id)
+    ), ${
+      sql.literal(
+        ["post_tags", "post_search", "post_counts", "post_counts_elsewhere", "polls"]
+          .map((table) => `no_${table} AS (DELETE FROM ${table} WHERE post_id = ANY(ARRAY(SELECT id FROM gone)))`).join(
+            ", "
+          )
+      )
+    }
+    SELECT FROM gone`
+
+/** Passes the next rows below `rows_from`, if that was raised `waitMillis` ago. Returns whether there are more. */
+const step = (sql: SqlClient.SqlClient, waitMillis: number) =>
+  sql.withTransaction(Effect.gen(function*() {
+    const [range] = yield* sql<{ from: bigint; to: bigint }>`
+      SELECT expired_to AS "from", rows_from AS "to" FROM gossip_datacenters
+      WHERE expired_to < rows_from AND raised_at <= now() - ${waitMillis}::int * interval '1 millisecond' FOR UPDATE`
+    if (range === undefined) return false
+    const rows = yield* sql<{ id: PostId }>`
+      SELECT id FROM posts WHERE id >= ${range.from} AND id < ${range.to} ORDER BY id LIMIT ${rowsPerStep}`
+    // A repost locks its original. The deletion is a later statement, so that it sees a repost that has just committed.
+    const locked = yield* sql<{ id: PostId }>`
+      SELECT id FROM posts p WHERE id = ANY(${int8s(rows.map(({ id }) => id))}) AND ${sql.literal(isExpendable)}
+      FOR UPDATE OF p SKIP LOCKED`
+    if (locked.length > 0) yield* remove(sql, locked.map(({ id }) => id))
+    const hasMore = rows.length === rowsPerStep
+    yield* sql`UPDATE gossip_datacenters SET expired_to = ${hasMore ? rows.at(-1)!.id + 1n : range.to} WHERE own`
+    return hasMore
+  }))
+
+/** Lets all rows older than `millis` expire now, without waiting for the fronts. For benches and tests. */
+export const expireNow = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, millis: number) {
+  const drain = Effect.repeat(step(sql, 0), { while: (hasMore) => hasMore })
+  yield* drain
+  yield* Retention.raise(sql, millis)
+  yield* drain
+})
+
+/** Makes the datacenter sparse if its settings say so. Call it before the others are told what it needs. */
+export const start = Effect.fnUntraced(function*({ settings: { rowMillis, sweepMillis } }: GossipContext) {
+  const sql = yield* SqlClient.SqlClient
+  yield* Retention.raise(sql, rowMillis)
+  const round = Effect.gen(function*() {
+    if (yield* step(sql, noticeMillis)) return Jobs.after(0)
+    yield* Retention.raise(sql, rowMillis)
+    return undefined
+  })
+  const everyMillis = Math.max(noticeMillis / 4, Math.min(sweepMillis, (rowMillis || Infinity) / 8))
+  const failure = "deleting expired remote posts failed; retrying"
+  yield* Jobs.onOneRunner(
+    "gossip-expiry",
+    Jobs.run({ name: "remote-expiry", everyMillis, retryMillis: "backoff", failure }, round)
+  )
+})

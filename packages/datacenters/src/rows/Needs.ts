@@ -1,0 +1,119 @@
+/**
+ * Decides which announced posts get a row in a sparse datacenter. The receiver decides, in the transaction that applies
+ * the announcement. A follow that commits later queues a backfill, whose request then finds the post at its owner.
+ */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { tagKey } from "@rookery/domain/text/Letters"
+import { int8s, storable, texts } from "@rookery/store/db/Statement"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { type Datacenters, isOwn } from "../Datacenters.ts"
+import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
+import type { ChangeSet } from "../postgres/ChangeSet.ts"
+import * as Retention from "./Retention.ts"
+
+/**
+ * What becomes of a post without a row. `deliver`: a row, with fan-out, notifications and live events. `store`: only a
+ * row. `skip`: no row.
+ */
+export type Need = "deliver" | "store" | "skip"
+
+export interface Needs {
+  readonly of: (post: ReplicatedPost) => Need
+  /** The hashtags of a post that get rows. */
+  readonly tagsOf: (post: ReplicatedPost) => ReadonlyArray<string>
+  /** Whether a post without a row may have had one, and so may be in a home timeline here. */
+  readonly mayHaveExpired: (post: Pick<ReplicatedPost, "id" | "author">) => boolean
+  readonly isSparse: boolean
+}
+
+export const everything: Needs = {
+  of: () => "deliver",
+  tagsOf: ({ tags }) => tags,
+  mayHaveExpired: () => false,
+  isSparse: false
+}
+
+/** How the changes have come. */
+export interface Arrival {
+  /** Whether the owner was asked for them. */
+  readonly confirmed: boolean
+  /** Posts that somebody here is about to act on. */
+  readonly wanted: ReadonlyArray<PostId>
+}
+
+/** `backfilledTo` is the id below which a waiting backfill covers the posts, or 0. */
+interface Followed<Key> {
+  readonly key: Key
+  readonly backfilledTo: bigint
+}
+
+const byKey = <Key>(rows: ReadonlyArray<Followed<Key>>): ReadonlyMap<Key, bigint> =>
+  new Map(rows.map(({ backfilledTo, key }) => [key, backfilledTo]))
+
+/** Only a fan-out adds posts to the feed caches of pulled authors, so their backfills are delivered. */
+const followedAuthors = (sql: SqlClient.SqlClient, { Post, Tombstone }: ChangeSet) =>
+  Effect.map(
+    sql<Followed<AccountId>>`
+      SELECT account AS key,
+        (SELECT coalesce(max(followed_at), 0) FROM backfills WHERE author = a.account AND a.mode = 0) AS "backfilledTo"
+      FROM authors a WHERE account = ANY(${
+        int8s([...Post, ...Tombstone].map(({ author }) => author))
+      }) AND followers > 0`,
+    byKey
+  )
+
+const publicTagsOf = ({ tags, visibility }: ReplicatedPost): ReadonlyArray<string> =>
+  visibility === 0 ? tags.map((tag) => storable(tagKey(tag))) : []
+
+const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed }: Arrival) => {
+  const tags = [...new Set(Post.flatMap(publicTagsOf))]
+  return tags.length === 0 ? Effect.succeed(byKey<string>([])) : Effect.map(
+    sql<Followed<string>>`
+      SELECT t.tag AS key,
+        (SELECT coalesce(max(followed_at), 0) FROM backfills b WHERE ${confirmed} AND b.author IS NULL AND b.tag = t.tag) AS "backfilledTo"
+      FROM unnest(${texts(tags)}) AS t (tag) WHERE EXISTS (SELECT FROM followed_tags f WHERE f.tag = t.tag OFFSET 0)`,
+    byKey
+  )
+}
+
+/**
+ * Whether a post needs a row for good: it mentions somebody here, or belongs to a thread, the reposts or the quotes of a
+ * post that no other datacenter can be asked about. `Expiry.ts` keeps the same posts.
+ */
+const concernsUs = (datacenters: Datacenters, retention: Retention.Retention, post: ReplicatedPost): boolean =>
+  post.mentions.some((id) => isOwn(datacenters, id)) ||
+  [post.replyTo, post.repostOf, post.conversation, post.quoted ?? null].some((id) =>
+    id !== null && !Retention.isAsked(datacenters, retention, id)
+  )
+
+/** For the changes of an owner that this datacenter asks. */
+export const find = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  datacenters: Datacenters,
+  retention: Retention.Retention,
+  set: ChangeSet,
+  arrival: Arrival
+): Effect.fn.Return<Needs, SqlError.SqlError> {
+  const authors = yield* followedAuthors(sql, set)
+  const tags = yield* followedTags(sql, set, arrival)
+  const tagsOf = (post: ReplicatedPost) => publicTagsOf(post).filter((tag) => tags.has(tag))
+
+  const of = (post: ReplicatedPost): Need => {
+    if (concernsUs(datacenters, retention, post)) return "deliver"
+    const follows = [authors.get(post.author) ?? [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
+    // A new post is delivered however long its link was down.
+    const isNew = !arrival.confirmed && post.version === 1
+    if (follows.length === 0 || (post.id < retention.rowsFrom && !isNew)) {
+      return arrival.wanted.includes(post.id) ? "store" : "skip"
+    }
+    return arrival.confirmed && follows.every((backfilledTo) => post.id < backfilledTo) ? "store" : "deliver"
+  }
+
+  return {
+    of,
+    tagsOf,
+    mayHaveExpired: ({ author, id }) => id < retention.rowsFrom && authors.has(author),
+    isSparse: true
+  }
+})

@@ -1,0 +1,214 @@
+/** Completes pages, threads and lists of people with what their owners have. */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import * as LoadingCache from "@rookery/front/cache/LoadingCache"
+import { type Completed, type Owners, type Source, whole } from "@rookery/front/read/Owners"
+import * as WithoutDatabase from "@rookery/front/read/WithoutDatabase"
+import { boundsOf } from "@rookery/store/db/Paging"
+import { operation } from "@rookery/store/db/Statement"
+import { inExclusiveListText, mutedText } from "@rookery/store/relations/RelationRules"
+import { Array as Arrays, Effect, Schema } from "effect"
+import { SqlClient } from "effect/sql"
+import { ownerOf } from "../Datacenters.ts"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import type { RequestKind } from "../messages/JsonMessage.ts"
+import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import { type Linked, nameOf, others } from "../Topology.ts"
+import type { Patience } from "./Patience.ts"
+import type { PostStates } from "./PostStates.ts"
+import type { Retention } from "./Retention.ts"
+import type { RetentionWatch } from "./RetentionWatch.ts"
+
+type Ids = ReadonlyArray<bigint>
+
+/** Lifetimes of answers, in milliseconds. Old pages hardly change, and short timelines need them for every read. */
+const currentMillis = 500
+const oldMillis = 30_000
+const cacheBytes = 4 * 1024 * 1024
+const requestsAtOnce = 48
+
+/** Returns a function that asks an owner. Equal requests share an answer for `millis`. Undefined if there is none. */
+const cached = <Q, A>(topology: Linked, patiently: Patience, kind: RequestKind<Q, A>, millis: number) => {
+  const [encode, decode] = [Schema.encodeSync(kind.request), Schema.decodeSync(kind.request)]
+  const load = ([key = ""]: ReadonlyArray<string>) => {
+    const owner = Number.parseInt(key)
+    const request = DatacenterCalls.ask(topology, owner, kind, decode(key.slice(key.indexOf(" ") + 1)))
+    return Effect.map(
+      patiently(owner, request),
+      (answer) => new Map(answer === undefined ? [] : [[key, { answer, bytes: key.length + 8_000 }]])
+    )
+  }
+  return Effect.map(
+    LoadingCache.make<string, { readonly answer: A; readonly bytes: number }>({
+      bytesMax: cacheBytes,
+      sizeOf: ({ bytes }) => bytes,
+      millis,
+      missingMillis: () => 0,
+      batchMax: 1,
+      loadsMax: requestsAtOnce,
+      load
+    }),
+    (cache) => (owner: number, question: Q) =>
+      Effect.map(cache.all([`${owner} ${encode(question)}`]), ([found]) => found?.answer)
+  )
+}
+
+const ascending = <Id extends bigint>(ids: Iterable<Id>): Array<Id> => [...new Set(ids)].sort((a, b) => a < b ? -1 : 1)
+
+/** Each list is a page for the same query. */
+const merged = (
+  { limit, minId }: PageQuery,
+  local: Ids,
+  answers: ReadonlyArray<{ readonly ids: Ids } | undefined>
+): Completed<Ids> => {
+  const all = ascending([...local, ...answers.flatMap((answer) => answer?.ids ?? [])])
+  return {
+    value: (minId > 0n ? all.slice(0, limit) : all.slice(-limit)).reverse(),
+    isPartial: answers.includes(undefined)
+  }
+}
+
+const boundsFor = (query: PageQuery, below = boundsOf(query).below) => ({
+  maxId: below,
+  sinceId: query.sinceId,
+  minId: query.minId,
+  limit: Math.min(query.limit, ReadRequests.postsMax)
+})
+
+/** Selects the remote authors and the hashtags of a home timeline or a list. Younger accounts have no old posts. */
+const followedBy = (sql: SqlClient.SqlClient, source: Extract<Source, { _tag: "Home" | "List" }>, below: bigint) =>
+  operation(
+    "OwnerLists.followed",
+    source._tag === "List"
+      ? sql<{ author: AccountId | null; tag: string | null }>`
+        SELECT account AS author, NULL AS tag FROM list_members
+        WHERE list = ${source.list} AND account < ${below} AND is_remote(account) ORDER BY 1`
+      : sql<{ author: AccountId | null; tag: string | null }>`
+        SELECT followee AS author, NULL AS tag FROM follows
+        WHERE follower = ${source.reader} AND active AND followee < ${below} AND is_remote(followee)
+          AND NOT ${sql.literal(mutedText("follower", "followee"))}
+          AND NOT ${sql.literal(inExclusiveListText("follower", "followee"))}
+        UNION ALL SELECT NULL, tag FROM followed_tags WHERE account = ${source.reader} ORDER BY 1, 2`
+  )
+
+export const make = Effect.fnUntraced(
+  function*(topology: Linked, retention: RetentionWatch, patiently: Patience, states: PostStates) {
+    const sql = yield* SqlClient.SqlClient
+    const ask = {
+      followed: yield* cached(topology, patiently, ReadRequests.followed, oldMillis),
+      profile: yield* cached(topology, patiently, ReadRequests.profile, currentMillis),
+      quotes: yield* cached(topology, patiently, ReadRequests.quotes, currentMillis),
+      thread: yield* cached(topology, patiently, ReadRequests.thread, currentMillis),
+      people: yield* cached(topology, patiently, ReadRequests.people, currentMillis)
+    }
+
+    /** Runs `read` if the owner of `id` must be asked. */
+    const atOwnerOf = <A, E>(id: bigint, local: A, read: (owner: number) => Effect.Effect<Completed<A>, E>) =>
+      Effect.flatMap(retention.current, ({ askedOwners }) => {
+        const owner = ownerOf(topology.datacenters, id) ?? -1
+        return askedOwners.has(owner) ? read(owner) : whole(local)
+      })
+
+    const older = Effect.fnUntraced(function*(
+      source: Extract<Source, { _tag: "Home" | "List" }>,
+      query: PageQuery,
+      local: Ids,
+      { askedOwners, rowsFrom }: Retention
+    ) {
+      const { below } = boundsOf(query)
+      const bounds = boundsFor(query, below < rowsFrom ? below : rowsFrom)
+      const rows = yield* followedBy(sql, source, bounds.maxId)
+      const byOwner = Map.groupBy(rows.flatMap(({ author }) => author ?? []), (id) => ownerOf(topology.datacenters, id))
+      const tags = Arrays.chunksOf(rows.flatMap(({ tag }) => tag ?? []), ReadRequests.tagsMax)
+      const requests = [...askedOwners].flatMap((owner) => {
+        const authors = Arrays.chunksOf(byOwner.get(owner) ?? [], ReadRequests.accountsMax)
+        return Array.from(
+          { length: Math.max(authors.length, tags.length) },
+          (_, i) => ask.followed(owner, { ...bounds, authors: authors[i] ?? [], tags: tags[i] ?? [] })
+        )
+      })
+      return merged(query, local, yield* Effect.all(requests, { concurrency: "unbounded" }))
+    })
+
+    /** New posts of a datacenter that is cut off are missing too. */
+    const isCutOff = (): boolean =>
+      others(topology).some((other) => !topology.links.state(nameOf(topology, other)).connected)
+
+    const followed = (source: Extract<Source, { _tag: "Home" | "List" }>, query: PageQuery, local: Ids) =>
+      Effect.flatMap(retention.current, (now) => {
+        const { above, upwards } = boundsOf(query)
+        const isCovered = now.rowsFrom === 0n || above >= now.rowsFrom ||
+          (!upwards && local.length >= query.limit && local.at(-1)! >= now.rowsFrom)
+        if (isCovered) return Effect.succeed({ value: local, isPartial: isCutOff() })
+        return Effect.map(
+          WithoutDatabase.orElse(older(source, query, local, now), { value: local, isPartial: true }),
+          ({ isPartial, value }) => ({ value, isPartial: isPartial || isCutOff() })
+        )
+      })
+
+    const page: Owners["page"] = (source, query, local) => {
+      const from = <E>(id: bigint, request: (owner: number) => Effect.Effect<{ readonly ids: Ids } | undefined, E>) =>
+        atOwnerOf(id, local, (owner) => Effect.map(request(owner), (answer) => merged(query, local, [answer])))
+      switch (source._tag) {
+        case "Home":
+        case "List":
+          return followed(source, query, local)
+        case "Quotes":
+          return from(source.post, (owner) => ask.quotes(owner, { ...boundsFor(query), post: source.post }))
+        case "Profile": {
+          const { author, filter: { excludeReplies, excludeReposts, includePrivate, onlyMedia = false }, tag } = source
+          const viewer = query.shownTo === undefined ? {} : { viewer: query.shownTo.viewer ?? null }
+          const filter = { excludeReplies, excludeReposts, includePrivate, onlyMedia, ...viewer }
+          return from(author, (owner) => ask.profile(owner, { ...boundsFor(query), ...filter, author, tag }))
+        }
+      }
+    }
+
+    const firstPostOf = (post: PostId) => {
+      const state = states.last(post)
+      return state !== undefined ? Effect.succeed(state.announced.conversation ?? post) : operation(
+        "OwnerLists.firstPost",
+        Effect.map(
+          sql<{ conversation: PostId | null }>`SELECT conversation FROM posts WHERE id = ${post}`,
+          ([row]) => row?.conversation ?? post
+        )
+      )
+    }
+
+    /** Direct posts, and replies that have not reached the owner yet, come from the local rows. */
+    const thread: Owners["thread"] = (post, limits, local) =>
+      Effect.flatMap(
+        firstPostOf(post),
+        (first) =>
+          atOwnerOf(
+            first,
+            local,
+            (owner) =>
+              Effect.map(
+                ask.thread(owner, { post, ...limits }),
+                (answer) =>
+                  answer === undefined ? { value: local, isPartial: true } : {
+                    isPartial: false,
+                    value: {
+                      // Both are chains that end at the parent.
+                      ancestors: answer.ancestors.length > local.ancestors.length ? answer.ancestors : local.ancestors,
+                      descendants: ascending([...local.descendants, ...answer.descendants]).slice(
+                        0,
+                        limits.descendantsMax
+                      )
+                    }
+                  }
+              )
+          )
+      )
+
+    const people: Owners["people"] = (which, post, { after = null, before = null, limit, upwards = false }, local) =>
+      atOwnerOf(post, local, (owner) =>
+        Effect.map(
+          ask.people(owner, { post, which, before, after, upwards, limit }),
+          (answer) => ({ value: answer?.people ?? local, isPartial: answer === undefined })
+        ))
+
+    return { page, thread, people }
+  }
+)

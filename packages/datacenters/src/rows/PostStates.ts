@@ -1,0 +1,134 @@
+/**
+ * What owners last told this front about their posts: the announcement, the poll and the counters. So a post needs no
+ * row to be shown. While its owner is away, the last state serves.
+ */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import type { Post } from "@rookery/domain/posts/Post"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import { Array as Arrays, Effect } from "effect"
+import { ownerOf } from "../Datacenters.ts"
+import type { ReplicatedPoll, ReplicatedPost } from "../messages/ReplicatedChange.ts"
+import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import type { Linked } from "../Topology.ts"
+import type { AccountTotals } from "./AccountTotals.ts"
+import type { Patience } from "./Patience.ts"
+import * as StateRequests from "./StateRequests.ts"
+
+export type Counts = Omit<ReadRequests.PostTotals, "id" | "isQuoteRevoked">
+
+export interface State {
+  readonly announced: ReplicatedPost
+  readonly poll: ReplicatedPoll | undefined
+  readonly totals: ReadRequests.PostTotals
+  /** The counters in this database when the owner was asked. What people here did since is added to the totals. */
+  readonly localThen: Counts
+  /** By `performance.now()`. */
+  readonly askedAt: number
+  /** Whether the post had a row when this front last looked. */
+  hasRow: boolean
+}
+
+/** A post to look up, with its counters in this database and the version of its row, or 0. */
+export interface Wanted extends Counts {
+  readonly id: PostId
+  readonly version: number
+}
+
+export interface PostStates {
+  /** Returns current states, or else the last ones. `gone`: the owner has no such post for this datacenter. */
+  readonly of: (wanted: ReadonlyArray<Wanted>) => Effect.Effect<ReadonlyMap<PostId, State | "gone">>
+  readonly last: (id: PostId) => State | undefined
+}
+
+/** States that are remembered, with about 600 bytes each. */
+const knownMax = 100_000
+
+/** For this long, a state is not asked for again. Every like reloads its post, and must not cost a request. */
+export const freshMillis = 2_000
+
+/** The same for a post whose counters have changed here. Its reader has probably seen it within this time. */
+const changedMillis = 10_000
+
+/** A state that is older is not used. Deletions are remembered for at least a week. */
+const usableMillis = 86_400_000
+
+export const countsOf = ({ likes, quotes = 0, replies, reposts }: Pick<Post, keyof Counts>): Counts => ({
+  likes,
+  reposts,
+  replies,
+  quotes
+})
+
+/** Returns a post that has the counters of this database with those of all datacenters. */
+export const withTotals = (post: Post, { localThen, totals }: State): Post => {
+  const local = countsOf(post)
+  const sum = (name: keyof Counts): number => Math.max(0, totals[name] + local[name] - localThen[name])
+  const { quotes: _local, ...rest } = post
+  return {
+    ...rest,
+    likes: sum("likes"),
+    reposts: sum("reposts"),
+    replies: sum("replies"),
+    ...(sum("quotes") === 0 ? {} : { quotes: sum("quotes") }),
+    ...(totals.isQuoteRevoked ? { isQuoteRevoked: true } : {})
+  }
+}
+
+export const make = (topology: Linked, patiently: Patience, accounts: Pick<AccountTotals, "learn">): PostStates => {
+  const known = new Map<PostId, State>()
+  const last: PostStates["last"] = (id) => {
+    const state = known.get(id)
+    return state !== undefined && state.askedAt > performance.now() - usableMillis ? state : undefined
+  }
+
+  /**
+   * A like of a moment ago may not have reached the owner. Its totals would then take back what the liker has seen. So
+   * after a change here, the earlier state serves a little longer.
+   */
+  const isFresh = (post: Wanted): boolean => {
+    const state = known.get(post.id)
+    if (state === undefined || state.announced.version < post.version) return false
+    const { likes, replies, reposts } = state.localThen
+    const hasChanged = likes !== post.likes || reposts !== post.reposts || replies !== post.replies
+    return performance.now() - state.askedAt < (hasChanged ? changedMillis : freshMillis)
+  }
+
+  const ask = (owner: number, wanted: ReadonlyArray<Wanted>, gone: Set<PostId>) =>
+    Effect.map(patiently(owner, StateRequests.ask(topology, owner, wanted.map(({ id }) => id))), (answer) => {
+      if (answer === undefined) return
+      const byId = <A extends { readonly id: PostId }>(all: ReadonlyArray<A>) =>
+        new Map(all.map((one) => [one.id, one]))
+      const posts = byId(answer.changes.filter((change) => change._tag === "Post"))
+      const polls = byId(answer.changes.filter((change) => change._tag === "Poll"))
+      const allTotals = byId(answer.totals)
+      accounts.learn(answer.authors.filter(({ id }) => ownerOf(topology.datacenters, id) === owner))
+      for (const post of wanted) {
+        const [announced, totals] = [posts.get(post.id), allTotals.get(post.id)]
+        if (totals === undefined) {
+          known.delete(post.id)
+          gone.add(post.id)
+        } else if (announced !== undefined) {
+          const state = { announced, totals, poll: polls.get(post.id), localThen: countsOf(post), hasRow: false }
+          RecentKeys.put(known, post.id, { ...state, askedAt: performance.now() }, knownMax)
+        }
+      }
+    })
+
+  const of: PostStates["of"] = Effect.fnUntraced(function*(wanted) {
+    const gone = new Set<PostId>()
+    const byOwner = Map.groupBy(wanted.filter((post) => !isFresh(post)), ({ id }) => ownerOf(topology.datacenters, id)!)
+    const requests = [...byOwner].flatMap(([owner, own]) =>
+      Arrays.chunksOf(own, ReadRequests.postsMax).map((part) => ask(owner, part, gone))
+    )
+    yield* Effect.all(requests, { concurrency: "unbounded", discard: true })
+    const found = new Map<PostId, State | "gone">()
+    for (const { id, version } of wanted) {
+      const state = last(id)
+      if (state !== undefined) state.hasRow = version > 0
+      if (state !== undefined || gone.has(id)) found.set(id, state ?? "gone")
+    }
+    return found
+  })
+
+  return { of, last }
+}

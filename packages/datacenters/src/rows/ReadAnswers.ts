@@ -1,0 +1,117 @@
+/**
+ * Answers the reads of sparse datacenters. Lists name only ids. All that the asker learns about a post passes
+ * `GossipStore.postsOf`, which decides what another datacenter may have.
+ */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import { AccountStore } from "@rookery/store/accounts/AccountStore"
+import { boundsOf } from "@rookery/store/db/Paging"
+import { int8s, storable, texts } from "@rookery/store/db/Statement"
+import { PostStore } from "@rookery/store/posts/PostStore"
+import { QuoteStore } from "@rookery/store/quotes/QuoteStore"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { isOwn } from "../Datacenters.ts"
+import type { GossipContext } from "../gossip/GossipContext.ts"
+import { answer } from "../links/DatacenterCalls.ts"
+import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import { encodeChanges } from "../messages/requests/ReplicationRequests.ts"
+import { changeOf, pollKind, type StoredChange } from "../postgres/Settings.ts"
+import { nameOf } from "../Topology.ts"
+
+export type Stores = AccountStore | PostStore | PublicTimelineStore | QuoteStore | SqlClient.SqlClient | TimelineStore
+
+const totalsOf = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<PostId>
+) => sql<ReadRequests.PostTotals & { readonly poll: StoredChange["payload"] | null }>`
+    SELECT i.id, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
+      coalesce((SELECT quotes FROM quote_counts WHERE post_id = i.id), 0) AS quotes,
+      coalesce((SELECT revoked FROM quotes WHERE post_id = i.id), false) AS "isQuoteRevoked",
+      CASE WHEN c.polled THEN (SELECT gossip_poll(q) FROM polls q WHERE q.post_id = i.id) END AS poll
+    FROM unnest(${
+      int8s(ids)
+    }) AS i (id) LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = i.id LIMIT 1) c ON true`
+
+const followedPosts = (sql: SqlClient.SqlClient, question: typeof ReadRequests.followed.request.Type) => {
+  const { above, below, upwards } = boundsOf(question)
+  const first = sql`ORDER BY 1 ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT ${question.limit}`
+  return Effect.map(
+    sql<{ id: PostId }>`
+      SELECT e.id FROM unnest(${int8s(question.authors)}) AS a (id) CROSS JOIN LATERAL (
+        SELECT p.id FROM posts p
+        WHERE p.author = a.id AND p.deleted_at IS NULL AND p.visibility < 3 AND p.id > ${above} AND p.id < ${below} ${first}
+      ) e WHERE NOT is_remote(a.id)
+      UNION
+      SELECT e.id FROM unnest(${texts(question.tags.map(storable))}) AS f (tag) CROSS JOIN LATERAL (
+        SELECT t.post_id AS id FROM post_tags t
+        WHERE t.tag = f.tag AND t.visibility = 0 AND t.post_id > ${above} AND t.post_id < ${below}
+          AND NOT is_remote(t.post_id) ${first}
+      ) e ${first}`,
+    (rows) => (upwards ? rows.toReversed() : rows).map(({ id }) => id)
+  )
+}
+
+const asPage = <E>(read: Effect.Effect<ReadonlyArray<PostId>, E>) => Effect.map(read, (ids) => ({ ids }))
+
+/** Answers requests until the scope closes. */
+export const start = Effect.fnUntraced(function*(context: GossipContext) {
+  const sql = yield* SqlClient.SqlClient
+  const [accounts, posts, quotes] = [yield* AccountStore, yield* PostStore, yield* QuoteStore]
+  const [timelines, tagged] = [yield* TimelineStore, yield* PublicTimelineStore]
+
+  const accountTotals = (ids: ReadonlyArray<AccountId>) =>
+    Effect.map(
+      accounts.byIds([...new Set(ids)].filter((id) => isOwn(context.datacenters, id))),
+      (rows) =>
+        rows.map(({ followers, following, id, lastStatusAt, statuses }) => ({
+          id,
+          followers,
+          following,
+          statuses,
+          lastStatusAt
+        }))
+    )
+
+  yield* answer(
+    context,
+    ReadRequests.states,
+    Effect.fnUntraced(function*({ ids }, asker) {
+      const live = (yield* context.gossip.postsOf(ids, asker)).filter((change) => change._tag === "Post")
+      const rows = yield* totalsOf(sql, live.map(({ id }) => id))
+      const polls = rows.flatMap(({ poll }) => poll === null ? [] : [changeOf({ kind: pollKind, payload: poll })])
+      return {
+        changes: encodeChanges(nameOf(context, context.datacenters.own), [...live, ...polls]),
+        totals: rows.map(({ poll: _poll, ...totals }) => totals),
+        authors: yield* accountTotals(live.map(({ author }) => author))
+      }
+    })
+  )
+  yield* answer(context, ReadRequests.accounts, ({ ids }) => Effect.map(accountTotals(ids), (totals) => ({ totals })))
+  yield* answer(context, ReadRequests.followed, (question) => asPage(followedPosts(sql, question)))
+  yield* answer(context, ReadRequests.profile, ({ author, tag, viewer, ...filter }) => {
+    const shownTo = viewer === undefined ? undefined : { viewer: viewer ?? undefined, context: "profile" as const }
+    const query = { ...filter, shownTo }
+    return asPage(tag === "" ? timelines.authorPage(author, query) : tagged.authorTagPage(author, storable(tag), query))
+  })
+  yield* answer(context, ReadRequests.quotes, ({ post, ...query }) => asPage(quotes.page(post, query)))
+  yield* answer(
+    context,
+    ReadRequests.thread,
+    ({ ancestorsMax, descendantsMax, post }) =>
+      Effect.all({
+        ancestors: posts.ancestors(post, ancestorsMax),
+        descendants: posts.descendants(post, descendantsMax)
+      })
+  )
+  yield* answer(
+    context,
+    ReadRequests.people,
+    ({ after, before, post, which, ...query }) =>
+      Effect.map(
+        posts[which](post, { ...query, before: before ?? undefined, after: after ?? undefined }),
+        (people) => ({ people })
+      )
+  )
+})

@@ -1,0 +1,95 @@
+/**
+ * Which remote rows this datacenter keeps. At first it keeps all. Once it is sparse, it keeps only those that its people
+ * need, and asks the owners for the rest. That holds for each owner that says it answers, and never ends: rows that
+ * were skipped do not come back.
+ */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Clock, Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import * as Datacenters from "../Datacenters.ts"
+
+type Sql<A> = Effect.Effect<A, SqlError.SqlError>
+
+export interface Retention {
+  /** Numbers of the datacenters whose posts and counters may be missing here. */
+  readonly askedOwners: ReadonlySet<number>
+  /** Their posts that somebody here follows have rows from this id on. 0 if no post can be older. */
+  readonly rowsFrom: bigint
+  /** Whether this datacenter has told the others that it needs no copies of counters. */
+  readonly isSparse: boolean
+}
+
+export const complete: Retention = { askedOwners: new Set(), rowsFrom: 0n, isSparse: false }
+
+/** Whether rows and counters that belong to this post or account may be missing here. */
+export const isAsked = (datacenters: Datacenters.Datacenters, { askedOwners }: Retention, id: bigint): boolean =>
+  askedOwners.has(Datacenters.ownerOf(datacenters, id) ?? -1)
+
+export const read = (sql: SqlClient.SqlClient): Sql<Retention> =>
+  Effect.map(
+    sql<{ rowsFrom: bigint; owners: ReadonlyArray<number> }>`
+      SELECT CASE WHEN rows_from > (SELECT min(id) FROM accounts) THEN rows_from ELSE 0 END AS "rowsFrom",
+        ARRAY(SELECT number::int FROM gossip_datacenters WHERE answers_reads) AS owners
+      FROM gossip_datacenters WHERE rows_from IS NOT NULL`,
+    ([row]) =>
+      row === undefined ? complete : { askedOwners: new Set(row.owners), rowsFrom: row.rowsFrom, isSparse: true }
+  )
+
+const newInstallationMillis = 7 * 86_400_000
+
+/** The migrations of a new database share one transaction, and so their time. A backup keeps these times. */
+const defaultMillis = (sql: SqlClient.SqlClient): Sql<number> =>
+  Effect.map(
+    sql`SELECT DISTINCT created_at FROM rookery_migrations WHERE migration_id IN (1, 81)`,
+    (times) => times.length === 1 ? newInstallationMillis : 0
+  )
+
+/**
+ * Gives up the rows that are older than `setting` milliseconds, and makes the datacenter sparse. With 0 it does nothing.
+ * It waits while a process of an earlier version runs here, and until the rows of the last call are deleted.
+ */
+export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setting: number | undefined) {
+  const millis = setting ?? (yield* defaultMillis(sql))
+  if (millis === 0) return
+  const from = Snowflake.floorAt(Math.max(Snowflake.epochMillis, (yield* Clock.currentTimeMillis) - Math.ceil(millis)))
+  yield* sql`
+    UPDATE gossip_datacenters SET rows_from = ${from}, raised_at = now()
+    WHERE own AND (rows_from IS NULL OR rows_from < ${from} AND expired_to >= rows_from) AND NOT earlier_process_runs()`
+})
+
+/** What a datacenter says about itself. One of an earlier version says nothing. */
+export interface Abilities {
+  /** Whether all its runners answer the requests of `ReadRequests.ts`. */
+  readonly answersReads?: boolean
+  readonly isSparse?: boolean
+}
+
+export const abilities = (sql: SqlClient.SqlClient): Sql<Required<Abilities>> =>
+  Effect.map(
+    sql<Required<Abilities>>`
+      SELECT NOT earlier_process_runs() AS "answersReads",
+        EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL) AS "isSparse"`,
+    ([row]) => row!
+  )
+
+export const sendsCounts = (sql: SqlClient.SqlClient): Sql<boolean> =>
+  Effect.map(sql<{ sends: boolean }>`SELECT gossip_sends_counts() AS sends`, ([row]) => row!.sends)
+
+/** Saves what another datacenter has said. If it needs counters that nobody got any more, all are sent again. */
+export const save = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, datacenter: number, { answersReads = false, isSparse = false }: Abilities) {
+    const [change] = yield* sql<{ didSend: boolean }>`
+      SELECT gossip_sends_counts() AS "didSend" FROM gossip_datacenters WHERE number = ${datacenter}
+        AND (gets_all_counts = ${isSparse} OR answers_reads IS NULL OR ${answersReads} AND NOT answers_reads)`
+    if (change === undefined) return
+    yield* sql.withTransaction(Effect.gen(function*() {
+      yield* sql`
+        UPDATE gossip_datacenters SET gets_all_counts = ${!isSparse}, answers_reads = answers_reads IS TRUE OR ${answersReads}
+        WHERE number = ${datacenter}`
+      if (change.didSend || isSparse) return
+      yield* sql`
+        INSERT INTO gossip_marks (kind, key) SELECT 0, post_id FROM post_counts UNION ALL SELECT 1, account FROM readers
+        ON CONFLICT DO NOTHING`
+    }))
+  }
+)

@@ -1,0 +1,36 @@
+/** A front's copy of `Retention`. Reads renew it, so an idle front asks nothing. */
+import * as WithoutDatabase from "@rookery/front/read/WithoutDatabase"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Retention from "./Retention.ts"
+
+export interface RetentionWatch {
+  /** At most a second old, unless Postgres does not answer. */
+  readonly current: Effect.Effect<Retention.Retention>
+  /** As of the last `current`. */
+  readonly last: () => Retention.Retention
+}
+
+const freshMillis = 1_000
+/** Reads from memory must go on while Postgres hangs. */
+const waitMillis = 250
+
+export const make = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  let last = Retention.complete
+  let until = 0
+  const renew = Retention.read(sql).pipe(
+    Effect.map((read) => last = read),
+    Effect.catch((error) => Effect.as(Effect.logDebug("the retention of remote rows could not be read", error), last))
+  )
+  yield* renew
+  const watch: RetentionWatch = {
+    last: () => last,
+    current: Effect.suspend(() => {
+      if (performance.now() < until || WithoutDatabase.isActive()) return Effect.succeed(last)
+      until = performance.now() + freshMillis
+      return Effect.timeoutOrElse(renew, { duration: waitMillis, orElse: () => Effect.succeed(last) })
+    })
+  }
+  return watch
+})

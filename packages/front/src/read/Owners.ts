@@ -1,0 +1,79 @@
+/**
+ * Port: reads that a sparse datacenter cannot answer from its own rows. It has rows only for the remote posts that its
+ * people follow or have acted on, and no counters of remote posts and accounts. Their owners have the rest.
+ */
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { InteractingAccount } from "@rookery/store/posts/PostStore"
+import type { WithShownTo } from "@rookery/store/posts/ShownTo"
+import type { CursorQuery } from "@rookery/store/relations/FollowStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { AuthorQuery } from "@rookery/store/timelines/TimelineStore"
+import { Effect } from "effect"
+import type { ApiError } from "../http/Errors.ts"
+
+/** Whose posts a timeline has. */
+export type Source =
+  | { readonly _tag: "Home"; readonly reader: AccountId }
+  | { readonly _tag: "List"; readonly list: bigint }
+  | {
+    readonly _tag: "Profile"
+    readonly author: AccountId
+    /** Empty for all posts. */
+    readonly tag: string
+    readonly filter: Omit<AuthorQuery, keyof PageQuery>
+  }
+  | { readonly _tag: "Quotes"; readonly post: PostId }
+
+/** `isPartial`: an owner did not answer, so `value` has only what is known here. */
+export interface Completed<A> {
+  readonly value: A
+  readonly isPartial: boolean
+}
+
+/** Both lists have the oldest post first. */
+export interface Thread {
+  readonly ancestors: ReadonlyArray<PostId>
+  readonly descendants: ReadonlyArray<PostId>
+}
+
+export interface ThreadLimits {
+  readonly ancestorsMax: number
+  readonly descendantsMax: number
+}
+
+/** Each read takes what the local rows give as `local`, and adds what the owners have. */
+export interface Owners {
+  /** Returns the ids of a page, newest first. */
+  readonly page: (
+    source: Source,
+    query: PageQuery & WithShownTo,
+    local: ReadonlyArray<bigint>
+  ) => Effect.Effect<Completed<ReadonlyArray<bigint>>, StoreError>
+  readonly thread: (post: PostId, limits: ThreadLimits, local: Thread) => Effect.Effect<Completed<Thread>, StoreError>
+  readonly people: (
+    which: "likedBy" | "repostedBy",
+    post: PostId,
+    query: CursorQuery,
+    local: ReadonlyArray<InteractingAccount>
+  ) => Effect.Effect<Completed<ReadonlyArray<InteractingAccount>>, StoreError>
+  /** Makes sure that a post which was just read has a row, as writes that refer to it need. */
+  readonly keep: (post: PostId) => Effect.Effect<void, ApiError>
+  /** The id from which the rows of home timelines are complete. */
+  readonly rowsFrom: Effect.Effect<bigint>
+  /** Makes the store return the owners' counters. `onChanged` gets accounts whose counters have changed since. */
+  readonly withTotals: (store: AccountStore["Service"], onChanged: (id: AccountId) => void) => AccountStore["Service"]
+}
+
+export const whole = <A>(value: A): Effect.Effect<Completed<A>> => Effect.succeed({ value, isPartial: false })
+
+/** For a datacenter that has all rows. */
+export const none: Owners = {
+  page: (_source, _query, local) => whole(local),
+  thread: (_post, _limits, local) => whole(local),
+  people: (_which, _post, _query, local) => whole(local),
+  keep: () => Effect.void,
+  rowsFrom: Effect.succeed(0n),
+  withTotals: (store) => store
+}

@@ -1,0 +1,21 @@
+/** Adds real fronts to datacenters that run in this process. */
+import * as Derive from "@rookery/cluster/programs/Derive"
+import * as Load from "@rookery/config/Load"
+import * as ForFronts from "@rookery/datacenters/ForFronts"
+import * as Front from "@rookery/front/Front"
+import { ConfigProvider, Effect } from "effect"
+import type { Datacenter } from "./Deployment.ts"
+
+/** All requests come from one address. */
+const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", LINK_PREVIEWS: "false" }
+
+/** Returns the URL of a new front. It forwards no requests, and ends with the scope. */
+export const serve = (datacenter: Datacenter) =>
+  Effect.gen(function*() {
+    const { replication } = datacenter.running()!
+    const configuration = yield* Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromUnknown(env)))
+    const settings = { ...Derive.front(configuration, "test"), port: 0 }
+    const topology = { ...replication, fronts: replication.datacenters.names.map(() => []), media: [] }
+    const { port } = yield* Front.serve(settings, yield* ForFronts.connect(settings, topology))
+    return `http://127.0.0.1:${port}`
+  }).pipe(Effect.provideContext(datacenter.running()!.context))

@@ -1,0 +1,158 @@
+/** Datacenters that keep only the rows that their people need, seen through their fronts. */
+import { assert, describe, it } from "@effect/vitest"
+import * as Expiry from "@rookery/datacenters/rows/Expiry"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
+import { Effect, References, Stream } from "effect"
+import { SqlClient } from "effect/sql"
+import { inject } from "vitest"
+import * as Deployment from "./inProcess/Deployment.ts"
+import * as Fronts from "./inProcess/Fronts.ts"
+import * as People from "./People.ts"
+
+type Statuses = ReadonlyArray<People.Status>
+
+const rows = (at: Deployment.Datacenter, query: string) =>
+  at.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe<Record<string, unknown>>(query)))
+
+const remoteIds = (at: Deployment.Datacenter) =>
+  Effect.map(
+    rows(at, "SELECT id::text FROM posts WHERE is_remote(id) AND deleted_at IS NULL ORDER BY posts.id"),
+    (found) => found.map(({ id }) => id)
+  )
+
+const idsOf = (all: ReadonlyArray<{ readonly id: string }>) => all.map(({ id }) => id)
+
+const becomes = <E>(what: string, read: Effect.Effect<unknown, E>, expected: unknown) =>
+  People.until(
+    `${what} is ${JSON.stringify(expected)}`,
+    read,
+    (value) => JSON.stringify(value) === JSON.stringify(expected),
+    20
+  )
+
+const join = Effect.fnUntraced(function*(at: Deployment.Datacenter, name: string) {
+  const url = yield* Fronts.serve(at)
+  const person = yield* People.soon(`${name} signs up`, People.signUp(url, name))
+  const client = People.at(person)
+  const get = (path: string) => People.call(`${url}/api/v1${path}`, { token: person.token })
+  const list = (path: string) => Effect.map(client.api<Statuses>(path), idsOf)
+  return { ...client, id: person.id, get, list }
+})
+
+const setUp = Effect.gen(function*() {
+  const { all, network } = yield* Deployment.make({
+    postgresUrl: inject("postgresUrl"),
+    seed: 1,
+    datacenters: 3,
+    gossip: { rowMillis: 7 * 86_400_000 }
+  })
+  const [east, west, south] = all as [Deployment.Datacenter, Deployment.Datacenter, Deployment.Datacenter]
+  const [ann, bob, cat] = yield* Effect.all([join(east, "ann"), join(west, "bob"), join(south, "cat")], {
+    concurrency: 3
+  })
+  const isReady = `SELECT (SELECT count(*) FROM accounts WHERE username <> '')::int AS people,
+    gossip_sends_counts() AS sends, count(*) FILTER (WHERE answers_reads)::int AS asked FROM gossip_datacenters`
+  for (const at of all) yield* becomes(at.name, rows(at, isReady), [{ people: 3, sends: false, asked: 2 }])
+  return { all, network, east, west, south, ann, bob, cat }
+})
+
+describe("sparse datacenters", () => {
+  it.live("store only what their people need, and read the rest from the owners", () =>
+    Effect.gen(function*() {
+      const { all, ann, bob, cat, east, network, south, west } = yield* setUp
+      const [first, second, doomed] = [
+        yield* ann.post("first #rooks"),
+        yield* ann.post("second"),
+        yield* ann.post("doomed")
+      ]
+      const counts = (of: typeof cat) =>
+        Effect.map(
+          of.api<People.Status>(`/statuses/${first.id}`),
+          (post) => [post.favourites_count, post.replies_count]
+        )
+
+      // Reading stores nothing.
+      yield* becomes("the profile", cat.list(`/accounts/${ann.id}/statuses`), idsOf([doomed, second, first]))
+      assert.deepStrictEqual(yield* cat.list(`/accounts/${ann.id}/statuses?tagged=rooks`), [first.id])
+      assert.strictEqual((yield* cat.api<{ statuses_count: number }>(`/accounts/${ann.id}`)).statuses_count, 3)
+      assert.deepStrictEqual([yield* remoteIds(west), yield* remoteIds(south)], [[], []])
+
+      // A like writes in two datacenters, and shows at once. So does a reply.
+      assert.strictEqual((yield* bob.like(first.id)).favourites_count, 1)
+      const reply = yield* bob.post("a reply", { in_reply_to_id: first.id })
+      assert.deepStrictEqual(yield* counts(bob), [1, 1])
+      yield* becomes("the counters at the owner", counts(ann), [1, 1])
+      yield* becomes("the counters elsewhere", counts(cat), [1, 1])
+      assert.deepStrictEqual(yield* cat.list(`/statuses/${first.id}/favourited_by`), [bob.id])
+      const thread = (id: string) =>
+        Effect.map(
+          cat.api<{ ancestors: Statuses; descendants: Statuses }>(`/statuses/${id}/context`),
+          ({ ancestors, descendants }) => [idsOf(ancestors), idsOf(descendants)]
+        )
+      assert.deepStrictEqual([yield* thread(first.id), yield* thread(reply.id)], [[[], [reply.id]], [[first.id], []]])
+      assert.deepStrictEqual([yield* remoteIds(east), yield* remoteIds(west)], [[reply.id], [first.id]])
+      const copies = "SELECT FROM posts UNION ALL SELECT FROM post_counts UNION ALL SELECT FROM post_counts_elsewhere"
+      assert.lengthOf(yield* rows(south, `${copies} UNION ALL SELECT FROM remote_likes`), 0)
+
+      // While the owner is away, a post that was read can be liked, and answers say that they are partial.
+      yield* cat.list(`/accounts/${ann.id}/statuses`)
+      network.cut("east", "south")
+      assert.strictEqual((yield* cat.like(second.id)).favourites_count, 1)
+      const own = yield* cat.post("still here")
+      yield* ann.remove(doomed.id)
+      for (const path of ["/timelines/home", `/accounts/${ann.id}/statuses`, `/statuses/${second.id}/context`]) {
+        yield* People.until(
+          `${path} is partial`,
+          cat.get(path),
+          ({ isPartial, status }) => status === 200 && isPartial,
+          10
+        )
+      }
+      assert.deepStrictEqual(yield* cat.list("/timelines/home"), [own.id])
+      network.heal("east", "south")
+
+      // The front still remembers the deleted post, and cannot store it.
+      const isDeleted = `SELECT deleted_at IS NOT NULL AS deleted FROM posts WHERE id = ${doomed.id}`
+      yield* becomes("the tombstone", rows(south, isDeleted), [{ deleted: true }])
+      network.cut("east", "south")
+      yield* becomes("the deleted post", Effect.map(cat.status(doomed.id), ({ status }) => status), 404)
+      assert.isTrue((yield* Effect.exit(cat.like(doomed.id)))._tag === "Failure")
+      network.heal("east", "south")
+
+      // A first follow brings recent posts, without notifications.
+      yield* bob.api(`/accounts/${ann.id}/follow`, { body: { notify: true } })
+      yield* cat.api("/tags/rooks/follow", { method: "POST" })
+      yield* becomes("bob's home", bob.list("/timelines/home"), idsOf([reply, second, first]))
+      yield* becomes("the rows in the south", remoteIds(south), idsOf([first, second]))
+      assert.deepStrictEqual(yield* bob.notifications, [])
+      yield* bob.api(`/accounts/${ann.id}/follow`, { body: { notify: false } })
+      const third = yield* ann.post("third")
+      yield* becomes("bob's home", bob.list("/timelines/home"), idsOf([third, reply, second, first]))
+
+      // Expiry keeps what somebody has acted on. Older pages come from the owner.
+      const list = yield* bob.api<{ id: string }>("/lists", { body: { title: "rooks" } })
+      yield* bob.api(`/lists/${list.id}/accounts`, { body: { account_ids: [ann.id] } })
+      for (const at of all) yield* at.run(Effect.flatMap(SqlClient.SqlClient, (sql) => Expiry.expireNow(sql, 1)))
+      const kept = Effect.forEach(all, remoteIds)
+      assert.deepStrictEqual(yield* kept, [[reply.id], [first.id], [second.id]])
+      yield* becomes("bob's list", bob.list(`/timelines/list/${list.id}`), idsOf([third, second, first]))
+      assert.deepStrictEqual(yield* bob.list(`/timelines/list/${list.id}?min_id=${first.id}&limit=1`), [second.id])
+      yield* becomes("cat's home", cat.list("/timelines/home"), idsOf([own, first]))
+      yield* cat.follow(ann.id)
+      yield* becomes("cat's home", cat.list("/timelines/home"), idsOf([third, own, second, first]))
+
+      // Streams hear of changes of posts whose rows have expired, and repair does not bring the rows back.
+      yield* ann.edit(third.id, "edited")
+      yield* ann.remove(second.id)
+      const changes =
+        `SELECT kind FROM post_changes WHERE post_id IN (${third.id}, ${second.id}) AND kind > 1 ORDER BY 1`
+      yield* becomes("the changes", rows(west, changes), [{ kind: 2 }, { kind: 3 }])
+      assert.include((yield* bob.api<People.Status>(`/statuses/${third.id}`)).content, "edited")
+      assert.deepStrictEqual(yield* kept, [[reply.id], [first.id], []])
+
+      for (const at of all) {
+        const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
+        assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
+      }
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
+})
