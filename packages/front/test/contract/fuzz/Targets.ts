@@ -32,7 +32,7 @@ const ofContract: ReadonlyArray<Target> = operations.map((one) => ({
 }))
 
 const ofServed = (paths: Readonly<Record<string, Readonly<Record<string, Served>>>>): ReadonlyArray<Target> =>
-  Object.entries(paths).flatMap(([path, methods]) =>
+  Object.entries(paths).filter(([path]) => path.startsWith("/api/")).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, { parameters, requestBody, responses }]) => {
       const [body] = Object.entries(requestBody?.content ?? {}).map(([type, { schema }]) => ({ type, schema }))
       const isStream = "text/event-stream" in (responses["200"]?.content ?? {})

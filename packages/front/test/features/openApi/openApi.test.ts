@@ -84,7 +84,7 @@ describe("a description", () => {
     [{ id: "1", more: true }, 200, "must NOT have additional properties"],
     [{ id: "1" }, 202, "this status is not described"],
     [{ id: "1" }, 200, "reads flag, which its input lacks"]
-  ])("fails a test whose route differs from it: %j", ([body, status, problem]) =>
+  ])("fails a test whose route differs from it (%#)", ([body, status, problem]) =>
     Effect.gen(function*() {
       const { verdict, wrap } = Described.make()
       const handle = ({ fields }) => Effect.as(decode(fields), Answer.json(body, status))
