@@ -3,7 +3,7 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Announced } from "@rookery/store/outbox/OutboxStore"
 import type { ReplicatedChange, ReplicatedPost } from "../messages/ReplicatedChange.ts"
 
-/** A batch of changes with a fixed id. Sending it again sends the same changes in the same order. */
+/** A batch of changes. The same id always stands for the same changes in the same order. */
 export interface GossipBatch {
   readonly id: bigint
   /** Number of the target datacenter, or -1 for all others. */
