@@ -10,8 +10,8 @@ import { startTestBrowser } from "../web/Browser.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 
-/** It has TypeScript 5, which the generator needs. */
-const example = join(root, "examples/recipes")
+/** A workspace of its own, since the generator needs TypeScript 5. */
+const tools = join(root, "test/api/generator")
 
 const tryTheReference = async (browser, url, token) => {
   const page = await browser.newPage({ viewport: { width: 1280, height: 1400 } })
@@ -77,7 +77,7 @@ const useTheClient = Effect.fnUntraced(function*(url, token) {
   const [, program] = /```ts\n([^`]*(?:`[^`]+`[^`]*)?)```/.exec(readFileSync(join(root, "docs/api/openapi.md"), "utf8"))
   writeFileSync(join(folder, "program.mts"), program.replace("http://127.0.0.1:8080", url))
   writeFileSync(join(folder, "mistakes.mts"), program + mistakes)
-  const generator = join(example, "node_modules/openapi-typescript/bin/cli.js")
+  const generator = join(tools, "node_modules/openapi-typescript/bin/cli.js")
   yield* run(folder, [generator, `${url}/api/x/openapi.json`, "--output", "rookery.d.ts"])
   const strictly = ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext", "--types", "node"]
   yield* run(folder, [join(root, "node_modules/typescript/bin/tsc"), ...strictly, "mistakes.mts"])

@@ -29,14 +29,14 @@ export const namesInPath = (pattern: string): ReadonlyArray<string> =>
   pattern.split("/").filter((segment) => segment.startsWith(":")).map((segment) => segment.slice(1))
 
 const fieldOf = (
-  { fields = {}, required = [] }: RouteDoc,
+  { fields: sentences = {}, required = [] }: RouteDoc,
   name: string,
   schema: JsonSchema,
   isRequired = false
 ): Field => ({
   name,
   isRequired: isRequired || required.includes(name),
-  schema: fields[name] === undefined ? schema : { ...schema, description: fields[name] }
+  schema: sentences[name] === undefined ? schema : { ...schema, description: sentences[name] }
 })
 
 /** The fields of all decoders, without the files. */

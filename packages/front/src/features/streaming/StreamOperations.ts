@@ -17,7 +17,7 @@ const answer = Output.events(
     "a `Notification`, and `conversation` a `Conversation`. Ignore names that you do not know"
 )
 
-const fields = {
+const sentences = {
   stream: `One of ${StreamNames.all.map((name) => `\`${name}\``).join(", ")}`,
   only_media: "`true` for only those public posts that have attachments",
   list: "The id of the list",
@@ -25,7 +25,7 @@ const fields = {
 }
 
 /** Returns the parameter that a stream takes besides its name. */
-const parameterOf = (name: string): keyof typeof fields | undefined => {
+const parameterOf = (name: string): keyof typeof sentences | undefined => {
   if (StreamNames.withOnlyMedia(name) !== name) return "only_media"
   if (name.startsWith("hashtag")) return "tag"
   return name === "list" ? "list" : undefined
@@ -36,9 +36,9 @@ const ofStream = (name: string): Operation => {
   return operation(`/${name.replaceAll(":", "/")}`, person(StreamNames.scopeOf(name)), {
     summary: `The stream \`${name}\`, as server-sent events`,
     input: readQuery,
-    ignored: Object.keys(fields).filter((other) => other !== parameter),
+    ignored: Object.keys(sentences).filter((other) => other !== parameter),
     ...(parameter &&
-      { fields: { [parameter]: fields[parameter] }, required: parameter === "only_media" ? [] : [parameter] }),
+      { fields: { [parameter]: sentences[parameter] }, required: parameter === "only_media" ? [] : [parameter] }),
     answer
   })
 }
@@ -48,7 +48,7 @@ export const all: ReadonlyArray<Operation> = [
     summary: "Any stream, as a WebSocket or as server-sent events. A WebSocket can start without one, and send " +
       '`{"type": "subscribe", "stream": "user"}`. Browsers pass the token as `access_token` or as the subprotocol',
     input: readQuery,
-    fields,
+    fields: sentences,
     answer: [answer, {
       status: 101,
       description:
