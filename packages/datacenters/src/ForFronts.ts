@@ -3,6 +3,7 @@ import * as ClientAddress from "@rookery/front/http/ClientAddress"
 import type { OtherDatacenters } from "@rookery/front/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/Settings"
 import { Effect } from "effect"
+import * as RemoteGroups from "./groups/RemoteGroups.ts"
 import * as Forwarder from "./http/Forwarder.ts"
 import * as ForwardingLimits from "./http/ForwardingLimits.ts"
 import * as SecretOwner from "./http/SecretOwner.ts"
@@ -44,6 +45,7 @@ export const connect = (
       registry: { ...(yield* Registry.make(topology)), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
+      remoteGroups: RemoteGroups.make(topology),
       remotePosts: yield* RemotePosts.make(topology),
       remoteProfiles: yield* RemoteProfiles.make(topology),
       settings: {

@@ -1,4 +1,5 @@
 /** All actors of a runner, and their background loops. */
+import * as Groups from "@rookery/domain/groups/Groups"
 import { RecommendationsLive } from "@rookery/graph/forYou/RecommendationsLive"
 import * as GraphUpdates from "@rookery/graph/GraphUpdates"
 import { RelationshipsLive } from "@rookery/graph/RelationshipsLive"
@@ -46,7 +47,10 @@ export const layer = <R = never>(
       const authors = yield* Authors.make(runner, {
         onCommit: () => replication.committed(),
         onNotified: () => NotificationDelivery.wake(runner),
-        onPosted: (posts) => Invalidations.published(runner, posts)
+        onPosted: (posts) => {
+          if (posts.some((post) => Groups.of(post) !== null)) OutboxSweeper.wake(runner)
+          return Invalidations.published(runner, posts)
+        }
       })
       const owners = PostOwners.make()
       const liking = yield* Liking.make(runner, owners)

@@ -1,6 +1,7 @@
 /** Sends cache invalidations to the fronts. A failed send is only logged, since cached copies expire by themselves. */
 import * as Barrier from "@rookery/bus/Barrier"
 import type { Bus } from "@rookery/bus/Bus"
+import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { parentsOf, type Post } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
@@ -113,7 +114,7 @@ export const sendPostEvent = (
   post: Post
 ): Effect.Effect<void> => {
   const timelines = PublicTimelines.forPost(post)
-  const people = post.visibility === "direct"
+  const people = post.visibility === "direct" && Groups.of(post) === null
     ? [post.author, ...post.mentions.map((mention) => mention.id)].map(String)
     : []
   return timelines.length === 0 && people.length === 0

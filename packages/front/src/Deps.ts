@@ -12,6 +12,7 @@ import type { WatchedTables } from "./cache/WatchedTables.ts"
 import type { RemoteProfiles } from "./features/accounts/FeaturedProfiles.ts"
 import type { Registry } from "./features/auth/Registry.ts"
 import type { Tokens } from "./features/auth/Tokens.ts"
+import type { GroupLookup } from "./features/groups/GroupLookup.ts"
 import type { NotificationSubjects } from "./features/notifications/NotificationSubjects.ts"
 import type { Hydration } from "./read/Hydration.ts"
 import type { Interactions } from "./read/Interactions.ts"
@@ -30,6 +31,7 @@ export interface Deps {
   readonly calls: ActorCalls
   readonly accounts: AccountStore["Service"]
   readonly follows: FollowStore["Service"]
+  readonly groups: GroupLookup
   readonly tokens: Tokens
   readonly notificationSubjects: NotificationSubjects
 

@@ -26,6 +26,8 @@ import * as AllFeatures from "./features/AllFeatures.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
 import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
 import * as Community from "./features/community/Community.ts"
+import * as GroupLookupLive from "./features/groups/GroupLookupLive.ts"
+import * as GroupMedia from "./features/groups/GroupMedia.ts"
 import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
@@ -81,7 +83,7 @@ const makeDeps = (
       { accounts, blocksAndMutes: context, follows, hydration, settings }
     )
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
-    const deps: Deps = {
+    const parts = {
       settings,
       overload,
       tables,
@@ -96,11 +98,12 @@ const makeDeps = (
       hydration,
       blocksAndMutes: context,
       interactions,
-      reader: Reader.make(hydration, viewerStates, { follows, blocksAndMutes: context }),
+      reader: Reader.make(hydration, GroupMedia.addTo(viewerStates, settings), { follows, blocksAndMutes: context }),
       registry,
       remotePosts,
       remoteProfiles
     }
+    const deps: Deps = { ...parts, groups: yield* GroupLookupLive.make(parts, others.remoteGroups) }
     return deps
   })
 

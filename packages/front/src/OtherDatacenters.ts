@@ -4,6 +4,7 @@ import { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import { Effect } from "effect"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
 import * as Registry from "./features/auth/Registry.ts"
+import type { RemoteGroups } from "./features/groups/GroupLookup.ts"
 import type { RemoteCounts } from "./features/insights/RemoteCounts.ts"
 import type { OtherInstances } from "./features/instance/OtherInstances.ts"
 import * as RequestForwarder from "./http/RequestForwarder.ts"
@@ -16,6 +17,7 @@ export interface OtherDatacenters {
   /** Left out for a single datacenter. */
   readonly instances?: OtherInstances
   readonly remoteCounts?: RemoteCounts
+  readonly remoteGroups?: RemoteGroups
   readonly remotePosts: RemotePosts.RemotePosts
   readonly remoteProfiles: FeaturedProfiles.RemoteProfiles
   /** Settings that depend on the datacenter. */

@@ -46,7 +46,7 @@ export const append = (
   authorNo: number
 ): boolean => {
   const last = events.at(-1)
-  const isNew = last === undefined || last.postId !== postId || last.kind !== kind
+  const isNew = last === undefined || last.postId !== postId || last.kind !== kind || last.authorNo !== authorNo
   if (isNew) events.push({ kind, postId, authorNo, people: [person] })
   else (last.people as Array<number>).push(person)
   return isNew

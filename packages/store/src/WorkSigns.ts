@@ -23,6 +23,9 @@ export const accountRemovals = anyRow("account_removals")
 export const inviterFollows = anyRow(
   "inviter_follows q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"
 )
+export const groupJoins = anyRow(
+  "group_joins q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"
+)
 export const graphRuns = anyRow("graph_runs WHERE published_at IS NULL AND retry_at <= now()")
 
 /** A post is due before the check after the next. */

@@ -25,7 +25,7 @@ const all = [
   ofPosts("private_reposts", "SELECT count(*) FROM reposts r WHERE r.post_id = c.post_id AND r.private"),
   ofPosts(
     "replies",
-    "SELECT count(*) FROM posts q WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND q.visibility <= 1"
+    "SELECT count(*) FROM posts q WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND (q.visibility <= 1 OR q.parts -> 'group' IS NOT NULL)"
   ),
   ofPosts("bookmarks", "SELECT count(*) FROM bookmarks b WHERE b.post_id = c.post_id"),
   `SELECT 'post quotes', coalesce(c.post_id, q.id)::text, coalesce(c.quotes, 0), coalesce(q.quotes, 0)::integer

@@ -45,6 +45,7 @@ export const make = (
     calls: standIn,
     accounts: standIn,
     follows: standIn,
+    groups: standIn,
     tokens: standIn,
     notificationSubjects: { provide: () => {}, loaders: new Map() },
     skeleton: standIn,

@@ -27,7 +27,7 @@ const pairs = (list: ReadonlyArray<readonly [bigint, bigint]>) =>
 /** The CTEs of the publishing statement, for posts that exist already. */
 const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Statement.Fragment => sql`
     accepted AS MATERIALIZED (
-      SELECT p.id, p.author, p.visibility, p.mentions, p.repost_of AS wrapped, p.reply_to AS answered,
+      SELECT p.id, p.author, p.visibility, p.mentions, p.parts, p.repost_of AS wrapped, p.reply_to AS answered,
         p.reply_to_author AS answered_author, p.conversation AS thread
       FROM posts p WHERE p.id = ANY(${int8s(posts)}) AND p.deleted_at IS NULL
     ), named_people AS MATERIALIZED (

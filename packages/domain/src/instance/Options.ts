@@ -1,4 +1,5 @@
 /** What the owner can switch while the server runs. The keys are the names in the API and in the database. */
+import * as Groups from "../groups/Groups.ts"
 import { digests } from "../mail/MailChoices.ts"
 import * as SignUp from "../signUp/SignUp.ts"
 
@@ -65,6 +66,7 @@ export const definitions = {
   report_evidence_days: wholeNumber(90, 3_650, "Days that reported content is kept after its report is resolved"),
   sign_up: oneOf(SignUp.modes, "open", "How people get an account"),
   invitations_by: oneOf(SignUp.inviters, "moderator", "The lowest role that may make invitations"),
+  groups_by: oneOf(Groups.creators, "member", "The lowest role that may create groups"),
   confirm_emails: flag(true, "Whether people must confirm their e-mail address, if there is a mail server"),
   accent_color: colour("The colour of links and buttons, such as #1a7f37. Empty for the default"),
   mail_notifications: flag(false, "Whether members who have not chosen get mail about unread notifications"),

@@ -53,7 +53,9 @@ export const actions = [
   "unblock_network",
   "approve_trend",
   "reject_trend",
-  "change_settings"
+  "change_settings",
+  "read_group",
+  "change_group"
 ] as const
 export type ModerationAction = (typeof actions)[number]
 

@@ -3,7 +3,7 @@
  * field needs no change there. docs/development/post-parts.md has the steps.
  */
 import { Exit, Result, Schema } from "effect"
-import { PostId } from "../ids/Ids.ts"
+import { AccountId, PostId } from "../ids/Ids.ts"
 import { Card } from "../links/Card.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
@@ -14,6 +14,10 @@ import * as PartsBlob from "./PartsBlob.ts"
 const fields = {
   /** The preview of a link. The server sets it after publishing. */
   card: Card,
+  /** The group that the post is in. It never changes. SQL reads it too (store/groups/GroupSql.ts). */
+  group: AccountId,
+  /** The people whom a post in a private group mentions. Unlike `Post.mentions`, they get no access by it. */
+  groupMentions: Schema.Array(Schema.Struct({ id: AccountId, username: Schema.String })),
   /** The post that this one quotes. It never changes. */
   quote: PostId,
   /** Who may quote this post besides its author. Without it, everybody may. */

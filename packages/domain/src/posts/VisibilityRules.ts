@@ -39,6 +39,16 @@ export const self: Relationship = { ...nothing, self: true }
 export const displayContexts = ["named", "profile", "offered", "home", "list"] as const
 export type DisplayContext = (typeof displayContexts)[number]
 
+/** The facts about the group of a post. */
+export interface ViewedGroup {
+  /** The group is suspended. */
+  readonly disabled: boolean
+  /** To the group's account. Members follow it. Those who follow it without reposts keep it out of their home timeline. */
+  readonly relationship: Relationship
+  /** The viewer may read the post without being a member: for the staff's review, or the download of their own data. */
+  readonly isOpened: boolean
+}
+
 /**
  * The facts about a post that the decision needs. `disabled`: its author is suspended. `mentioned`: it mentions the
  * viewer.
@@ -52,6 +62,7 @@ export interface ViewedPost {
   readonly limited?: boolean
   readonly mentioned: boolean
   readonly relationship: Relationship
+  readonly group?: ViewedGroup | undefined
   /**
    * It mentions somebody whom the viewer blocks or mutes. This and the following facts matter only in the viewer's own
    * timelines.
@@ -72,6 +83,10 @@ export type HidingRule =
   | "blocked"
   /** The post is only for followers or for the people whom it mentions. */
   | "visibility"
+  | "group_suspended"
+  /** The viewer is not in the post's group, which is private or does not belong in their own timelines. */
+  | "not_member"
+  | "group_not_in_home"
   | "muted"
   | "author_limited"
   | "exclusive_list"
@@ -82,11 +97,17 @@ export type HidingRule =
   | "reposts_off"
 
 /** Returns the rule that forbids the viewer to see the post anywhere. Undefined if they may see it. */
-const forbiddenBy = ({ disabled, mentioned, relationship, visibility }: ViewedPost): HidingRule | undefined => {
+const forbiddenBy = ({ disabled, group, mentioned, relationship, visibility }: ViewedPost): HidingRule | undefined => {
   if (disabled) return "author_suspended"
+  if (group !== undefined) {
+    if (group.isOpened) return undefined
+    if (group.disabled) return "group_suspended"
+    // Neither writing a post nor being mentioned in it gives access to a private group.
+    if (!isVisibleToAnyone(visibility) && !group.relationship.follows) return "not_member"
+  }
   if (relationship.self) return undefined
   if (relationship.blocked) return "blocked"
-  if (isVisibleToAnyone(visibility) || mentioned) return undefined
+  if (isVisibleToAnyone(visibility) || mentioned || group !== undefined) return undefined
   return visibility === "private" && relationship.follows ? undefined : "visibility"
 }
 
@@ -100,17 +121,26 @@ const isUnwantedLanguage = ({ languages }: Relationship, { language }: ViewedPos
 /** Whether the context is a timeline that the viewer put together. */
 export const isOwnTimeline = (context: DisplayContext): boolean => context === "home" || context === "list"
 
+/** A post comes by its group, so the viewer's choices for the group count, and not those for its author. */
+const unwantedGroupBy = (context: DisplayContext, { relationship }: ViewedGroup): HidingRule | undefined => {
+  if (!relationship.follows) return "not_member"
+  if (relationship.mutes) return "muted"
+  return context === "home" && relationship.withoutReposts ? "group_not_in_home" : undefined
+}
+
 /** Undefined for the viewer's own posts. People always see these in their own timelines. */
 const unwantedInOwnBy = (
   context: DisplayContext,
   post: ViewedPost,
   reposted: ViewedPost | undefined
 ): HidingRule | undefined => {
-  const { relationship } = post
-  if (relationship.self) return undefined
+  if (post.relationship.self) return undefined
+  const { relationship } = post.group ?? post
+  const byGroup = post.group && unwantedGroupBy(context, post.group)
+  if (byGroup !== undefined) return byGroup
   if (context === "home" && relationship.inExclusiveList === true) return "exclusive_list"
   if (post.mentionsHidden === true || reposted?.mentionsHidden === true) return "mentions_hidden_person"
-  if (context === "home" && post.inFollowedTag === true) return undefined
+  if (context === "home" && post.group === undefined && post.inFollowedTag === true) return undefined
   if (post.unwantedReply === true) return "reply_to_stranger"
   if (isUnwantedLanguage(relationship, reposted ?? post)) return "language"
   return reposted !== undefined && relationship.withoutReposts ? "reposts_off" : undefined
@@ -128,7 +158,8 @@ const unwantedBy = (
 ): HidingRule | undefined => {
   if (context === "named") return undefined
   if (reposted !== undefined && reposted.relationship.mutes) return "muted"
-  if (context === "profile") return undefined
+  // The profile of a group has posts of many authors.
+  if (context === "profile" && post.group === undefined) return undefined
   if (post.relationship.mutes) return "muted"
   if (context === "offered" && isWithheld(post)) return "author_limited"
   return isOwnTimeline(context) ? unwantedInOwnBy(context, post, reposted) : undefined

@@ -2,9 +2,10 @@
  * Processes the outbox rows of an author: edits, deletions, fan-out mode changes, and posts whose first fan-out
  * (`NewPosts.ts`) did not finish.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { parentsOf, reachesFollowers, visibilities } from "@rookery/domain/posts/Post"
+import { parentsOf, type Post, reachesFollowers, visibilities } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import * as Fanout from "@rookery/fanout/Fanout"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
@@ -87,17 +88,12 @@ export const deliverToFollowers = (
     yield* Fanout.run(runner.deliveryQueues, jobOf(state.row ?? author, followers, progress, postId, change))
   })
 
-/**
- * Adds a post to its public and hashtag timelines. Does nothing if the post was deleted meanwhile. Replication does
- * this for remote posts.
- */
-const toPublicTimelines = (runner: Needs, row: Task, postId: PostId) =>
-  Effect.gen(function*() {
-    const post = yield* runner.readPost(postId)
-    if (post === undefined || post.absent === true) return
-    yield* runner.publicTimelines.toCaches(post.id, PublicTimelines.forPost(post))
-    if (row.task._tag === "Fanout") yield* runner.publicTimelines.toStreams(post)
-  })
+/** Adds a post to its public and hashtag timelines. Replication does this for remote posts. */
+const toPublicTimelines = (runner: Needs, row: Task, post: Post) =>
+  post.absent === true ? Effect.void : Effect.andThen(
+    runner.publicTimelines.toCaches(post.id, PublicTimelines.forPost(post)),
+    row.task._tag === "Fanout" ? runner.publicTimelines.toStreams(post) : Effect.void
+  )
 
 /**
  * Tells the fronts about the new post and the counters of its parent. The runner that committed it may have died before
@@ -168,19 +164,10 @@ const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
     Effect.flatMap((exits) => Effect.all(exits, { discard: true }))
   )
 
-/** Delivers a new post to everybody who gets it. */
-const deliverPost = (
-  runner: Needs,
-  state: AuthorState.AuthorState,
-  row: Task,
-  task: Extract<Task["task"], { readonly _tag: "Fanout" }>
-) => {
-  const others = [toOwnWindow(runner, state, kinds.push, task.postId), toPublicTimelines(runner, row, task.postId)]
-  return runAll(
-    reachesFollowers(visibilities[task.visibility]!)
-      ? [deliverToFollowers(runner, state, row.progress, task.postId), ...others]
-      : others
-  )
+/** A post in a group has two rows: the group's reaches the members, and the author's does the rest. */
+const isDeliveredBy = (post: Post, account: AccountId): boolean => {
+  const group = Groups.of(post)
+  return group === null ? reachesFollowers(post.visibility) : group === account
 }
 
 /** Delivers a remote post whose outbox row another runner looks after (`RemotePosts.ts`). */
@@ -200,18 +187,37 @@ export const deliverRemote = (
     )
   })
 
-/** Delivers an edit or a deletion to the windows that got the post. */
-const deliverChange = (
+/** Delivers a new post or an edit to everybody who gets it. */
+const deliverPost = (runner: Needs, state: AuthorState.AuthorState, row: Task, postId: PostId, change?: "edit") =>
+  Effect.flatMap(runner.readPost(postId), (post) => {
+    // It was deleted meanwhile, or is an old remote post without a row. Fronts decide who gets the edit of that.
+    if (post === undefined) return change ? deliverToFollowers(runner, state, row.progress, postId, change) : Effect.void
+    const isOwn = post.author === state.account
+    // Members get an edit from their group, and the author is one of them.
+    const isForOwnWindow = isOwn && (change === undefined || Groups.of(post) === null)
+    return runAll([
+      ...isDeliveredBy(post, state.account) ? [deliverToFollowers(runner, state, row.progress, postId, change)] : [],
+      ...isForOwnWindow ? [toOwnWindow(runner, state, kinds[change ?? "push"], postId)] : [],
+      ...isOwn ? [toPublicTimelines(runner, row, post)] : []
+    ])
+  })
+
+/** Followers must not learn the id of a post that they never got. */
+const deliverRemoval = (
   runner: Needs,
   state: AuthorState.AuthorState,
   row: Task,
-  change: "remove" | "edit",
-  { postId, visibility }: Extract<Task["task"], { readonly _tag: "Removed" | "Edited" }>
+  task: Extract<Task["task"], { readonly _tag: "Removed" }>
 ) => {
-  const own = toOwnWindow(runner, state, kinds[change], postId)
-  // Rows for posts of other datacenters have no visibility.
-  const isForFollowers = visibility === null || reachesFollowers(visibilities[visibility]!)
-  return isForFollowers ? runAll([own, deliverToFollowers(runner, state, row.progress, postId, change)]) : own
+  const { postId, visibility } = task
+  const own = toOwnWindow(runner, state, kinds.remove, postId)
+  // Rows that earlier versions wrote for posts of other datacenters have no visibility.
+  return visibility === null || reachesFollowers(visibilities[visibility]!)
+    ? Effect.andThen(
+      runner.postEvent("delete", { id: postId, author: state.account }, parentsOf(task)),
+      runAll([own, deliverToFollowers(runner, state, row.progress, postId, "remove")])
+    )
+    : Effect.andThen(runner.postsChanged([postId, ...parentsOf(task)]), own)
 }
 
 const perform = (
@@ -225,21 +231,15 @@ const perform = (
   const author = state.account
   switch (row.task._tag) {
     case "Fanout":
-      return Effect.andThen(invalidate(runner, state, row.task), deliverPost(runner, state, row, row.task))
+      return Effect.andThen(invalidate(runner, state, row.task), deliverPost(runner, state, row, row.task.postId))
     case "Removed":
-      return Effect.andThen(
-        runner.postEvent("delete", { id: row.task.postId, author }, parentsOf(row.task)),
-        deliverChange(runner, state, row, "remove", row.task)
-      )
+      return deliverRemoval(runner, state, row, row.task)
     case "Transition":
       return ModeTransitions.resume(runner, state, authors)
     case "Edited":
       return Effect.andThen(
-        Effect.andThen(
-          runner.postEvent("edit", { id: row.task.postId, author }),
-          toPublicTimelines(runner, row, row.task.postId)
-        ),
-        deliverChange(runner, state, row, "edit", row.task)
+        runner.postEvent("edit", { id: row.task.postId, author }),
+        deliverPost(runner, state, row, row.task.postId, "edit")
       )
     case "Edge":
     case "Relation":

@@ -2,6 +2,7 @@
  * Delivers the posts of one commit, and then deletes their shared outbox row. Effect runs once for the commit. A post
  * gets a fiber only if it must wait for its author's followers, or for a public timeline on another runner.
  */
+import * as Groups from "@rookery/domain/groups/Groups"
 import { type Post, reachesFollowers } from "@rookery/domain/posts/Post"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
 import * as Fanout from "@rookery/fanout/Fanout"
@@ -60,7 +61,8 @@ const later = (runner: Needs, part: Effect.Effect<void, unknown>, done: Done): v
   ))
 
 const toFollowers = (runner: Needs, { of: { post, state }, progress }: Delivery, done: Done): void => {
-  if (!reachesFollowers(post.visibility)) return done(true)
+  // A group delivers its posts from an outbox row of its own.
+  if (!reachesFollowers(post.visibility) || Groups.of(post) !== null) return done(true)
   const followers = AuthorState.followersInMemory(state)
   if (followers === undefined || state.row === undefined) {
     later(runner, FanoutDriver.deliverToFollowers(runner, state, progress, post.id), done)

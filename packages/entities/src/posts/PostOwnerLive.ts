@@ -3,6 +3,7 @@
  * where the likes of an envelope find them too.
  */
 import { Bus } from "@rookery/bus/Bus"
+import * as Groups from "@rookery/domain/groups/Groups"
 import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import * as Media from "@rookery/domain/media/Media"
@@ -121,7 +122,9 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         runner.interacted(changedBy(kind, written.post), written.post.repostOf === null ? [] : [written.post.author])
           .pipe(
             Effect.andThen(Invalidations.sendPostEvent(bus, kind, written.post)),
-            Effect.andThen(driveLater(written.post.author, written.outboxId))
+            Effect.andThen(driveLater(written.post.author, written.outboxId)),
+            // Its group has a row of its own.
+            Effect.map(() => Groups.of(written.post) === null ? undefined : OutboxSweeper.wake(runner))
           )
 
       const isSame = (post: Post, change: EditChange): boolean =>

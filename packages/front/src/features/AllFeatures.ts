@@ -13,6 +13,7 @@ import type { ApiReaders, Feature } from "./Feature.ts"
 import * as FilterFeature from "./filters/FilterFeature.ts"
 import * as ForYouFeature from "./forYou/ForYouFeature.ts"
 import * as GraphFeature from "./graph/GraphFeature.ts"
+import * as GroupFeature from "./groups/GroupFeature.ts"
 import * as HashtagFeature from "./hashtags/HashtagFeature.ts"
 import * as InsightFeature from "./insights/InsightFeature.ts"
 import type { RemoteCounts } from "./insights/RemoteCounts.ts"
@@ -104,6 +105,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* FilterFeature.make(deps),
       yield* ForYouFeature.make({ ...deps, ...search.shared }),
       yield* GraphFeature.make({ ...deps, ...search.shared }),
+      yield* GroupFeature.make({ ...deps, ...media.shared, ...timelines.shared }),
       yield* HashtagFeature.make({ ...deps, ...search.shared }),
       yield* LinkFeature.make({ ...deps, ...media.shared }),
       yield* LogInFeature.make({ ...deps, ...auth.shared }),

@@ -11,6 +11,11 @@ export interface Addresses {
   readonly remoteMediaUrl?: (id: bigint) => string | undefined
   /** Returns the query that the URL of an object needs while the server is for members only. */
   readonly mediaQuery?: (key: string) => string | undefined
+  /** Signs and checks the tickets for the files of private groups. */
+  readonly mediaLinks?: {
+    readonly tokenFor: (subject: string) => string
+    readonly isToken: (subject: string, token: string) => boolean
+  }
   /** Returns the custom emoji as they are now, by shortcode. Entities list the URLs of those that they use. */
   readonly customEmoji?: () => ReadonlyMap<string, CustomEmoji>
 }

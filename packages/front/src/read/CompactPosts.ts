@@ -93,6 +93,16 @@ class CompactPost implements StatusJson.RenderedPost {
   }
 }
 
+/** Only posts in groups pay for this field. */
+class CompactGroupPost extends CompactPost {
+  readonly groupNo: LocalNo
+
+  constructor(id: bigint, bytes: string, headAt: number, groupNo: LocalNo) {
+    super(id, bytes, headAt)
+    this.groupNo = groupNo
+  }
+}
+
 /** Returns the compact form of a rendering. A post that cannot be packed (PostBytes.ts) is returned unchanged. */
 export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedPost => {
   // The compact form has only the shared tails.
@@ -100,7 +110,11 @@ export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedP
     return rendered
   }
   const packed = PostBytes.pack(rendered.post, rendered.username)
-  return packed === undefined ? rendered : new CompactPost(rendered.id, joined(packed, rendered.head), packed.length)
+  if (packed === undefined) return rendered
+  const { groupNo, head, id } = rendered
+  return groupNo === undefined
+    ? new CompactPost(id, joined(packed, head), packed.length)
+    : new CompactGroupPost(id, joined(packed, head), packed.length, groupNo)
 }
 
 /** Reused memory, large enough for nearly all posts. */

@@ -2,6 +2,7 @@
  * Step two of a read: turns ids into renderings that are the same for every viewer. Posts and accounts are cached
  * separately. So a new name or follower count does not require new renderings of a person's posts.
  */
+import * as Groups from "@rookery/domain/groups/Groups"
 import { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -27,6 +28,8 @@ export interface Hydrated {
   readonly rendered: StatusJson.RenderedPost
   readonly author: RenderedAccounts.RenderedAccount
   readonly inner: Hydrated | undefined
+  /** The group that the post is in. */
+  readonly group?: RenderedAccounts.RenderedAccount
 }
 
 export interface Hydration {
@@ -79,6 +82,19 @@ const ownPosts = (posts: PostStore["Service"]): RemotePosts.PostSource => ({
   loadsMax: postLoadsMax
 })
 
+/** Returns a function that renders one of the posts. Undefined for a post whose group is gone. */
+const rendererOf = (posts: ReadonlyArray<Post>, accounts: RenderedAccounts.RenderedAccounts, addresses: Addresses) => {
+  const ids = [...new Set(posts.flatMap((post) => Groups.of(post) ?? []))]
+  return Effect.map(
+    ids.length === 0 ? Effect.undefined : accounts.byIds(ids),
+    (groups) => (post: Post, username: string) => {
+      const id = groups === undefined ? null : Groups.of(post)
+      const group = id === null ? undefined : groups?.get(id)?.row
+      return id !== null && group === undefined ? undefined : StatusJson.render(post, username, addresses, group)
+    }
+  )
+}
+
 const makePosts = (
   { byIds, loadsMax, millis }: RemotePosts.PostSource,
   accounts: RenderedAccounts.RenderedAccounts,
@@ -100,10 +116,12 @@ const makePosts = (
     load: Effect.fnUntraced(function*(ids) {
       const { later, posts } = yield* byIds(ids.map((id) => PostId.make(id)))
       const authors = yield* accounts.all(posts.map((post) => post.authorNo))
+      const render = yield* rendererOf(posts, accounts, addresses)
       const rendered = new Map<bigint, StatusJson.RenderedPost>()
       posts.forEach((post, i) => {
         const author = authors[i]
-        if (author !== undefined) rendered.set(post.id, StatusJson.render(post, author.row.username, addresses))
+        const one = author && render(post, author.row.username)
+        if (one !== undefined) rendered.set(post.id, one)
       })
       unavailablePosts.record(ids, later)
       return rendered
@@ -143,8 +161,8 @@ export const make = (
     const posts = yield* remotePosts.addTo(yield* makeCache(ownPosts(stores.posts)), makeCache)
     const withAuthors = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>, inner: Targets) => {
       const nos: Array<number> = []
-      for (const rendered of outer) if (rendered !== undefined) nos.push(rendered.authorNo)
-      for (const rendered of inner.values()) if (rendered !== undefined) nos.push(rendered.authorNo)
+      for (const rendered of inner.values()) addAccountsOf(rendered, nos)
+      for (const rendered of outer) addAccountsOf(rendered, nos)
       return Effect.map(accounts.all(nos), (authors) => join(outer, inner, authors))
     }
 
@@ -167,6 +185,11 @@ export const make = (
         const [author] = yield* accounts.all([post.authorNo])
         if (author === undefined) return yield* Effect.fail(notFound())
         const rendered = (one: Post) => StatusJson.render(one, author.row.username, addresses)
+        if (Groups.of(post) !== null) {
+          const render = yield* rendererOf([post], accounts, addresses)
+          const [item] = yield* withAuthors([render(post, author.row.username)], noTargets)
+          return item ?? (yield* Effect.fail(notFound()))
+        }
         if (post.repostOf === null) return { rendered: rendered(post), author, inner: undefined }
         const [target = before?.rendered] = yield* posts.all([post.repostOf])
         const [item] = yield* withAuthors([rendered(post)], new Map([[post.repostOf, target]]))
@@ -207,32 +230,35 @@ const targetsOf = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>): A
   return targets
 }
 
-const noInner: ReadonlyMap<bigint, Hydrated | undefined> = new Map()
-
-const joinOne = (
-  rendered: StatusJson.RenderedPost,
-  author: RenderedAccounts.RenderedAccount | undefined,
-  targets: ReadonlyMap<bigint, Hydrated | undefined>
-): Hydrated | undefined => {
-  const { repostOf } = rendered
-  if (author === undefined) return undefined
-  if (repostOf === null) return { rendered, author, inner: undefined }
-  const inner = targets.get(repostOf)
-  return inner === undefined ? undefined : { rendered, author, inner }
+const addAccountsOf = (rendered: StatusJson.RenderedPost | undefined, nos: Array<number>): void => {
+  if (rendered === undefined) return
+  nos.push(rendered.authorNo)
+  if (rendered.groupNo !== undefined) nos.push(rendered.groupNo)
 }
 
-/** `authors` holds the authors of all defined posts of `outer`, then those of `inner`, in order. */
+const noInner: ReadonlyMap<bigint, Hydrated | undefined> = new Map()
+
+/** `accounts` holds what `addAccountsOf` names for the posts of `inner`, then for those of `outer`, in order. */
 const join = (
   outer: ReadonlyArray<StatusJson.RenderedPost | undefined>,
   inner: Targets,
-  authors: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>
+  accounts: ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>
 ): Array<Hydrated | undefined> => {
-  let next = outer.reduce((count, rendered) => rendered === undefined ? count : count + 1, 0)
-  const targets = inner.size === 0 ?
-    noInner :
-    new Map(
-      Array.from(inner, ([id, rendered]) => [id, rendered && joinOne(rendered, authors[next++], noInner)] as const)
-    )
-  next = 0
-  return outer.map((rendered) => rendered && joinOne(rendered, authors[next++], targets))
+  let next = 0
+  let targets = noInner
+  const joinOne = (rendered: StatusJson.RenderedPost | undefined): Hydrated | undefined => {
+    if (rendered === undefined) return undefined
+    const author = accounts[next++]
+    if (rendered.groupNo !== undefined) {
+      const group = accounts[next++]
+      return author && group && { rendered, author, inner: undefined, group }
+    }
+    const { repostOf } = rendered
+    if (author === undefined) return undefined
+    if (repostOf === null) return { rendered, author, inner: undefined }
+    const target = targets.get(repostOf)
+    return target && { rendered, author, inner: target }
+  }
+  if (inner.size > 0) targets = new Map(Array.from(inner, ([id, rendered]) => [id, joinOne(rendered)] as const))
+  return outer.map(joinOne)
 }

@@ -1,9 +1,10 @@
 /** Accounts as JSON that is the same for every viewer. They are cached separately from posts. */
-import { LocalNo } from "@rookery/domain/ids/Ids"
+import { type AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { isVisibleToAnyone, type Post } from "@rookery/domain/posts/Post"
 import * as IdIndex from "@rookery/domain/structures/IdIndex"
 import type { AccountRow, AccountStore } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
@@ -46,6 +47,8 @@ export const withPost = (row: AccountRow, post: Post, addresses: Addresses): Ren
 export interface RenderedAccounts extends LoadingCache.LoadingCache<number, RenderedAccount> {
   /** Drops one account, by its id, in constant time: any client can cause this at any time. */
   readonly invalidateId: (id: bigint) => void
+  /** Returns the accounts that exist, by id. Those that were never loaded take a second query. */
+  readonly byIds: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, RenderedAccount>, StoreError>
 }
 
 /** Maximum number of accounts that may change during one load. With more changes, nothing from that load is cached. */
@@ -101,6 +104,13 @@ export const make = (
 
     return {
       ...cache,
+      byIds: Effect.fnUntraced(function*(ids) {
+        const known = ids.map((id) => numbers.get(id))
+        const unknown = ids.filter((_, i) => known[i] === -1)
+        const found = unknown.length === 0 ? [] : yield* store.byIds(unknown)
+        const all = yield* cache.all([...known.filter((no) => no !== -1), ...found.map(({ no }) => no)])
+        return new Map(all.flatMap((account) => account === undefined ? [] : [[account.row.id, account] as const]))
+      }),
       invalidateId: (id) => {
         if (changed !== undefined && changed.size < changedMax) changed.add(id)
         const no = numbers.get(id)

@@ -8,6 +8,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
 import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
 import type { FollowStore } from "@rookery/store/relations/FollowStore"
+import { relationBits } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
@@ -31,6 +32,8 @@ export interface Viewpoint {
   readonly follows: Follows
   readonly blocksAndMutes: ViewerContext.Bits
   readonly readsRepliesTo: ReadsRepliesTo
+  /** Whether `follows` has all groups that the viewer is in, of those that matter. */
+  readonly loadsMemberships?: boolean
 }
 
 /** Whether the viewer reads replies to this person. In the home timeline these are the people whom they follow. */
@@ -80,6 +83,27 @@ const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsR
     readsRepliesTo
   )
 
+/**
+ * Home timelines know memberships from the viewer context, so a page needs no query. Other contexts load them for each
+ * read, as they do for followers-only posts.
+ */
+const viewedGroup = (viewpoint: Viewpoint, { author, group }: Hydrated): VisibilityRules.ViewedGroup | undefined => {
+  if (group === undefined) return undefined
+  const { blocksAndMutes, follows, loadsMemberships, viewer } = viewpoint
+  const { row } = group
+  const bits = blocksAndMutes.get(row.no) ?? 0
+  const isMember = follows.has(row.id) || (loadsMemberships !== true && ViewerContext.isMember(bits))
+  const plain = isMember ? VisibilityRules.follower : VisibilityRules.stranger
+  return {
+    disabled: row.disabledAt !== null,
+    relationship: bits === 0 || bits === relationBits.member
+      ? plain
+      : { ...relationshipTo(viewpoint, row), follows: isMember },
+    isOpened: viewer !== undefined &&
+      (viewer.reviews === row.id || (viewer.isDownloading === true && viewer.id === author.row.id))
+  }
+}
+
 /** Whether the post may be in public timelines, hashtags, trends and recommendations. Not if its author is limited. */
 export const isPromoted = ({ author }: Hydrated): boolean => author.row.limited !== true
 
@@ -97,7 +121,8 @@ const isInFollowedTag = (bits: ViewerContext.Bits, item: Hydrated): boolean => f
  * hashtag.
  */
 const hasSource = ({ blocksAndMutes, readsRepliesTo, viewer }: Viewpoint, item: Hydrated): boolean =>
-  blocksAndMutes.tags === undefined || item.author.row.id === viewer?.id || readsRepliesTo(item.author.row.id) ||
+  blocksAndMutes.tags === undefined || item.group !== undefined || item.author.row.id === viewer?.id ||
+  readsRepliesTo(item.author.row.id) ||
   isInFollowedTag(blocksAndMutes, item)
 
 /** A class, since an object literal would make new functions for its getters each time. */
@@ -107,6 +132,7 @@ class ViewedPost implements VisibilityRules.ViewedPost {
   readonly limited: boolean
   readonly mentioned: boolean
   readonly relationship: VisibilityRules.Relationship
+  readonly group: VisibilityRules.ViewedGroup | undefined
   readonly mentionsHidden: boolean
   readonly unwantedReply: boolean
   private readonly bits: ViewerContext.Bits
@@ -120,6 +146,7 @@ class ViewedPost implements VisibilityRules.ViewedPost {
     this.limited = row.limited === true
     this.mentioned = viewer !== undefined && isMentioned(viewer, item)
     this.relationship = relationshipTo(viewpoint, row)
+    this.group = viewedGroup(viewpoint, item)
     this.mentionsHidden = mentionsHidden(blocksAndMutes, item)
     this.unwantedReply = viewer !== undefined && isUnwantedReply(viewer, item, readsRepliesTo)
     this.bits = blocksAndMutes
@@ -141,7 +168,8 @@ class ViewedPost implements VisibilityRules.ViewedPost {
  */
 const isForAll = (blocksAndMutes: ViewerContext.Bits, item: Hydrated): boolean => {
   const { author: { row }, rendered } = item
-  return !blocksAndMutes.has(row.no) && VisibilityRules.isForAll(rendered.visibility, row.disabledAt !== null) &&
+  return item.group === undefined && !blocksAndMutes.has(row.no) &&
+    VisibilityRules.isForAll(rendered.visibility, row.disabledAt !== null) &&
     row.limited !== true && !mentionsHidden(blocksAndMutes, item)
 }
 
@@ -167,9 +195,13 @@ export const isShown = (context: VisibilityRules.DisplayContext, viewpoint: View
   return isPlain || hiddenBy(context, viewpoint, item) === undefined
 }
 
-/** Local numbers of the authors of a post and, if it is a repost, of the reposted post. */
-export const authorsOf = (item: Hydrated): Array<number> =>
-  item.inner === undefined ? [item.author.row.no] : [item.author.row.no, ...authorsOf(item.inner)]
+/** Local numbers of the author and the group of a post and, if it is a repost, of the reposted post. */
+export const authorsOf = ({ author, group, inner }: Hydrated): Array<number> =>
+  inner !== undefined
+    ? [author.row.no, ...authorsOf(inner)]
+    : group === undefined
+    ? [author.row.no]
+    : [author.row.no, group.row.no]
 
 const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>): void => {
   const { author: { row }, rendered } = item
@@ -178,7 +210,7 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
 }
 
 /**
- * Loads which authors the viewer follows, only for authors of private posts, and for limited ones where that matters.
+ * Loads which authors the viewer follows, only for authors of private posts, and for limited ones and groups where that matters.
  * While Postgres is away, cached followees must do.
  */
 const followsAmong = (
@@ -191,6 +223,13 @@ const followsAmong = (
   for (const item of items) if (item !== undefined) addPrivate(viewer, item, authors)
   if (context === "offered") {
     for (const item of items) if (item !== undefined && !isPromoted(item)) authors.push(item.author.row.id)
+  }
+  if (context !== "home") {
+    for (const item of items) {
+      if (item?.group !== undefined && (context === "list" || item.rendered.visibility === "direct")) {
+        authors.push(item.group.row.id)
+      }
+    }
   }
   if (authors.length === 0) return followsNobody
   if (WithoutDatabase.graceMillis() > 0) {
@@ -250,7 +289,8 @@ const viewpointOn = (
             viewer,
             follows,
             blocksAndMutes,
-            readsRepliesTo
+            readsRepliesTo,
+            loadsMemberships: context !== "home"
           }))
       )
   )
@@ -320,7 +360,10 @@ export const mayReceive = (
       Effect.map(repliesReadBy({ blocksAndMutes }, viewer, bits, [item], "home"), (reads) => {
         const author = item.author.row.id
         // The event may have come through a hashtag.
-        if (!isPromoted(item) && bits.tags !== undefined && author !== viewer.id && !reads(author)) return false
+        if (
+          item.group === undefined && !isPromoted(item) && bits.tags !== undefined && author !== viewer.id &&
+          !reads(author)
+        ) return false
         const readsRepliesTo = (account: AccountId): boolean => account === author || reads(account)
         return isWanted("home", isEdit ? null : "home", {
           viewer,

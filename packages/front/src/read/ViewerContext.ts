@@ -55,6 +55,7 @@ export const isOnlyBlockedBy = (bits: number): boolean =>
   (bits & relationBits.blockedBy) !== 0 && (bits & (relationBits.blocking | relationBits.muting)) === 0
 export const isMuted = (bits: number): boolean => (bits & relationBits.muting) !== 0
 export const isInExclusiveList = (bits: number): boolean => (bits & relationBits.inExclusiveList) !== 0
+export const isMember = (bits: number): boolean => (bits & relationBits.member) !== 0
 export const hidesReposts = (bits: number): boolean => (bits & relationBits.withoutReposts) !== 0
 
 const bitsOf = ({ hidden, others, tags }: Omit<BlocksAndMutesRow, "viewer" | "isComplete">): Bits => {

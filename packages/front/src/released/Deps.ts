@@ -6,7 +6,7 @@ import type { Deps as Shared } from "../Deps.ts"
 import type { Needs } from "./AllRoutes.ts"
 
 /** @public */
-export type Deps = Omit<Shared, "interactions" | "tables"> & Needs & {
+export type Deps = Omit<Shared, "groups" | "interactions" | "tables"> & Needs & {
   readonly isDraining: () => boolean
   readonly polls: PollStore["Service"]
   readonly snapshots: SnapshotStore["Service"]

@@ -3,6 +3,7 @@ import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
+import { isGroup } from "../groups/GroupSql.ts"
 import { activityOf } from "../instance/Activity.ts"
 import * as SecondFactorState from "../logIn/SecondFactorState.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
@@ -32,6 +33,7 @@ const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]'
 
 const columns = `
   a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.remote,
+  ${isGroup("a.id")} AS "isGroup",
   coalesce(o.role IN ('admin', 'owner'), false) AS admin, CASE WHEN o.role IN ('moderator', 'owner') THEN o.role END AS role,
   x.sensitized IS TRUE AS sensitized, x.limited IS TRUE AS limited, x.frozen IS TRUE AS frozen,
   a.disabled_at IS NOT NULL AND (SELECT u.pending FROM sign_ups u WHERE u.account = a.id) IS TRUE AS pending,
@@ -80,15 +82,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ), queued AS (
         INSERT INTO inviter_follows (account, inviter)
         SELECT id, ${signUp.invitedBy}::bigint FROM made WHERE ${signUp.followsInviter === true}
+      ), joining AS (
+        INSERT INTO group_joins (account, invitation) SELECT id, ${signUp.invitation ?? null}::bigint FROM made
+        WHERE EXISTS (SELECT FROM invitation_groups WHERE invitation = ${signUp.invitation ?? null}::bigint)
       ), mailed AS (
         INSERT INTO mails (kind, login, language, recipient)
         SELECT 'confirm-address', username, ${signUp.locale}, email FROM made WHERE NOT ${signUp.isConfirmed}
       )`
     return sql`
       WITH made AS (
-        INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, disabled_at)
+        INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
-          ${email === null ? null : emailKey(email)}, ${account.passwordHash}, ${account.admin},
+          ${email === null ? null : emailKey(email)}, ${account.passwordHash}, ${account.admin}, ${
+            account.locked === true
+          },
           CASE WHEN ${isPending} THEN now() END)
         RETURNING id, no, username, email
       ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}
@@ -166,7 +173,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       SELECT count(*) AS accounts, coalesce(sum(statuses), 0)::bigint AS posts,
         count(*) FILTER (WHERE last_status_at > now() - interval '30 days') AS "activeMonth"
       FROM authors w
-      WHERE NOT is_remote(account) AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = w.account AND u.pending)`,
+      WHERE NOT is_remote(account) AND NOT ${sql.literal(isGroup("w.account"))}
+        AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = w.account AND u.pending)`,
     ([row]) => ({
       accounts: Number(row!.accounts),
       posts: Number(row!.posts),

@@ -47,6 +47,7 @@ export interface AccountRow extends ProfileSettings, Restricted, Roles.Stored {
   readonly note: string
   readonly locked: boolean
   readonly bot: boolean
+  readonly isGroup?: boolean
   /** Whether the account may appear in suggestions and directories. */
   readonly discoverable: boolean
   readonly fields: ReadonlyArray<ProfileField>
@@ -85,6 +86,7 @@ export interface NewAccount {
   /** Hash as a PHC string. Null for an account without a login. */
   readonly passwordHash: string | null
   readonly admin: boolean
+  readonly locked?: boolean
   /** Left out for accounts that an operator makes. */
   readonly signUp?: SignUpFacts
 }
@@ -95,6 +97,8 @@ export interface SignUpFacts {
   readonly isConfirmed: boolean
   readonly reason: string
   readonly invitedBy: AccountId | null
+  /** The account joins the groups of this invitation once it is open. */
+  readonly invitation?: bigint | undefined
   /** Whether the account follows `invitedBy` once it is open. */
   readonly followsInviter?: boolean
   readonly ip: string | null

@@ -13,6 +13,7 @@ import { EngagementStore } from "../forYou/EngagementStore.ts"
 import { ForYouStore } from "../forYou/ForYouStore.ts"
 import { GraphRunStore } from "../graph/GraphRunStore.ts"
 import { GraphStore } from "../graph/GraphStore.ts"
+import { GroupStore } from "../groups/GroupStore.ts"
 import { FeaturedTagStore } from "../hashtags/FeaturedTagStore.ts"
 import { FollowedTagStore } from "../hashtags/FollowedTagStore.ts"
 import { LeaseStore } from "../ids/LeaseStore.ts"
@@ -70,6 +71,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(ForYouStore, ForYouStore.make),
   Layer.effect(GraphStore, GraphStore.make),
   Layer.effect(GraphRunStore, GraphRunStore.make),
+  Layer.effect(GroupStore, GroupStore.make),
   Layer.effect(InstanceStore, InstanceStore.make),
   Layer.effect(KeywordStore, KeywordStore.make),
   Layer.effect(LeaseStore, LeaseStore.make),

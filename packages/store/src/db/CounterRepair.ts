@@ -25,6 +25,9 @@ const elsewhere = (column: string): string => `(
 
 const openPosts = "posts p WHERE p.deleted_at IS NULL AND p.visibility <= 1 AND NOT is_remote(p.id)"
 const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
+/** Replies in a private group count, since all who see the post see them. */
+const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)
+  AND (p.visibility <= 1 OR p.parts -> 'group' IS NOT NULL)`
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
 const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
 const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"
@@ -58,7 +61,7 @@ const all: ReadonlyArray<Counters> = [{
   isSparse: true,
   columns: {
     likes: `${countOf("likes l WHERE l.post_id = i.id")} + ${elsewhere("likes")} + ${countOf(unreportedLikes)}`,
-    replies: `${countOf(`${openPosts} AND p.reply_to = i.id`)} + ${elsewhere("replies")}`,
+    replies: `${countOf(countedReplies)} + ${elsewhere("replies")}`,
     reposts: `${countOf(`${ownReposts} AND NOT r.private`)} + ${elsewhere("reposts")}`,
     private_reposts: countOf(`${ownReposts} AND r.private`)
   }

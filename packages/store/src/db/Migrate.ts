@@ -62,6 +62,7 @@ import firstSteps from "./migrations/0077_first_steps.ts"
 import activityMail from "./migrations/0079_activity_mail.ts"
 import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import sparseRows from "./migrations/0081_sparse_rows.ts"
+import groups from "./migrations/0090_groups.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -125,7 +126,8 @@ const migrations = {
   "0077_first_steps": firstSteps,
   "0079_activity_mail": activityMail,
   "0080_for_you_tuning": forYouTuning,
-  "0081_sparse_rows": sparseRows
+  "0081_sparse_rows": sparseRows,
+  "0090_groups": groups
 }
 
 const table = "rookery_migrations"

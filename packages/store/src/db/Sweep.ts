@@ -7,6 +7,7 @@ import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
 import { sweepEngagements } from "../forYou/EngagementStore.ts"
 import { sweepLists } from "../forYou/ForYouStore.ts"
+import { sweepGroups } from "../groups/GroupSweep.ts"
 import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
 import { sweepLinks } from "../links/LinkStore.ts"
@@ -185,6 +186,7 @@ export const sweep = (
   yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
   yield* drain(operation("sweep.leftovers", sweepLeftovers(sql, rowsPerStep)))
+  yield* drain(operation("sweep.groups", sweepGroups(sql)))
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))
   yield* drain(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))

@@ -4,6 +4,7 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"
+import { deliveredBy } from "../groups/GroupSql.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { List } from "./ListStore.ts"
@@ -33,25 +34,28 @@ const mayShowReply = (
 export const page = (sql: SqlClient.SqlClient, list: List, query: PageQuery & WithShownTo) => {
   const { above, below, upwards } = boundsOf(query)
   const order = sql.literal(`ORDER BY id ${upwards ? "ASC" : "DESC"}`)
-  const listed = sql`
-    SELECT p.id FROM posts p
-    WHERE p.author = m.account AND p.deleted_at IS NULL AND p.id > ${above} AND p.id < ${below} AND p.visibility < 3
+  const conditions = sql`AND p.id > ${above} AND p.id < ${below}
       AND (p.reply_to IS NULL OR p.author = ${list.owner} OR p.reply_to_author IN (p.author, ${list.owner}) OR ${
         mayShowReply(sql, list, query)
       })
       ${onlyVisible(sql, query.shownTo, "p.id")}`
+  const listed = (end: Statement.Fragment) => deliveredBy(sql, { source: "m.account", rest: sql`${conditions} ${end}` })
   return Effect.map(
     sql<{ id: PostId }>`
       WITH far AS MATERIALIZED (
         SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
-          SELECT e.id FROM list_members m CROSS JOIN LATERAL (${listed} ${order} LIMIT 1) e
+          SELECT e.id FROM list_members m CROSS JOIN LATERAL (${listed(sql`${order} LIMIT 1`)}) e
           WHERE m.list = ${list.id} ${order} LIMIT ${query.limit}
         ) nearest
       ), edge AS MATERIALIZED (
         SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM far
       )
       SELECT e.id FROM list_members m CROSS JOIN LATERAL (
-        ${listed} AND p.id ${sql.literal(upwards ? "<=" : ">=")} (SELECT id FROM edge) ${order} LIMIT ${query.limit}
+        ${
+          listed(
+            sql`AND p.id ${sql.literal(upwards ? "<=" : ">=")} (SELECT id FROM edge) ${order} LIMIT ${query.limit}`
+          )
+        }
       ) e
       WHERE m.list = ${list.id} ${order} LIMIT ${query.limit}`,
     (rows) => (upwards ? rows.toReversed() : rows).map((row) => row.id)

@@ -8,6 +8,7 @@ import type { Media, MediaEdit } from "@rookery/domain/media/Media"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { groupOf } from "../groups/GroupSql.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
 import { changeText, mediumOf, mediumText, purposes, states, type StoredMedium } from "./MediaRows.ts"
 
@@ -56,6 +57,15 @@ export interface ExpiredMedia {
   readonly objects: ReadonlyArray<string>
   /** Objects that a report shows, and the keys to copy them to before they are deleted. */
   readonly copies?: ReadonlyArray<{ readonly key: string; readonly copy: string }>
+}
+
+export interface Access {
+  /** The local number of the owner, or `noOwner`. */
+  readonly no: LocalNo
+  /** The private group whose members alone may load it. */
+  readonly group: AccountId | null
+  /** It is in no post, and may get into one at any moment. */
+  readonly isUnused: boolean
 }
 
 interface OwnRow {
@@ -118,18 +128,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
 
   /**
-   * Returns the local number of each picture's owner. Leaves out pictures that may no longer be served. Leaves out
+   * Returns who may load each picture. Leaves out pictures that may no longer be served. Leaves out
    * pictures that were detached more than `detachedMinutes` ago. A picture expires `unusedHours` after it was detached,
    * so `expires_at` tells when that was.
    */
-  const owners = (ids: ReadonlyArray<MediaId>): Sql<ReadonlyMap<MediaId, LocalNo>> =>
+  const access = (ids: ReadonlyArray<MediaId>): Sql<ReadonlyMap<MediaId, Access>> =>
     Effect.map(
-      sql<{ id: MediaId; no: LocalNo }>`
-        SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no FROM media m LEFT JOIN accounts a ON a.id = m.account
+      sql<Access & { id: MediaId }>`
+        SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no, m.post_id IS NULL AND m.purpose = ${purposes.post} AS "isUnused",
+          CASE WHEN m.post_id IS NULL THEN m.group_id
+            ELSE (SELECT ${
+              sql.literal(groupOf("p"))
+            } FROM posts p WHERE p.id = m.post_id AND p.visibility = 3) END AS "group"
+        FROM media m LEFT JOIN accounts a ON a.id = m.account
         WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
           AND m.state <> ${states.expired} AND (m.state <> ${states.detached}
           OR m.expires_at > now() + ${unusedHours}::int * interval '1 hour' - ${detachedMinutes}::int * interval '1 minute')`,
-      (rows) => new Map(rows.map(({ id, no }) => [id, no]))
+      (rows) => new Map(rows.map(({ id, ...rest }) => [id, rest]))
     )
 
   /** Expires unused pictures at once. Returns how many. */
@@ -188,7 +203,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
        */
       markStored: (id: MediaId): Sql<boolean> => Effect.map(markStored(id), found),
       findOwned,
-      owners,
+      access,
+      /** Returns the local number of each picture's owner, for the pictures that `access` returns. */
+      owners: (ids: ReadonlyArray<MediaId>): Sql<ReadonlyMap<MediaId, LocalNo>> =>
+        Effect.map(access(ids), (found) => new Map(Array.from(found, ([id, { no }]) => [id, no]))),
       updateDetails,
       discardUnused,
       /**

@@ -14,6 +14,10 @@ const reportIsDeleted = isDeleted("reports", "report")
 
 const conditions = {
   account_roles: accountIsDeleted,
+  group_invitations: accountIsDeleted,
+  group_roles: accountIsDeleted,
+  group_reports: reportIsDeleted,
+  invitation_groups: isDeleted("invitations", "invitation"),
   invitations: accountIsDeleted,
   sanctions: accountIsDeleted,
   appeals: isDeleted("sanctions", "sanction"),

@@ -8,6 +8,7 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
+import { mentionedMembers } from "../groups/GroupWrites.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
@@ -135,12 +136,15 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
           mentions = (SELECT ${sql.literal(mentionsOf)} FROM named_people n),
           parts = CASE WHEN ${change.parts === undefined} THEN p.parts ELSE ${change.parts ?? null}::text::jsonb END,
           media = CASE WHEN ${change.media === undefined} THEN p.media ELSE (SELECT media FROM carried) END
-        FROM replaced r WHERE p.id = ${id} AND p.id = r.id RETURNING p.id, p.author, p.visibility
+        FROM replaced r WHERE p.id = ${id} AND p.id = r.id RETURNING p.id, p.author, p.visibility, p.parts
       ), kept AS (
         INSERT INTO post_edits (post_id, version, text, spoiler, sensitive, media, at, poll)
         SELECT id, version, text, spoiler, sensitive, media, at, ${sql.literal(pollOptionsOf("replaced"))} FROM replaced
       ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${
-        insertNotifications(sql, sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)}`)
+        insertNotifications(
+          sql,
+          sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)} UNION ALL ${mentionedMembers(sql, "changed")}`
+        )
       }
       ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`
     if (queued !== undefined) return { post: yield* postById(sql, id), outboxId: queued.outboxId }

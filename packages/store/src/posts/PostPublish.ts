@@ -19,6 +19,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { authorColumns, authorOf, type StoredAuthor } from "../author/AuthorRows.ts"
 import { storable } from "../db/Statement.ts"
+import { isInGroup, notifyMembers, outsidersAmong } from "../groups/GroupWrites.ts"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
 import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
 import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
@@ -57,7 +58,8 @@ export const notifySubscribers = (
 ): Statement.Fragment => sql`SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
         SELECT follower FROM follows WHERE followee = a.author AND active AND notify LIMIT ${notifiedMax}
       ) f
-      WHERE a.wrapped IS NULL AND a.visibility < 3 AND (a.answered IS NULL OR a.answered_author = a.author)`
+      WHERE a.wrapped IS NULL AND a.visibility < 3 AND a.parts::jsonb -> 'group' IS NULL
+        AND (a.answered IS NULL OR a.answered_author = a.author)`
 
 /** The parts of the statement that decide which rows it accepts. Each is SQL. */
 interface Rules {
@@ -123,6 +125,11 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
   const columns = columnsOf(rows)
   const nothing = sql.literal("")
   const hasOthers = rows.some(refersToOthers)
+  const notified = sql.join(" UNION ALL ", false)([
+    ...hasOthers ? [notifyNamedPeople(sql)] : [],
+    notifySubscribers(sql),
+    ...rows.some(isInGroup) ? [notifyMembers(sql)] : []
+  ])
   return sql<PublishedRow>`
     WITH input AS MATERIALIZED (
       SELECT * FROM unnest(${columns.ids}, ${columns.authors}, ${columns.versions}, ${columns.keys},
@@ -160,10 +167,7 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
       FROM (SELECT author, count(*) AS posts, bool_or(visibility <= 1) AS open FROM accepted GROUP BY author) made
       WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
     ), ${rows.some(isDirect) ? sql`${insertConversations(sql)},` : nothing} ${
-      insertNotifications(
-        sql,
-        hasOthers ? sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}` : notifySubscribers(sql)
-      )
+      insertNotifications(sql, notified)
     }, told AS (
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
       SELECT author, ${taskKinds.Fanout}, id,
@@ -252,7 +256,10 @@ const publishAll =
     rows: ReadonlyArray<PublishRow>
   ): Effect.Effect<ReadonlyArray<PublishResult>, SqlError.SqlError> =>
     Effect.gen(function*() {
-      const forbidden = yield* forbiddenAmong(sql, rows.filter(isQuote))
+      const forbidden = new Set([
+        ...yield* forbiddenAmong(sql, rows.filter(isQuote)),
+        ...yield* outsidersAmong(sql, rows.filter(isInGroup))
+      ])
       const results = yield* publishAllowed(sql, rows.filter((row) => !forbidden.has(row)), sharesOutboxRow)
       let next = 0
       return rows.map((row): PublishResult => forbidden.has(row) ? { _tag: "NotFound" } : results[next++]!)

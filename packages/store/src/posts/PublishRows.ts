@@ -3,6 +3,7 @@ import type { AppId } from "@rookery/domain/ids/Ids"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import { visibilities } from "@rookery/domain/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
+import { groupOf, isMember } from "../groups/GroupSql.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 import { unprunedMatch } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
@@ -52,5 +53,8 @@ export const mayRepost = `((p.visibility <= 1 OR (p.visibility = 2 AND p.author 
 
 const isMentioned = "EXISTS (SELECT FROM post_mentions m WHERE m.account = c.author AND m.post_id = p.id)"
 
-export const mayReply = `((p.visibility <= 1 OR p.author = c.author OR ${isMentioned} OR (p.visibility = 2 AND EXISTS (
-  SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active))) AND ${unblocked})`
+export const mayReply = `((p.visibility <= 1 OR CASE WHEN ${groupOf("p")} IS NOT NULL THEN ${
+  isMember("c.author", groupOf("p"))
+}
+  ELSE p.author = c.author OR ${isMentioned} OR (p.visibility = 2 AND EXISTS (
+    SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active)) END) AND ${unblocked})`

@@ -6,6 +6,7 @@
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/posts/VisibilityRules"
 import type { SqlClient, Statement } from "effect/sql"
+import { groupOf } from "../groups/GroupSql.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
 import type { ShownTo } from "./ShownTo.ts"
@@ -23,6 +24,10 @@ const hiddenFrom = (sql: SqlClient.SqlClient, viewer: AccountId, withMuted: bool
 const enabled = (post: string) =>
   `${post}.deleted_at IS NULL AND ${post}.author NOT IN (SELECT account FROM authors WHERE disabled)`
 
+/** Condition: the viewer is in the group of the row `post`. */
+const isMember = (sql: SqlClient.SqlClient, viewer: AccountId, post: string): Statement.Fragment => sql`EXISTS (
+    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = ${sql.literal(groupOf(post))} AND f.active)`
+
 /**
  * Condition: the viewer may see the row `post` of `posts`. With `withMuted` it also excludes authors whom the viewer
  * mutes.
@@ -34,13 +39,15 @@ const readable = (
   withMuted: boolean
 ): Statement.Fragment => {
   const column = (name: string) => sql.literal(`${post}.${name}`)
+  const group = sql.literal(groupOf(post))
   if (viewer === undefined) return sql`${sql.literal(enabled(post))} AND ${column("visibility")} <= 1`
   return sql`
     ${sql.literal(enabled(post))} AND ${column("author_no")} NOT IN (${hiddenFrom(sql, viewer, withMuted)})
-    AND (${column("visibility")} <= 1 OR ${column("author")} = ${viewer}
+    AND (${column("visibility")} <= 1 OR CASE WHEN ${group} IS NOT NULL THEN ${isMember(sql, viewer, post)}
+      ELSE ${column("author")} = ${viewer}
       OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = ${column("id")})
       OR (${column("visibility")} = 2 AND EXISTS (
-        SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = ${column("author")} AND f.active)))`
+        SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = ${column("author")} AND f.active)) END)`
 }
 
 /** Condition: the post has a hashtag that the viewer follows. */
@@ -64,12 +71,18 @@ const isWantedReply = (
     SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.reply_to_author AND f.active))`
 
 /**
- * Condition: the options of the viewer's follow allow the post. They may exclude reposts and languages. The language of
- * a remote post may be unknown here.
+ * Condition: the options of the viewer's follow allow the post. They may exclude reposts and languages, and a group
+ * from the home timeline. The language of a remote post may be unknown here.
  */
-const matchesFollowOptions = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`NOT EXISTS (
-    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.author AND f.active AND (
-      (shown.repost_of IS NOT NULL AND NOT f.reblogs)
+const matchesFollowOptions = (
+  sql: SqlClient.SqlClient,
+  viewer: AccountId,
+  place: DisplayContext
+): Statement.Fragment => sql`NOT EXISTS (
+    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = coalesce(${
+      sql.literal(groupOf("shown"))
+    }, shown.author) AND f.active AND (
+      ((shown.repost_of IS NOT NULL OR (${place === "home"} AND f.followee <> shown.author)) AND NOT f.reblogs)
       OR (cardinality(f.languages) > 0 AND
         CASE WHEN shown.repost_of IS NULL THEN shown.language ELSE (SELECT original.language FROM posts original WHERE original.id = shown.repost_of) END <> ALL(f.languages))))`
 
@@ -77,11 +90,17 @@ const matchesFollowOptions = (sql: SqlClient.SqlClient, viewer: AccountId): Stat
  * Returns `AND …` with the rules of home timelines and lists. Each list chooses replies in its own way, so they are not
  * checked here.
  */
-const belongsInOwn = (sql: SqlClient.SqlClient, viewer: AccountId, place: DisplayContext): Statement.Fragment =>
-  sql`AND (shown.author = ${viewer} OR (${mentionsNobodyHidden(sql, viewer)} AND ${
-    place === "list" ? matchesFollowOptions(sql, viewer) : sql`(
-    (${isWantedReply(sql, viewer)} AND ${matchesFollowOptions(sql, viewer)}) OR ${isInFollowedTag(sql, viewer)})`
-  }))`
+const belongsInOwn = (
+  sql: SqlClient.SqlClient,
+  viewer: AccountId,
+  place: DisplayContext
+): Statement.Fragment => sql`AND (shown.author = ${viewer} OR ((${sql.literal(groupOf("shown"))} IS NULL OR ${
+  isMember(sql, viewer, "shown")
+})
+    AND ${mentionsNobodyHidden(sql, viewer)} AND ${
+      place === "list" ? matchesFollowOptions(sql, viewer, place) : sql`(
+    (${isWantedReply(sql, viewer)} AND ${matchesFollowOptions(sql, viewer, place)}) OR ${isInFollowedTag(sql, viewer)})`
+    }))`
 
 /** Returns `AND …`: the author is not limited, or the post is for this viewer all the same. */
 const notWithheld = (sql: SqlClient.SqlClient, viewer: AccountId | undefined): Statement.Fragment =>

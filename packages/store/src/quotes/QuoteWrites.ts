@@ -1,8 +1,10 @@
 /** The part of publishing that concerns quotes. A batch without any pays nothing for it. */
+import * as Groups from "@rookery/domain/groups/Groups"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
+import { groupOf } from "../groups/GroupSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { mayReply } from "../posts/PublishRows.ts"
 
@@ -10,12 +12,14 @@ export const isQuote = ({ draft }: PublishRow): boolean => draft.repostOf === nu
 
 /**
  * Condition: `c.author` may quote the post `p` (domain/quotes/Quotes.ts). The policy of a remote post is unknown here;
- * the front has checked it.
+ * the front has checked it. A post of a private group can be quoted in that group, `c.target`.
  */
-const mayQuote =
-  `${mayReply} AND p.repost_of IS NULL AND p.visibility < 3 AND (p.author = c.author OR (p.visibility <= 1
+const mayQuote = `${mayReply} AND p.repost_of IS NULL AND CASE WHEN p.visibility = 3 THEN coalesce(${
+  groupOf("p")
+} = c.target, false)
+  ELSE p.author = c.author OR (p.visibility <= 1
   AND CASE coalesce(p.parts ->> 'quotePolicy', 'public') WHEN 'public' THEN true WHEN 'followers' THEN
-    EXISTS (SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active) ELSE false END))`
+    EXISTS (SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active) ELSE false END) END`
 
 /**
  * Returns the rows that must not be published, because their author may not quote that post now. A scheduled post was
@@ -29,7 +33,9 @@ export const forbiddenAmong = (
     sql<{ ord: bigint }>`
       SELECT ord FROM unnest(${int8s(quotes.map((row) => row.author))}, ${
         int8s(quotes.map((row) => Quotes.quotedBy(row.draft)))
-      }, ${texts(quotes.map((row) => storable(row.requestKey)))}) WITH ORDINALITY AS c (author, quoted, key, ord)
+      }, ${texts(quotes.map((row) => storable(row.requestKey)))}, ${
+        int8s(quotes.map((row) => Groups.of(row.draft)))
+      }) WITH ORDINALITY AS c (author, quoted, key, target, ord)
       WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = c.author AND k.key = c.key) AND (
         SELECT ${sql.literal(mayQuote)} FROM posts p JOIN authors o ON o.account = p.author AND NOT o.disabled
         WHERE p.id = c.quoted AND p.deleted_at IS NULL

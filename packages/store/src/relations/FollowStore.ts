@@ -106,8 +106,12 @@ const refusalOf = (change: Change, state: StateRow | undefined): FollowResult =>
   return change.following && state.following >= Limits.followeesMax ? { _tag: "Full" } : { _tag: "Stale" }
 }
 
-/** Condition: the account `a` needs the approval of `b` to follow it. */
-const mustAsk = `(b.locked OR ${isLimited("a.id")})`
+/**
+ * Condition: the account `a` needs the approval of `b` to follow it. An invitation to a group is one. Only the group's
+ * datacenter can tell whether it still holds.
+ */
+const mustAsk = `((b.locked OR ${isLimited("a.id")})
+  AND (b.remote OR NOT EXISTS (SELECT FROM group_invitations WHERE group_id = b.id AND account = a.id)))`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /**
@@ -128,6 +132,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         }
           AND fence.following < ${Limits.followeesMax}))
         AND EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active) <> ${input.following}
+    ), invitation_used AS (
+      DELETE FROM group_invitations i USING pair
+      WHERE i.group_id = pair.followee AND i.account = pair.follower AND NOT is_remote(pair.followee)
     ), ${edgeChange(sql, input.following, input.claimMillis)}`
 
   /**

@@ -83,7 +83,9 @@ export const relationBits = {
   languageFilter: 16,
   mutesConversations: 32,
   filters: 64,
-  inExclusiveList: 128
+  inExclusiveList: 128,
+  /** No reason to hide anything: the account is a group, and the viewer is in it. */
+  member: 256
 } as const
 
 /**

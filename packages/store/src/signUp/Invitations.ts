@@ -4,7 +4,7 @@ import * as SignUp from "@rookery/domain/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { operation, storable, type Stored, texts } from "../db/Statement.ts"
+import { int8s, operation, storable, type Stored, texts } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import { isLockedOut } from "../moderation/sanctions/Restrictions.ts"
@@ -21,6 +21,8 @@ export interface Invitation {
   /** Null until the account has arrived from another datacenter. */
   readonly username: string | null
   readonly note: string
+  /** The groups that new members join. */
+  readonly groups: ReadonlyArray<AccountId>
   readonly uses: number
   readonly maxUses: number | null
   readonly createdAt: Date
@@ -31,6 +33,7 @@ export interface Invitation {
 
 export interface NewInvitation extends Pick<Invitation, "account" | "code" | "maxUses" | "note"> {
   readonly expirySeconds: number | null
+  readonly groups?: ReadonlyArray<AccountId>
 }
 
 export interface InvitationUse {
@@ -46,6 +49,7 @@ export type Invitations = ReturnType<typeof make>
 
 const invitations = `
   SELECT i.id, i.code, i.datacenter, i.account, a.username, i.note, c.uses, i.max_uses AS "maxUses",
+    ARRAY(SELECT group_id FROM invitation_groups WHERE invitation = i.id ORDER BY 1) AS groups,
     i.created_at AS "createdAt", i.expires_at AS "expiresAt", CASE
       WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses THEN 'used_up' WHEN i.expires_at <= now() THEN 'expired'
       WHEN a.disabled_at IS NOT NULL OR ${isLockedOut("i.account")} THEN 'suspended' ELSE 'valid' END AS state
@@ -63,7 +67,7 @@ export const make = (sql: SqlClient.SqlClient) => {
   const byId = (id: bigint) => Effect.map(where(sql`i.id = ${id}`), ([row]) => row)
 
   const create = Effect.fnUntraced(function*(wanted: NewInvitation, audit: AuditInfo | undefined) {
-    const { account, expirySeconds, maxUses, note } = wanted
+    const { account, expirySeconds, groups = [], maxUses, note } = wanted
     const code = yield* Secrets.seal(sql, codes, wanted.code)
     yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
     const [made] = yield* sql<{ id: bigint }>`
@@ -75,6 +79,7 @@ export const make = (sql: SqlClient.SqlClient) => {
         < ${SignUp.invitationsMax}
       RETURNING id`
     if (made === undefined) return undefined
+    if (groups.length > 0) yield* sql`INSERT INTO invitation_groups SELECT ${made.id}, unnest(${int8s(groups)})`
     if (audit !== undefined) yield* ModerationLog.record(sql, audit, "create_invitation", { subject: note })
     return yield* byId(made.id)
   })

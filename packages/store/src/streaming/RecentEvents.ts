@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import type { SqlClient } from "effect/sql"
 import { float8s, int8s } from "../db/Statement.ts"
+import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventTypes.ts"
 
@@ -18,9 +19,11 @@ export const recentEvents = (
   limit: number
 ) => sql<RecentEvent>`
     WITH changes AS MATERIALIZED (
-      SELECT c.kind, c.post_id, c.author, c.created_at, p.visibility,
+      SELECT c.kind, c.post_id, c.author, c.created_at, ${
+        sql.literal(isKeptFromFollowers("c.post_id", "c.author"))
+      } AS is_kept,
         coalesce(c.tags, ARRAY(SELECT t.tag FROM post_tags t WHERE t.post_id = c.post_id AND t.visibility = 0)) AS tags
-      FROM post_changes c LEFT JOIN posts p ON p.id = c.post_id
+      FROM post_changes c
       WHERE c.created_at >= to_timestamp(${Math.min(...people.map(({ since }) => since))}::float8 / 1000)
     )
     SELECT r.account, e.kind, e.id, e.millis
@@ -30,7 +33,7 @@ export const recentEvents = (
       ${int8s(people.map(({ since }) => Snowflake.floorAt(since)))}
     ) AS r (account, since, floor)
     CROSS JOIN LATERAL (
-      WITH authors AS MATERIALIZED (
+      WITH sources AS MATERIALIZED (
         SELECT followee AS author, ${
           sql.literal(millisOf("created_at"))
         } AS followed FROM follows WHERE follower = r.account AND active
@@ -40,9 +43,14 @@ export const recentEvents = (
       )
       SELECT kind, id, max(millis) AS millis FROM (
         SELECT ${streamEventKinds.update}::int AS kind, p.id, ${sql.literal(postMillis)} AS millis
-        FROM authors a CROSS JOIN LATERAL (
-          SELECT id FROM posts WHERE author = a.author AND deleted_at IS NULL AND id >= r.floor AND (visibility < 3 OR author = r.account)
-          ORDER BY id DESC LIMIT ${limit}
+        FROM sources a CROSS JOIN LATERAL (
+          ${
+            deliveredBy(sql, {
+              source: "a.author",
+              reader: "r.account",
+              rest: sql`AND p.id >= r.floor ORDER BY p.id DESC LIMIT ${limit}`
+            })
+          }
         ) p
         WHERE ${sql.literal(postMillis)} >= a.followed
         UNION ALL
@@ -52,7 +60,7 @@ export const recentEvents = (
         ) p
         UNION ALL
         SELECT c.kind, c.post_id, ${sql.literal(millisOf("c.created_at"))} FROM changes c
-        WHERE c.author = r.account OR (coalesce(c.visibility, 0) < 3 AND c.author IN (SELECT author FROM authors)) OR c.tags && ARRAY(SELECT tag FROM tags)
+        WHERE c.author = r.account OR (NOT c.is_kept AND c.author IN (SELECT author FROM sources)) OR c.tags && ARRAY(SELECT tag FROM tags)
         UNION ALL
         SELECT ${streamEventKinds.notification}::int, n.id, ${sql.literal(millisOf("n.created_at"))}
         FROM (SELECT * FROM notifications WHERE account = r.account ORDER BY id DESC LIMIT ${limit}) n

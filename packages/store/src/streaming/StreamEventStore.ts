@@ -11,6 +11,7 @@ import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"
 import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { operations, type Sql } from "../db/Statement.ts"
+import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
 import { recentEvents } from "./RecentEvents.ts"
@@ -88,21 +89,27 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
     const floor = Snowflake.floorAt(from.millis - lookBackMillis)
     return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint; expiredTo: bigint }>`
-      WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), authors AS MATERIALIZED (
-        SELECT followee AS author FROM follows WHERE follower = ${account} AND active UNION ALL SELECT ${account}
+      WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), sources AS MATERIALIZED (
+        SELECT followee AS author, follower AS reader FROM follows WHERE follower = ${account} AND active
+        UNION ALL SELECT ${account}, ${account}
       ), tags AS MATERIALIZED (
         SELECT tag FROM followed_tags WHERE account = ${account}
       ), found AS (
         SELECT ${streamEventKinds.update}::int AS kind, e.id, e.arrived, 0::float8 AS millis
-        FROM authors CROSS JOIN s CROSS JOIN LATERAL (
-          SELECT p.id, p.arrived FROM posts p
-          WHERE p.author = authors.author AND p.deleted_at IS NULL AND p.id >= ${floor} AND ${range("p.arrived")}
-            AND (p.visibility < 3 OR p.author = ${account})
+        FROM sources CROSS JOIN s CROSS JOIN LATERAL (
+          ${
+            deliveredBy(sql, {
+              source: "sources.author",
+              reader: "sources.reader",
+              rest: sql`AND p.id >= ${floor} AND ${range("p.arrived")}`
+            })
+          }
         ) e
         UNION ALL
         SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
-        FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN authors ON authors.author = c.author
-        WHERE c.kind <> ${changeKinds.late} OR EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NULL AND p.visibility < 3)
+        FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN sources ON sources.author = c.author
+        WHERE (c.author = ${account} OR NOT ${sql.literal(isKeptFromFollowers("c.post_id", "c.author"))})
+          AND (c.kind <> ${changeKinds.late} OR EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NULL))
         UNION ALL
         SELECT ${streamEventKinds.update}::int, p.id, p.arrived, 0
         FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND t.visibility = 0 AND t.post_id >= ${floor}

@@ -5,6 +5,7 @@
 import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { groupOf, reachesFollowers } from "../groups/GroupSql.ts"
 import type { WindowRows } from "./TimelineTypes.ts"
 
 const { entryBytes } = EntryBytes
@@ -13,7 +14,7 @@ const authorOffset = 8
 export interface NewestPosts {
   /**
    * As `EntryBytes`. Direct posts have the negative number of their author, since only the author's own window takes
-   * them.
+   * them. A post in a group is there twice: like a direct post, and then with the number of the group.
    */
   readonly view: DataView
   /** The index of each author's newest post. */
@@ -29,9 +30,16 @@ export const scan = (sql: SqlClient.SqlClient, count: number) =>
   Effect.map(
     sql<{ entries: Uint8Array; floor: bigint }>`
       SELECT CASE WHEN count(*) = ${count} THEN min(id) ELSE 0 END AS floor,
-        coalesce(string_agg(int8send(id) || int4send(CASE WHEN visibility < 3 THEN author_no ELSE -author_no END), '' ORDER BY id DESC)
+        coalesce(string_agg(int8send(id) || int4send(CASE WHEN ${
+          sql.literal(reachesFollowers("p"))
+        } THEN author_no ELSE -author_no END)
+          || CASE WHEN parts IS NULL THEN '' ELSE
+            coalesce((SELECT int8send(p.id) || int4send(no) FROM authors WHERE account = ${
+              sql.literal(groupOf("p"))
+            }), '') END,
+          '' ORDER BY id DESC)
           FILTER (WHERE deleted_at IS NULL), '') AS entries
-      FROM (SELECT id, author_no, visibility, deleted_at FROM posts ORDER BY id DESC LIMIT ${count}) p`,
+      FROM (SELECT id, author_no, visibility, parts, deleted_at FROM posts ORDER BY id DESC LIMIT ${count}) p`,
     ([row]): NewestPosts => {
       const { entries, floor } = row!
       const view = new DataView(entries.buffer, entries.byteOffset, entries.byteLength)
@@ -66,12 +74,16 @@ const copy = ({ view }: NewestPosts, bits: Int32Array, entriesMax: number): Uint
   const copied = new DataView(new ArrayBuffer(entriesMax * entryBytes))
   let to = 0
   for (let word = 0; word < bits.length; word++) {
-    for (let rest = bits[word]!; rest !== 0 && to < copied.byteLength; to += entryBytes) {
+    for (let rest = bits[word]!; rest !== 0 && to < copied.byteLength;) {
       const bit = Math.clz32(rest)
       rest ^= 1 << (31 - bit)
       const from = (32 * word + bit) * entryBytes
-      copied.setBigUint64(to, view.getBigUint64(from))
+      const id = view.getBigUint64(from)
+      // The reader's own post in a group.
+      if (to > 0 && copied.getBigUint64(to - entryBytes) === id) continue
+      copied.setBigUint64(to, id)
       copied.setUint32(to + authorOffset, Math.abs(view.getInt32(from + authorOffset)))
+      to += entryBytes
     }
   }
   return new Uint8Array(copied.buffer, 0, to)

@@ -5,9 +5,10 @@
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import type { Entry } from "@rookery/domain/timelines/TimelinePage"
 import { Context, Effect } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"
 import { bools, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { deliveredBy, groupOf } from "../groups/GroupSql.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
@@ -35,29 +36,34 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const followeesPage = (reader: AccountId, query: HomeQuery) => {
     const { above, below, upwards } = boundsOf(query)
     const order = sql.literal(`ORDER BY id ${direction(upwards)}`)
-    const entitled = sql`
-      SELECT p.id, p.author_no FROM posts p
-      WHERE p.author = f.author AND p.deleted_at IS NULL AND p.id > ${above} AND p.id < ${below}
-        AND (p.visibility < 3 OR p.author = ${reader}) AND ${sql.literal(isRepostVisible)}
-        ${onlyVisible(sql, query.shownTo, "p.id")}`
+    const entitled = (end: Statement.Fragment) =>
+      deliveredBy(sql, {
+        source: "f.author",
+        reader: "f.reader",
+        rest: sql`AND p.id > ${above} AND p.id < ${below} AND ${sql.literal(isRepostVisible)}
+          ${onlyVisible(sql, query.shownTo, "p.id")} ${end}`
+      })
     return sql`
       WITH f AS MATERIALIZED (
-        SELECT followee AS author FROM follows
+        SELECT followee AS author, follower AS reader FROM follows
         WHERE follower = ${reader} AND active AND followee NOT IN (SELECT account FROM authors WHERE disabled)
           AND NOT ${sql.literal(mutedText("follower", "followee"))} AND NOT ${
             sql.literal(inExclusiveListText("follower", "followee"))
           }
-        UNION ALL SELECT ${reader}
+        UNION ALL SELECT ${reader}, ${reader}
       ), far AS MATERIALIZED (
         SELECT count(*) AS n, ${sql.literal(upwards ? "max(id)" : "min(id)")} AS id FROM (
-          SELECT e.id FROM f CROSS JOIN LATERAL (${entitled} ${order} LIMIT 1) e ${order} LIMIT ${query.limit}
+          SELECT e.id FROM f CROSS JOIN LATERAL (${entitled(sql`${order} LIMIT 1`)}) e ${order} LIMIT ${query.limit}
         ) nearest
       ), edge AS MATERIALIZED (
         SELECT CASE WHEN n = ${query.limit} THEN id ELSE ${upwards ? idMax : 0n} END AS id FROM far
       )
       SELECT e.id, e.author_no AS "authorNo" FROM f CROSS JOIN LATERAL (
-        ${entitled} AND p.id ${sql.literal(upwards ? "<=" : ">=")} (SELECT id FROM edge)
-        ${order} LIMIT ${query.limit}
+        ${
+          entitled(
+            sql`AND p.id ${sql.literal(upwards ? "<=" : ">=")} (SELECT id FROM edge) ${order} LIMIT ${query.limit}`
+          )
+        }
       ) e ${order} LIMIT ${query.limit}`
   }
 
@@ -93,17 +99,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const pagesOf = (upwards: boolean, withPrivate: boolean, requests: ReadonlyArray<AuthorPageRequest>) => {
     const bounds = requests.map(({ query }) => boundsOf(query))
     const flags = (flag: (query: AuthorQuery) => boolean) => bools(requests.map(({ query }) => flag(query)))
+    const idsWhere = (condition: string) =>
+      sql.literal(`array(
+          SELECT p.id FROM posts p
+          WHERE ${condition} AND p.deleted_at IS NULL AND p.id > i.above AND p.id < i.below
+            AND (p.reply_to IS NULL OR p.reply_to_author = p.author OR NOT i.without_replies)
+            AND (p.repost_of IS NULL OR NOT i.without_reposts) AND ${isRepostVisible}
+            AND (p.media IS NOT NULL OR NOT i.only_media)
+          ORDER BY p.id ${direction(upwards)} LIMIT i.most
+        )`)
     return Effect.map(
       sql<{ ids: ReadonlyArray<PostId> }>`
-        SELECT array(
-          SELECT p.id FROM posts p
-          WHERE p.author = i.author AND p.deleted_at IS NULL AND p.id > i.above AND p.id < i.below
-            AND p.visibility <= ${sql.literal(withPrivate ? "2" : "1")}
-            AND (p.reply_to IS NULL OR p.reply_to_author = p.author OR NOT i.without_replies)
-            AND (p.repost_of IS NULL OR NOT i.without_reposts) AND ${sql.literal(isRepostVisible)}
-            AND (p.media IS NOT NULL OR NOT i.only_media)
-          ORDER BY p.id ${sql.literal(direction(upwards))} LIMIT i.most
-        ) AS ids
+        SELECT CASE WHEN EXISTS (SELECT FROM groups g WHERE g.account = i.author AND (${withPrivate} OR NOT g.private))
+          THEN ${idsWhere(`${groupOf("p")} = i.author`)}
+          ELSE ${idsWhere(`p.author = i.author AND p.visibility <= ${withPrivate ? 2 : 1}`)} END AS ids
         FROM unnest(${int8s(requests.map((request) => request.author))}, ${int8s(bounds.map((of) => of.above))},
             ${int8s(bounds.map((of) => of.below))}, ${int4s(requests.map(({ query }) => query.limit))},
             ${flags((query) => query.excludeReplies)}, ${flags((query) => query.excludeReposts)},
@@ -130,17 +139,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /**
    * Reads whether all posts of the author are hidden from the viewer, and whether the viewer may see followers-only
-   * posts.
+   * posts. `isPrivateGroup` is null for a person.
    */
   const relationTo = (author: AccountId, { viewer }: ShownTo) =>
-    viewer === undefined || viewer === author
-      ? Effect.succeed({ isHidden: false, isFollower: viewer === author })
-      : Effect.map(
-        sql<{ isHidden: boolean; isFollower: boolean }>`
-          SELECT ${blockedBetween(sql, sql`${viewer}`, sql`${author}`)} AS "isHidden",
-            EXISTS (SELECT FROM follows WHERE follower = ${viewer} AND followee = ${author} AND active) AS "isFollower"`,
-        ([row]) => row!
-      )
+    Effect.map(
+      sql<{ isHidden: boolean; isFollower: boolean; isPrivateGroup: boolean | null }>`
+        SELECT ${blockedBetween(sql, "i.viewer", "i.author")} AS "isHidden", ${viewer === author}
+          OR EXISTS (SELECT FROM follows WHERE follower = i.viewer AND followee = i.author AND active) AS "isFollower",
+          (SELECT private FROM groups WHERE account = i.author) AS "isPrivateGroup"
+        FROM (SELECT ${viewer ?? null}::bigint AS viewer, ${author}::bigint AS author) i`,
+      ([row]) => row!
+    )
 
   /**
    * Reads a page as one viewer sees it. Without a follow, that is public and unlisted posts, and followers-only posts
@@ -150,21 +159,27 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const { above, below, upwards } = boundsOf(query)
     const order = sql`ORDER BY id ${sql.literal(direction(upwards))} LIMIT ${query.limit}`
     const conditions = sql`
-      p.author = ${author} AND p.deleted_at IS NULL AND p.id > ${above} AND p.id < ${below}
+      p.deleted_at IS NULL AND p.id > ${above} AND p.id < ${below}
       ${sql.literal(query.excludeReplies ? "AND (p.reply_to IS NULL OR p.reply_to_author = p.author)" : "")}
       ${sql.literal(query.excludeReposts ? "AND p.repost_of IS NULL" : "")}
       ${sql.literal(query.onlyMedia === true ? "AND p.media IS NOT NULL" : "")} ${onlyVisible(sql, to, "p.id")}`
     const open = (most: 1 | 2) =>
-      sql`SELECT p.id FROM posts p WHERE p.visibility <= ${sql.literal(`${most}`)} AND ${conditions} ${order}`
+      sql`SELECT p.id FROM posts p WHERE p.author = ${author} AND p.visibility <= ${
+        sql.literal(`${most}`)
+      } AND ${conditions} ${order}`
     const mentioning = sql`
       SELECT p.id FROM private_mentions m JOIN posts p ON p.id = m.post_id
       WHERE m.account = ${
         to.viewer ?? null
       } AND m.author = ${author} AND m.post_id > ${above} AND m.post_id < ${below} AND ${conditions} ${order}`
     return Effect.gen(function*() {
-      const { isFollower, isHidden } = yield* relationTo(author, to)
-      if (isHidden) return []
-      const rows = yield* isFollower || to.viewer === undefined
+      const { isFollower, isHidden, isPrivateGroup } = yield* relationTo(author, to)
+      if (isPrivateGroup === null ? isHidden : isPrivateGroup && !isFollower) return []
+      const rows = yield* isPrivateGroup !== null
+        ? sql<{ id: PostId }>`SELECT p.id FROM posts p WHERE ${
+          sql.literal(groupOf("p"))
+        } = ${author} AND ${conditions} ${order}`
+        : isFollower || to.viewer === undefined
         ? sql<{ id: PostId }>`${open(isFollower ? 2 : 1)}`
         : sql<{ id: PostId }>`SELECT id FROM ((${open(1)}) UNION (${mentioning})) found ${order}`
       return (upwards ? rows.toReversed() : rows).map((row) => row.id)
@@ -176,9 +191,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<{ author: AccountId; ids: ReadonlyArray<PostId> | null }>`
         SELECT i.author, (
           SELECT array_agg(id ORDER BY id DESC) FROM (
-            SELECT p.id FROM posts p
-            WHERE p.author = i.author AND p.deleted_at IS NULL AND p.visibility < 3 AND p.id >= i.since
-            ORDER BY p.id DESC LIMIT ${limit}
+            ${
+              deliveredBy(sql, { source: "i.author", rest: sql`AND p.id >= i.since ORDER BY p.id DESC LIMIT ${limit}` })
+            }
           ) newest
         ) AS ids
         FROM unnest(${int8s(authors.map((row) => row.author))}, ${int8s(authors.map((row) => row.since))})

@@ -6,6 +6,7 @@ import type { AccountId } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Stored } from "../db/Statement.ts"
+import { deliveredBy } from "../groups/GroupSql.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import * as NewestPosts from "./NewestPosts.ts"
@@ -38,9 +39,8 @@ const hidden = `
  * Posts of `f.author` that belong in the window. Posts of suspended authors are included, since each read checks the
  * author again. So when a suspension ends, the posts are back in windows that stayed in memory.
  */
-const entitled = `
-  SELECT p.id, p.author, p.author_no FROM posts p
-  WHERE p.author = f.author AND p.deleted_at IS NULL AND (p.visibility < 3 OR p.author = i.reader)`
+const entitled = (sql: SqlClient.SqlClient, rest: Statement.Fragment) =>
+  deliveredBy(sql, { source: "f.author", reader: "i.reader", rest })
 
 /**
  * The newest `entriesMax` + 1 entries of `i.reader`. It first takes a sample: a few posts of each author. The window
@@ -55,16 +55,21 @@ const entries = (sql: SqlClient.SqlClient, entriesMax: number, perAuthorMax: num
         UNION ALL SELECT i.reader
       ) f CROSS JOIN LATERAL (
         ${
-          sql.literal(entitled)
-        } AND p.id >= i.since AND p.id <= (SELECT id FROM newest) ORDER BY p.id DESC LIMIT size.each
+          entitled(sql, sql`AND p.id >= i.since AND p.id <= (SELECT id FROM newest) ORDER BY p.id DESC LIMIT size.each`)
+        }
       ) e ORDER BY e.id DESC LIMIT ${entriesMax + 1}
     ), found AS MATERIALIZED (
       SELECT * FROM sample
       UNION ALL
       SELECT e.* FROM (SELECT author, min(id) AS oldest FROM sample GROUP BY author HAVING count(*) = size.each) f CROSS JOIN LATERAL (
-        ${sql.literal(entitled)} AND p.id < f.oldest
+        ${
+          entitled(
+            sql,
+            sql`AND p.id < f.oldest
           AND p.id >= (SELECT CASE WHEN count(*) > ${entriesMax} THEN min(id) ELSE i.since END FROM sample)
-        ORDER BY p.id DESC LIMIT ${perAuthorMax} - size.each
+        ORDER BY p.id DESC LIMIT ${perAuthorMax} - size.each`
+          )
+        }
       ) e ORDER BY id DESC LIMIT ${entriesMax + 1}
     )
     SELECT (SELECT string_agg(int8send(id) || int4send(author_no), '' ORDER BY id DESC) FROM found) AS entries,

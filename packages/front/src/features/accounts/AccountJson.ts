@@ -124,7 +124,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     display_name: Directions.closed(row.displayName),
     locked: row.locked,
     bot: row.bot,
-    group: false,
+    group: row.isGroup === true,
     ...settingsOf(row),
     noindex: !row.indexable,
     created_at: new Date(Snowflake.millisOf(row.id)).toISOString(),

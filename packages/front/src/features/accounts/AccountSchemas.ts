@@ -42,7 +42,7 @@ const settings = () => ({
 
 const pictures = ["avatar", "avatar_static", "header", "header_static"]
 
-export const Account = entity("Account", "A person or a bot, as others see them", () => ({
+export const Account = entity("Account", "A person, a bot or a group, as others see them", () => ({
   id: Id,
   username: Text,
   acct: about(Text, "The same as `username`, since Rookery does not federate"),

@@ -9,6 +9,8 @@ export interface Account {
   readonly shard: number
   /** Set only while the download of their data reads for them. It has what their own suspension hides. */
   readonly isDownloading?: true
+  /** Set only while they read a group as its moderator or as the staff. All its posts are shown to them. */
+  readonly reviews?: AccountId
 }
 
 export interface Identity {

@@ -65,7 +65,7 @@ const listsAtOnce = 16
 export const make = (deps: ListStreamDeps): ListStreams => {
   /** By owner and list. The owner is part of the key, since a client may ask for the list of another person. */
   const watched = new Map<string, WatchedList>()
-  const recent = new Set<bigint>()
+  const recent = new Set<string>()
   const isRepostedAgain = HomeEvents.makeRepostedAgain()
   const keyOf = ({ id, owner }: Pick<WatchedList, "id" | "owner">): string => `${owner} ${id}`
 
@@ -146,7 +146,7 @@ export const make = (deps: ListStreamDeps): ListStreams => {
     posted: (author, post) => {
       if (
         watched.size === 0 || Snowflake.millisOf(post) < Date.now() - liveMillis ||
-        RecentKeys.isRepeat(recent, post, recentMax)
+        RecentKeys.isRepeat(recent, `${author} ${post}`, recentMax)
       ) return
       forLists(author, sendStatus("update", post))
     },

@@ -13,8 +13,9 @@ interface Needs extends Pick<Deps, "reader"> {
   readonly listFeeds: ListFeeds
 }
 
-/** Lists never show direct posts, even if they mention the owner of the list. */
-const isListed = ({ rendered }: Hydrated): boolean => rendered.visibility !== "direct"
+/** Lists never show direct posts, even if they mention the owner of the list. A post in a group comes by its group. */
+const isListedIn = ({ members }: ListFeed) => ({ group, rendered }: Hydrated): boolean =>
+  group === undefined ? rendered.visibility !== "direct" : members.has(group.row.id)
 
 /** Undefined if the list has the rule of home timelines. */
 const readsRepliesTo = ({ list, members }: ListFeed): ReadsRepliesTo | undefined => {
@@ -39,7 +40,7 @@ export const page = (
     context: "list",
     skeleton: listFeeds.idsOf(feed),
     source: { _tag: "List", list: feed.list.id },
-    belongs: isListed,
+    belongs: isListedIn(feed),
     readsRepliesTo: readsRepliesTo(feed)
   }, query)
 

@@ -5,8 +5,8 @@
  * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
  * `no-store`, since a suspension can end. It precedes `If-None-Match`, so that revalidating caches notice it.
  */
-import type { LocalNo, MediaId } from "@rookery/domain/ids/Ids"
-import { type AttachmentStore, noOwner } from "@rookery/store/media/AttachmentStore"
+import type { AccountId, LocalNo, MediaId } from "@rookery/domain/ids/Ids"
+import { type Access, type AttachmentStore, noOwner } from "@rookery/store/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
@@ -14,12 +14,15 @@ import type { Hydration } from "../../read/Hydration.ts"
 import type { RemotePosts } from "../../read/RemotePosts.ts"
 
 export interface MediaAccess {
+  /** Whether everybody who knows its URL may load the picture. */
   readonly isAllowed: (id: MediaId) => Effect.Effect<boolean, StoreError>
+  /** Who may load it: everybody, nobody, or the members of this private group. */
+  readonly readersOf: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
 }
 
-/** Size limit of the owner cache. An entry takes some 140 bytes. */
+/** Size limit of the owner cache. An entry takes some 190 bytes. */
 const bytesMax = 8 * 1024 * 1024
-const numberBytes = 16
+const entryBytes = 64
 
 /** How long an owner is cached. A picture may be served for this long after its post was deleted. */
 const ownerMillis = 60_000
@@ -30,7 +33,7 @@ const batchMax = 200
 const loadsMax = 2
 
 export const make = (
-  attachments: Pick<AttachmentStore["Service"], "owners">,
+  attachments: Pick<AttachmentStore["Service"], "access">,
   { accounts }: Pick<Hydration, "accounts">,
   /**
    * Pictures of other datacenters have no row here. Their objects may still be here, in a bucket that all datacenters
@@ -39,25 +42,27 @@ export const make = (
   { isRemote }: Pick<RemotePosts, "isRemote">
 ): Effect.Effect<MediaAccess> =>
   Effect.map(
-    LoadingCache.make<MediaId, LocalNo>({
+    LoadingCache.make<MediaId, Access>({
       bytesMax,
-      sizeOf: () => numberBytes,
+      sizeOf: () => entryBytes,
       millis: ownerMillis,
       missingMillis: () => noOwnerMillis,
       batchMax,
       loadsMax,
-      load: attachments.owners
+      load: attachments.access
     }),
     (owners) => {
       const isOwnerActive = (no: LocalNo) =>
         no === noOwner
           ? Effect.succeed(true)
           : Effect.map(accounts([no]), ([owner]) => owner !== undefined && owner.row.disabledAt === null)
-      return {
-        isAllowed: (id) =>
-          isRemote(id)
-            ? Effect.succeed(true)
-            : Effect.flatMap(owners.all([id]), ([no]) => no === undefined ? Effect.succeed(false) : isOwnerActive(no))
-      }
+      const readersOf: MediaAccess["readersOf"] = (id) =>
+        isRemote(id) ? Effect.succeed(true) : Effect.flatMap(owners.all([id]), ([access]) => {
+          if (access === undefined) return Effect.succeed(false)
+          // Its next post may be one of a private group.
+          if (access.isUnused) owners.invalidate(id)
+          return Effect.map(isOwnerActive(access.no), (isActive) => isActive && (access.group ?? true))
+        })
+      return { readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
     }
   )

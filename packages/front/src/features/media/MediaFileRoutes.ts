@@ -1,6 +1,7 @@
 /**
  * Serves pictures and clips to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who
- * knows one may load the picture. Pictures of suspended accounts and deleted posts are not served.
+ * knows one may load the picture. Pictures of suspended accounts and deleted posts are not served. Those of
+ * private groups need a ticket (GroupMedia.ts).
  */
 import * as Media from "@rookery/domain/media/Media"
 import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/media/MediaStore"
@@ -9,12 +10,13 @@ import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { notFound, unavailable } from "../../http/Errors.ts"
 import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as GroupMedia from "../groups/GroupMedia.ts"
 import type { MediaAccess } from "./MediaAccess.ts"
 import { path } from "./MediaJson.ts"
 import * as MediaSchemas from "./MediaSchemas.ts"
 
-interface Needs extends Pick<Deps, "settings"> {
-  readonly mediaAccess: MediaAccess
+interface Needs extends Pick<Deps, "groups" | "settings"> {
+  readonly mediaAccess: Pick<MediaAccess, "readersOf">
   readonly objects: MediaStore["Service"]
 }
 
@@ -73,9 +75,15 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             const [folder, name] = request.params
             const key = `${folder}/${name}`
             if (!Media.isKey(key) || Media.isUnconverted(key)) return yield* Effect.fail(notFound())
-            if (!(yield* deps.mediaAccess.isAllowed(Media.idOf(key)))) return yield* Effect.fail(notFound())
+            const readers = yield* deps.mediaAccess.readersOf(Media.idOf(key))
+            const isAllowed = typeof readers === "boolean"
+              ? readers
+              : yield* GroupMedia.opens(deps, readers, request.fields)
+            if (!isAllowed) return yield* Effect.fail(notFound())
+            // A member's device asks again each time, since they may have left.
+            const cache = readers === true ? Media.cacheControl : "private, no-cache"
             if (isUnchanged(request, tagOf(name!))) {
-              return { status: 304, body: "", cache: Media.cacheControl, headers: headersOf(name!) }
+              return { status: 304, body: "", cache, headers: headersOf(name!) }
             }
             const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request)]
             if (kind.streams >= streamsMax) return yield* Effect.fail(unavailable())
@@ -83,7 +91,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             if (found === undefined) return yield* Effect.fail(notFound())
             kind.streams++
             found.bytes.once("close", () => void kind.streams--)
-            return answerOf(name!, found, range)
+            return { ...answerOf(name!, found, range), cache }
           }))
       )),
       { summary: "A picture or a clip. Its URL is in the entity that shows it", answer: MediaSchemas.storedFile }

@@ -20,6 +20,12 @@ export const urlOf = (key: string, { mediaQuery, mediaUrl, publicUrl, remoteMedi
     : `${publicUrl}/media/${key}?${query}`
 }
 
+/** The URLs with a ticket for a private group (GroupMedia.ts). They are this server's own, since a CDN would not check it. */
+export const withTicket = (addresses: Addresses, ticket: string): Addresses => ({
+  ...addresses,
+  mediaQuery: (key) => [addresses.mediaQuery?.(key) ?? [], `ticket=${ticket}`].flat().join("&")
+})
+
 /** As `1:02:03.45`. */
 const lengthOf = (seconds: number): string =>
   `${Math.floor(seconds / 3_600)}${new Date(seconds * 1_000).toISOString().slice(13, 22)}`

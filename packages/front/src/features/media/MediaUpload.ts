@@ -48,6 +48,12 @@ export interface MediaUpload {
     about: Pick<Media.Media, "description" | "focus">,
     clips?: string
   ) => Effect.Effect<Media.Media, ApiError | StoreError>
+  /** Stores a picture for a profile, which does not show it yet. */
+  readonly storePicture: (
+    account: AccountId,
+    which: ProfilePicture,
+    file: Uint8Array
+  ) => Effect.Effect<{ readonly id: MediaId; readonly key: string }, ApiError | StoreError>
   /** Stores a picture and shows it on the profile. */
   readonly setPicture: (
     account: AccountId,
@@ -134,6 +140,16 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
     if (!(yield* attachments.markStored(media.id))) return yield* Effect.fail(notFound())
   })
 
+  const storePicture: MediaUpload["storePicture"] = Effect.fnUntraced(function*(account, which, file) {
+    const { animated, still } = yield* work(account, Picture.crop(file, limits.picturePixelsMax, which))
+    const id = yield* newId
+    const stem = newStem(id)
+    const [stillKey, animatedKey] = [Media.keyOf(stem, which, "webp"), Media.keyOf(stem, "original", "webp")]
+    const files = new Map(animated === undefined ? [] : [[animatedKey, animated]]).set(stillKey, still)
+    yield* store({ id, account, purpose: which, media: null }, files)
+    return { id, key: animated === undefined ? stillKey : animatedKey }
+  })
+
   return {
     newId,
     prepare,
@@ -146,16 +162,10 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
         yield* store({ id, account, purpose: "post", media }, files)
         return media
       }),
-    setPicture: (account, which, file) =>
-      Effect.gen(function*() {
-        const { animated, still } = yield* work(account, Picture.crop(file, limits.picturePixelsMax, which))
-        const id = yield* newId
-        const stem = newStem(id)
-        const [stillKey, animatedKey] = [Media.keyOf(stem, which, "webp"), Media.keyOf(stem, "original", "webp")]
-        const files = new Map(animated === undefined ? [] : [[animatedKey, animated]]).set(stillKey, still)
-        yield* store({ id, account, purpose: which, media: null }, files)
-        const key = animated === undefined ? stillKey : animatedKey
-        if (!(yield* attachments.setProfilePicture(account, which, { id, key }))) return yield* Effect.fail(notFound())
-      })
+    storePicture,
+    setPicture: Effect.fnUntraced(function*(account, which, file) {
+      const picture = yield* storePicture(account, which, file)
+      if (!(yield* attachments.setProfilePicture(account, which, picture))) return yield* Effect.fail(notFound())
+    })
   }
 }

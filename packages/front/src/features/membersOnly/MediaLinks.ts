@@ -20,6 +20,9 @@ export interface MediaLinks {
   readonly queryFor: (key: string) => string
   /** Returns for how many more seconds a query opens the object; 0 if it does not. */
   readonly secondsLeft: (key: string, query: Fields) => number
+  /** Returns a proof, valid as long as a query, that this server has vouched for the subject. */
+  readonly tokenFor: (subject: string) => string
+  readonly isToken: (subject: string, token: string) => boolean
 }
 
 /** The first secret signs, and each is accepted. `now` returns milliseconds since 1970. */
@@ -28,7 +31,15 @@ export const ofSecrets = (secrets: () => ReadonlyArray<string>, now: () => numbe
     const { expires, signature } = signer.sign(secrets()[0]!, `${key} `, now())
     return `expires=${expires}&signature=${signature}`
   },
-  secondsLeft: (key, query) => signer.secondsLeft(secrets(), `${key} `, readLink(query), now())
+  secondsLeft: (key, query) => signer.secondsLeft(secrets(), `${key} `, readLink(query), now()),
+  tokenFor: (subject) => {
+    const { expires, signature } = signer.sign(secrets()[0]!, `token ${subject} `, now())
+    return `${expires}.${signature}`
+  },
+  isToken: (subject, token) => {
+    const [expires = "", signature = ""] = token.split(".")
+    return signer.secondsLeft(secrets(), `token ${subject} `, { expires, signature }, now()) > 0
+  }
 })
 
 export const make = (store: InstanceStore["Service"], tables: WatchedTables): Effect.Effect<MediaLinks> =>

@@ -85,7 +85,11 @@ const forSignedLinks = (route: Route, isOn: () => boolean, links: MediaLinks): R
     const seconds = links.secondsLeft(request.params.join("/"), request.fields)
     return seconds === 0
       ? Effect.fail(notFound())
-      : Effect.map(route.handle(request), (answer) => ({ ...answer, cache: `private, max-age=${seconds}` }))
+      : Effect.map(
+        route.handle(request),
+        (answer) =>
+          answer.cache?.startsWith("private") === true ? answer : { ...answer, cache: `private, max-age=${seconds}` }
+      )
   }
 })
 

@@ -20,7 +20,9 @@ import { actOf, decodeReason, moderating, notAllowed, requireRank } from "./Admi
 import * as ModerationSchemas from "./ModerationSchemas.ts"
 
 interface Needs
-  extends PostChanges.Needs, Pick<Deps, "accounts" | "bus" | "calls" | "hydration" | "reader" | "settings" | "tokens">
+  extends
+    PostChanges.Needs,
+    Pick<Deps, "accounts" | "bus" | "calls" | "groups" | "hydration" | "reader" | "settings" | "tokens">
 {
   readonly moderation: ModerationStore["Service"]
 }
@@ -141,8 +143,9 @@ const removePost = (deps: Needs) =>
       const { by, reason } = yield* actOf(request, me)
       const id = yield* Input.postId(request.params[0]!)
       const [item] = yield* deps.hydration.posts([id])
-      const { author, rendered } = yield* found(item)
+      const { author, group, rendered } = yield* found(item)
       yield* requireRank(deps, role, author.row.id)
+      if (group !== undefined) yield* deps.groups.store.logReading(me.id, group.row.id, id)
       if (author.row.remote) {
         yield* deps.moderation.requestPostRemoval(id, { by, reason })
         return yield* withText(deps, rendered.post)

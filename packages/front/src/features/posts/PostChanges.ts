@@ -2,6 +2,7 @@
  * What changes of posts invalidate. This front drops its copies before it answers, so that people see their own writes.
  * If the write went through an actor, the actor tells the other fronts.
  */
+import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import type { Post } from "@rookery/domain/posts/Post"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
@@ -35,7 +36,9 @@ export const published = (
 ): void => {
   dropAround(deps, post)
   deps.authorPages.drop(post.author)
-  deps.listFeeds.posted(post.author, post.id)
+  const group = Groups.of(post)
+  if (group !== null) deps.authorPages.drop(group)
+  deps.listFeeds.posted(group ?? post.author, post.id)
   deps.hydration.published(post)
 }
 

@@ -1,4 +1,5 @@
 /** Scheduled posts as clients see them. */
+import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
 import type { ScheduledPost } from "@rookery/store/posts/ScheduledPostStore"
@@ -7,11 +8,10 @@ import * as MediaJson from "../media/MediaJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 
 /** What the client sent, so that it can change the post. Some fields exist only for compatibility. */
-const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, visibility }: PostDraft) => ({
+const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text }: PostDraft) => ({
   text,
   spoiler_text: spoiler,
   sensitive,
-  visibility,
   language,
   media_ids: media.length === 0 ? null : media.map(String),
   in_reply_to_id: null,
@@ -22,6 +22,11 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text, v
   idempotency: null,
   application_id: Number(app ?? 0),
   with_rate_limit: false
+})
+
+const groupParamsOf = (draft: PostDraft) => ({
+  visibility: Groups.shownVisibility(draft),
+  group_id: Groups.of(draft)?.toString()
 })
 
 const quoteParamsOf = (draft: PostDraft) => ({
@@ -37,6 +42,11 @@ export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses
   JSON.stringify({
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
-    params: { ...paramsOf(draft), ...quoteParamsOf(draft), ...PartsJson.ofScheduled(draft.parts, addresses) },
+    params: {
+      ...paramsOf(draft),
+      ...groupParamsOf(draft),
+      ...quoteParamsOf(draft),
+      ...PartsJson.ofScheduled(draft.parts, addresses)
+    },
     media_attachments: media.map((one) => MediaJson.entity(one, addresses))
   }).replace('"in_reply_to_id":null', `"in_reply_to_id":${draft.replyTo}`)

@@ -15,6 +15,7 @@ import * as Presentation from "../../read/Presentation.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Emoji from "../community/Emoji.ts"
+import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
@@ -112,7 +113,8 @@ const history = (deps: Needs) =>
       const account = JSON.parse(JsonBytes.textOf(author.json))
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
-      return Answer.json(edits.map((edit) => ({ ...editEntity(edit, account, names, deps.settings), quote })))
+      const addresses = GroupMedia.addressesFor(deps.settings, viewerOf(request), item)
+      return Answer.json(edits.map((edit) => ({ ...editEntity(edit, account, names, addresses), quote })))
     }))
 
 const source = (deps: Needs) =>

@@ -2,6 +2,7 @@
  * Edits a post. An edit with `status` replaces it, since Mastodon's apps remove a poll or a content warning by leaving
  * it out. Language, media and quote stay. An edit without `status` changes only what it names.
  */
+import * as Groups from "@rookery/domain/groups/Groups"
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -16,6 +17,7 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as GroupInput from "../groups/GroupInput.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
@@ -55,16 +57,19 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const hasMedia = (media ?? current.media).length > 0
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll
   const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, yield* Clock.currentTimeMillis)
-  const parts = yield* PartsInput.patchOf(input, yield* QuoteInput.ofEdit(input, current))
+  const quoting = yield* QuoteInput.ofEdit(input, current)
   const needsNoText = hasMedia || Quotes.quotedBy(current) !== null
   const whole = completed(input, current, needsNoText)
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, needsNoText)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
+  const before = { ...current, mentions: Groups.linkedPeople(current) }
   const mentions = replaces(input)
-    ? TextTokens.namesAfterEdit(text, hostOf(publicUrl), current)
-    : current.mentions.map(({ username }) => username.toLowerCase())
+    ? TextTokens.namesAfterEdit(text, hostOf(publicUrl), before)
+    : before.mentions.map(({ username }) => username.toLowerCase())
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
+  const placed = yield* GroupInput.ofEdit(deps, current, mentions)
+  const parts = yield* PartsInput.patchOf(input, { ...quoting, ...placed.parts })
   return yield* deps.calls.edit(id, {
     by: me.id,
     basedOn: current.version,
@@ -72,7 +77,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
     spoiler,
     sensitive,
     language,
-    mentions,
+    mentions: placed.mentions,
     ...(media === undefined
       ? {}
       : { media: yield* ClipsInPosts.edited(deps, me.id, media, MediaInput.thumbnailsOf(input)) }),

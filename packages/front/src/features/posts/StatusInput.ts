@@ -6,6 +6,7 @@ import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as GroupInput from "../groups/GroupInput.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { PollInput } from "../polls/PollInput.ts"
 import { AllowedMentions } from "./AllowedMentions.ts"
@@ -24,6 +25,7 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   ...MediaInput.Attached,
   poll: PollInput,
   scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
+  ...GroupInput.parameters,
   ...PartsInput.parameters
 }))
 

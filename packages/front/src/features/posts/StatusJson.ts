@@ -3,6 +3,7 @@
  * state (liked, reposted and so on) has fixed places in the tail. `true ` is as long as `false`, so setting a value
  * only overwrites five bytes of a copy.
  */
+import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Links from "@rookery/domain/links/Links"
@@ -25,7 +26,11 @@ import * as TextHtml from "./TextHtml.ts"
 export interface RenderedPost {
   readonly id: PostId
   readonly authorNo: LocalNo
+  /** The local number of its group. */
+  readonly groupNo?: LocalNo | undefined
+  /** As it is stored. The JSON of a private group's post has another. */
   readonly visibility: Visibility
+  readonly hasMedia?: boolean
   readonly repostOf: PostId | null
   /** The author of the post replied to. */
   readonly replyToAuthor: AccountId | null
@@ -104,10 +109,10 @@ const originOf = (publicUrl: string): Origin => {
 }
 
 /** Returns the people and the host to which names in the text can link. */
-export const namesOf = (post: Pick<Post, "mentions">, publicUrl: string): TextHtml.Names => ({
+export const namesOf = (post: Pick<Post, "mentions" | "parts">, publicUrl: string): TextHtml.Names => ({
   publicUrl,
   host: originOf(publicUrl).host,
-  people: new Map(post.mentions.map(({ username }) => [username.toLowerCase(), username]))
+  people: new Map(Groups.linkedPeople(post).map(({ username }) => [username.toLowerCase(), username]))
 })
 
 const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"][number]) => ({
@@ -164,7 +169,7 @@ const writeFacts = (id: string, post: Post): void => {
   JsonBytes.bytes(post.sensitive ? pieces.sensitive : pieces.notSensitive)
   JsonBytes.string(post.spoiler)
   JsonBytes.bytes(pieces.visibility)
-  JsonBytes.ascii(post.visibility)
+  JsonBytes.ascii(Groups.shownVisibility(post))
   JsonBytes.bytes(pieces.language)
   writeOrNull(post.language)
 }
@@ -212,7 +217,7 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   JsonBytes.bytes(pieces.content)
   JsonBytes.string(html)
   JsonBytes.bytes(pieces.mentions)
-  writeList(post.mentions, mentionEntity(publicUrl))
+  writeList(Groups.linkedPeople(post), mentionEntity(publicUrl))
   JsonBytes.bytes(pieces.tags)
   writeList(named.tags, (name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) }))
   JsonBytes.bytes(pieces.media)
@@ -274,7 +279,13 @@ export const tailWithPoll = (
     tail.subarray(pollAt + "null".length)
   ])
 
-export const render = (post: Post, username: string, addresses: Addresses): RenderedPost => {
+/** `group` is the account of the post's group. */
+export const render = (
+  post: Post,
+  username: string,
+  addresses: Addresses,
+  group?: Post["mentions"][number] & { readonly no: LocalNo }
+): RenderedPost => {
   const tokens = TextTokens.parse(post.text)
   const tags = TextTokens.tagsAmong(tokens)
   const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
@@ -288,13 +299,16 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
   const optional = hasParts
     ? {
       ...PartsJson.ofStatus(post.parts, addresses),
+      ...group && { group: mentionEntity(addresses.publicUrl)(group) },
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }
     }
     : undefined
   return {
     id,
     authorNo,
+    groupNo: group?.no,
     visibility,
+    hasMedia: post.media.length > 0,
     repostOf,
     replyToAuthor,
     mentioned: post.mentions.map((mention) => mention.id),
@@ -310,7 +324,12 @@ export const render = (post: Post, username: string, addresses: Addresses): Rend
     post,
     username,
     tags,
-    head: headOf(post, username, { tokens, tags, optional }, addresses),
+    head: headOf(
+      post,
+      username,
+      { tokens, tags, optional },
+      Groups.isPrivate(post) ? MediaJson.withTicket(addresses, "") : addresses
+    ),
     tail: emojis === undefined
       ? tailOf(repostOf !== null, hasParts, quotePolicy)
       : tailWithEmojis(post, emojis, hasParts)

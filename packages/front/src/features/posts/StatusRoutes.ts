@@ -20,6 +20,8 @@ import {
   route,
   withRateClass
 } from "../../http/Route.ts"
+import type { Account } from "../auth/Identity.ts"
+import * as GroupInput from "../groups/GroupInput.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
@@ -41,6 +43,7 @@ interface Needs
   extends
     ClipsInPosts.Needs,
     Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
+    GroupInput.Needs,
     PostChanges.Needs,
     QuoteInput.Needs
 {
@@ -56,6 +59,12 @@ const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.lis
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Schema.optionalKey(Input.Flag) }))
 
+/** Returns the post that a field names, or its original if it is a repost. 404 if the author may not see it. */
+const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefined) => {
+  const id = Input.idOf(field)
+  return id === undefined ? Effect.undefined : Effect.map(deps.reader.toActOn(me, id), (item) => item.inner ?? item)
+}
+
 const create = (deps: Needs) =>
   personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
     Effect.gen(function*() {
@@ -65,23 +74,24 @@ const create = (deps: Needs) =>
       yield* ClipsInPosts.check(deps, me.id, media)
       const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined
       const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
-      const quoting = yield* QuoteInput.ofNew(deps, me, input, text.visibility, ownAccount?.row.defaultQuotePolicy)
-      const parts = yield* PartsInput.blobOf(input, quoting.parts)
+      const quoted = yield* originalOf(deps, me, input.quoted_status_id)
       const poll = yield* pollOf(input.poll, media.length > 0)
-      const parentId = Input.idOf(input.in_reply_to_id)
-      const parent = parentId === undefined ? undefined : yield* deps.reader.toActOn(me, parentId)
-      const replyTo = parent === undefined ? null : (parent.inner ?? parent).rendered.id
+      const parent = yield* originalOf(deps, me, input.in_reply_to_id)
       const mentions = TextTokens.namesOf(text.text, hostOf(deps.settings.publicUrl))
-      yield* QuoteInput.checkMentions(quoting, mentions)
+      const groupId = Input.idOf(input.group_id)
+      const placed = yield* GroupInput.ofNew(deps, me, { ...text, groupId, mentions, parent, quoted })
+      const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)
+      const parts = yield* PartsInput.blobOf(input, { ...quoting.parts, ...placed.parts })
+      yield* QuoteInput.checkMentions(quoting, placed.mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal
       const draft: PostDraft = {
         ...text,
         visibility: quoting.visibility,
         media,
-        replyTo,
+        replyTo: parent?.rendered.id ?? null,
         repostOf: null,
-        mentions,
+        mentions: placed.mentions,
         app: AppId.make(request.identity!.appId),
         ...(poll === null ? {} : { poll }),
         ...(parts === undefined ? {} : { parts })

@@ -1,4 +1,5 @@
 /** Checks what a new or edited post says about quotes. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import type * as Parts from "@rookery/domain/posts/Parts"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
 import { quotePolicies, type QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
@@ -9,6 +10,7 @@ import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 
 export const Policy = Schema.Literals(quotePolicies)
@@ -32,21 +34,25 @@ interface Quoting {
   readonly mustMention: string | undefined
 }
 
-/** For a new or scheduled post. A repost stands for its original. Fails with 404 if the author may not see that. */
-export const ofNew = Effect.fnUntraced(function*(
+/** For a new or scheduled post. `quoted` is no repost, and the author may see it. */
+export const ofPlaced = Effect.fnUntraced(function*(
   deps: Needs,
   me: Account,
   given: Given,
-  wanted: Visibility,
+  quoted: Hydrated | undefined,
+  { group, visibility: wanted }: { readonly group: AccountId | undefined; readonly visibility: Visibility },
   defaultPolicy: QuotePolicy = "public"
 ): Effect.fn.Return<Quoting, ApiError | StoreError> {
   const policy = given.quote_approval_policy || defaultPolicy
-  const id = Input.idOf(given.quoted_status_id)
-  if (id === undefined) {
+  if (quoted === undefined) {
     return { visibility: wanted, parts: { quotePolicy: Quotes.storedPolicy(policy, wanted) }, mustMention: undefined }
   }
-  const item = yield* deps.reader.toActOn(me, id)
-  const { author: { row }, rendered } = item.inner ?? item
+  const { author: { row }, rendered } = quoted
+  if (rendered.visibility === "direct" && quoted.group !== undefined) {
+    return quoted.group.row.id === group
+      ? { visibility: wanted, parts: { quote: rendered.id }, mustMention: undefined }
+      : yield* refuse("A post of a private group can be quoted only in that group")
+  }
   const self = row.id === me.id
   const isFollowed = rendered.quotePolicy === "followers"
     ? yield* deps.blocksAndMutes.followees(me.id)
@@ -59,10 +65,13 @@ export const ofNew = Effect.fnUntraced(function*(
     )
   }
   const visibility = Quotes.visibilityOf(wanted, rendered.visibility)
+  if (group !== undefined && visibility !== wanted) {
+    return yield* refuse("A post for followers cannot be quoted in a public group")
+  }
   return {
     visibility,
     parts: { quote: rendered.id, quotePolicy: Quotes.storedPolicy(policy, visibility) },
-    mustMention: visibility === "direct" && !self ? row.username.toLowerCase() : undefined
+    mustMention: visibility === "direct" && !self && group === undefined ? row.username.toLowerCase() : undefined
   }
 })
 

@@ -67,7 +67,9 @@ const quotableAmong = (
   return Effect.map(
     followees,
     (isFollowed) =>
-      limited.filter(({ author: { row }, rendered }) =>
+      limited.filter(({ author: { row }, group, rendered }) =>
+        // The quote then goes to the same private group.
+        (group !== undefined && rendered.visibility === "direct") ||
         Quotes.mayQuote(rendered.quotePolicy, rendered.visibility, {
           self: row.id === viewer.id,
           follows: isFollowed?.(row.id) === true
@@ -101,7 +103,7 @@ const statesOf = (
       const json = nested === undefined
         ? QuoteJson.shallow(state, quoted?.rendered.id)
         : QuoteJson.whole(state, quoted && Presentation.one(quoted, nested, viewer === undefined))
-      const { head } = item.rendered
+      const head = states.get(item.rendered.id)?.head ?? item.rendered.head
       add(item, { quote: { json, head: quoted === undefined ? head : QuoteJson.withLink(head, quoted.rendered.head) } })
     }
     return states

@@ -6,6 +6,7 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Limits from "@rookery/domain/Limits"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import { languagesMax } from "@rookery/protocol/UserTimeline"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { FullRelation, RelationStore } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect, Schema } from "effect"
@@ -19,11 +20,12 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FollowGraph from "../graph/FollowGraph.ts"
+import * as GroupAccess from "../groups/GroupAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import * as RelationChanges from "./RelationChanges.ts"
 import * as RelationSchemas from "./RelationSchemas.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "groups" | "hydration" | "settings"> {
   readonly relations: RelationStore["Service"]
 }
 
@@ -117,7 +119,12 @@ const familiar = (deps: Needs) =>
       return Answer.json(entries)
     }))
 
-type Change = (me: Account, other: AccountId, request: Request) => Effect.Effect<unknown, ApiError | StoreError>
+type Change = (
+  me: Account,
+  other: AccountId,
+  request: Request,
+  row: AccountRow
+) => Effect.Effect<unknown, ApiError | StoreError>
 
 /**
  * Makes a route that changes the relation to the account in the path, and answers with it. Changes towards oneself are
@@ -129,8 +136,7 @@ const change = (deps: Needs, name: string, scope: string, doc: Omit<RouteDoc, "a
       Effect.gen(function*() {
         const other = yield* Input.accountId(request.params[0]!)
         if (other === me.id) return yield* Effect.fail(forbidden("This action is not allowed"))
-        yield* anyAccount(deps, other)
-        yield* make(me, other, request)
+        yield* make(me, other, request, yield* anyAccount(deps, other))
         return yield* relationAnswer(deps, me, other)
       })),
     { ...doc, answer: RelationSchemas.Relationship }
@@ -151,15 +157,23 @@ const flagsOf = (request: Request) =>
       : { languages: languages === null || languages === "" ? null : languagesOf(languages) })
   }))
 
-const follow = (deps: Needs): Change => (me, other, request) =>
+const follow = (deps: Needs): Change => (me, other, request, { isGroup }) =>
   Effect.gen(function*() {
     const flags = yield* flagsOf(request)
     const [relation] = yield* deps.relations.between(me.id, [other])
     if (relation !== undefined && (relation.blocking || relation.blockedBy)) {
       return yield* Effect.fail(forbidden("This action is not allowed"))
     }
+    if (isGroup === true) yield* GroupAccess.checkJoining(deps, me, other)
     yield* deps.calls.setFollow(me.id, other, true, Object.keys(flags).length === 0 ? undefined : flags)
   })
+
+/** For changes that end a follow. */
+const leaving = (deps: Needs, make: Change): Change => (me, other, request, row) =>
+  Effect.andThen(
+    row.isGroup === true ? GroupAccess.beforeLeaving(deps, me, other) : Effect.void,
+    make(me, other, request, row)
+  )
 
 const mute = (deps: Needs): Change => (me, other, request) =>
   Effect.gen(function*() {
@@ -223,7 +237,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     "unfollow",
     "write:follows",
     { summary: "Unfollow an account, or take back my request" },
-    (me, other) => deps.calls.setFollow(me.id, other, false)
+    leaving(deps, (me, other) => deps.calls.setFollow(me.id, other, false))
   ),
   change(
     deps,
@@ -237,7 +251,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     "block",
     "write:blocks",
     { summary: "Block an account" },
-    (me, other) => deps.calls.setBlock(me.id, other, true)
+    leaving(deps, (me, other) => deps.calls.setBlock(me.id, other, true))
   ),
   change(
     deps,

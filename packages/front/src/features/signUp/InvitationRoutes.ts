@@ -13,6 +13,7 @@ import { documented, open, personal, type Request, type Route, route } from "../
 import { optionsOf } from "../../Settings.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as InvitedGroups from "../groups/InvitedGroups.ts"
 import { signUpPath } from "../logIn/AccountPages.ts"
 import { checkSecondFactor, moderating, requireRank } from "../moderation/AdminAccess.ts"
 import { wantsPage } from "../pages/Html.ts"
@@ -21,7 +22,7 @@ import * as Joining from "./Joining.ts"
 import * as Lists from "./Lists.ts"
 import * as SignUpSchemas from "./SignUpSchemas.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "groups" | "settings"> {
   readonly joining: Joining.Joining
 }
 
@@ -36,6 +37,7 @@ const entityOf = ({ settings }: Needs, invitation: Invitation) => ({
   code: invitation.code,
   url: `${settings.publicUrl}${linkPath}/${invitation.code}`,
   note: invitation.note,
+  group_ids: invitation.groups.map(String),
   state: invitation.state,
   uses: invitation.uses,
   max_uses: invitation.maxUses,
@@ -56,7 +58,9 @@ const refusalFor = ({ settings }: Needs, role: Roles.Role) => {
   return SignUp.mayInvite(role, lowest) ? undefined : forbidden(`Invitations need at least the role ${lowest}`)
 }
 
-const decode = Input.decoder(Schema.Struct({ expires_in: Lists.Limit, max_uses: Lists.Limit, note: Lists.Note }))
+const decode = Input.decoder(
+  Schema.Struct({ expires_in: Lists.Limit, max_uses: Lists.Limit, note: Lists.Note, ...InvitedGroups.parameters })
+)
 
 const create = (deps: Needs) =>
   documented(
@@ -71,6 +75,7 @@ const create = (deps: Needs) =>
           account: me.id,
           code: randomBytes(codeBytes).toString("hex"),
           note: input.note?.trim() ?? "",
+          groups: yield* InvitedGroups.check(deps, request, input.group_ids),
           maxUses: yield* Lists.limitOf("max_uses", input.max_uses, SignUp.invitationUsesMax),
           expirySeconds: yield* Lists.limitOf("expires_in", input.expires_in, SignUp.expirySecondsMax)
         }, auditOf(me, role))
@@ -83,6 +88,7 @@ const create = (deps: Needs) =>
       fields: {
         expires_in: "Seconds until it expires. Default: never",
         max_uses: "How many people can sign up with it. Default: any number",
+        group_ids: "The groups that new members join. I must moderate each",
         note: `What it is for, at most ${SignUp.noteMax} characters`
       },
       answer: SignUpSchemas.Invitation

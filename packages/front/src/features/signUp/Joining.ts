@@ -12,6 +12,7 @@ import { type ApiError, forbidden, unavailable } from "../../http/Errors.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import * as InvitedGroups from "../groups/InvitedGroups.ts"
 import * as BlockedNetworks from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
 import * as InviterFollows from "./InviterFollows.ts"
@@ -23,12 +24,12 @@ export interface Joining {
   readonly hasNoAccess: (address: string) => boolean
   /** Sends queued mails now. */
   readonly sendMails: () => void
-  /** Does now what waits for an account that was made, confirmed or approved: mails, and following the inviter. */
+  /** Does now what waits for an account that was made, confirmed or approved: mails, the inviter and groups. */
   readonly proceed: () => void
 }
 
 export const make = (
-  deps: InviterFollows.Needs & Pick<Deps, "settings" | "tables"> & {
+  deps: InvitedGroups.Needs & InviterFollows.Needs & Pick<Deps, "settings" | "tables"> & {
     readonly mailSender: { readonly wake: () => void } | undefined
   }
 ): Effect.Effect<Joining, never, Scope.Scope | SignUpStore> =>
@@ -36,6 +37,7 @@ export const make = (
     const { mailSender, settings, tables } = deps
     const store = yield* SignUpStore
     const followInviters = yield* InviterFollows.start(deps, store)
+    const joinGroups = yield* InvitedGroups.start(deps)
     const load = Effect.map(store.ipBlocks.all, (blocks) => BlockedNetworks.make(blocks))
     const networks = yield* tables.watch(["ip_blocks"], load)
     const isExempt = isAmong(settings.exemptAddresses ?? [])
@@ -47,6 +49,7 @@ export const make = (
       proceed: () => {
         mailSender?.wake()
         followInviters()
+        joinGroups()
       }
     }
   })

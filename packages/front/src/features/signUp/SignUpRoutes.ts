@@ -51,7 +51,7 @@ type Details = Record<string, Array<Detail>>
 
 type IsReserved = ReturnType<typeof Usernames.makeIsReserved>
 
-const usernameProblem = (username: string, isReserved: IsReserved): Detail | undefined => {
+export const usernameProblem = (username: string, isReserved: IsReserved): Detail | undefined => {
   if (username === "") return blank
   if (!/^[a-z0-9_]+$/i.test(username)) {
     return { error: "ERR_INVALID", description: "must contain only letters, numbers and underscores" }
@@ -140,8 +140,8 @@ const refusal = (details: Details) => {
   return invalid(`Validation failed: ${sentences.join(", ")}`, details)
 }
 
-const make = (
-  { registry }: Needs,
+export const makeAccount = (
+  { registry }: Pick<Needs, "registry">,
   account: NewAccount
 ): Effect.Effect<AccountRow | TakenField, ApiError | StoreError> =>
   Effect.catchTag(
@@ -179,6 +179,7 @@ const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Te
       !Joining.needsConfirmation(deps.settings),
     reason: terms.needsApproval ? input.reason?.trim() ?? "" : "",
     invitedBy: terms.invitation?.account ?? null,
+    invitation: terms.invitation?.id,
     followsInviter: terms.invitation !== undefined && input.followsInviter === true,
     ip: isIP(address) === 0 ? null : address,
     locale: Input.languageOf(input.locale ?? "") ?? wordsFor(request).language.code
@@ -210,7 +211,15 @@ export const makeJoin = (deps: Needs): Create<Joined> => {
       const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
       const shard = deps.directory.shardOf(String(id))
       const signUp = factsOf(deps, request, input, terms)
-      const create = make(deps, { id, shard, username, email: email || null, passwordHash, admin: false, signUp })
+      const create = makeAccount(deps, {
+        id,
+        shard,
+        username,
+        email: email || null,
+        passwordHash,
+        admin: false,
+        signUp
+      })
       const created = yield* terms.invitation && joining
         ? Joining.withInvitation<AccountRow, TakenField>({ joining, registry }, terms.invitation, id, create)
         : create

@@ -12,6 +12,7 @@ export const Invitation = entity("Invitation", "A link with which people can sig
     oneOf(["valid", "revoked", "expired", "used_up", "suspended"]),
     "`suspended` while its maker is suspended or frozen"
   ),
+  group_ids: about(list(Id), "The groups that new members join"),
   uses: Count,
   max_uses: orNull(Count),
   created_at: Time,

@@ -83,7 +83,12 @@ const deliveriesOf = (
     if (!prepared.has(key)) prepared.set(key, prepare(deps, one, items.get(one.postId)))
     const event = prepared.get(key)
     if (event === undefined) continue
+    // A post in a group comes by its group. An event under its author's number is the author's own, or that of a hashtag.
+    const onlyFor = event.item?.group !== undefined && one.authorNo === event.item.author.row.no
+      ? one.authorNo
+      : undefined
     for (const no of one.people) {
+      if (onlyFor !== undefined && no !== onlyFor) continue
       const person = deps.people.byNo.get(no)
       if (person !== undefined) deliveries.push({ person, event })
     }

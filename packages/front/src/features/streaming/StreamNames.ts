@@ -1,7 +1,8 @@
 /**
  * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the
- * tag: `hashtag:#cats`. Those of list streams have the list: `list:12`.
+ * tag: `hashtag:#cats`. Those of list streams and group streams have an id: `list:12`.
  */
+import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
@@ -23,7 +24,8 @@ const shared: ReadonlyMap<string, string> = new Map([
   ),
   ["hashtag", "read:statuses"],
   ["hashtag:local", "read:statuses"],
-  ["list", "read:statuses"]
+  ["list", "read:statuses"],
+  ["group", "read:statuses"]
 ])
 
 /** Shared streams that need a tag. */
@@ -36,9 +38,11 @@ const tagMax = 200
 export interface Parameters {
   readonly tag: string | undefined
   readonly list: string | undefined
+  readonly group?: string | undefined
 }
 
 const listPrefix = "list:"
+const groupPrefix = "group:"
 
 export const all: ReadonlyArray<string> = [...personal.keys(), ...shared.keys()]
 
@@ -46,9 +50,10 @@ export const all: ReadonlyArray<string> = [...personal.keys(), ...shared.keys()]
 export const isKnown = (name: string): boolean => personal.has(name) || shared.has(name)
 
 /** Returns the key of a stream; undefined if the name is unknown, or its parameter is missing or invalid. */
-export const parse = (name: string, { list, tag }: Parameters): string | undefined => {
-  if (name === "list") {
-    return list === undefined || Snowflake.parse(list) === undefined ? undefined : `${listPrefix}${BigInt(list)}`
+export const parse = (name: string, { group, list, tag }: Parameters): string | undefined => {
+  if (name === "list" || name === "group") {
+    const id = Snowflake.parse((name === "list" ? list : group) ?? "")
+    return id === undefined ? undefined : `${name}:${id}`
   }
   if (tagged.has(name)) {
     return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${TextTokens.tagKeyOf(tag)}`
@@ -60,7 +65,14 @@ export const parse = (name: string, { list, tag }: Parameters): string | undefin
 export const listOf = (key: string): bigint | undefined =>
   key.startsWith(listPrefix) ? BigInt(key.slice(listPrefix.length)) : undefined
 
+export const ofGroup = (group: bigint): string => `${groupPrefix}${group}`
+
+/** Returns the group of a group stream; undefined for other streams. */
+export const groupOf = (key: string): AccountId | undefined =>
+  key.startsWith(groupPrefix) ? AccountId.make(BigInt(key.slice(groupPrefix.length))) : undefined
+
 const nameOf = (key: string): string => {
+  if (key.startsWith(groupPrefix)) return "group"
   if (key.startsWith(listPrefix)) return "list"
   for (const name of tagged) if (key.startsWith(`${name}:#`)) return name
   return key
@@ -92,10 +104,10 @@ export const scopeOf = (key: string): string => {
   return personal.get(name) ?? shared.get(name) ?? "read:statuses"
 }
 
-/** Returns the stream's name in the client API, followed by its tag or list if it has one. */
+/** Returns the stream's name in the client API, followed by its tag or id if it has one. */
 export const wireName = (key: string): ReadonlyArray<string> => {
   const name = nameOf(key)
-  if (name === "list") return [name, key.slice(listPrefix.length)]
+  if (name === "list" || name === "group") return [name, key.slice(name.length + 1)]
   return name === key ? [key] : [name, key.slice(name.length + 2)]
 }
 

@@ -21,6 +21,7 @@ const sentences = {
   stream: `One of ${StreamNames.all.map((name) => `\`${name}\``).join(", ")}`,
   only_media: "`true` for only those public posts that have attachments",
   list: "The id of the list",
+  group: "The id of the group",
   tag: "The hashtag, without `#`"
 }
 
@@ -28,7 +29,7 @@ const sentences = {
 const parameterOf = (name: string): keyof typeof sentences | undefined => {
   if (StreamNames.withOnlyMedia(name) !== name) return "only_media"
   if (name.startsWith("hashtag")) return "tag"
-  return name === "list" ? "list" : undefined
+  return name === "list" || name === "group" ? name : undefined
 }
 
 const ofStream = (name: string): Operation => {

@@ -73,7 +73,7 @@ export const identify = (
   )
 }
 
-export const readQuery = Input.tokens("stream", "only_media", "list", "tag")
+export const readQuery = Input.tokens("stream", "only_media", "list", "group", "tag")
 
 const unlessEmpty = (text: string): string | undefined => text === "" ? undefined : text
 
@@ -99,13 +99,13 @@ export const admit = (
     const address = addressOf(request)
     if (address.path !== root && !address.path.startsWith(`${root}/`)) return Effect.fail(notFound("Not found"))
     const name = namedIn(address)
-    const { list, tag } = readQuery(address.fields)
+    const { group, list, tag } = readQuery(address.fields)
     const stream = name === undefined
       ? undefined
-      : StreamNames.parse(name, { tag: unlessEmpty(tag), list: unlessEmpty(list) })
+      : StreamNames.parse(name, { tag: unlessEmpty(tag), list: unlessEmpty(list), group })
     if (name !== undefined && stream === undefined) {
       if (StreamNames.isKnown(name)) {
-        return Effect.fail(badRequest(`Missing ${name === "list" ? "list id" : "tag name"}`))
+        return Effect.fail(badRequest(`Missing ${name === "list" || name === "group" ? `${name} id` : "tag name"}`))
       }
       return Effect.fail(address.path === root ? badRequest("Unknown stream type") : notFound("Not found"))
     }

@@ -14,6 +14,8 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http"
 import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import * as ViewerStates from "../../read/ViewerStates.ts"
+import * as GroupMedia from "../groups/GroupMedia.ts"
+import * as GroupStreams from "../groups/GroupStreams.ts"
 import * as CardStates from "../links/CardStates.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
@@ -41,7 +43,8 @@ interface Needs extends
     | "bus"
     | "calls"
     | "follows"
-    | "hydration"
+    | "groups" |
+    "hydration"
     | "reader"
     | "remotePosts"
     | "settings"
@@ -100,13 +103,14 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     const open = new Set<Client.Client>()
     const check = TokenRecheck.make(open, people, deps.tokens, run)
     const subscriptions = Subscriptions.make()
+    const forAccounts = { ...deps, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }
     const clients: Streams.Streams = {
       open,
       entering: 0,
       isClosed: false,
       people,
       subscriptions,
-      lists: ListStreams.make({ ...deps, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }),
+      lists: GroupStreams.addTo(ListStreams.make(forAccounts), forAccounts),
       limits,
       events,
       run,
@@ -172,7 +176,7 @@ export const make = (
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
-    const viewerStates = QuoteStates.addTo(withCards, deps.hydration, deps)
+    const viewerStates = QuoteStates.addTo(GroupMedia.addTo(withCards, deps.settings), deps.hydration, deps)
     const { check, clients } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
     yield* PublicTimelineStreams.listen(deps.bus, {

@@ -12,7 +12,7 @@ import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, optional, type Route, route } from "../../http/Route.ts"
+import { documented, optional, type Request, type Route, route } from "../../http/Route.ts"
 import type { Page } from "../../read/Reader.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -20,13 +20,13 @@ import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "./AuthorPages.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "reader" | "settings" | "remoteProfiles"> {
+export interface Needs extends Pick<Deps, "accounts" | "groups" | "reader" | "settings" | "remoteProfiles"> {
   readonly authorPages: AuthorPages
   readonly publicTimelines: PublicTimelineStore["Service"]
   readonly savedPosts: SavedPostStore["Service"]
 }
 
-const decodeQuery = Input.decoder(Schema.Struct({
+export const decodeQuery = Input.decoder(Schema.Struct({
   ...Input.Paging,
   exclude_replies: Schema.optionalKey(Input.Flag),
   exclude_reblogs: Schema.optionalKey(Input.Flag),
@@ -43,7 +43,10 @@ const emptyPage: Page = { items: [], cursors: undefined }
 /** Returns the pinned posts. They are few and have their own order, so there is only one page. */
 const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, limit: number) =>
   Effect.flatMap(
-    FeaturedProfiles.pinsOf(deps, author),
+    Effect.flatMap(
+      deps.groups.find(author),
+      (group) => group === undefined ? FeaturedProfiles.pinsOf(deps, author) : Effect.succeed(group.pins)
+    ),
     (ids) =>
       Effect.map(deps.reader.visible(viewer, ids, "profile"), (items): Page => ({
         items: items.slice(0, limit),
@@ -62,36 +65,45 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
     context: "profile",
     source: { _tag: "Profile", author, tag, filter },
     skeleton: (query) => {
-      const full = { ...query, ...filter }
+      // The database knows nothing of reviews, and would leave out what they show.
+      const full = { ...query, ...filter, ...(viewer?.reviews === undefined ? {} : { shownTo: undefined }) }
       return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)
     }
   }, bounds)
 }
 
+/** Answers with a page of the posts of a person or a group. */
+export const answer = Effect.fnUntraced(
+  function*(deps: Needs, request: Request, author: AccountId, viewer: Account | undefined) {
+    const input = yield* decodeQuery(request.fields)
+    const filter = {
+      excludeReplies: input.exclude_replies === true,
+      excludeReposts: input.exclude_reblogs === true,
+      onlyMedia: input.only_media === true,
+      // The rules decide later whether this viewer may see private posts.
+      includePrivate: viewer !== undefined
+    }
+    const page = yield* pageOf(deps, author, viewer, input, filter)
+    // An empty page may mean that the account does not exist, so check that.
+    if (page.items.length === 0) yield* anyAccount(deps, author)
+    const bytes = yield* deps.reader.present(viewer, page.items)
+    const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
+    return Answer.partial(EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link)), page.isPartial)
+  }
+)
+
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(
-    route("GET", "/api/v1/accounts/:id/statuses", optional("read:statuses"), (request) =>
-      Effect.gen(function*() {
-        const author = yield* Input.accountId(request.params[0]!)
-        const input = yield* decodeQuery(request.fields)
-        const viewer = viewerOf(request)
-        const filter = {
-          excludeReplies: input.exclude_replies === true,
-          excludeReposts: input.exclude_reblogs === true,
-          onlyMedia: input.only_media === true,
-          // The rules decide later whether this viewer may see private posts.
-          includePrivate: viewer !== undefined
-        }
-        const page = yield* pageOf(deps, author, viewer, input, filter)
-        // An empty page may mean that the account does not exist, so check that.
-        if (page.items.length === 0) yield* anyAccount(deps, author)
-        const bytes = yield* deps.reader.present(viewer, page.items)
-        const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
-        return Answer.partial(
-          EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link)),
-          page.isPartial
+    route(
+      "GET",
+      "/api/v1/accounts/:id/statuses",
+      optional("read:statuses"),
+      (request) =>
+        Effect.flatMap(
+          Input.accountId(request.params[0]!),
+          (author) => answer(deps, request, author, viewerOf(request))
         )
-      })),
+    ),
     {
       summary: "The posts of an account, newest first",
       input: decodeQuery,

@@ -12,7 +12,7 @@ import type { Account } from "../auth/Identity.ts"
 import * as PostFilters from "../filters/PostFilters.ts"
 
 /** Why the timeline has a post. */
-type Source = "own" | "followed_account" | "followed_hashtag"
+type Source = "own" | "followed_account" | "followed_hashtag" | "group"
 
 export type Reason =
   | Source
@@ -48,6 +48,7 @@ const sourceOf = (
 ): Pick<Explanation, "hashtag"> & { readonly reason: Source } | undefined => {
   const author = item.author.row.id
   if (author === me.id) return { reason: "own" }
+  if (item.group !== undefined) return { reason: "group" }
   if (viewpoint.readsRepliesTo(author)) return { reason: "followed_account" }
   const hashtag = Rules.followedTagOf(viewpoint.blocksAndMutes, item)
   return hashtag === undefined ? undefined : { reason: "followed_hashtag", hashtag }
@@ -94,6 +95,10 @@ export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, rea
     own: `${reader} wrote or reposted it`,
     followed_account: `${reader} follows ${by}, who wrote or reposted it`,
     followed_hashtag: `${reader} follows the hashtag #${hashtag}`,
+    group: `${reader} is in its group`,
+    group_suspended: "its group is suspended",
+    not_member: `${reader} is not in its group`,
+    group_not_in_home: `${reader} keeps its group out of the home timeline`,
     unavailable: "another datacenter has the post, and does not answer",
     deleted: "the post does not exist, or it reposts one that does not",
     not_followed: `${reader} follows neither ${by} nor a hashtag of the post`,
@@ -101,7 +106,7 @@ export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, rea
     author_limited: "its author is limited",
     blocked: `${reader} and its author have a block between them`,
     visibility: `${by} wrote it for followers, or for the people whom it mentions`,
-    muted: `${reader} mutes its author`,
+    muted: `${reader} mutes its author or its group`,
     exclusive_list: `${reader} has ${by} in a list that keeps posts out of the home timeline`,
     mentions_hidden_person: `it mentions somebody whom ${reader} blocks or mutes`,
     reply_to_stranger: `it is a reply to somebody whom ${reader} does not follow`,

@@ -85,6 +85,8 @@ admin     admin:write                        PATCH  x/emoji/:shortcode
 admin     admin:write                        DELETE x/emoji/:shortcode
 admin     admin:read                         GET    x/figures
 admin     admin:read                         GET    x/for_you
+moderator admin:read:accounts                GET    x/groups
+moderator admin:read                         GET    x/groups/:id/timeline
 moderator admin:read:accounts                GET    x/invitations
 moderator admin:write:accounts               POST   x/invitations/:id/revoke
 moderator admin:read:reports                 GET    x/keywords

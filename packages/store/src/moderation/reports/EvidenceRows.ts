@@ -5,6 +5,7 @@ import type { Post } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { byteas, int2s, int8s, operation, type Stored, texts } from "../../db/Statement.ts"
+import { groupOf } from "../../groups/GroupSql.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import { reportsWhere } from "./ReportRows.ts"
 import { type Evidence, type KeptEvidence, profileItem, type Report } from "./ReportTypes.ts"
@@ -72,7 +73,8 @@ export const make = (sql: SqlClient.SqlClient) => ({
   ): Stored<ReadonlyArray<Post>> => {
     const isForReader = reader === undefined ? sql`true` : sql`(p.visibility < 2
       OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${String(reader)}::text))
-      OR (p.visibility = 2 AND EXISTS (SELECT FROM follows WHERE follower = ${reader} AND followee = p.author AND active)))`
+      OR EXISTS (SELECT FROM follows WHERE follower = ${reader} AND active
+        AND followee = CASE WHEN p.visibility = 2 THEN p.author ELSE ${sql.literal(groupOf("p"))} END))`
     const also = sql`AND p.author = ${author} AND ${isForReader}
       AND (p.deleted_at IS NULL OR p.deleted_at > now() - ${graceMinutes}::int * interval '1 minute')`
     return operation("ReportStore.reportablePosts", postsOf(sql, ids as ReadonlyArray<PostId>, also))

@@ -9,6 +9,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operation, storable, type Stored } from "../../db/Statement.ts"
+import * as GroupReports from "../../groups/GroupReports.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
@@ -39,6 +40,7 @@ export const make = (sql: SqlClient.SqlClient) => {
       )
       RETURNING id`
     if (made === undefined) return undefined
+    yield* GroupReports.file(sql, made.id, input.groups ?? [])
     if (evidence !== undefined) yield* EvidenceRows.keep(sql, made.id, evidence)
     return yield* byId(made.id)
   })
@@ -91,6 +93,9 @@ export const make = (sql: SqlClient.SqlClient) => {
     report: (input: NewReport, evidence?: Evidence): Stored<Report | undefined> =>
       operation("ReportStore.report", sql.withTransaction(report(input, evidence))),
     reports,
+    /** Call it before the staff gets reports: their posts may be those of private groups. */
+    logGroupReadings: (reader: AccountId, read: ReadonlyArray<Report>): Stored<void> =>
+      operation("ReportStore.logGroupReadings", GroupReports.logReports(sql, reader, read.map(({ id }) => id))),
     reportById: (id: bigint): Stored<Report | undefined> => operation("ReportStore.reportById", byId(id)),
     reportsByIds: (ids: ReadonlyArray<bigint>): Stored<ReadonlyArray<Report>> =>
       operation("ReportStore.reportsByIds", byIds(ids)),

@@ -29,10 +29,12 @@ export interface NewReport {
   readonly rules?: ReadonlyArray<bigint>
   readonly comment: string
   readonly posts: ReadonlyArray<PostId>
+  /** For each post its group, or null. */
+  readonly groups?: ReadonlyArray<AccountId | null>
 }
 
 /** Times are milliseconds since 1970. */
-export interface Report extends Omit<NewReport, "reporter"> {
+export interface Report extends Omit<NewReport, "groups" | "reporter"> {
   readonly id: bigint
   /** Null if the reporter's account was deleted, or if a keyword rule made the report. */
   readonly reporter: AccountId | null

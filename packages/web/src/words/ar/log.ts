@@ -49,5 +49,7 @@ export const log = {
   unblock_network: (who: string) => `${who} ألغى حظر الشبكة`,
   approve_trend: (who: string) => `${isolated(who)}: قبول موضوع رائج`,
   reject_trend: (who: string) => `${isolated(who)}: رفض موضوع رائج`,
+  read_group: (who: string) => `${isolated(who)}: قراءة مجموعة خاصة`,
+  change_group: (who: string) => `${isolated(who)}: إجراء في مجموعة`,
   change_settings: (who: string) => `${isolated(who)}: تغيير الإعدادات`
 }

@@ -47,5 +47,7 @@ export const log = {
   unblock_network: (who: string) => `${who} entsperrte das Netzwerk`,
   approve_trend: (who: string) => `${who} hat einen Trend freigegeben:`,
   reject_trend: (who: string) => `${who} hat einen Trend abgelehnt:`,
+  read_group: (who: string) => `${who} hat eine private Gruppe gelesen:`,
+  change_group: (who: string) => `${who} hat in einer Gruppe gehandelt:`,
   change_settings: (who: string) => `${who} hat die Einstellungen geändert`
 }

@@ -47,5 +47,7 @@ export const log = {
   unblock_network: (who: string) => `${who} unblocked the network`,
   approve_trend: (who: string) => `${who} approved a trend:`,
   reject_trend: (who: string) => `${who} rejected a trend:`,
+  read_group: (who: string) => `${who} read the private group`,
+  change_group: (who: string) => `${who} acted in the group`,
   change_settings: (who: string) => `${who} changed the settings`
 }

@@ -47,5 +47,7 @@ export const log = {
   unblock_network: (who: string) => `${who} desbloqueó la red`,
   approve_trend: (who: string) => `${who} aprobó una tendencia:`,
   reject_trend: (who: string) => `${who} rechazó una tendencia:`,
+  read_group: (who: string) => `${who} leyó un grupo privado:`,
+  change_group: (who: string) => `${who} actuó en un grupo:`,
   change_settings: (who: string) => `${who} cambió los ajustes`
 }

@@ -47,5 +47,7 @@ export const log = {
   unblock_network: (who: string) => `${who} がネットワークのブロックを解除しました：`,
   approve_trend: (who: string) => `${who}がトレンドを承認:`,
   reject_trend: (who: string) => `${who}がトレンドを却下:`,
+  read_group: (who: string) => `${who}が非公開グループを閲覧:`,
+  change_group: (who: string) => `${who}がグループを操作:`,
   change_settings: (who: string) => `${who}が設定を変更:`
 }

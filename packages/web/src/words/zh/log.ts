@@ -47,5 +47,7 @@ export const log = {
   unblock_network: (who: string) => `${who} 解除屏蔽了网络`,
   approve_trend: (who: string) => `${who} 批准了热门内容`,
   reject_trend: (who: string) => `${who} 拒绝了热门内容`,
+  read_group: (who: string) => `${who} 查看了私密群组`,
+  change_group: (who: string) => `${who} 管理了群组`,
   change_settings: (who: string) => `${who} 更改了设置`
 }

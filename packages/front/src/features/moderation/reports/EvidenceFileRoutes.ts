@@ -14,7 +14,7 @@ import * as EvidenceLinks from "./EvidenceLinks.ts"
 
 const readLink = Input.tokens("report", "until", "signature")
 
-interface Needs extends Pick<Deps, "settings"> {
+interface Needs extends Pick<Deps, "groups" | "settings"> {
   readonly moderation: ReportStore
   readonly objects: MediaStore["Service"]
 }
@@ -25,9 +25,9 @@ const doc = {
   answer: MediaSchemas.storedFile
 }
 
-export const routes = ({ moderation, objects, settings }: Needs): ReadonlyArray<Route> => {
+export const routes = ({ groups, moderation, objects, settings }: Needs): ReadonlyArray<Route> => {
   // The route of ordinary files does ranges and limits the open streams.
-  const [files] = MediaFileRoutes.routes({ settings, objects, mediaAccess: { isAllowed: () => Effect.succeed(true) } })
+  const [files] = MediaFileRoutes.routes({ groups, settings, objects, mediaAccess: { readersOf: () => Effect.succeed(true) } })
   const read = route("GET", EvidenceLinks.path, open, (request) =>
     Effect.gen(function*() {
       const link = readLink(request.fields)

@@ -24,7 +24,7 @@ const allReadable = (deps: Needs, me: Account, ids: ReadonlyArray<bigint>): Resu
     deps.moderation.reportsByIds(ids),
     (reports) => reports.length === new Set(ids).size && reports.every(({ target }) => target !== me.id),
     () => notFound()
-  )
+  ).pipe(Effect.tap((reports) => deps.moderation.logGroupReadings(me.id, reports)))
 
 /** Fails with 403 if one of the reports is about somebody with a higher role. */
 export const allChangeable = (
@@ -76,4 +76,4 @@ export const listed = (deps: Needs, request: Request, me: Account): Result<Reado
       target: accountIn(input.target_account_id),
       assignedTo: accountIn(input.assigned_account_id),
       reader: me.id
-    }, Input.cursorQuery(input)))
+    }, Input.cursorQuery(input))).pipe(Effect.tap((reports) => deps.moderation.logGroupReadings(me.id, reports)))

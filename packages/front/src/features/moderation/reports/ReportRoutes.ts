@@ -62,8 +62,9 @@ const create = (deps: Needs) =>
       const classification = yield* ReportInput.classificationOf(deps.settings, input)
       const ids = [...new Set(Input.asList<bigint>(status_ids ?? undefined))]
       const { items, posts } = yield* postsOf(deps, me, target.id, ids)
+      const groups = posts.map((post) => items.find(({ rendered }) => rendered.id === post)?.group?.row.id ?? null)
       const report = yield* deps.moderation.report(
-        { reporter: me.id, target: target.id, ...classification, comment: comment ?? "", posts },
+        { reporter: me.id, target: target.id, ...classification, comment: comment ?? "", posts, groups },
         yield* Evidence.capture(deps, target, items)
       )
       return report === undefined

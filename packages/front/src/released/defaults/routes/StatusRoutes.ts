@@ -9,6 +9,8 @@ export * from "../../../features/posts/StatusRoutes.ts"
 export const routes = supply(Live.routes, {
   interactions,
   clipUpload: undefined,
+  // Names of groups are plain mentions, and the database narrows a post to a private one.
+  groups: { find: () => Effect.undefined, named: () => Effect.undefined, isMember: () => Effect.succeed(false) },
   // Nobody counts as a follower, so posts that only followers may quote are refused.
   blocksAndMutes: { followees: () => Effect.succeed(() => false) }
 })

@@ -1,0 +1,71 @@
+/**
+ * A group is an account, and its members are its followers. A post in a group is its author's own post with the part
+ * `group`. The group's `Author` delivers it (docs/decisions/0208).
+ */
+import * as Roles from "../accounts/Roles.ts"
+import type { AccountId } from "../ids/Ids.ts"
+import * as Parts from "../posts/Parts.ts"
+import type { Mention, Post, Visibility } from "../posts/Post.ts"
+import * as TextTokens from "../text/TextTokens.ts"
+
+/** Who can read a group. It never changes, since members wrote their posts for these readers. */
+export const visibilities = ["public", "private"] as const
+export type GroupVisibility = (typeof visibilities)[number]
+
+export const joinings = ["open", "approval", "invitation"] as const
+export type Joining = (typeof joinings)[number]
+
+/** Lowest first. Moderators look after members and posts. Owners also appoint them, and may delete the group. */
+export const roles = ["member", "moderator", "owner"] as const
+export type GroupRole = (typeof roles)[number]
+
+export const isAtLeast = (role: GroupRole, needed: GroupRole): boolean => roles.indexOf(role) >= roles.indexOf(needed)
+
+/** Whether somebody may remove or ban a person with this role. */
+export const outranks = (actor: GroupRole, target: GroupRole): boolean => !isAtLeast(target, actor)
+
+/** Values of the option `groups_by`. */
+export const creators = ["member", "moderator", "admin", "owner"] as const
+
+export const mayCreate = (role: Roles.Role, lowest: (typeof creators)[number]): boolean =>
+  lowest === "member" || Roles.isAtLeast(role, lowest)
+
+/** Most characters of a group's rules. */
+export const rulesMax = 5_000
+/** Most groups that one person can own. The staff has no limit. */
+export const ownedMax = 50
+/** Most groups that one invitation to the server puts new members into. */
+export const perInvitationMax = 20
+/** Unread posts are counted up to this number. */
+export const unreadMax = 100
+
+/** The group of a post or a draft. */
+export const of = ({ parts }: Pick<Post, "parts">): AccountId | null =>
+  parts?.includes('"group":') === true ? Parts.read(parts).group ?? null : null
+
+/**
+ * What a post in a private group is stored and sent as. Code that knows no groups shows a direct post without mentions
+ * only to its author.
+ */
+export const privateVisibility: Visibility = "direct"
+
+export const isPrivate = (post: Pick<Post, "parts" | "visibility">): boolean =>
+  post.visibility === privateVisibility && of(post) !== null
+
+/** The visibility that clients see. Posts of a private group are for its followers. */
+export const shownVisibility = (post: Pick<Post, "parts" | "visibility">): Visibility =>
+  isPrivate(post) ? "private" : post.visibility
+
+/** The people whom a text links to. In a private group they are a part, since a mention would let them read the post. */
+export const linkedPeople = (post: Pick<Post, "mentions" | "parts">): ReadonlyArray<Mention> =>
+  post.parts === undefined || post.mentions.length > 0 ? post.mentions : Parts.read(post.parts).groupMentions ?? []
+
+/** The username, in lower case, with which a text begins. That is how apps that know no groups post to one. */
+export const addressedName = (text: string, host: string): string | undefined => {
+  const trimmed = text.trimStart()
+  if (trimmed[0] !== "@" && trimmed[0] !== "\uff20") return undefined
+  const [first] = TextTokens.parse(trimmed)
+  return first?.kind === "mention" && first.start === 0 && TextTokens.isLocal(first, host)
+    ? first.name.toLowerCase()
+    : undefined
+}

@@ -1,0 +1,29 @@
+/** Groups. What other features need of them is in GroupLookup.ts, which is a part of `Deps`. */
+import { IdSource } from "@rookery/store/ids/IdSource"
+import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
+import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Feature } from "../Feature.ts"
+import type * as MediaFeature from "../media/MediaFeature.ts"
+import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
+import * as GroupPostRoutes from "./GroupPostRoutes.ts"
+import * as GroupRoutes from "./GroupRoutes.ts"
+import * as MemberRoutes from "./MemberRoutes.ts"
+
+type Stores = IdSource | ModerationStore | PublicTimelineStore | SavedPostStore
+
+export const make = (
+  deps: Deps & MediaFeature.Shared & TimelineFeature.Shared
+): Effect.Effect<Feature, never, Stores> =>
+  Effect.gen(function*() {
+    const needs = {
+      ...deps,
+      ids: yield* IdSource,
+      moderation: yield* ModerationStore,
+      publicTimelines: yield* PublicTimelineStore,
+      savedPosts: yield* SavedPostStore
+    }
+    return { routes: [GroupRoutes, MemberRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs)) }
+  })

@@ -1,0 +1,52 @@
+/** Renders groups: their account, with what only groups have, and what the viewer is to them. */
+import type { Group, Membership, Unread } from "@rookery/store/groups/GroupStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
+import type { Account } from "../auth/Identity.ts"
+
+export type Needs = Pick<Deps, "accounts" | "groups" | "settings">
+
+const membershipOf = ({ inHome, notifies, role, state }: Membership, unread: Unread | undefined) => ({
+  state,
+  role,
+  home: inHome,
+  notify: notifies,
+  unread_count: unread?.count ?? 0,
+  last_read_id: unread?.lastReadId?.toString() ?? null,
+  last_status_id: unread?.newestId?.toString() ?? null
+})
+
+/** Returns the groups in order, without those whose account is missing. */
+export const entities = (deps: Needs, viewer: Account | undefined, groups: ReadonlyArray<Group>) =>
+  Effect.gen(function*() {
+    if (groups.length === 0) return []
+    const ids = groups.map(({ id }) => id)
+    const rows = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
+    const own = viewer === undefined ? [] : yield* deps.groups.store.memberships(viewer.id, ids)
+    const isInAny = viewer !== undefined && own.some(({ state }) => state === "member")
+    const unread = new Map(
+      (isInAny ? yield* deps.groups.store.unread(viewer.id, ids) : []).map((one) => [one.group, one])
+    )
+    const memberships = new Map(own.map((one) => [one.group, membershipOf(one, unread.get(one.group))]))
+    return groups.flatMap(({ id, joining, rules, visibility }) => {
+      const row = rows.get(id)
+      return row === undefined ? [] : {
+        ...AccountJson.entity(row, deps.settings),
+        visibility,
+        joining,
+        rules: row.disabledAt === null ? rules : "",
+        note_source: row.disabledAt === null ? row.note : "",
+        membership: memberships.get(id) ?? null
+      }
+    })
+  })
+
+export const answer = (
+  deps: Needs,
+  viewer: Account | undefined,
+  group: Group
+): Effect.Effect<Answer.Answer, StoreError> =>
+  Effect.map(entities(deps, viewer, [group]), ([entity]) => Answer.json(entity))

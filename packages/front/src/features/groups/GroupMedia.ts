@@ -1,0 +1,74 @@
+/**
+ * Protects the pictures and clips of private groups. Apps load files without their token, so each viewer gets URLs with
+ * a ticket that names them. Whether they are still a member is checked whenever a file is loaded.
+ */
+import * as Groups from "@rookery/domain/groups/Groups"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect } from "effect"
+import type { Deps } from "../../Deps.ts"
+import type { Addresses } from "../../http/Addresses.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import type { Fields } from "../../http/input/Fields.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
+import { emptyState } from "../../read/ViewerState.ts"
+import type { ViewerStates } from "../../read/ViewerStates.ts"
+import type { Account } from "../auth/Identity.ts"
+import { withTicket } from "../media/MediaJson.ts"
+
+const readTicket = Input.tokens("ticket")
+
+/** Stands for the holder of a ticket who reviews the group. Such a ticket is good until it expires. */
+const reviewer = "review"
+
+const privateGroupOf = ({ group, rendered }: Hydrated): AccountId | undefined =>
+  group !== undefined && rendered.visibility === Groups.privateVisibility ? group.row.id : undefined
+
+const ticketFor = ({ mediaLinks }: Addresses, group: AccountId, viewer: Account): string => {
+  const holder = viewer.reviews === group ? reviewer : String(viewer.id)
+  return `${holder}.${mediaLinks?.tokenFor(`${group} ${holder}`) ?? ""}`
+}
+
+/** The addresses with which this viewer can load the files of a post that they may see. */
+export const addressesFor = (addresses: Addresses, viewer: Account | undefined, item: Hydrated): Addresses => {
+  const group = privateGroupOf(item)
+  return group === undefined || viewer === undefined
+    ? addresses
+    : withTicket(addresses, ticketFor(addresses, group, viewer))
+}
+
+/** Cached posts have empty tickets. Only attachments have these keys, and no text has a bare quotation mark. */
+const emptyTicket = /ticket=(?=","(?:preview|remote)_url":)/g
+
+const hasFiles = (item: Hydrated): boolean => privateGroupOf(item) !== undefined && item.rendered.hasMedia === true
+
+/** Adds to the viewer states the heads with the viewer's tickets. */
+export const addTo = (others: ViewerStates, addresses: Addresses): ViewerStates => ({
+  of: (viewer, items, committed) =>
+    viewer === undefined || !items.some(hasFiles) ?
+      others.of(viewer, items, committed) :
+      Effect.map(others.of(viewer, items, committed), (known) => {
+        const states = new Map(known)
+        for (const item of items.filter(hasFiles)) {
+          const { head, id } = item.rendered
+          const state = states.get(id) ?? emptyState
+          const ticket = ticketFor(addresses, privateGroupOf(item)!, viewer)
+          states.set(id, { ...state, head: (state.head ?? head).replace(emptyTicket, `ticket=${ticket}`) })
+        }
+        return states
+      })
+})
+
+/** Whether the query of a request opens the files of this private group now. */
+export const opens = (
+  { groups, settings }: Pick<Deps, "groups" | "settings">,
+  group: AccountId,
+  query: Fields
+): Effect.Effect<boolean, ApiError | StoreError> => {
+  const [holder = "", ...token] = readTicket(query).ticket.split(".")
+  if (settings.mediaLinks?.isToken(`${group} ${holder}`, token.join(".")) !== true) return Effect.succeed(false)
+  const id = Snowflake.parse(holder)
+  return id === undefined ? Effect.succeed(holder === reviewer) : groups.isMember(group, AccountId.make(id))
+}

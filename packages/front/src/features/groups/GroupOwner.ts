@@ -1,0 +1,101 @@
+/** Carries out commands in the datacenter that owns a group. The group's actors write its follows and blocks. */
+import type { Change, Command, PersonAction } from "@rookery/domain/groups/Commands"
+import type { GroupRole } from "@rookery/domain/groups/Groups"
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import * as Limits from "@rookery/domain/Limits"
+import type { GroupStore } from "@rookery/store/groups/GroupStore"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import type { RelationStore } from "@rookery/store/relations/RelationStore"
+import { Effect, Struct } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { refuse } from "../../http/input/Checks.ts"
+import * as AccountChanges from "../accounts/AccountChanges.ts"
+import { anyAccount } from "../RouteSteps.ts"
+import type { Run } from "./GroupLookup.ts"
+
+export interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "follows" | "hydration"> {
+  readonly store: GroupStore["Service"]
+  readonly moderation: ModerationStore["Service"]
+  readonly relations: RelationStore["Service"]
+}
+
+const list = (deps: Needs, group: AccountId, command: Extract<Command, { _tag: "List" }>) => {
+  const query = { ...command, before: command.before ?? undefined, after: command.after ?? undefined }
+  if (command.list === "invitations") return deps.store.invitations(group, query)
+  const page = command.list === "members"
+    ? deps.follows.followers(group, query)
+    : deps.relations.list(command.list === "bans" ? "blocks" : "follow_requests", group, query)
+  return Effect.map(page, ({ accounts }) => accounts)
+}
+
+const setRole = (deps: Needs, group: AccountId, account: AccountId, role: GroupRole) =>
+  Effect.flatMap(
+    deps.store.setRole(group, account, role),
+    (isDone) => isDone ? Effect.void : refuse("A group needs an owner: appoint another one first, or delete the group")
+  )
+
+const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, account: AccountId, action: PersonAction) {
+  const { calls, store } = deps
+  switch (action) {
+    case "admit":
+    case "reject":
+      return yield* calls.answerFollow(group, account, action === "admit")
+    case "invite": {
+      const [known] = yield* store.memberships(account, [group])
+      if (known?.state === "banned") return yield* refuse("This person is banned from the group")
+      if (known?.state === "requested") return yield* calls.answerFollow(group, account, true)
+      if (known?.state === "member") return
+      // Somebody who left by a block does not get their old role back.
+      yield* setRole(deps, group, account, "member")
+      return yield* store.setInvited(group, account, true)
+    }
+    case "uninvite":
+      return yield* store.setInvited(group, account, false)
+    case "remove":
+    case "ban":
+      yield* setRole(deps, group, account, "member")
+      yield* store.setInvited(group, account, false)
+      return yield* action === "ban" ? calls.setBlock(group, account, true) : calls.removeFollower(group, account)
+    case "unban":
+      return yield* calls.setBlock(group, account, false)
+  }
+})
+
+const change = Effect.fnUntraced(function*(deps: Needs, group: AccountId, wanted: Change) {
+  const locked = wanted.joining === undefined ? {} : { locked: wanted.joining !== "open" }
+  yield* deps.accounts.update(group, { ...Struct.pick(wanted, ["displayName", "note", "discoverable"]), ...locked })
+  yield* deps.store.change(group, wanted)
+  yield* AccountChanges.profile(deps, yield* anyAccount(deps, group))
+})
+
+/** Runners delete the account, and every datacenter the posts that it owns (store/groups/GroupSweep.ts). */
+const remove = Effect.fnUntraced(function*(deps: Needs, group: AccountId) {
+  const row = yield* anyAccount(deps, group)
+  yield* deps.accounts.requestRemoval(group)
+  yield* deps.moderation.setSuspended(group, true, { by: null, reason: "the group was deleted" })
+  yield* AccountChanges.profile(deps, row)
+})
+
+const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: Command) {
+  if (command._tag === "Act") {
+    yield* act(deps, group, command.account, command.action)
+    deps.blocksAndMutes.drop(command.account)
+    deps.hydration.dropAccount(group)
+  } else if (command._tag === "SetRole") {
+    if (command.role !== "member" && (yield* deps.store.membersAmong(group, [command.account])).length === 0) {
+      return yield* refuse("Only members of the group can get a role in it")
+    }
+    yield* setRole(deps, group, command.account, command.role)
+  } else if (command._tag === "Pin") {
+    const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)
+    if (!isDone) return yield* refuse(`A group can pin at most ${Limits.pinsMax} posts`)
+  } else if (command._tag === "Change") yield* change(deps, group, command.change)
+  else yield* remove(deps, group)
+})
+
+export const make = (deps: Needs): Run => (group, command) => {
+  if (command._tag === "List") return list(deps, group, command)
+  return command._tag === "FindMember"
+    ? Effect.map(deps.store.membersAmong(group, [command.account]), (ids) => ids.map((id) => ({ id, cursor: 0n })))
+    : Effect.as(write(deps, group, command), [])
+}

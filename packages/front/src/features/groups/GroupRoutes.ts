@@ -1,0 +1,254 @@
+/** Makes, finds, changes and deletes groups. */
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as Usernames from "@rookery/domain/accounts/Usernames"
+import type { Change } from "@rookery/domain/groups/Commands"
+import * as Groups from "@rookery/domain/groups/Groups"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type { IdSource } from "@rookery/store/ids/IdSource"
+import { Effect, Schema, Struct } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { forbidden, unavailable } from "../../http/Errors.ts"
+import { optionalText, refuse } from "../../http/input/Checks.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
+import {
+  documented,
+  extra,
+  optional,
+  personal,
+  type Request,
+  type Route,
+  route,
+  withFiles,
+  withRateClass
+} from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
+import * as ProfileInput from "../accounts/ProfileInput.ts"
+import type { Account } from "../auth/Identity.ts"
+import type { MediaUpload } from "../media/MediaUpload.ts"
+import { moderating } from "../moderation/AdminAccess.ts"
+import * as RelationChanges from "../relations/RelationChanges.ts"
+import { anyAccount, viewerOf } from "../RouteSteps.ts"
+import { makeAccount, usernameProblem } from "../signUp/SignUpRoutes.ts"
+import * as GroupAccess from "./GroupAccess.ts"
+import * as GroupJson from "./GroupJson.ts"
+import * as GroupSchemas from "./GroupSchemas.ts"
+
+interface Needs
+  extends GroupJson.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "directory" | "hydration" | "registry">
+{
+  readonly ids: IdSource["Service"]
+  readonly mediaUpload: MediaUpload
+}
+
+export const path = "/api/x/groups"
+
+const pictures = ["avatar", "header"] as const
+
+const settings = {
+  display_name: Input.maybe(Input.Text),
+  note: Input.maybe(Input.Text),
+  rules: Input.maybe(Input.Text),
+  joining: Input.maybe(Schema.Literals(Groups.joinings)),
+  discoverable: Input.maybe(Input.Flag)
+}
+
+const decodeNew = Input.decoder(
+  Schema.Struct({ username: Input.Text, visibility: Schema.Literals(Groups.visibilities), ...settings })
+)
+const decodeChange = Input.decoder(
+  Schema.Struct({ ...settings, visibility: Input.maybe(Schema.Literals(Groups.visibilities)) })
+)
+const decodeSearch = Input.decoder(Schema.Struct({ q: Input.maybe(Input.shortText(100)), ...Input.Offsets }))
+
+const fields = {
+  note: "The description",
+  rules: `Plain text, at most ${Groups.rulesMax} characters`,
+  discoverable: "Whether the directory lists it"
+}
+
+const changeOf = Effect.fnUntraced(function*({ joining, rules, ...profile }: Schema.Struct.Type<typeof settings>) {
+  const change: Change = {
+    ...Struct.pick(yield* ProfileInput.changeOf(profile), ["displayName", "note", "discoverable"]),
+    ...(joining ? { joining } : {}),
+    ...(typeof rules === "string" ? { rules: yield* optionalText("Rules", rules, Groups.rulesMax) } : {})
+  }
+  return change
+})
+
+/** Returns why the person cannot make a group; undefined if they can. */
+const refusalFor = Effect.fnUntraced(function*(deps: Needs, me: Account) {
+  const role = Roles.of(yield* anyAccount(deps, me.id))
+  const lowest = optionsOf(deps.settings).groups_by
+  if (!Groups.mayCreate(role, lowest)) return forbidden(`Creating a group needs at least the role ${lowest}`)
+  return role === "none" && (yield* deps.groups.store.ownedCount(me.id)) >= Groups.ownedMax
+    ? forbidden(`You own ${Groups.ownedMax} groups already`)
+    : undefined
+})
+
+const create = (deps: Needs) => {
+  const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
+  const { store } = deps.groups
+  return personal("POST", path, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const refusal = yield* refusalFor(deps, me)
+      if (refusal !== undefined) return yield* Effect.fail(refusal)
+      const { username, visibility, ...input } = yield* decodeNew(request.fields)
+      const problem = usernameProblem(username, isReserved)
+      if (problem !== undefined) return yield* refuse(`Username ${problem.description}`)
+      const isPrivate = visibility === "private"
+      const { joining = isPrivate ? "invitation" : "open", rules = "", ...profile } = yield* changeOf(input)
+      const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
+      const group = { id, visibility, joining, rules, pins: [] }
+      const account = { id, shard: deps.directory.shardOf(String(id)), username, locked: joining !== "open" }
+      yield* store.reserve(group, me.id)
+      const made = yield* makeAccount(deps, { ...account, email: null, passwordHash: null, admin: false })
+      if (typeof made === "string") {
+        return yield* Effect.andThen(store.release(id), refuse("Username has already been taken"))
+      }
+      yield* deps.accounts.update(id, {
+        discoverable: joining !== "invitation",
+        ...profile,
+        hideCollections: isPrivate
+      })
+      yield* store.silence(id)
+      yield* deps.groups.created
+      yield* deps.calls.setFollow(me.id, id, true)
+      RelationChanges.between(deps, me, id)
+      return yield* GroupJson.answer(deps, me, group)
+    }))
+}
+
+/** Another datacenter's copy of the group is a moment behind, so the answer gets the change from here. */
+const apply = Effect.fnUntraced(function*(deps: Needs, me: Account, group: GroupAccess.Found, change: Change) {
+  yield* deps.groups.run(group.id, { _tag: "Change", change })
+  const { joining = group.joining, rules = group.rules, ...profile } = change
+  const row = { ...group.row, ...profile, locked: joining !== "open" }
+  const accounts = { ...deps.accounts, byIds: () => Effect.succeed([row]) }
+  return yield* GroupJson.answer({ ...deps, accounts }, me, { ...group, joining, rules })
+})
+
+const update = (deps: Needs) =>
+  personal("PATCH", `${path}/:id`, "write:accounts", (request, me) =>
+    Effect.gen(function*() {
+      const { visibility, ...input } = yield* decodeChange(request.fields)
+      const change = { ...yield* changeOf(input) }
+      const { group } = yield* GroupAccess.actorIn(deps, request, "moderator", "settings")
+      if (visibility && visibility !== group.visibility) {
+        return yield* refuse("Visibility cannot change, since members wrote their posts for these readers")
+      }
+      for (const which of pictures) {
+        const file = request.files.get(which)
+        if (file === undefined || file.length === 0) continue
+        const { id, key } = yield* deps.mediaUpload.storePicture(group.id, which, file)
+        yield* deps.groups.store.keepPicture(id)
+        change[which] = key
+      }
+      return yield* apply(deps, me, group, change)
+    }))
+
+const removePicture = (deps: Needs, which: (typeof pictures)[number]) =>
+  documented(
+    personal(
+      "DELETE",
+      `${path}/:id/${which}`,
+      "write:accounts",
+      (request, me) =>
+        Effect.flatMap(
+          GroupAccess.actorIn(deps, request, "moderator", "settings"),
+          ({ group }) => apply(deps, me, group, { [which]: null })
+        )
+    ),
+    { summary: `Remove a group's ${which}. For its moderators`, answer: GroupSchemas.Group }
+  )
+
+const remove = (deps: Needs) =>
+  personal("DELETE", `${path}/:id`, "write:accounts", (request) =>
+    Effect.gen(function*() {
+      const { group } = yield* GroupAccess.actorIn(deps, request, "owner", "delete")
+      yield* deps.groups.run(group.id, { _tag: "Delete" })
+      return Answer.json({})
+    }))
+
+const directory = Effect.fnUntraced(function*(deps: Needs, request: Request, withHidden: boolean) {
+  const input = yield* decodeSearch(request.fields)
+  const text = (input.q ?? "").trim().replace(/^@/, "")
+  const groups = yield* deps.groups.store.directory({ text, withHidden, ...Input.offsetBounds(input, 40, 80) })
+  return Answer.json(yield* GroupJson.entities(deps, viewerOf(request), groups))
+})
+
+const newestOf = ({ membership }: { readonly membership: { readonly last_status_id: string | null } | null }): bigint =>
+  BigInt(membership?.last_status_id ?? 0)
+
+const mine = (deps: Needs) =>
+  personal("GET", `${path}/mine`, "read:follows", (_, me) =>
+    Effect.gen(function*() {
+      const groups = yield* GroupJson.entities(deps, me, yield* deps.groups.store.ofPerson(me.id))
+      return Answer.json(
+        groups.toSorted((a, b) => Number(newestOf(b) - newestOf(a)) || a.username.localeCompare(b.username))
+      )
+    }))
+
+const search = {
+  input: decodeSearch,
+  fields: { q: "A part of the name or the description" },
+  answer: Output.list(GroupSchemas.Group)
+}
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => [
+  documented(withRateClass("follow", create(deps)), {
+    summary: "Create a group. The caller becomes its owner",
+    input: decodeNew,
+    fields: {
+      ...fields,
+      visibility: "Who can read it. It never changes",
+      joining: "Default: `open` for a public group, `invitation` for a private one"
+    },
+    answer: GroupSchemas.Group
+  }),
+  documented(
+    extra(
+      withRateClass(
+        "search",
+        route("GET", path, optional("read:accounts"), (request) => directory(deps, request, false))
+      )
+    ),
+    { summary: "The directory of groups, the largest first", ...search }
+  ),
+  moderating(deps, "GET", "groups", "admin:read:accounts", {
+    summary: "All groups, also hidden and suspended ones",
+    ...search
+  }, (request) => directory(deps, request, true)),
+  documented(mine(deps), {
+    summary: "My groups, with those that I asked to join or am invited to. The one with the newest post comes first",
+    answer: Output.list(GroupSchemas.Group)
+  }),
+  documented(
+    personal(
+      "GET",
+      `${path}/permission`,
+      "read:accounts",
+      (_, me) => Effect.map(refusalFor(deps, me), (refusal) => Answer.json({ allowed: refusal === undefined }))
+    ),
+    { summary: "Whether I may create a group", answer: Output.object({ allowed: Output.Flag }) }
+  ),
+  documented(
+    route(
+      "GET",
+      `${path}/:id`,
+      optional("read:accounts"),
+      (request) =>
+        Effect.flatMap(GroupAccess.inPath(deps, request), (group) => GroupJson.answer(deps, viewerOf(request), group))
+    ),
+    { summary: "A group", answer: GroupSchemas.Group }
+  ),
+  documented(withRateClass("upload", withFiles(pictures, update(deps))), {
+    summary: "Change a group. For its moderators",
+    input: decodeChange,
+    fields: { ...fields, visibility: "Only the present value is accepted" },
+    answer: GroupSchemas.Group
+  }),
+  ...pictures.map((which) => removePicture(deps, which)),
+  documented(remove(deps), { summary: "Delete a group with all its posts. For its owners", answer: Output.empty })
+]

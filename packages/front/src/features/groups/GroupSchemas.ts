@@ -1,0 +1,47 @@
+/** Describes groups, their members and their reports. */
+import * as Groups from "@rookery/domain/groups/Groups"
+import { categories } from "@rookery/domain/moderation/Moderation"
+import { about, Count, entity, Flag, Id, list, object, oneOf, orNull, Text, Time } from "../../http/Output.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as PostSchemas from "../posts/PostSchemas.ts"
+
+export const Group = entity("Group", "The account of a group. Its followers are its members", () => ({
+  ...AccountSchemas.Account.fields(),
+  visibility: oneOf(Groups.visibilities),
+  joining: oneOf(Groups.joinings),
+  rules: Text,
+  note_source: about(Text, "The description as it was typed"),
+  membership: about(
+    orNull(object({
+      state: oneOf(["member", "requested", "invited", "banned", "none"]),
+      role: orNull(oneOf(Groups.roles)),
+      home: about(Flag, "Whether the group's posts are in the home timeline"),
+      notify: about(Flag, "Whether new posts notify"),
+      unread_count: about(
+        Count,
+        `Posts of others after \`last_read_id\` or since joining, at most ${Groups.unreadMax}`
+      ),
+      last_read_id: orNull(Id),
+      last_status_id: about(orNull(Id), "The newest post. Only for members")
+    })),
+    "What the caller is to the group. Null without a token"
+  )
+}))
+
+export const GroupMember = entity("GroupMember", "A member of a group", () => ({
+  ...AccountSchemas.Account.fields(),
+  group_role: oneOf(Groups.roles)
+}))
+
+export const GroupReport = entity(
+  "GroupReport",
+  "A report about posts of a group. It does not name its sender",
+  () => ({
+    id: Id,
+    category: oneOf(categories),
+    comment: Text,
+    created_at: Time,
+    target_account: orNull(AccountSchemas.Account),
+    statuses: about(list(PostSchemas.Status), "Those that still exist")
+  })
+)

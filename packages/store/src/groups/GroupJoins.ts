@@ -1,0 +1,34 @@
+/**
+ * The queue of new members who will join the groups of their invitation. A row is written together with its account. A
+ * part of `GroupStore`.
+ */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import * as Claims from "../db/Claims.ts"
+
+export interface GroupJoin {
+  readonly account: AccountId
+  /** Those of the invitation's groups that its maker still moderates. */
+  readonly groups: ReadonlyArray<AccountId>
+}
+
+const groups = `ARRAY(
+  SELECT g.group_id FROM invitation_groups g JOIN invitations i ON i.id = g.invitation
+  WHERE g.invitation = q.invitation AND (EXISTS (SELECT FROM account_roles WHERE account = i.account)
+    OR EXISTS (SELECT FROM group_roles WHERE group_id = g.group_id AND account = i.account)))`
+
+export const make = (sql: SqlClient.SqlClient) => ({
+  /** Rows of pending accounts wait. */
+  claimJoins: (limit: number, millis: number) =>
+    Claims.claim<GroupJoin>(sql, {
+      table: "group_joins",
+      key: "account",
+      due: "due_at",
+      where: sql`EXISTS (SELECT FROM accounts a WHERE a.id = q.account AND a.disabled_at IS NULL)`,
+      limit,
+      millis,
+      returning: `account, ${groups} AS groups`
+    }),
+  finishJoin: (account: AccountId) => Effect.asVoid(sql`DELETE FROM group_joins WHERE account = ${account}`)
+})

@@ -1,0 +1,41 @@
+/** What statements about posts, timelines and follows need to know of groups. Arguments of type string are SQL. */
+import type { SqlClient, Statement } from "effect/sql"
+
+/** The group of the row `post` of `posts`, or NULL. The index `posts_of_group` has this expression. */
+export const groupOf = (post: string): string => `(${post}.parts ->> 'group')::bigint`
+
+export const isGroup = (account: string): string => `EXISTS (SELECT FROM groups WHERE groups.account = ${account})`
+
+export const isMember = (account: string, group: string): string =>
+  `EXISTS (SELECT FROM follows WHERE follower = ${account} AND followee = ${group} AND active)`
+
+/** Condition: the followers of its author get the post. */
+export const reachesFollowers = (post: string): string => `(${post}.visibility < 3 AND ${groupOf(post)} IS NULL)`
+
+/** Condition: a change of the post `id` is none of the business of those who follow `source`, its author. */
+export const isKeptFromFollowers = (id: string, source: string): string =>
+  `EXISTS (SELECT FROM posts kept WHERE kept.id = ${id} AND kept.author = ${source} AND NOT ${
+    reachesFollowers("kept")
+  })`
+
+interface Delivery {
+  /** A person or a group. */
+  readonly source: string
+  /** With it, all posts of the reader count as their own, and none as a group's. */
+  readonly reader?: string
+  /** `AND …` about the row `p` of `posts`, with its order and limit. */
+  readonly rest: Statement.Fragment
+}
+
+/**
+ * Selects the posts that an account delivers to its followers: `id`, `arrived`, and the account as `author` and
+ * `author_no`. At most one of the two parts has rows, so the order and the limit hold for the whole.
+ */
+export const deliveredBy = (sql: SqlClient.SqlClient, { reader, rest, source }: Delivery): Statement.Fragment => {
+  const isOwn = reader === undefined ? "false" : `p.author = ${reader}`
+  const ofPerson = `SELECT p.id, p.arrived, p.author, p.author_no FROM posts p
+    WHERE p.author = ${source} AND p.deleted_at IS NULL AND (${reachesFollowers("p")} OR ${isOwn})`
+  const ofGroup = `SELECT p.id, p.arrived, ${source}, (SELECT no FROM authors WHERE account = ${source}) FROM posts p
+    WHERE ${isGroup(source)} AND ${groupOf("p")} = ${source} AND p.deleted_at IS NULL AND NOT (${isOwn})`
+  return sql`(${sql.literal(ofPerson)} ${rest}) UNION ALL (${sql.literal(ofGroup)} ${rest})`
+}

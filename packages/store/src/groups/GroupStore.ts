@@ -1,0 +1,234 @@
+/**
+ * Groups, their roles and invitations, and what a person is to them. Members, requests and bans are follows, follow
+ * requests and blocks, which the actors write. Only the datacenter that owns a group may change it.
+ */
+import type { Change, People } from "@rookery/domain/groups/Commands"
+import * as Groups from "@rookery/domain/groups/Groups"
+import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Limits from "@rookery/domain/Limits"
+import { Context, Effect } from "effect"
+import { SqlClient, type Statement } from "effect/sql"
+import { usernameKey } from "../accounts/AccountStore.ts"
+import { newestFirst, pageBy } from "../db/Paging.ts"
+import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
+import { isLimited } from "../moderation/sanctions/Restrictions.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as GroupJoins from "./GroupJoins.ts"
+import * as GroupReports from "./GroupReports.ts"
+import { groupOf, isMember } from "./GroupSql.ts"
+
+export type { GroupJoin } from "./GroupJoins.ts"
+
+export interface Group {
+  readonly id: AccountId
+  readonly visibility: Groups.GroupVisibility
+  readonly joining: Groups.Joining
+  readonly rules: string
+  /** The latest pin first. */
+  readonly pins: ReadonlyArray<PostId>
+}
+
+/** What a person is to a group. */
+export interface Membership {
+  readonly group: AccountId
+  readonly state: "member" | "requested" | "invited" | "banned" | "none"
+  /** Null unless they are a member. */
+  readonly role: Groups.GroupRole | null
+  readonly inHome: boolean
+  readonly notifies: boolean
+}
+
+export interface Unread {
+  readonly group: AccountId
+  /** Posts of others since the marker, or since they joined. At most `Groups.unreadMax`. */
+  readonly count: number
+  readonly lastReadId: bigint | null
+  readonly newestId: PostId | null
+}
+
+export interface DirectoryQuery {
+  /** A part of the name or the description. Empty for all groups. */
+  readonly text: string
+  /** For the staff: also suspended groups, and those that are not discoverable. */
+  readonly withHidden: boolean
+  readonly limit: number
+  readonly offset: number
+}
+
+const columns =
+  "g.account AS id, CASE WHEN g.private THEN 'private' ELSE 'public' END AS visibility, g.joining, g.rules, g.pins"
+
+/** The row of a deleted group stays, so that every datacenter finds its posts (GroupSweep.ts). */
+const existing = "groups g JOIN accounts a ON a.id = g.account AND NOT a.gone"
+
+const isAny = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
+const idsOf = <A>(rows: ReadonlyArray<{ readonly id: A }>): ReadonlyArray<A> => rows.map(({ id }) => id)
+
+/** The lowest post id of the time in the column. */
+const idAt = (time: string): string => `((millis_of(${time}) - ${Snowflake.epochMillis})::bigint << 22)`
+
+export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  const where = (condition: Statement.Fragment) =>
+    sql<Group>`SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} WHERE ${condition}`
+
+  const memberships = (account: AccountId, groups: ReadonlyArray<AccountId>) => sql<Membership>`
+    SELECT i.id AS "group", CASE WHEN f.active THEN 'member'
+        WHEN EXISTS (SELECT FROM blocks WHERE account = i.id AND target = ${account}) THEN 'banned'
+        WHEN EXISTS (SELECT FROM follow_requests WHERE account = ${account} AND target = i.id) THEN 'requested'
+        WHEN EXISTS (SELECT FROM group_invitations WHERE group_id = i.id AND account = ${account}) THEN 'invited'
+        ELSE 'none' END AS state,
+      CASE WHEN f.active THEN coalesce(r.role, 'member') END AS role,
+      coalesce(f.reblogs, false) AS "inHome", coalesce(f.notify, false) AS notifies
+    FROM unnest(${int8s(groups)}) AS i (id)
+    LEFT JOIN follows f ON f.follower = ${account} AND f.followee = i.id AND f.active
+    LEFT JOIN group_roles r ON r.group_id = i.id AND r.account = ${account}`
+
+  const unread = (account: AccountId, groups: ReadonlyArray<AccountId>) => {
+    const posts = sql.literal(`posts p WHERE ${groupOf("p")} = f.followee AND p.deleted_at IS NULL`)
+    return sql<Unread>`
+      SELECT f.followee AS "group", m.last_read_id AS "lastReadId", (SELECT max(p.id) FROM ${posts}) AS "newestId", (
+          SELECT count(*)::int FROM (
+            SELECT FROM ${posts} AND p.id > greatest(m.last_read_id, ${sql.literal(idAt("f.created_at"))})
+              AND p.author <> ${account} ${onlyVisible(sql, { viewer: account, context: "offered" }, "p.id")}
+            LIMIT ${Groups.unreadMax}
+          ) newer
+        ) AS count
+      FROM follows f LEFT JOIN group_markers m ON m.account = f.follower AND m.group_id = f.followee
+      WHERE f.follower = ${account} AND f.followee = ANY(${int8s(groups)}) AND f.active`
+  }
+
+  const directory = ({ limit, offset, text, withHidden }: DirectoryQuery) => sql<Group>`
+    SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} JOIN authors w ON w.account = a.id
+    WHERE (${withHidden} OR (a.discoverable AND a.disabled_at IS NULL AND NOT ${sql.literal(isLimited("a.id"))}))
+      AND strpos(lower(a.username || ' ' || a.display_name || ' ' || a.note), lower(${storable(text)})) > 0
+    ORDER BY CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere DESC, a.id DESC
+    LIMIT ${limit} OFFSET ${offset}`
+
+  /** `AccountStore.update` changes the other fields. */
+  const change = (id: AccountId, { avatar, header, joining, rules }: Change) => sql`
+    WITH pictured AS (
+      UPDATE accounts SET avatar = CASE WHEN ${avatar === undefined} THEN avatar ELSE ${avatar ?? null} END,
+        header = CASE WHEN ${header === undefined} THEN header ELSE ${header ?? null} END
+      WHERE id = ${id} AND ${avatar !== undefined || header !== undefined}
+    )
+    UPDATE groups SET joining = coalesce(${joining ?? null}, joining),
+      rules = coalesce(${rules === undefined ? null : storable(rules)}, rules)
+    WHERE account = ${id}`
+
+  /** The lock on the group keeps two owners from leaving it to each other. */
+  const setRole = Effect.fnUntraced(function*(group: AccountId, account: AccountId, role: Groups.GroupRole) {
+    yield* sql`SELECT 1 FROM groups WHERE account = ${group} FOR UPDATE`
+    const owners = yield* sql<{ id: AccountId }>`
+      SELECT r.account AS id FROM group_roles r
+      WHERE r.group_id = ${group} AND r.role = 'owner' AND ${sql.literal(isMember("r.account", "r.group_id"))}`
+    if (role !== "owner" && owners.length === 1 && owners[0]!.id === account) return false
+    yield* role === "member"
+      ? sql`DELETE FROM group_roles WHERE group_id = ${group} AND account = ${account}`
+      : sql`INSERT INTO group_roles VALUES (${group}, ${account}, ${role})
+          ON CONFLICT (group_id, account) DO UPDATE SET role = excluded.role`
+    return true
+  })
+
+  /** Pins of deleted posts give way. */
+  const pin = (group: AccountId, post: PostId) => sql`
+    WITH others AS (
+      SELECT ARRAY(
+        SELECT u.id FROM groups g, unnest(g.pins) WITH ORDINALITY AS u (id, place)
+        WHERE g.account = ${group} AND u.id <> ${post}
+          AND NOT EXISTS (SELECT FROM posts p WHERE p.id = u.id AND p.deleted_at IS NOT NULL) ORDER BY u.place
+      ) AS ids
+    )
+    UPDATE groups SET pins = ${post}::bigint || ids FROM others
+    WHERE account = ${group} AND cardinality(ids) < ${Limits.pinsMax} RETURNING 1`
+
+  return operations("GroupStore", {
+    ...GroupReports.make(sql),
+    ...GroupJoins.make(sql),
+    /** Whether the server has, or had, any group. */
+    exist: Effect.map(sql`SELECT 1 FROM groups LIMIT 1`, isAny),
+    /** In any order, without unknown and deleted ones. */
+    byIds: (ids: ReadonlyArray<AccountId>) => where(sql`g.account = ANY(${int8s(ids)})`),
+    byUsername: (username: string): Sql<Group | undefined> =>
+      Effect.map(where(sql`a.username_key = ${usernameKey(username)}`), ([group]) => group),
+    /** The groups that a person is in, has asked to join or is invited to. */
+    ofPerson: (account: AccountId) =>
+      where(sql`a.disabled_at IS NULL AND g.account IN (
+        SELECT followee FROM follows WHERE follower = ${account} AND active
+        UNION ALL SELECT target FROM follow_requests WHERE account = ${account}
+        UNION ALL SELECT group_id FROM group_invitations WHERE account = ${account})`),
+    /** The largest group first. */
+    directory,
+    /** A datacenter knows this of its own people, and of its own groups. */
+    memberships,
+    /** Returns the members among these people. The same limit applies. */
+    membersAmong: (group: AccountId, people: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AccountId>> =>
+      Effect.map(
+        sql<{ id: AccountId }>`
+          SELECT follower AS id FROM follows WHERE follower = ANY(${int8s(people)}) AND followee = ${group} AND active`,
+        idsOf
+      ),
+    /** The moderators and owners. */
+    roles: (group: AccountId) =>
+      sql<
+        { id: AccountId; role: Groups.GroupRole }
+      >`SELECT account AS id, role FROM group_roles WHERE group_id = ${group}`,
+    ownedCount: (account: AccountId): Sql<number> =>
+      Effect.map(
+        where(sql`g.account IN (SELECT group_id FROM group_roles WHERE account = ${account} AND role = 'owner')`),
+        (groups) => groups.length
+      ),
+    unread,
+    /** A marker only moves forwards. */
+    markRead: (account: AccountId, group: AccountId, id: bigint) =>
+      Effect.asVoid(sql`
+        INSERT INTO group_markers AS m VALUES (${account}, ${group}, ${id})
+        ON CONFLICT (account, group_id) DO UPDATE SET last_read_id = greatest(m.last_read_id, excluded.last_read_id)`),
+    /**
+     * Call it before the account is made, so that it never exists as a person. The owner is invited, and joins like
+     * everybody else.
+     */
+    reserve: ({ id, joining, rules, visibility }: Omit<Group, "pins">, owner: AccountId) =>
+      Effect.asVoid(sql`
+        WITH made AS (INSERT INTO groups VALUES (${id}, ${visibility === "private"}, ${joining}, ${storable(rules)})),
+          owned AS (INSERT INTO group_roles VALUES (${id}, ${owner}, 'owner'))
+        INSERT INTO group_invitations (group_id, account) VALUES (${id}, ${owner})`),
+    /** Undoes `reserve`. */
+    release: (id: AccountId) =>
+      Effect.asVoid(sql`
+        WITH unmade AS (DELETE FROM groups WHERE account = ${id}), unowned AS (DELETE FROM group_roles WHERE group_id = ${id})
+        DELETE FROM group_invitations WHERE group_id = ${id}`),
+    /** A group follows nobody, so this policy drops all its notifications. Nobody would read them. */
+    silence: (id: AccountId) =>
+      Effect.asVoid(
+        sql`INSERT INTO notification_policies (account, not_following) VALUES (${id}, 2) ON CONFLICT DO NOTHING`
+      ),
+    change: (id: AccountId, wanted: Change) => Effect.asVoid(change(id, wanted)),
+    /** Returns false, and changes nothing, if the group would lose its last owner. */
+    setRole: (group: AccountId, account: AccountId, role: Groups.GroupRole): Sql<boolean> =>
+      sql.withTransaction(setRole(group, account, role)),
+    setInvited: (group: AccountId, account: AccountId, isInvited: boolean) =>
+      Effect.asVoid(
+        isInvited
+          ? sql`INSERT INTO group_invitations (group_id, account) VALUES (${group}, ${account}) ON CONFLICT DO NOTHING`
+          : sql`DELETE FROM group_invitations WHERE group_id = ${group} AND account = ${account}`
+      ),
+    invitations: (group: AccountId, query: CursorQuery): Sql<People> =>
+      Effect.map(
+        sql<People[number]>`
+          SELECT account AS id, i.id AS cursor FROM group_invitations i
+          WHERE group_id = ${group} AND ${pageBy(sql, "i.id", query)}`,
+        (rows) => newestFirst(query, rows)
+      ),
+    /** Returns false if the group has `Limits.pinsMax` other pins. */
+    setPinned: (group: AccountId, post: PostId, isPinned: boolean): Sql<boolean> =>
+      isPinned
+        ? Effect.map(pin(group, post), isAny)
+        : Effect.as(sql`UPDATE groups SET pins = array_remove(pins, ${post}::bigint) WHERE account = ${group}`, true),
+    /** Keeps an uploaded picture of a group. GroupSweep.ts deletes those that the group does not show. */
+    keepPicture: (media: bigint) => Effect.asVoid(sql`UPDATE media SET expires_at = NULL WHERE id = ${media}`)
+  })
+})
+
+export class GroupStore extends Context.Service<GroupStore>()("rookery/store/GroupStore", { make }) {}

@@ -1,0 +1,42 @@
+/** Deletes what deleted groups leave behind, and the pictures that groups no longer show. Each datacenter has its part. */
+import type { PostId } from "@rookery/domain/ids/Ids"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { Clock, Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import type { Sql } from "../db/Statement.ts"
+import { remove } from "../posts/PostChanges.ts"
+import { groupOf } from "./GroupSql.ts"
+
+/** Each deletion is a transaction of its own. */
+const postsPerStep = 100
+
+/** A group is made in several steps, and its account comes second. */
+const creationMillis = 60_000
+
+/** A datacenter may be cut off for days, and then does not know which picture a group shows. */
+const pictureMillis = 7 * 86_400_000
+
+/** Returns how many rows it changed. Call it until that is 0. */
+export const sweepGroups = (sql: SqlClient.SqlClient): Sql<number> => Effect.gen(function*() {
+  const now = yield* Clock.currentTimeMillis
+  // Only its own datacenter can tell a deleted account from one that has not arrived yet.
+  const deleted = sql`
+    SELECT g.account FROM groups g LEFT JOIN accounts a ON a.id = g.account
+    WHERE coalesce(a.gone, NOT is_remote(g.account) AND g.account < ${Snowflake.floorAt(now - creationMillis)})`
+  const posts = yield* sql<{ id: PostId }>`
+    SELECT p.id FROM (${deleted}) g JOIN posts p ON ${sql.literal(groupOf("p"))} = g.account
+    WHERE p.deleted_at IS NULL AND NOT is_remote(p.id) LIMIT ${postsPerStep}`
+  for (const { id } of posts) yield* remove(sql, id)
+  const pictures = yield* sql`
+    WITH deleted AS MATERIALIZED (${deleted}), unruled AS (
+      UPDATE groups SET rules = '' WHERE account IN (TABLE deleted) AND NOT is_remote(account) AND rules <> ''
+    ), unowned AS (
+      DELETE FROM group_roles WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+    ), uninvited AS (
+      DELETE FROM group_invitations WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+    )
+    UPDATE media m SET expires_at = now() FROM groups g LEFT JOIN accounts a ON a.id = g.account AND NOT a.gone
+    WHERE m.account = g.account AND m.expires_at IS NULL AND m.id < ${Snowflake.floorAt(now - pictureMillis)}
+      AND NOT m.objects && ARRAY[a.avatar, a.header] RETURNING 1`
+  return posts.length + pictures.length
+})

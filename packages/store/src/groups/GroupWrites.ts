@@ -1,0 +1,49 @@
+/** The part of publishing that concerns groups. A batch without a post in a group pays nothing for it. */
+import * as Groups from "@rookery/domain/groups/Groups"
+import { Effect } from "effect"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { int8s, storable, texts } from "../db/Statement.ts"
+import { notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { unprunedMatch } from "../posts/PostRows.ts"
+import type { PublishRow } from "../posts/PostTypes.ts"
+import { isMember } from "./GroupSql.ts"
+
+export const isInGroup = ({ draft }: PublishRow): boolean => draft.repostOf === null && Groups.of(draft) !== null
+
+/**
+ * Returns the rows whose author is not in the group now, or whose group is suspended. A scheduled post was checked long
+ * ago. Repeated requests pass, so that they get their first result.
+ */
+export const outsidersAmong = (
+  sql: SqlClient.SqlClient,
+  rows: ReadonlyArray<PublishRow>
+): Effect.Effect<ReadonlyArray<PublishRow>, SqlError.SqlError> =>
+  rows.length === 0 ? Effect.succeed([]) : Effect.map(
+    sql<{ ord: bigint }>`
+      SELECT ord FROM unnest(${int8s(rows.map((row) => row.author))}, ${int8s(rows.map((row) => Groups.of(row.draft)))},
+        ${texts(rows.map((row) => storable(row.requestKey)))}) WITH ORDINALITY AS c (author, target, key, ord)
+      WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = c.author AND k.key = c.key)
+        AND NOT (${sql.literal(isMember("c.author", "c.target"))}
+          AND EXISTS (SELECT FROM authors WHERE account = c.target AND NOT disabled))`,
+    (found) => found.map(({ ord }) => rows[Number(ord) - 1]!)
+  )
+
+const group = "(a.parts::jsonb ->> 'group')::bigint"
+
+/** Selects the members whom the posts of private groups in the CTE `posts` mention, as candidates of notifications. */
+export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): Statement.Fragment => sql`
+      SELECT (m ->> 'id')::bigint, ${notificationKind.mention}::int, a.author, a.id, false
+      FROM ${sql.literal(posts)} a, jsonb_array_elements(a.parts::jsonb -> 'groupMentions') m
+      WHERE ${sql.literal(isMember("(m ->> 'id')::bigint", group))}`
+
+/** Selects the members whom the posts in `accepted` concern: the mentioned and quoted ones, and those who subscribed. */
+export const notifyMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}
+      UNION ALL
+      SELECT q.author, ${notificationKind.quote}::int, a.author, a.id, false
+      FROM accepted a JOIN posts q ON ${sql.literal(unprunedMatch("q.id", "(a.parts::jsonb ->> 'quote')::bigint"))}
+      WHERE a.visibility = 3 AND ${sql.literal(isMember("q.author", group))}
+      UNION ALL
+      SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
+        SELECT follower FROM follows WHERE followee = ${sql.literal(group)} AND active AND notify LIMIT ${notifiedMax}
+      ) f
+      WHERE a.answered IS NULL`
