@@ -63,12 +63,16 @@ CREATE FUNCTION gossip_decide(f bigint, e bigint)
 AS $function$
 DECLARE
   said smallint;
+  invited boolean;
 BEGIN
   IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
     RETURN;
   END IF;
+  DELETE FROM group_invitations WHERE group_id = e AND account = f;
+  invited := FOUND;
   SELECT CASE
     WHEN a.disabled_at IS NOT NULL OR EXISTS (SELECT FROM blocks WHERE account = e AND target = f) THEN 3
+    WHEN invited THEN 2
     WHEN a.locked OR EXISTS (SELECT FROM restrictions WHERE account = f AND limited) THEN 1 ELSE 2 END INTO said
   FROM accounts a WHERE a.id = e;
   PERFORM gossip_answered(f, e, coalesce(said, 3)::smallint);

@@ -562,6 +562,61 @@ CREATE TABLE graph_scores (
 );
 ALTER TABLE graph_scores ADD CONSTRAINT graph_scores_pkey PRIMARY KEY (run, account_no);
 
+CREATE TABLE group_invitations (
+  group_id bigint NOT NULL,
+  account bigint NOT NULL,
+  id bigint DEFAULT global_id() NOT NULL
+);
+ALTER TABLE group_invitations ADD CONSTRAINT group_invitations_pkey PRIMARY KEY (group_id, account);
+CREATE INDEX group_invitations_of_account ON group_invitations USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
+
+CREATE TABLE group_joins (
+  account bigint NOT NULL,
+  invitation bigint NOT NULL,
+  due_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE group_joins ADD CONSTRAINT group_joins_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE group_joins ADD CONSTRAINT group_joins_pkey PRIMARY KEY (account);
+
+CREATE TABLE group_markers (
+  account bigint NOT NULL,
+  group_id bigint NOT NULL,
+  last_read_id bigint NOT NULL
+);
+ALTER TABLE group_markers ADD CONSTRAINT group_markers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE group_markers ADD CONSTRAINT group_markers_pkey PRIMARY KEY (account, group_id);
+
+CREATE TABLE group_reports (
+  group_id bigint NOT NULL,
+  report bigint NOT NULL,
+  shown boolean NOT NULL,
+  resolved boolean DEFAULT false NOT NULL
+);
+ALTER TABLE group_reports ADD CONSTRAINT group_reports_pkey PRIMARY KEY (group_id, report);
+CREATE INDEX group_reports_of_report ON group_reports USING btree (report);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'report');
+
+CREATE TABLE group_roles (
+  group_id bigint NOT NULL,
+  account bigint NOT NULL,
+  role text NOT NULL
+);
+ALTER TABLE group_roles ADD CONSTRAINT group_roles_pkey PRIMARY KEY (group_id, account);
+CREATE INDEX group_roles_of_account ON group_roles USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_roles DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
+
+CREATE TABLE groups (
+  account bigint NOT NULL,
+  private boolean NOT NULL,
+  joining text NOT NULL,
+  rules text DEFAULT ''::text NOT NULL,
+  pins bigint[] DEFAULT '{}'::bigint[] NOT NULL
+);
+ALTER TABLE groups ADD CONSTRAINT groups_pkey PRIMARY KEY (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
+CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
+
 CREATE TABLE imports (
   file_hash text NOT NULL,
   next_line bigint NOT NULL,
@@ -579,6 +634,13 @@ CREATE TABLE instance_settings (
 );
 ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_pkey PRIMARY KEY (single);
 ALTER TABLE instance_settings ADD CONSTRAINT instance_settings_single_check CHECK (single);
+
+CREATE TABLE invitation_groups (
+  invitation bigint NOT NULL,
+  group_id bigint NOT NULL
+);
+ALTER TABLE invitation_groups ADD CONSTRAINT invitation_groups_pkey PRIMARY KEY (invitation, group_id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitation_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation', 'group_id');
 
 CREATE TABLE invitation_uses (
   invitation bigint NOT NULL,
@@ -826,7 +888,8 @@ CREATE TABLE media (
   shown jsonb,
   post_id bigint,
   expires_at timestamp with time zone,
-  failure text
+  failure text,
+  group_id bigint
 );
 ALTER TABLE media ADD CONSTRAINT media_pkey PRIMARY KEY (id);
 CREATE INDEX media_expiring ON media USING btree (expires_at) WHERE expires_at IS NOT NULL;
@@ -1222,6 +1285,7 @@ CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS
 CREATE INDEX posts_direct ON posts USING btree (id) WHERE visibility = 3 AND deleted_at IS NULL;
 CREATE INDEX posts_gone_of_author ON posts USING btree (author, id) WHERE deleted_at IS NOT NULL;
 CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
+CREATE INDEX posts_of_group ON posts USING btree (((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;
 CREATE INDEX posts_open_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 1;
 CREATE INDEX posts_public ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author);
 CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author) AND media IS NOT NULL;
@@ -1230,8 +1294,12 @@ CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) W
 CREATE TRIGGER card_changed AFTER UPDATE OF parts, deleted_at ON posts FOR EACH ROW WHEN ((old.parts -> 'card'::text) IS DISTINCT FROM (new.parts -> 'card'::text) OR (old.parts -> 'card'::text) IS NOT NULL AND old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION card_changed();
 CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility <= 1 AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
 CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility <= 1 AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION engagement_posted();
-CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND new.visibility < 3 AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
-CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND new.visibility < 3) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.text ~ '^\s*[@\uff20]'::text AND (new.parts -> 'group'::text) IS NULL) EXECUTE FUNCTION group_post_kept_private();
+CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.visibility = 3 AND (new.parts -> 'group'::text) IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
+CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version)) EXECUTE FUNCTION group_post_changed();
+CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION group_post_changed();
+CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND (new.visibility < 3 OR (new.parts -> 'group'::text) IS NOT NULL) AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND (new.visibility < 3 OR (new.parts -> 'group'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
 CREATE TRIGGER parts_edited AFTER UPDATE OF version ON posts FOR EACH ROW WHEN (old.parts IS NOT NULL) EXECUTE FUNCTION parts_edited();
 CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();

@@ -19,8 +19,8 @@ BEGIN
   ON CONFLICT (post_id) DO UPDATE SET version = NEW.version, attempts = 0, queued_at = now(), due_at = now();
   RETURN NULL;
 END $function$;
-CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND new.visibility < 3 AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
-CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND new.visibility < 3) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND (new.visibility < 3 OR (new.parts -> 'group'::text) IS NOT NULL) AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND (new.visibility < 3 OR (new.parts -> 'group'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
 
 -- Keeps a card's picture while a post has it, and records the links of public posts for trends.
 CREATE FUNCTION card_changed()

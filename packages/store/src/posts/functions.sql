@@ -57,7 +57,7 @@ BEGIN
   UPDATE authors SET statuses = statuses - change WHERE account = NEW.author;
   IF NEW.repost_of IS NOT NULL THEN
     UPDATE post_counts SET reposts = reposts - change, private_reposts = private_reposts + change WHERE post_id = NEW.repost_of;
-  ELSIF NEW.reply_to IS NOT NULL THEN
+  ELSIF NEW.reply_to IS NOT NULL AND NEW.parts -> 'group' IS NULL THEN
     UPDATE post_counts SET replies = replies - change WHERE post_id = NEW.reply_to;
   END IF;
   RETURN NULL;
