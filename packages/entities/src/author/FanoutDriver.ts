@@ -191,7 +191,9 @@ export const deliverRemote = (
 const deliverPost = (runner: Needs, state: AuthorState.AuthorState, row: Task, postId: PostId, change?: "edit") =>
   Effect.flatMap(runner.readPost(postId), (post) => {
     // It was deleted meanwhile, or is an old remote post without a row. Fronts decide who gets the edit of that.
-    if (post === undefined) return change ? deliverToFollowers(runner, state, row.progress, postId, change) : Effect.void
+    if (post === undefined) {
+      return change ? deliverToFollowers(runner, state, row.progress, postId, change) : Effect.void
+    }
     const isOwn = post.author === state.account
     // Members get an edit from their group, and the author is one of them.
     const isForOwnWindow = isOwn && (change === undefined || Groups.of(post) === null)

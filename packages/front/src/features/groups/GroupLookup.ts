@@ -32,4 +32,3 @@ export interface GroupLookup {
   /** Call it after making a group. */
   readonly created: Effect.Effect<void, StoreError>
 }
-

@@ -88,7 +88,10 @@ export const answer = Effect.fnUntraced(
     if (page.items.length === 0) yield* anyAccount(deps, author)
     const bytes = yield* deps.reader.present(viewer, page.items)
     const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
-    return Answer.partial(EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link)), page.isPartial)
+    return Answer.partial(
+      EdgeCaching.cacheable(request, deps.settings.limits, Answer.page(bytes, link)),
+      page.isPartial
+    )
   }
 )
 

@@ -2,13 +2,13 @@
 import { assert, it } from "@effect/vitest"
 import { sweepGroups } from "@rookery/store/groups/GroupSweep"
 import { Effect } from "effect"
-import { TestClock } from "effect/testing"
 import { SqlClient } from "effect/sql"
+import { TestClock } from "effect/testing"
 import { createRestAPIClient } from "masto"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
-import { makeApply } from "../../fixtures/SignUps.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Pictures from "../../fixtures/Pictures.ts"
+import { makeApply } from "../../fixtures/SignUps.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 import * as Streams from "../../fixtures/Streams.ts"
 
@@ -32,7 +32,9 @@ it.live("a class talks through masto, and a removed pupil loses everything at on
     const [teacher, ann, ben, outsider] = yield* people(client, "teacher", "ann", "ben", "outsider")
     const group = yield* Groups.make(client, teacher, "class", { joining: "invitation" })
     assert.deepInclude(group.account, { group: true, locked: true, visibility: "private", followers_count: 1 })
-    const [asTeacher, asAnn, asBen] = [teacher, ann, ben].map(({ token }) => createRestAPIClient({ url: client.base, accessToken: token }))
+    const [asTeacher, asAnn, asBen] = [teacher, ann, ben].map(({ token }) =>
+      createRestAPIClient({ url: client.base, accessToken: token })
+    )
     assert.strictEqual(yield* statusOf(client.call("POST", `/api/v1/accounts/${group.id}/follow`, ann)), 403)
     const before = yield* client.post(teacher, "@class Welcome")
     for (const [pupil, masto] of [[ann, asAnn], [ben, asBen]]) {
@@ -43,16 +45,27 @@ it.live("a class talks through masto, and a removed pupil loses everything at on
     const own = yield* Streams.socket(client.base, `/api/v1/streaming?stream=group&group=${group.id}`, ben)
     const teachers = yield* Streams.socket(client.base, `/api/v1/streaming?stream=group&group=${group.id}`, teacher)
 
-    const question = yield* Effect.promise(() => asAnn.v1.statuses.create({ status: "@class Who has @outsider's book?", visibility: "public" }))
-    assert.deepStrictEqual([question.visibility, question.group.acct, question.account.id], ["private", "class", ann.id])
+    const question = yield* Effect.promise(() =>
+      asAnn.v1.statuses.create({ status: "@class Who has @outsider's book?", visibility: "public" })
+    )
+    assert.deepStrictEqual(
+      [question.visibility, question.group.acct, question.account.id],
+      ["private", "class", ann.id]
+    )
     yield* Effect.forEach([home, own], (reader) => Streams.events(reader, "update", 1))
     assert.deepStrictEqual(yield* homeOf(client, ben), [question.id, before.id])
-    const reply = yield* Effect.promise(() => asBen.v1.statuses.create({ status: "@ann I do", inReplyToId: question.id }))
+    const reply = yield* Effect.promise(() =>
+      asBen.v1.statuses.create({ status: "@ann I do", inReplyToId: question.id })
+    )
     assert.deepStrictEqual([reply.group.id, idsOf(reply.mentions)], [group.id, [ann.id]])
     assert.deepStrictEqual(yield* notificationsOf(client, ann), [`mention ${reply.id}`])
     assert.deepStrictEqual(yield* notificationsOf(client, outsider), [])
     const profile = yield* Effect.promise(async () => await asTeacher.v1.accounts.$select(group.id).statuses.list())
-    assert.deepStrictEqual(profile.map(({ id, repliesCount }) => [id, repliesCount]), [[reply.id, 0], [question.id, 1], [before.id, 0]])
+    assert.deepStrictEqual(profile.map(({ id, repliesCount }) => [id, repliesCount]), [
+      [reply.id, 0],
+      [question.id, 1],
+      [before.id, 0]
+    ])
     assert.deepStrictEqual(yield* client.ok("GET", "/api/v1/conversations", ann), [])
     yield* Effect.promise(() => asAnn.v1.statuses.$select(question.id).update({ status: "@class Who has it, @ben?" }))
     yield* Effect.forEach([home, own], (reader) => Streams.events(reader, "status.update", 1))
@@ -65,7 +78,9 @@ it.live("a class talks through masto, and a removed pupil loses everything at on
 
     yield* group.ok(teacher, "DELETE", `/members/${ben.id}`)
     assert.deepStrictEqual(yield* homeOf(client, ben), [])
-    for (const { id } of [question, reply]) assert.strictEqual(yield* statusOf(client.call("GET", `/api/v1/statuses/${id}`, ben)), 404)
+    for (const { id } of [question, reply]) {
+      assert.strictEqual(yield* statusOf(client.call("GET", `/api/v1/statuses/${id}`, ben)), 404)
+    }
     assert.strictEqual(yield* tryPost(client, ben, "@class Let me in"), 403)
     assert.strictEqual(yield* statusOf(group.call(ben, "POST", "/join")), 403)
     const after = yield* client.post(ann, "Gone", { group_id: group.id })
@@ -83,7 +98,10 @@ it.live("a public group has choices, unread posts, pins, lists and a place in th
     const [owner, ann, fan] = yield* people(client, "olga", "ann", "fan")
     const group = yield* Groups.make(client, owner, "chess", { visibility: "public", note: "Kings and rooks" })
     yield* Groups.make(client, owner, "secret")
-    assert.strictEqual(yield* statusOf(client.call("POST", Groups.path, { ...ann, json: { username: "Chess", visibility: "public" } })), 422)
+    assert.strictEqual(
+      yield* statusOf(client.call("POST", Groups.path, { ...ann, json: { username: "Chess", visibility: "public" } })),
+      422
+    )
     assert.deepStrictEqual(idsOf(yield* client.ok("GET", Groups.path)), [group.id])
     assert.deepStrictEqual(idsOf(yield* client.ok("GET", `${Groups.path}?q=ROOK`)), [group.id])
     assert.deepStrictEqual(idsOf((yield* client.ok("GET", "/api/v2/search?q=chess", ann)).accounts), [group.id])
@@ -108,13 +126,21 @@ it.live("a public group has choices, unread posts, pins, lists and a place in th
     assert.strictEqual((yield* group.ok(ann, "POST", "/read")).membership.unread_count, 0)
     const list = yield* client.ok("POST", "/api/v1/lists", { ...ann, json: { title: "Games" } })
     yield* client.ok("POST", `/api/v1/lists/${list.id}/accounts`, { ...ann, json: { account_ids: [group.id] } })
-    assert.deepStrictEqual(idsOf(yield* client.ok("GET", `/api/v1/timelines/list/${list.id}`, ann)), [second.id, first.id])
+    assert.deepStrictEqual(idsOf(yield* client.ok("GET", `/api/v1/timelines/list/${list.id}`, ann)), [
+      second.id,
+      first.id
+    ])
 
     assert.strictEqual(yield* statusOf(group.call(ann, "PUT", `/pins/${first.id}`)), 403)
     yield* group.ok(owner, "PUT", `/pins/${first.id}`)
-    assert.deepStrictEqual(idsOf(yield* client.ok("GET", `/api/v1/accounts/${group.id}/statuses?pinned=true`)), [first.id])
+    assert.deepStrictEqual(idsOf(yield* client.ok("GET", `/api/v1/accounts/${group.id}/statuses?pinned=true`)), [
+      first.id
+    ])
     const bytes = yield* Pictures.bytesOf(Pictures.drawn(60, 60).png())
-    const changed = yield* Pictures.send(client, "PATCH", `${Groups.path}/${group.id}`, owner.token, [{ name: "avatar", bytes }], { rules: "Be kind" })
+    const changed = yield* Pictures.send(client, "PATCH", `${Groups.path}/${group.id}`, owner.token, [{
+      name: "avatar",
+      bytes
+    }], { rules: "Be kind" })
     assert.deepInclude(yield* group.ok(ann, "GET"), { avatar: changed.body.avatar, rules: "Be kind" })
     assert.strictEqual((yield* Pictures.fetched(client, changed.body.avatar)).status, 200)
     assert.strictEqual(yield* statusOf(group.call(owner, "PATCH", "", { visibility: "private" })), 422)
@@ -125,7 +151,12 @@ it.live("a public group has choices, unread posts, pins, lists and a place in th
     const sql = yield* SqlClient.SqlClient
     // The sweep leaves a group alone in its first minute.
     yield* eventually(sql`SELECT 1 FROM accounts WHERE id = ${BigInt(group.id)}`, (rows) => rows.length === 0)
-    assert.strictEqual(yield* Effect.andThen(TestClock.setTime(Date.now() + 120_000), sweepGroups(sql)).pipe(Effect.provide(TestClock.layer())), 2)
+    assert.strictEqual(
+      yield* Effect.andThen(TestClock.setTime(Date.now() + 120_000), sweepGroups(sql)).pipe(
+        Effect.provide(TestClock.layer())
+      ),
+      2
+    )
   })))
 
 it.live("moderators have rights in their group only, and the log shows what the staff reads", () =>
@@ -135,19 +166,32 @@ it.live("moderators have rights in their group only, and the log shows what the 
     const group = yield* Groups.make(client, owner, "guild", { joining: "approval" })
     yield* group.add(mod)
     yield* group.ok(owner, "PUT", `/members/${mod.id}`, { role: "moderator" })
-    for (const one of [ann, ben]) assert.strictEqual((yield* group.ok(one, "POST", "/join")).membership.state, "requested")
+    for (const one of [ann, ben]) {
+      assert.strictEqual((yield* group.ok(one, "POST", "/join")).membership.state, "requested")
+    }
     assert.strictEqual(yield* statusOf(group.call(ann, "POST", `/requests/${ann.id}/admit`)), 403)
     assert.deepStrictEqual(idsOf(yield* group.ok(mod, "GET", "/requests")), [ben.id, ann.id])
     for (const { id } of [ann, ben]) yield* group.ok(mod, "POST", `/requests/${id}/admit`)
-    assert.deepStrictEqual((yield* group.ok(ann, "GET", "/members")).map((one) => one.group_role), ["member", "member", "moderator", "owner"])
+    assert.deepStrictEqual((yield* group.ok(ann, "GET", "/members")).map((one) => one.group_role), [
+      "member",
+      "member",
+      "moderator",
+      "owner"
+    ])
 
     const [rude, elsewhere] = [yield* client.post(ben, "@guild Fools"), yield* client.post(ben, "Hello")]
-    const report = yield* client.ok("POST", "/api/v1/reports", { ...ann, json: { account_id: ben.id, status_ids: [rude.id] } })
+    const report = yield* client.ok("POST", "/api/v1/reports", {
+      ...ann,
+      json: { account_id: ben.id, status_ids: [rude.id] }
+    })
     yield* client.ok("POST", "/api/v1/reports", { ...ann, json: { account_id: ben.id, status_ids: [elsewhere.id] } })
     const reports = yield* group.ok(mod, "GET", "/reports")
     assert.deepStrictEqual(reports.map(({ id, statuses }) => [id, idsOf(statuses)]), [[report.id, [rude.id]]])
 
-    const logged = Effect.map(staff.get("/api/x/admin/log"), (log) => log.map(({ action }) => action).filter((one) => one.endsWith("_group")))
+    const logged = Effect.map(
+      staff.get("/api/x/admin/log"),
+      (log) => log.map(({ action }) => action).filter((one) => one.endsWith("_group"))
+    )
     assert.strictEqual(yield* statusOf(client.call("GET", `/api/v1/statuses/${rude.id}`, staff)), 404)
     assert.deepStrictEqual(yield* logged, [])
     assert.include(JSON.stringify(yield* staff.get("/api/v1/admin/reports")), "Fools")
@@ -160,17 +204,30 @@ it.live("moderators have rights in their group only, and the log shows what the 
     assert.strictEqual(yield* statusOf(group.call(mod, "DELETE", `/members/${owner.id}`)), 403)
     yield* group.ok(mod, "DELETE", `/statuses/${rude.id}`)
     yield* group.ok(mod, "POST", `/reports/${report.id}/resolve`)
-    assert.deepStrictEqual([yield* group.ok(mod, "GET", "/reports"), yield* group.ok(mod, "GET", "/timeline")], [[], []])
+    assert.deepStrictEqual(
+      [yield* group.ok(mod, "GET", "/reports"), yield* group.ok(mod, "GET", "/timeline")],
+      [[], []]
+    )
     yield* group.ok(mod, "POST", "/bans", { account_id: ben.id })
     assert.strictEqual(yield* statusOf(group.call(ben, "POST", "/join")), 403)
     assert.deepStrictEqual(idsOf(yield* group.ok(mod, "GET", "/bans")), [ben.id])
     yield* group.ok(mod, "DELETE", `/bans/${ben.id}`)
     assert.strictEqual((yield* group.ok(ben, "POST", "/join")).membership.state, "requested")
 
-    yield* client.ok("PATCH", "/api/x/admin/settings", { ...staff, json: { groups_by: "moderator", invitations_by: "member" } })
-    assert.strictEqual(yield* statusOf(client.call("POST", Groups.path, { ...ann, json: { username: "mine", visibility: "public" } })), 403)
-    const invite = (by: Someone) => client.call("POST", "/api/x/invitations", { token: by.token, json: { group_ids: [group.id] } })
+    yield* client.ok("PATCH", "/api/x/admin/settings", {
+      ...staff,
+      json: { groups_by: "moderator", invitations_by: "member" }
+    })
+    assert.strictEqual(
+      yield* statusOf(client.call("POST", Groups.path, { ...ann, json: { username: "mine", visibility: "public" } })),
+      403
+    )
+    const invite = (by: Someone) =>
+      client.call("POST", "/api/x/invitations", { token: by.token, json: { group_ids: [group.id] } })
     assert.strictEqual(yield* statusOf(invite(ann)), 403)
     const { body } = yield* (yield* makeApply(client))("newcomer", { invite_code: (yield* invite(mod)).body.code })
-    yield* eventually(client.ok("GET", `${Groups.path}/mine`, { token: body.access_token }), ([one]) => one?.membership.state === "member")
+    yield* eventually(
+      client.ok("GET", `${Groups.path}/mine`, { token: body.access_token }),
+      ([one]) => one?.membership.state === "member"
+    )
   })))

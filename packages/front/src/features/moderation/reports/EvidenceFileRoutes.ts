@@ -27,7 +27,12 @@ const doc = {
 
 export const routes = ({ groups, moderation, objects, settings }: Needs): ReadonlyArray<Route> => {
   // The route of ordinary files does ranges and limits the open streams.
-  const [files] = MediaFileRoutes.routes({ groups, settings, objects, mediaAccess: { readersOf: () => Effect.succeed(true) } })
+  const [files] = MediaFileRoutes.routes({
+    groups,
+    settings,
+    objects,
+    mediaAccess: { readersOf: () => Effect.succeed(true) }
+  })
   const read = route("GET", EvidenceLinks.path, open, (request) =>
     Effect.gen(function*() {
       const link = readLink(request.fields)
