@@ -12,7 +12,9 @@ const { components, paths } = Document.of(settingsOf({}), [...routed, ...StreamO
 const byShape = new Map(Object.entries(paths).map(([path, methods]) => [shapeOf(path), methods]))
 
 it.runIf(hasContract)("the document has every operation of the contract that Rookery answers", () => {
-  const missing = operations.filter((one) => isAnswered(one) && !byShape.get(shapeOf(one.path))?.[one.method.toLowerCase()])
+  const missing = operations.filter((one) =>
+    isAnswered(one) && !byShape.get(shapeOf(one.path))?.[one.method.toLowerCase()]
+  )
   assert.deepStrictEqual(missing.map(nameOf), [])
 })
 
@@ -20,7 +22,9 @@ it.runIf(hasContract)("an entity has all fields that the contract requires of th
   const shared = Object.keys(components.schemas).filter((name) => name in contract.components.schemas)
   assert.includeMembers(shared, ["Account", "Notification", "Status"])
   const missing = shared.flatMap((name) =>
-    (contract.components.schemas[name].required ?? []).filter((field) => !components.schemas[name].required?.includes(field))
+    (contract.components.schemas[name].required ?? []).filter((field) =>
+      !components.schemas[name].required?.includes(field)
+    )
       .map((field) => `${name}.${field}`)
   )
   assert.deepStrictEqual(missing, [])
