@@ -130,10 +130,11 @@ const accountCounts = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
       SELECT DISTINCT key FROM gossip_marks WHERE kind IN (1, 2) ORDER BY key LIMIT ${limit}`
     if (marks.length === 0) return 0
     const ids = int8s(marks.map((mark) => mark.key))
+    const unmark = sql`DELETE FROM gossip_marks WHERE kind IN (1, 2) AND key = ANY(${ids})`
+    if (!(yield* sendsCounts(sql))) return yield* Effect.as(unmark, marks.length)
     yield* sql`SELECT account FROM readers WHERE account = ANY(${ids}) ORDER BY account FOR NO KEY UPDATE`
     yield* sql`SELECT account FROM authors WHERE account = ANY(${ids}) ORDER BY account FOR NO KEY UPDATE`
-    yield* sql`DELETE FROM gossip_marks WHERE kind IN (1, 2) AND key = ANY(${ids})`
-    if (!(yield* sendsCounts(sql))) return marks.length
+    yield* unmark
     yield* sql`
       WITH kept AS (
         INSERT INTO account_counts AS k (account, version, followers, following, statuses, last_status_at)
