@@ -30,6 +30,9 @@ export interface Size {
   readonly fronts: number
 }
 
+/** Rows of remote posts expire within a round. */
+export const rowMillis = 27_000
+
 /**
  * A few followers are enough for pull mode, so that authors change their mode during the test. Locks expire soon, so
  * that tests are short.
@@ -43,6 +46,7 @@ const settingsFrom = (random: Seeded): Readonly<Record<string, string>> => ({
   FANOUT_PUSH_THRESHOLD: String(2 + random.int(3)),
   REMOTE_PREFETCH_FOLLOWERS: String(random.pick([1, 2, 1_000])),
   REPAIR_INTERVAL_MILLIS: "2000",
+  REMOTE_POST_DAYS: String(rowMillis / 86_400_000),
   SHARD_LOCK_EXPIRATION_MILLIS: "6000",
   SHARD_LOCK_REFRESH_MILLIS: "1500"
 })

@@ -1,9 +1,11 @@
 /** Reads `/api/x/stream` continuously, at changing fronts. Each connection resumes after the last event. */
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Oracle from "@rookery/testkit/Oracle"
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect, Schedule } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import * as EventStream from "../EventStream.ts"
+import { rowMillis } from "./Fixture.ts"
 import type { Person, Scenario } from "./Scenario.ts"
 
 export interface Listener {
@@ -14,6 +16,10 @@ export interface Listener {
   readonly notifications: Array<string>
   /** Id of the last event, to resume after it. Undefined until the stream has started. */
   cursor: string | undefined
+  /** When the stream started, in milliseconds since 1970. Posts from then on must arrive. */
+  startedAt: number
+  /** Ages of streams, in milliseconds, at which the server refused to resume them. */
+  readonly refusedAfter: Array<number>
 }
 
 const stayMillisMin = 1_000
@@ -28,7 +34,15 @@ const take = (listener: Listener, { data, event, id }: EventStream.Received): vo
   if (event === "update") listener.updates.push(idIn())
   if (event === "notification") listener.notifications.push(idIn())
   if (event === "delete") listener.deletes.add(data)
+  if (listener.cursor === undefined && listener.refusedAfter.length > 0) listener.startedAt = Date.now()
   listener.cursor = id ?? listener.cursor
+}
+
+/** A stream that was away while rows expired cannot resume. A client then forgets what it has, and starts again. */
+const startAgain = (listener: Listener): void => {
+  listener.refusedAfter.push(Date.now() - listener.startedAt)
+  listener.updates.length = 0
+  listener.cursor = undefined
 }
 
 /** Reads until the stream ends or `millis` have passed. After any error, the next connection continues. */
@@ -46,15 +60,23 @@ const stay = (scenario: Scenario, listener: Listener, via: string, millis: numbe
       },
       take: (received) => take(listener, received)
     })
-    // Errors, refusals and the time limit have the same effect.
-    await reading.catch(() => 0)
+    // Errors, other refusals and the time limit have the same effect.
+    if (await reading.catch(() => 0) === 410) startAgain(listener)
     clearTimeout(timer)
   })
 
 /** Reads until the scope ends. Returns once the stream has started, so that all later events must arrive. */
 export const start = (scenario: Scenario, person: Person, random: Seeded) =>
   Effect.gen(function*() {
-    const listener: Listener = { person, updates: [], deletes: new Set(), notifications: [], cursor: undefined }
+    const listener: Listener = {
+      person,
+      updates: [],
+      deletes: new Set(),
+      notifications: [],
+      cursor: undefined,
+      startedAt: Date.now(),
+      refusedAfter: []
+    }
     const next = Effect.suspend(() => {
       const via = listener.cursor === undefined || random.chance(0.5)
         ? person.datacenter
@@ -70,14 +92,17 @@ export const start = (scenario: Scenario, person: Person, random: Seeded) =>
   })
 
 /** Checks that each existing post arrived once, and that a deletion arrived for each received post that was deleted. */
-export const verify = (scenario: Scenario, { deletes, notifications, person, updates }: Listener) =>
+export const verify = (scenario: Scenario, { deletes, notifications, person, refusedAfter, startedAt, updates }: Listener) =>
   Effect.gen(function*() {
     const details = { person: person.name, datacenter: person.datacenter }
+    if (refusedAfter.some((millis) => millis < rowMillis)) {
+      yield* violated("a stream resumes while its rows are kept (I9)", { ...details, refusedAfter })
+    }
     const again = [...updates, ...notifications].filter((id, n, all) => all.indexOf(id) !== n)
     if (again.length > 0) yield* violated("a resumed stream repeats nothing (I9)", { ...details, again })
     // Reposts may be missing: the post was in the timeline already, and is not sent twice.
     const missing = Oracle.home(scenario.oracle, person.id)
-      .filter((id) => scenario.oracle.posts.get(id)!.repostOf === null)
+      .filter((id) => scenario.oracle.posts.get(id)!.repostOf === null && Snowflake.millisOf(id) >= startedAt)
       .map(String).filter((id) => !updates.includes(id))
     if (missing.length > 0) {
       yield* violated("a resumed stream has no gap (I9)", {
