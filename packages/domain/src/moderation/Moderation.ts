@@ -53,6 +53,10 @@ export const actions = [
   "unblock_network",
   "approve_trend",
   "reject_trend",
+  "add_app",
+  "remove_app",
+  "create_key",
+  "revoke_key",
   "change_settings",
   "read_group",
   "change_group"

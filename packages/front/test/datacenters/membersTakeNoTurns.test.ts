@@ -11,6 +11,7 @@ const replicated = {
     server_secrets sign_up_decisions sso_provider trend_reviews`,
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
     reports sign_ups`,
+  ofApps: "app_accounts app_keys apps",
   forRevocationsAndEarlierVersions: "post_links quotes"
 }
 

@@ -64,6 +64,7 @@ export const emailKey = (email: string): string => storable(email).trim().toLowe
 const takenBy = (error: SqlError.SqlError): TakenField | undefined => {
   if (error.reason._tag !== "UniqueViolation") return undefined
   if (error.reason.constraint === "accounts_username_taken") return "username"
+  if (error.reason.constraint === "app_accounts_pkey") return "username"
   return error.reason.constraint === "accounts_email_taken" ? "email" : undefined
 }
 
@@ -73,7 +74,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const byIds = (ids: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AccountRow>> =>
     Effect.map(sql<Row>`${from} WHERE a.id = ANY(${int8s(ids)})`, (rows) => rows.map(accountOf))
 
-  const insert = ({ email, signUp, ...account }: NewAccount) => {
+  const insert = ({ email, ofApp, signUp, ...account }: NewAccount) => {
     const isPending = signUp !== undefined && !(signUp.isApproved && signUp.isConfirmed)
     const signedUp = signUp === undefined ? sql.literal("") : sql`, signed_up AS (
         INSERT INTO sign_ups (account, approved, confirmed, username, email, reason, invited_by, ip, locale)
@@ -89,16 +90,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         INSERT INTO mails (kind, login, language, recipient)
         SELECT 'confirm-address', username, ${signUp.locale}, email FROM made WHERE NOT ${signUp.isConfirmed}
       )`
+    const linked = ofApp === undefined ? sql.literal("") : sql`, linked AS (
+        INSERT INTO app_accounts (app, id_hash, external_id, account)
+        SELECT ${ofApp.app}, external_id_hash(${ofApp.externalId}), ${ofApp.externalId}, id FROM made
+      )`
     return sql`
       WITH made AS (
-        INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at)
+        INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at,
+          display_name)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
           ${email === null ? null : emailKey(email)}, ${account.passwordHash}, ${account.admin}, ${
             account.locked === true
           },
-          CASE WHEN ${isPending} THEN now() END)
+          CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")})
         RETURNING id, no, username, email
-      ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}
+      ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}${linked}
       INSERT INTO readers (account) SELECT id FROM made`
   }
 

@@ -89,6 +89,9 @@ export interface NewAccount {
   readonly locked?: boolean
   /** Left out for accounts that an operator makes. */
   readonly signUp?: SignUpFacts
+  /** The app that makes the account, and its id for it. If that id is in use, the username counts as taken. */
+  readonly ofApp?: { readonly app: bigint; readonly externalId: string }
+  readonly displayName?: string
 }
 
 /** Unless both `isApproved` and `isConfirmed` are true, the account is pending: hidden, and unable to do anything. */

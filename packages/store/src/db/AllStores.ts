@@ -1,6 +1,7 @@
 /** All stores that use Postgres, from one connection pool. */
 import { Layer } from "effect"
 import { AccountStore } from "../accounts/AccountStore.ts"
+import { AppStore } from "../apps/AppStore.ts"
 import { OAuthStore } from "../auth/OAuthStore.ts"
 import { AuthorStore } from "../author/AuthorStore.ts"
 import { AnnouncementStore } from "../community/AnnouncementStore.ts"
@@ -54,6 +55,7 @@ import * as WorkSigns from "../WorkSigns.ts"
 export const layer = Layer.mergeAll(
   WorkSigns.layer,
   Layer.effect(AccountStore, AccountStore.make),
+  Layer.effect(AppStore, AppStore.make),
   Layer.effect(StreamEventStore, StreamEventStore.make),
   Layer.effect(AttachmentStore, AttachmentStore.make),
   Layer.effect(NotificationPolicyStore, NotificationPolicyStore.make),

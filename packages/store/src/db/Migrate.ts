@@ -63,6 +63,7 @@ import activityMail from "./migrations/0079_activity_mail.ts"
 import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import sparseRows from "./migrations/0081_sparse_rows.ts"
 import groups from "./migrations/0090_groups.ts"
+import apps from "./migrations/0094_apps.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -127,7 +128,8 @@ const migrations = {
   "0079_activity_mail": activityMail,
   "0080_for_you_tuning": forYouTuning,
   "0081_sparse_rows": sparseRows,
-  "0090_groups": groups
+  "0090_groups": groups,
+  "0094_apps": apps
 }
 
 const table = "rookery_migrations"

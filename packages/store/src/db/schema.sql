@@ -108,6 +108,7 @@ CREATE INDEX accounts_suspended ON accounts USING btree (id DESC) WHERE disabled
 CREATE INDEX accounts_unnamed ON accounts USING btree (id) WHERE remote AND NOT gone AND "left"(username_key, 1) = '#'::text;
 CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
 CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
+CREATE TRIGGER app_account_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
@@ -169,6 +170,29 @@ CREATE TABLE announcements (
 ALTER TABLE announcements ADD CONSTRAINT announcements_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+CREATE TABLE app_accounts (
+  app bigint NOT NULL,
+  id_hash text NOT NULL,
+  external_id text,
+  account bigint
+);
+ALTER TABLE app_accounts ADD CONSTRAINT app_accounts_pkey PRIMARY KEY (app, id_hash);
+CREATE INDEX app_accounts_of_account ON app_accounts USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_accounts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'id_hash');
+
+CREATE TABLE app_keys (
+  id text NOT NULL,
+  app bigint NOT NULL,
+  kind text NOT NULL,
+  verifier text NOT NULL,
+  scopes text NOT NULL,
+  requests_per_minute integer,
+  expires_at timestamp with time zone,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE app_keys ADD CONSTRAINT app_keys_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_keys DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+
 CREATE TABLE appeals (
   sanction bigint NOT NULL,
   text text NOT NULL,
@@ -180,6 +204,15 @@ ALTER TABLE appeals ADD CONSTRAINT appeals_pkey PRIMARY KEY (sanction);
 CREATE INDEX appeals_by_state ON appeals USING btree (state, sanction);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON appeals DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('sanction');
 CREATE TRIGGER appeal_decided AFTER UPDATE ON appeals FOR EACH ROW WHEN (old.state <> new.state AND new.state <> 'pending'::text) EXECUTE FUNCTION appeal_decided();
+
+CREATE TABLE apps (
+  id bigint DEFAULT global_id() NOT NULL,
+  name text NOT NULL,
+  datacenter smallint DEFAULT own_datacenter() NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE apps ADD CONSTRAINT apps_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON apps DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
 CREATE TABLE attributions (
   account bigint NOT NULL,

@@ -1,0 +1,17 @@
+/** Apps that the owner has added: programs with accounts of their own, which they name by their own ids. */
+
+export const appsMax = 100
+export const nameMax = 60
+export const keysPerAppMax = 20
+export const requestsPerMinuteMax = 10_000_000
+
+/** A `server` key is a secret that the app's server sends. With a `signing` key, it signs tokens for its users. */
+export const keyKinds = ["server", "signing"] as const
+export type KeyKind = (typeof keyKinds)[number]
+
+export const externalIdMax = 128
+
+export const externalIdRule = `must have 1 to ${externalIdMax} visible ASCII characters, without spaces`
+
+/** Whether an app may use the text as its id for a person. Such an id fits into a header as it is. */
+export const isExternalId = (text: string): boolean => text.length <= externalIdMax && /^[!-~]+$/.test(text)

@@ -1,0 +1,44 @@
+/** Which account an app means by its own id. Only the app's datacenter writes this, and it owns these accounts. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { int8s, type Sql, texts } from "../db/Statement.ts"
+
+export interface AppAccount {
+  readonly app: bigint
+  readonly externalId: string
+  readonly account: AccountId
+}
+
+/**
+ * Gives new accounts to an app. Call it in the transaction that creates them: a key may act for every account that is
+ * linked. Fails with a unique violation if an id is in use, or was that of a deleted account.
+ */
+export const link = (
+  sql: SqlClient.SqlClient,
+  app: bigint,
+  people: ReadonlyArray<Omit<AppAccount, "app">>
+): Sql<void> =>
+  Effect.asVoid(sql`
+    INSERT INTO app_accounts (app, id_hash, external_id, account)
+    SELECT ${app}, external_id_hash(id), id, account
+    FROM unnest(${texts(people.map(({ externalId }) => externalId))}, ${int8s(people.map(({ account }) => account))})
+      AS given (id, account)`)
+
+export const make = (sql: SqlClient.SqlClient) => ({
+  /** Returns the accounts by the app's ids: null for a deleted account, and no entry for an unknown id. */
+  accountsOf: (app: bigint, externalIds: ReadonlyArray<string>): Sql<ReadonlyMap<string, AccountId | null>> =>
+    Effect.map(
+      sql<{ id: string; account: AccountId | null }>`
+        SELECT given.id, m.account FROM unnest(${texts(externalIds)}) AS given (id)
+        JOIN app_accounts m ON m.app = ${app} AND m.id_hash = external_id_hash(given.id)`,
+      (rows) => new Map(rows.map(({ account, id }) => [id, account]))
+    ),
+  /** Leaves out accounts that belong to no app. */
+  externalIdsOf: (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AppAccount>> => sql<AppAccount>`
+      SELECT app, external_id AS "externalId", account FROM app_accounts WHERE account = ANY(${int8s(accounts)})`,
+  /** Lets a new account have the id of a deleted one. */
+  freeExternalId: (app: bigint, externalId: string): Sql<void> =>
+    Effect.asVoid(sql`
+      DELETE FROM app_accounts WHERE app = ${app} AND id_hash = external_id_hash(${externalId}) AND account IS NULL`)
+})

@@ -1,0 +1,115 @@
+/** The apps that the owner has added, and their keys. Every datacenter has them. Each change is in the moderation log. */
+import { appsMax, type KeyKind, keysPerAppMax } from "@rookery/domain/apps/Apps"
+import { Context, Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { inTurn } from "../community/Writes.ts"
+import { operations, type Sql, storable, type Stored } from "../db/Statement.ts"
+import * as ModerationLog from "../moderation/ModerationLog.ts"
+import * as AppAccounts from "./AppAccounts.ts"
+
+export interface App {
+  readonly id: bigint
+  readonly name: string
+  /** The number of the datacenter that owns its accounts. */
+  readonly datacenter: number
+  /** Whether that is this datacenter. No other may create accounts for the app. */
+  readonly isOwn: boolean
+  /** Its row in `oauth_apps`, which its posts name as their application. Null in other datacenters. */
+  readonly client: bigint | null
+  readonly createdAt: Date
+}
+
+export interface AppKey {
+  readonly id: string
+  readonly app: bigint
+  readonly kind: KeyKind
+  /** The SHA-256 of a server key as hexadecimal digits, or the public half of a signing key as PEM. */
+  readonly verifier: string
+  readonly scopes: string
+  readonly requestsPerMinute: number | null
+  readonly expiresAt: Date | null
+  readonly createdAt: Date
+}
+
+type Audit = ModerationLog.AuditInfo
+
+export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  const write = inTurn(sql)
+  const apps = sql`
+    SELECT a.id, a.name, a.datacenter, a.datacenter = own_datacenter() AS "isOwn", c.id AS client,
+      a.created_at AS "createdAt"
+    FROM apps a LEFT JOIN oauth_apps c ON c.client_id = 'app:' || a.id`
+  const keyColumns = sql`
+    id, app, kind, verifier, scopes, requests_per_minute AS "requestsPerMinute", expires_at AS "expiresAt",
+    created_at AS "createdAt"`
+
+  const find = (nameOrId: string): Sql<App | undefined> =>
+    Effect.map(
+      sql<App>`
+        ${apps} WHERE a.id::text = ${storable(nameOrId)} OR lower(a.name) = lower(${storable(nameOrId)})
+        ORDER BY a.id LIMIT 1`,
+      ([app]) => app
+    )
+
+  const add = Effect.fnUntraced(function*(name: string, audit: Audit) {
+    if ((yield* find(name)) !== undefined) return "NameTaken" as const
+    // No secret has this hash and no address is allowed, so OAuth gives the client no tokens.
+    const made = yield* sql`
+      WITH made AS (INSERT INTO apps (name) SELECT ${storable(name)} FROM apps HAVING count(*) < ${appsMax} RETURNING *)
+      INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes)
+      SELECT 'app:' || id, repeat('0', 64), name, '{}', '' FROM made RETURNING 1`
+    if (made.length === 0) return "TooMany" as const
+    yield* ModerationLog.record(sql, audit, "add_app", { subject: name })
+    return (yield* find(name))!
+  })
+
+  const remove = Effect.fnUntraced(function*(app: App, audit: Audit) {
+    const inUse = yield* sql`
+      SELECT 1 WHERE EXISTS (SELECT FROM app_keys WHERE app = ${app.id})
+        OR EXISTS (SELECT FROM app_accounts WHERE app = ${app.id} AND account IS NOT NULL)`
+    if (inUse.length > 0) return false
+    yield* sql`DELETE FROM apps WHERE id = ${app.id}`
+    yield* ModerationLog.record(sql, audit, "remove_app", { subject: app.name })
+    return true
+  })
+
+  const addKey = Effect.fnUntraced(function*(app: App, key: Omit<AppKey, "app" | "createdAt">, audit: Audit) {
+    const [made] = yield* sql<AppKey>`
+      INSERT INTO app_keys (id, app, kind, verifier, scopes, requests_per_minute, expires_at)
+      SELECT ${key.id}, ${app.id}, ${key.kind}, ${key.verifier}, ${key.scopes}, ${key.requestsPerMinute}::int,
+        ${key.expiresAt}::timestamptz
+      FROM app_keys WHERE app = ${app.id} HAVING count(*) < ${keysPerAppMax} RETURNING ${keyColumns}`
+    if (made !== undefined) yield* ModerationLog.record(sql, audit, "create_key", { subject: `${app.name} ${key.id}` })
+    return made
+  })
+
+  const revokeKey = Effect.fnUntraced(function*(id: string, audit: Audit) {
+    const [key] = yield* sql<{ subject: string }>`
+      DELETE FROM app_keys k WHERE id = ${storable(id)}
+      RETURNING concat_ws(' ', (SELECT name FROM apps WHERE id = k.app), id) AS subject`
+    if (key !== undefined) yield* ModerationLog.record(sql, audit, "revoke_key", key)
+    return key !== undefined
+  })
+
+  return {
+    ...operations("AppStore", {
+      all: sql<App>`${apps} ORDER BY a.id`,
+      /** Ignores the case of a name. */
+      find,
+      /** Includes expired keys. */
+      keys: sql<AppKey>`SELECT ${keyColumns} FROM app_keys ORDER BY created_at, id`,
+      ...AppAccounts.make(sql)
+    }),
+    /** This datacenter will own the app's accounts. */
+    add: (name: string, audit: Audit): Stored<App | "NameTaken" | "TooMany"> => write("AppStore.add", add(name, audit)),
+    /** Returns false, and changes nothing, if the app has keys or accounts. */
+    remove: (app: App, audit: Audit): Stored<boolean> => write("AppStore.remove", remove(app, audit)),
+    /** Returns undefined if the app has `keysPerAppMax`. */
+    addKey: (...given: Parameters<typeof addKey>): Stored<AppKey | undefined> =>
+      write("AppStore.addKey", addKey(...given)),
+    /** Deletes the key. Returns false if there is none. */
+    revokeKey: (id: string, audit: Audit): Stored<boolean> => write("AppStore.revokeKey", revokeKey(id, audit))
+  }
+})
+
+export class AppStore extends Context.Service<AppStore>()("rookery/store/AppStore", { make }) {}

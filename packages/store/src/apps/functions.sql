@@ -1,0 +1,21 @@
+-- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
+-- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+
+-- The key of an app's id for a person. Keys of replicated rows are kept for good, so they must not be the id itself.
+CREATE FUNCTION external_id_hash(external_id text)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+   SELECT encode(substr(sha256(convert_to(external_id, 'UTF8')), 1, 18), 'base64') $function$;
+
+-- Keeps only the hash of a deleted account's id, so that a signed token does not create the account again.
+CREATE FUNCTION app_account_erased()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  UPDATE app_accounts SET external_id = NULL, account = NULL WHERE account = OLD.id;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER app_account_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
