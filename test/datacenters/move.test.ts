@@ -114,6 +114,7 @@ const beforeMove = Effect.gen(function*() {
   yield* agreed(deployment)
   const { friend } = circles[south.number]!
   yield* addList(former, friend)
+  yield* query(east, `INSERT INTO write_keys VALUES (${former.id}, 'x:1:soup', ${oldPost})`)
   yield* east.run(Effect.flatMap(SavedPostStore, (saved) => saved.setBookmark(former.id, oldPost, true)))
   for (const at of [east, south]) {
     yield* query(

@@ -67,6 +67,10 @@ const bookmarks: Table = {
     ON CONFLICT (post_id) DO UPDATE SET bookmarks = c.bookmarks + 1`
 }
 
+/** The ids that apps gave the account's posts. Other request keys last only a day. */
+const requestKeys = plain("write_keys", "post_id", ["key", "post_id"])
+const externalIds: Table = { ...requestKeys, read: `${requestKeys.read} AND key LIKE 'x:%'` }
+
 /** All lists are one row, since they get new ids and replace those of an earlier run. */
 const lists: Table = {
   read: `
@@ -117,6 +121,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "digest", "language"]),
   presence_hidden: plain("presence_hidden", "1", []),
+  write_keys: externalIds,
   bookmarks,
   lists
 }))

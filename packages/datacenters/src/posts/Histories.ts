@@ -1,5 +1,5 @@
 /** Earlier versions of remote posts. The owner is asked when somebody opens the history. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import type { Post } from "@rookery/domain/posts/Post"
 import { type ApiError, notFound, unavailable } from "@rookery/front/http/Errors"
@@ -57,7 +57,7 @@ export const of = (
   return editedAt === null
     ? Effect.succeed([
       PartsBlob.attach(
-        { text, spoiler, sensitive, media, poll: poll?.options ?? null, at: Snowflake.millisOf(id) },
+        { text, spoiler, sensitive, media, poll: poll?.options ?? null, at: Parts.createdAt(id, parts) },
         parts
       )
     ])

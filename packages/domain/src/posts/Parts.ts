@@ -4,6 +4,7 @@
  */
 import { Exit, Result, Schema } from "effect"
 import { AccountId, PostId } from "../ids/Ids.ts"
+import * as Snowflake from "../ids/Snowflake.ts"
 import { Card } from "../links/Card.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
@@ -14,6 +15,12 @@ import * as PartsBlob from "./PartsBlob.ts"
 const fields = {
   /** The preview of a link. The server sets it after publishing. */
   card: Card,
+  /** The original time of an imported post, in milliseconds since 1970, if its id cannot hold it. */
+  createdAt: Schema.Int,
+  /** An app's own fields, as the text of a JSON object (CustomFields.ts). */
+  custom: Schema.String,
+  /** An app's own id for the post (ExternalIds.ts). It never changes. */
+  externalId: Schema.String,
   /** The group that the post is in. It never changes. SQL reads it too (store/groups/GroupSql.ts). */
   group: AccountId,
   /** The people whom a post in a private group mentions. Unlike `Post.mentions`, they get no access by it. */
@@ -69,3 +76,7 @@ export const codecOf = <F extends Fields>(described: F): Codec<F> => {
 }
 
 export const { patchOf, read }: Codec<typeof fields> = codecOf(fields)
+
+/** When a post was written, in milliseconds since 1970. */
+export const createdAt = (id: PostId, blob: PartsBlob.PartsBlob | undefined): number =>
+  (blob?.includes('"createdAt":') === true ? read(blob).createdAt : undefined) ?? Snowflake.millisOf(id)

@@ -6,6 +6,7 @@
  * A singleton would take seconds to move after a crash, and all posts due in that time would be late. The database's
  * clock decides when a post is due.
  */
+import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
 import * as Jobs from "@rookery/observe/Jobs"
 import { scheduledPosts } from "@rookery/observe/Metrics"
 import { type NotFound, Refused } from "@rookery/protocol/Errors"
@@ -48,7 +49,7 @@ const publish = (
 ) =>
   Effect.gen(function*() {
     if (isFrozen === true) return yield* new Refused({ reason: "The account is frozen" })
-    return yield* send({ author: account, requestKey: `s:${id}`, draft })
+    return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? `s:${id}`, draft })
   }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
     Effect.matchEffect({

@@ -1,6 +1,6 @@
 /** Reads all versions of a post, from the tables or from the archive. */
 import type { PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -63,10 +63,9 @@ export const history = (sql: SqlClient.SqlClient, id: PostId) =>
     )
     return rows.flatMap(([row, packed]) => versionsOf(row, packed)).map((
       { at, media, parts, poll = null, sensitive, spoiler, text }
-    ) =>
-      PartsBlob.attach(
-        { text, spoiler, sensitive, media: mediaOf(media), poll, at: at?.getTime() ?? Snowflake.millisOf(id) },
-        PartsBlob.ofJson(parts)
-      )
-    )
+    ) => {
+      const blob = PartsBlob.ofJson(parts)
+      const since = at?.getTime() ?? Parts.createdAt(id, blob)
+      return PartsBlob.attach({ text, spoiler, sensitive, media: mediaOf(media), poll, at: since }, blob)
+    })
   })

@@ -64,6 +64,7 @@ import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import sparseRows from "./migrations/0081_sparse_rows.ts"
 import groups from "./migrations/0090_groups.ts"
 import apps from "./migrations/0094_apps.ts"
+import externalIds from "./migrations/0096_external_ids.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -129,7 +130,8 @@ const migrations = {
   "0080_for_you_tuning": forYouTuning,
   "0081_sparse_rows": sparseRows,
   "0090_groups": groups,
-  "0094_apps": apps
+  "0094_apps": apps,
+  "0096_external_ids": externalIds
 }
 
 const table = "rookery_migrations"

@@ -63,7 +63,7 @@ const drain = (step: Effect.Effect<number, StoreError>): Effect.Effect<number, S
     return sum
   })
 
-/** Deletes request keys after a day. The time comes from the post's id. */
+/** Deletes request keys after a day, except the ids that apps gave their posts. The time comes from the post's id. */
 const sweepKeys = (sql: SqlClient.SqlClient) =>
   operation(
     "sweep.keys",
@@ -71,7 +71,7 @@ const sweepKeys = (sql: SqlClient.SqlClient) =>
       sql`
         DELETE FROM write_keys WHERE ctid = ANY(ARRAY(
           SELECT ctid FROM write_keys
-          WHERE post_id < ((extract(epoch FROM now() - interval '1 day') * 1000)::bigint - ${
+          WHERE key NOT LIKE 'x:%' AND post_id < ((extract(epoch FROM now() - interval '1 day') * 1000)::bigint - ${
             BigInt(Snowflake.epochMillis)
           }) << 22
           ORDER BY post_id LIMIT ${rowsPerStep} FOR UPDATE SKIP LOCKED

@@ -1780,7 +1780,8 @@ CREATE TABLE write_keys (
   post_id bigint NOT NULL
 );
 ALTER TABLE write_keys ADD CONSTRAINT write_keys_pkey PRIMARY KEY (account, key);
-CREATE INDEX write_keys_age ON write_keys USING btree (post_id);
+CREATE INDEX write_keys_age ON write_keys USING btree (post_id) WHERE key !~~ 'x:%'::text;
+CREATE INDEX write_keys_external ON write_keys USING btree (key) WHERE key ~~ 'x:%'::text;
 
 CREATE SEQUENCE global_ids AS bigint INCREMENT 1 MINVALUE 1 MAXVALUE 9223372036854775807;
 

@@ -141,6 +141,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       publishTogether: (rows: ReadonlyArray<PublishRow>) => publishTogether(sql, rows),
       /** Returns posts with their counters, in any order. Leaves out deleted and unknown ones. At most 1,000. */
       byIds: (ids: ReadonlyArray<PostId>) => postsOf(sql, ids, sql`AND p.deleted_at IS NULL`),
+      /** Returns the post that a request key made, even if it is deleted. */
+      byRequestKey: (author: AccountId, key: string): Sql<PostId | undefined> =>
+        Effect.map(
+          sql<{ id: PostId }>`SELECT post_id AS id FROM write_keys WHERE account = ${author} AND key = ${key}`,
+          ([row]) => row?.id
+        ),
       /** Returns the ids of all posts and reposts of an account, newest first. `before` is exclusive. */
       ofAuthor: (author: AccountId, before: PostId | undefined, limit: number): Sql<ReadonlyArray<PostId>> =>
         Effect.map(

@@ -2,21 +2,25 @@
  * Turns request parameters into the optional content of a new, scheduled or edited post
  * (docs/development/post-parts.md).
  */
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import * as Parts from "@rookery/domain/posts/Parts"
 import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import { Effect, type Result, type Schema } from "effect"
+import { Effect, Result, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
 
 /** The parameters, under their names in the client API. */
 export const parameters = {
+  custom: Input.maybe(Schema.Union([Schema.Record(Schema.String, Schema.Unknown), Schema.String])),
   ...QuoteInput.parameters
 }
 
 type Given = Schema.Struct.Type<typeof parameters>
 
 /** One line for each field. Undefined keeps the field in an edit, and null removes it. */
-const changesOf = (_given: Given): Parts.Changes => ({})
+const changesOf = ({ custom }: Given): Result.Result<Parts.Changes, string> =>
+  Result.all({ custom: custom ? CustomFields.textOf(custom) : Result.succeed(custom === undefined ? undefined : null) })
 
 const refuse = (reason: string): ApiError => invalid(`Validation failed: ${reason}`)
 
@@ -32,7 +36,7 @@ export const patchOf = (
   looked: Parts.Changes = {}
 ): Effect.Effect<PartsBlob.Patch | undefined, ApiError> =>
   Effect.map(
-    checked(Parts.patchOf({ ...changesOf(given), ...looked })),
+    checked(Result.flatMap(changesOf(given), (changes) => Parts.patchOf({ ...changes, ...looked }))),
     (patch) => Object.keys(patch).length > 0 ? patch : undefined
   )
 

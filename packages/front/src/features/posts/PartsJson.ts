@@ -2,12 +2,16 @@
  * Turns the optional content of a post into keys of the client API (docs/development/post-parts.md). All viewers get
  * the same JSON. Keys whose value is undefined are left out.
  */
+import * as CustomFields from "@rookery/domain/posts/CustomFields"
 import * as Parts from "@rookery/domain/posts/Parts"
 import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
-const shown = (_parts: Parts.Parts, _addresses: Addresses) => ({})
+const shown = ({ custom, externalId }: Parts.Parts, _addresses: Addresses) => ({
+  custom: custom === undefined ? undefined : CustomFields.valueOf(custom),
+  external_id: externalId
+})
 
 /** Keys that every status has, with their values for a post without parts. */
 export const statusDefaults = { card: null }

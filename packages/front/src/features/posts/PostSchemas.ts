@@ -4,6 +4,7 @@ import { quotePolicies } from "@rookery/domain/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/quotes/Quotes"
 import {
   about,
+  Anything,
   Count,
   each,
   type Entity,
@@ -14,6 +15,7 @@ import {
   Html,
   Id,
   list,
+  map,
   Null,
   object,
   oneOf,
@@ -30,7 +32,10 @@ import * as LinkSchemas from "../links/LinkSchemas.ts"
 import * as MediaSchemas from "../media/MediaSchemas.ts"
 
 /** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
-const parts = (): Fields => ({})
+const parts = (): Fields => ({
+  custom: about(optional(map(Anything)), "The app's own fields, as it sent them"),
+  external_id: about(optional(Text), "The app's own id for the post")
+})
 
 export const Poll = entity("Poll", "The poll of a post. It has the post's id", () => ({
   id: Id,

@@ -1,4 +1,5 @@
 /** Parses and checks the input for a new or edited status. */
+import { ExternalId } from "@rookery/domain/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import { visibilities } from "@rookery/domain/posts/Post"
 import * as TextLength from "@rookery/domain/text/TextLength"
@@ -25,6 +26,7 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   ...MediaInput.Attached,
   poll: PollInput,
   scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
+  external_id: Input.maybe(Schema.Union([ExternalId, Schema.Literal("")])),
   ...GroupInput.parameters,
   ...PartsInput.parameters
 }))

@@ -5,9 +5,9 @@
  */
 import * as Groups from "@rookery/domain/groups/Groups"
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Links from "@rookery/domain/links/Links"
 import type { Poll } from "@rookery/domain/polls/Poll"
+import * as Parts from "@rookery/domain/posts/Parts"
 import type { Post, Visibility } from "@rookery/domain/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
 import * as Quotes from "@rookery/domain/quotes/Quotes"
@@ -161,7 +161,7 @@ const writeFacts = (id: string, post: Post): void => {
   JsonBytes.bytes(pieces.id)
   JsonBytes.ascii(id)
   JsonBytes.bytes(pieces.createdAt)
-  JsonBytes.instant(Snowflake.millisOf(post.id))
+  JsonBytes.instant(Parts.createdAt(post.id, post.parts))
   JsonBytes.bytes(pieces.replyTo)
   writeId(post.replyTo)
   JsonBytes.bytes(pieces.replyToAuthor)

@@ -1,13 +1,16 @@
 /** Creates, reads, edits and deletes statuses. */
 import { AppId, PostId } from "@rookery/domain/ids/Ids"
+import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
+import { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import {
@@ -49,6 +52,7 @@ interface Needs
 {
   readonly authorPages: AuthorPages
   readonly listFeeds: ListFeeds
+  readonly posts: PostStore["Service"]
   readonly scheduledPosts: ScheduledPostStore["Service"]
   readonly views: Views
 }
@@ -65,11 +69,26 @@ const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefi
   return id === undefined ? Effect.undefined : Effect.map(deps.reader.toActOn(me, id), (item) => item.inner ?? item)
 }
 
+const deletedBefore = new ApiError({ status: 410, error: "The post with this external_id was deleted" })
+
+/** Answers a repeated request with its post as it is now. */
+const repeated = (deps: Needs, me: Account, id: PostId) =>
+  deps.reader.one(me, id).pipe(
+    Effect.mapError((error) => error._tag === "ApiError" && error.status === 404 ? deletedBefore : error),
+    Effect.flatMap((item) => statusAnswer(deps, me, item))
+  )
+
 const create = (deps: Needs) =>
   personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const [ownAccount] = yield* deps.hydration.accounts([me.no])
       const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
+      const app = AppId.make(request.identity!.appId)
+      const externalId = input.external_id || undefined
+      const requestKey = externalId === undefined ? RequestKeys.of(request) : ExternalIds.requestKey(app, externalId)
+      // This comes first: by now its time may have passed, its parent may be deleted and its pictures are in use.
+      const earlier = externalId === undefined ? undefined : yield* deps.posts.byRequestKey(me.id, requestKey)
+      if (earlier !== undefined) return yield* repeated(deps, me, earlier)
       const media = (yield* MediaInput.idsOf(input)) ?? []
       yield* ClipsInPosts.check(deps, me.id, media)
       const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined
@@ -81,7 +100,7 @@ const create = (deps: Needs) =>
       const groupId = Input.idOf(input.group_id)
       const placed = yield* GroupInput.ofNew(deps, me, { ...text, groupId, mentions, parent, quoted })
       const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)
-      const parts = yield* PartsInput.blobOf(input, { ...quoting.parts, ...placed.parts })
+      const parts = yield* PartsInput.blobOf(input, { ...quoting.parts, ...placed.parts, externalId })
       yield* QuoteInput.checkMentions(quoting, placed.mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal
@@ -92,18 +111,14 @@ const create = (deps: Needs) =>
         replyTo: parent?.rendered.id ?? null,
         repostOf: null,
         mentions: placed.mentions,
-        app: AppId.make(request.identity!.appId),
+        app,
         ...(poll === null ? {} : { poll }),
         ...(parts === undefined ? {} : { parts })
       }
       if (input.scheduled_at) {
-        return yield* ScheduledStatusRoutes.create(deps, me, {
-          draft,
-          scheduledAt: input.scheduled_at,
-          requestKey: RequestKeys.of(request)
-        })
+        return yield* ScheduledStatusRoutes.create(deps, me, { draft, scheduledAt: input.scheduled_at, requestKey })
       }
-      const post = yield* deps.calls.publish(me.id, RequestKeys.of(request), draft)
+      const post = yield* deps.calls.publish(me.id, requestKey, draft)
       PostChanges.published(deps, post)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
     }))
@@ -173,7 +188,9 @@ const fields = {
   language: "A code such as `en`",
   media_ids: "Uploads from `POST /api/v2/media`",
   allowed_mentions: "If the text mentions other accounts than these, the post is refused",
-  poll: "A post cannot have both a poll and attachments"
+  poll: "A post cannot have both a poll and attachments",
+  custom:
+    "The app's own fields: a JSON object of at most 4,096 bytes. An edit keeps, replaces or (with null) removes it"
 }
 
 const refused = Output.json(PostSchemas.InvalidStatus, "A field is invalid", 422)
@@ -182,11 +199,15 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(core(withRateClass("post", create(deps))), {
     summary: "Publish or schedule a post. My preferences fill in `visibility`, `sensitive` and `language`",
     input: StatusInput.decodeStatus,
-    fields: { ...fields, scheduled_at: "When to publish it. The answer is then a `ScheduledStatus`" },
+    fields: {
+      ...fields,
+      scheduled_at: "When to publish it. The answer is then a `ScheduledStatus`",
+      external_id: "The app's own id. Any later request of this app and author with the same id gets the first post"
+    },
     ignored: ["media_attributes"],
     headers: { "Idempotency-Key": "A repeated request with the same key gets the first post" },
     answer: [Output.either(PostSchemas.Status, PostSchemas.ScheduledStatus), refused],
-    errors: { 404: "The post replied to or quoted does not exist" }
+    errors: { 404: "The post replied to or quoted does not exist", 410: "The post with this `external_id` was deleted" }
   }),
   documented(read(deps), { summary: "One post", answer: PostSchemas.Status }),
   documented(readMany(deps), {
@@ -201,7 +222,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       "Edit a post. With `status`, a poll or content warning that is left out is removed. Without it, only the given fields change",
     input: StatusInput.decodeStatus,
     fields,
-    ignored: ["in_reply_to_id", "visibility", "scheduled_at"],
+    ignored: ["in_reply_to_id", "visibility", "scheduled_at", "external_id"],
     answer: [PostSchemas.Status, refused]
   }),
   documented(withRateClass("delete", remove(deps)), {

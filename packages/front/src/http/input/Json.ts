@@ -51,8 +51,12 @@ const manyDigits = /[0-9]{16}/
  * Parses JSON without loss of digits. An integer beyond 2^53 becomes a string, since some clients send ids as numbers.
  * Throws `SyntaxError`.
  */
-export const parseLossless = (text: string): unknown =>
-  manyDigits.test(text) ? JSON.parse(text, keepDigits) : JSON.parse(text)
+export const parseLossless = (text: string): unknown => {
+  if (!manyDigits.test(text)) return JSON.parse(text)
+  const value = JSON.parse(text, keepDigits)
+  // An app's own fields come back as they were sent, so a number in them must not become a string.
+  return typeof value?.custom === "object" ? { ...value, custom: JSON.parse(text).custom } : value
+}
 
 const keepDigits = (_key: string, value: unknown, context?: { readonly source?: string }): unknown =>
   typeof value === "number" && !Number.isSafeInteger(value) && context?.source !== undefined &&
