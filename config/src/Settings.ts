@@ -317,12 +317,18 @@ const outgoing = {
   }),
   outgoingProxy: url("OUTGOING_PROXY", ["http:", "https:"], {
     example: "http://proxy.example.org:3128",
-    doc: "An HTTP proxy for link previews and Web Push. It must allow CONNECT to IP addresses, on ports 80 and 443"
+    doc:
+      "An HTTP proxy for link previews, Web Push and webhooks. It must allow CONNECT to IP addresses, on ports 80 and 443"
   }),
   outgoingAllowedNetworks: list("OUTGOING_ALLOWED_NETWORKS", isNetwork, {
     countMax: 64,
     allowed: "at most 64 IP addresses or networks such as 10.1.2.0/24, separated by commas",
     doc: "Private addresses that link previews and Web Push may reach. Every member can then send requests to them"
+  }),
+  webhookAllowedNetworks: list("WEBHOOK_ALLOWED_NETWORKS", isNetwork, {
+    countMax: 64,
+    allowed: "at most 64 IP addresses or networks such as 10.1.2.0/24, separated by commas",
+    doc: "Private addresses that webhooks may reach, such as 127.0.0.1. Only the owner chooses the URLs of webhooks"
   }),
   pushTokenSecret: secret(
     "PUSH_TOKEN_SECRET",

@@ -10,6 +10,7 @@ const loaders = {
   "posts": async () => (await import("./Moderation.ts")).posts,
   "reports": async () => (await import("./Moderation.ts")).reports,
   "blocks": async () => (await import("./Blocks.ts")).command,
+  "webhooks": async () => (await import("./Webhooks.ts")).command,
   "author": async () => (await import("./Author.ts")).command,
   "timeline": async () => (await import("./Timeline.ts")).command,
   "import-graph": async () => (await import("./ImportGraph.ts")).command,

@@ -190,6 +190,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   rateLimits: configuration.rateLimits,
   forYou: forYou(configuration),
   outgoing: { proxy: configuration.outgoingProxy, allowedNetworks: configuration.outgoingAllowedNetworks },
+  webhookNetworks: configuration.webhookAllowedNetworks,
   linkPreviews: configuration.linkPreviews,
   pushTokenSecret: configuration.pushTokenSecret && Effect.succeed(configuration.pushTokenSecret),
   postCharactersMax: configuration.postTextMax,

@@ -75,6 +75,8 @@ export interface FrontSettings extends Addresses {
   readonly forYou?: Score.Settings
   /** How to reach URLs that users choose. */
   readonly outgoing?: OutgoingSettings
+  /** Private addresses and networks that webhooks may reach. None unless set. */
+  readonly webhookNetworks?: ReadonlyArray<string>
   /** Only the demo has these. Its login page offers them to everybody. */
   readonly demoLogins?: Readonly<Record<"member" | "owner", { readonly username: string; readonly password: string }>>
   /** Whether this front makes previews of links. It does not unless set. */

@@ -125,6 +125,11 @@ export const mediaConversions = counters("rookery_media_conversions_total", "Att
   "result"
 ])
 export const pushMessages = counters("rookery_push_messages_total", "Attempts to send Web Push messages", ["result"])
+export const webhookDeliveries = counters(
+  "rookery_webhook_deliveries_total",
+  "Attempts to deliver webhooks, and events that were dropped from a full or old queue",
+  ["result"]
+)
 export const activityMails = counters(
   "rookery_activity_mails_total",
   "Attempts to send digests and mails about notifications",

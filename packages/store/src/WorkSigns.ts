@@ -27,6 +27,9 @@ export const groupJoins = anyRow(
   "group_joins q JOIN accounts a ON a.id = q.account WHERE q.due_at <= now() AND a.disabled_at IS NULL"
 )
 export const graphRuns = anyRow("graph_runs WHERE published_at IS NULL AND retry_at <= now()")
+export const webhookDeliveries = anyRow(
+  "webhooks w, LATERAL (SELECT min(due_at) AS due FROM webhook_deliveries WHERE hook = w.id) d WHERE enabled AND due <= now()"
+)
 
 /** A post is due before the check after the next. */
 export const scheduledSoonMillis = 2 * WorkCheck.everyMillis

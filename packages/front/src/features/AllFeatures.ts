@@ -47,6 +47,7 @@ import * as TimelineFeature from "./timelines/TimelineFeature.ts"
 import * as TransferFeature from "./transfer/TransferFeature.ts"
 import * as TrendFeature from "./trends/TrendFeature.ts"
 import * as VideoFeature from "./video/VideoFeature.ts"
+import * as WebhookFeature from "./webhooks/WebhookFeature.ts"
 
 /** What only a few features need to know of the front that runs them. */
 export interface Host {
@@ -121,7 +122,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* SanctionFeature.make({ ...deps, ...auth.shared }, hasWebApp),
       yield* ReportFeature.make(deps),
       yield* TransferFeature.make(deps),
-      yield* TrendFeature.make({ ...deps, ...search.shared })
+      yield* TrendFeature.make({ ...deps, ...search.shared }),
+      yield* WebhookFeature.make(deps)
     ]
 
     const { pages, routes } = OpenApiFeature.make(deps, features)

@@ -50,7 +50,7 @@ export interface GuardedClient {
 const hostsMax = 10_000
 
 /** Unlike `dns.lookup`, this can be cancelled, and a slow name blocks none of the threads that hash passwords. */
-const askDns = async (name: string, signal: AbortSignal): Promise<ReadonlyArray<string>> => {
+export const askDns = async (name: string, signal: AbortSignal): Promise<ReadonlyArray<string>> => {
   const resolver = new Resolver({ timeout: 2_000, tries: 2 })
   signal.addEventListener("abort", () => resolver.cancel())
   const [four, six] = await Promise.allSettled([resolver.resolve4(name), resolver.resolve6(name)])

@@ -49,6 +49,7 @@ import { TimelineStore } from "../timelines/TimelineStore.ts"
 import { TrendReviewStore } from "../trends/TrendReviewStore.ts"
 import { TrendStore } from "../trends/TrendStore.ts"
 import { ConversionStore } from "../video/ConversionStore.ts"
+import { WebhookStore } from "../webhooks/WebhookStore.ts"
 import * as WorkSigns from "../WorkSigns.ts"
 
 /** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
@@ -101,6 +102,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(LinkStore, LinkStore.make),
   Layer.effect(LinkTrendStore, LinkTrendStore.make),
   Layer.effect(TrendReviewStore, TrendReviewStore.make),
+  Layer.effect(WebhookStore, WebhookStore.make),
   Layer.effect(TrendStore, TrendStore.make),
   Layer.effect(PublicTimelineStore, PublicTimelineStore.make)
 )

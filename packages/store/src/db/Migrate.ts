@@ -65,6 +65,7 @@ import sparseRows from "./migrations/0081_sparse_rows.ts"
 import groups from "./migrations/0090_groups.ts"
 import apps from "./migrations/0094_apps.ts"
 import externalIds from "./migrations/0096_external_ids.ts"
+import webhooks from "./migrations/0097_webhooks.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -131,7 +132,8 @@ const migrations = {
   "0081_sparse_rows": sparseRows,
   "0090_groups": groups,
   "0094_apps": apps,
-  "0096_external_ids": externalIds
+  "0096_external_ids": externalIds,
+  "0097_webhooks": webhooks
 }
 
 const table = "rookery_migrations"

@@ -21,6 +21,7 @@ import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
 import { sweepSignUps } from "../signUp/SignUpStore.ts"
 import type { StoreError } from "../StoreError.ts"
+import * as WebhookSweep from "../webhooks/WebhookSweep.ts"
 import { ensurePartitions } from "./Partitions.ts"
 import { recountPrivate } from "./PrivateRecount.ts"
 import { operation } from "./Statement.ts"
@@ -191,6 +192,9 @@ export const sweep = (
   yield* drain(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))
   yield* drain(operation("sweep.links", sweepLinks(sql, rowsPerStep)))
+  yield* drain(operation("sweep.oldDeliveries", WebhookSweep.sweepOld(sql, 10 * rowsPerStep)))
+  yield* drain(operation("sweep.surplusDeliveries", WebhookSweep.sweepSurplus(sql, 10 * rowsPerStep)))
+  yield* operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
   return { changes, keys, reposts, expired, mutes, notifications }

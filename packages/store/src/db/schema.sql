@@ -116,6 +116,9 @@ CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW 
 CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
 CREATE TRIGGER username_retired AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION username_retired();
 CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote) EXECUTE FUNCTION username_taken();
+CREATE TRIGGER webhook_account_created AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_account('group.created');
+CREATE TRIGGER webhook_account_deleted AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION webhook_account('group.deleted');
+CREATE TRIGGER webhook_account_updated AFTER UPDATE OF username, email, display_name, note, locked, bot, discoverable, indexable, hide_collections, fields, avatar, avatar_description, header, header_description, admin, role, disabled_at ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.username IS DISTINCT FROM new.username OR old.email IS DISTINCT FROM new.email OR old.display_name IS DISTINCT FROM new.display_name OR old.note IS DISTINCT FROM new.note OR old.locked IS DISTINCT FROM new.locked OR old.bot IS DISTINCT FROM new.bot OR old.discoverable IS DISTINCT FROM new.discoverable OR old.indexable IS DISTINCT FROM new.indexable OR old.hide_collections IS DISTINCT FROM new.hide_collections OR old.fields IS DISTINCT FROM new.fields OR old.avatar IS DISTINCT FROM new.avatar OR old.avatar_description IS DISTINCT FROM new.avatar_description OR old.header IS DISTINCT FROM new.header OR old.header_description IS DISTINCT FROM new.header_description OR old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role OR old.disabled_at IS DISTINCT FROM new.disabled_at)) EXECUTE FUNCTION webhook_account('group.updated');
 CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
 
 CREATE TABLE accounts_gone (
@@ -473,6 +476,7 @@ CREATE INDEX follows_of_followee ON follows USING btree (followee, id DESC) INCL
 CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCLUDE (followee, followee_no) WHERE active;
 CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
 CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
+CREATE TRIGGER webhook_follow AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_follow();
 
 CREATE TABLE for_you_controls (
   account bigint NOT NULL,
@@ -649,6 +653,7 @@ CREATE TABLE groups (
 ALTER TABLE groups ADD CONSTRAINT groups_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
+CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules) EXECUTE FUNCTION webhook_group_changed();
 
 CREATE TABLE imports (
   file_hash text NOT NULL,
@@ -1341,6 +1346,7 @@ CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON po
 CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION uncount_private();
 CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (((old.parts -> 'quote'::text) IS NOT NULL OR old.content = 1) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL) EXECUTE FUNCTION quote_deleted();
 CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
+CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
 
 CREATE TABLE presence_hidden (
   account bigint NOT NULL
@@ -1489,6 +1495,7 @@ CREATE TABLE report_assignments (
 );
 ALTER TABLE report_assignments ADD CONSTRAINT report_assignments_pkey PRIMARY KEY (report);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON report_assignments DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('report');
+CREATE TRIGGER webhook_report_assigned AFTER INSERT OR UPDATE ON report_assignments FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.updated', 'report');
 
 CREATE TABLE report_evidence (
   report bigint NOT NULL,
@@ -1541,6 +1548,8 @@ CREATE INDEX reports_open ON reports USING btree (id DESC) WHERE resolved_at IS 
 CREATE INDEX reports_resolved ON reports USING btree (id DESC) WHERE resolved_at IS NOT NULL;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER notify_of_report AFTER INSERT ON reports FOR EACH ROW WHEN (new.resolved_at IS NULL) EXECUTE FUNCTION notify_of_report();
+CREATE TRIGGER webhook_report_created AFTER INSERT ON reports FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.created', 'id');
+CREATE TRIGGER webhook_report_updated AFTER UPDATE OF category, rules, resolved_at ON reports FOR EACH ROW WHEN (old.category IS DISTINCT FROM new.category OR old.rules IS DISTINCT FROM new.rules OR old.resolved_at IS DISTINCT FROM new.resolved_at) EXECUTE FUNCTION webhook_report('report.updated', 'id');
 
 CREATE TABLE reposts (
   account bigint NOT NULL,
@@ -1693,6 +1702,7 @@ CREATE TRIGGER applied AFTER INSERT OR UPDATE ON sign_ups FOR EACH ROW WHEN (new
 CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION sign_up_completed();
 CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
+CREATE TRIGGER webhook_approved AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION webhook_approved();
 
 CREATE TABLE split_tags (
   tag text NOT NULL,
@@ -1773,6 +1783,40 @@ CREATE TABLE username_claims (
   expires_at timestamp with time zone NOT NULL
 );
 ALTER TABLE username_claims ADD CONSTRAINT username_claims_pkey PRIMARY KEY (key);
+
+CREATE TABLE webhook_deliveries (
+  id bigint DEFAULT global_id() NOT NULL,
+  hook bigint NOT NULL,
+  event text NOT NULL,
+  actor bigint,
+  object bigint,
+  happened_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+  state text DEFAULT 'pending'::text NOT NULL,
+  queued_at timestamp with time zone DEFAULT now() NOT NULL,
+  due_at timestamp with time zone DEFAULT now(),
+  attempts integer DEFAULT 0 NOT NULL,
+  attempted_at timestamp with time zone,
+  status smallint,
+  reason text
+) WITH (autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=5000);
+ALTER TABLE webhook_deliveries ADD CONSTRAINT webhook_deliveries_pkey PRIMARY KEY (id);
+CREATE INDEX webhook_deliveries_due ON webhook_deliveries USING btree (hook, due_at) WHERE due_at IS NOT NULL;
+CREATE INDEX webhook_deliveries_of_hook ON webhook_deliveries USING btree (hook, state, id);
+
+CREATE TABLE webhooks (
+  id bigint DEFAULT global_id() NOT NULL,
+  url text NOT NULL,
+  description text NOT NULL,
+  events text[] NOT NULL,
+  private boolean NOT NULL,
+  enabled boolean DEFAULT true NOT NULL,
+  secrets text NOT NULL,
+  rotated_at timestamp with time zone,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE webhooks ADD CONSTRAINT webhooks_pkey PRIMARY KEY (id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhooks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER webhook_saved AFTER INSERT OR UPDATE OF events, enabled ON webhooks FOR EACH ROW WHEN (new.enabled) EXECUTE FUNCTION webhook_saved();
 
 CREATE TABLE write_keys (
   account bigint NOT NULL,

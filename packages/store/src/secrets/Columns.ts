@@ -73,6 +73,14 @@ export const columns = {
     title: "invitation codes",
     substitute: () => randomBytes(12).toString("hex"),
     afterLoss: "they have new links"
+  },
+  webhookSecrets: {
+    table: "webhooks",
+    column: "secrets",
+    key: id,
+    title: "secrets of webhooks",
+    substitute: () => `whsec_${randomBytes(32).toString("base64")}`,
+    afterLoss: 'receivers refuse deliveries until they get a new one from "rookery webhooks rotate"'
   }
 } as const satisfies Record<string, Column>
 

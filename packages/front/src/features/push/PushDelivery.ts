@@ -6,6 +6,7 @@ import type { Message, PushStore, Recipient, Subscription } from "@rookery/store
 import type { StoreError } from "@rookery/store/StoreError"
 import { Clock, Effect, type Redacted } from "effect"
 import type { GuardedClient, RequestFailed } from "../../outgoing/GuardedClient.ts"
+import * as RetryAfter from "../../outgoing/RetryAfter.ts"
 import * as Notifications from "../notifications/Notifications.ts"
 import * as PushPayload from "./PushPayload.ts"
 import type { MakeRequest } from "./PushRequest.ts"
@@ -35,9 +36,6 @@ const tokenOf = ({ tokenSecret }: Needs, { sealedToken, tokenHash }: Subscriptio
   sealedToken === null
     ? Effect.succeed("")
     : Effect.map(tokenSecret, (secret) => (secret && SealedTokens.open(secret, tokenHash, sealedToken)) ?? "")
-
-const secondsOf = (now: number, retryAfter = ""): number =>
-  (/^[0-9]{1,9}$/.test(retryAfter) ? Number(retryAfter) : Math.ceil((Date.parse(retryAfter) - now) / 1_000)) || 0
 
 /** One line of a service's answer. The path of an endpoint lets anybody who has the keys write to the device. */
 const textOf = (body: Buffer, { endpoint }: Subscription): string => {
@@ -74,7 +72,7 @@ const send = Effect.fnUntraced(function*(needs: Needs, to: Subscription, payload
     return {
       outcome,
       reason,
-      askedSeconds: secondsOf(yield* Clock.currentTimeMillis, headers["retry-after"])
+      askedSeconds: RetryAfter.secondsOf(yield* Clock.currentTimeMillis, headers)
     } satisfies Result
   }
   return { outcome: "refused", reason: firstRefusal! } satisfies Result

@@ -119,6 +119,16 @@ owner     admin:write                        PATCH  x/settings
 owner     admin:read                         GET    x/sso
 owner     admin:write                        PUT    x/sso
 owner     admin:write                        DELETE x/sso
+owner     admin:read                         GET    x/webhooks
+owner     admin:write                        POST   x/webhooks
+owner     admin:read                         GET    x/webhooks/:id
+owner     admin:write                        PATCH  x/webhooks/:id
+owner     admin:write                        DELETE x/webhooks/:id
+owner     admin:read                         GET    x/webhooks/:id/deliveries
+owner     admin:write                        POST   x/webhooks/:id/deliveries/:delivery/repeat
+owner     admin:write                        POST   x/webhooks/:id/ping
+owner     admin:write                        POST   x/webhooks/:id/repeat_failed
+owner     admin:write                        POST   x/webhooks/:id/rotate
 `
 
 const nameOf = ({ method, pattern }: Route) => `${method} ${pattern.replace(/^\/api\/(\w+)\/admin/, "$1")}`

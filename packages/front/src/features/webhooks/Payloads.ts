@@ -1,0 +1,142 @@
+/**
+ * Renders the `data` of an event, from what is stored now. So nothing deleted is sent. A hook that is not private gets
+ * only what a visitor may see.
+ */
+import * as FollowVisibility from "@rookery/domain/graph/FollowVisibility"
+import { AccountId } from "@rookery/domain/ids/Ids"
+import type * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import type { Delivery, Hook } from "@rookery/store/webhooks/WebhookStore"
+import { Data, Effect } from "effect"
+import { optionsOf } from "../../Settings.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
+import * as GroupJson from "../groups/GroupJson.ts"
+import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
+import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
+
+export type Needs = AdminReportJson.Needs & GroupJson.Needs
+
+/** Nothing is sent. Only `isTemporary` is worth another attempt. */
+export class Withheld extends Data.TaggedError("Withheld")<{ readonly reason: string; readonly isTemporary?: true }> {}
+
+const deleted = new Withheld({ reason: "its subject is deleted" })
+const notPublic = new Withheld({ reason: "visitors cannot see its subject, and the hook is not private" })
+const membersOnly = new Withheld({ reason: "the server is for members only, and the hook is not private" })
+const unavailable = new Withheld({ reason: "the datacenter of its subject does not answer", isTemporary: true })
+
+type Rendered<A> = Effect.Effect<A, StoreError | Withheld>
+/** Returns JSON. Statuses stay text throughout, since their own fields may have numbers that a double cannot hold. */
+type Render = (deps: Needs, hook: Hook, delivery: Delivery) => Rendered<string>
+
+const accountRow = (deps: Needs, id: bigint): Rendered<AccountRow> =>
+  Effect.flatMap(
+    deps.accounts.byIds([AccountId.make(id)]),
+    ([row]) => row === undefined || row.username === "" ? Effect.fail(deleted) : Effect.succeed(row)
+  )
+
+/** Somebody who did something. What suspended people did is hidden from visitors. */
+const participant = (deps: Needs, hook: Hook, id: bigint): Rendered<AccountRow> =>
+  Effect.filterOrFail(accountRow(deps, id), (row) => hook.isPrivate || row.disabledAt === null, () => notPublic)
+
+const profileOf = ({ settings }: Needs, row: AccountRow): string => JSON.stringify(AccountJson.whole(row, settings))
+
+const statusOf = Effect.fnUntraced(function*({ hydration, reader }: Needs, hook: Hook, id: bigint) {
+  const [item] = yield* hydration.posts([id])
+  if (item === undefined) return yield* hydration.isUnavailable(id) ? unavailable : deleted
+  if (!hook.isPrivate && (yield* reader.visible(undefined, [id], "named")).length === 0) return yield* notPublic
+  return (yield* reader.presentOne(undefined, item)).toString()
+})
+
+/** A private hook gets Mastodon's `Admin::Account`, and another one the public part of it. */
+const account: Render = Effect.fnUntraced(function*(deps, hook, { actor }) {
+  if (hook.isPrivate) {
+    const whole = (yield* AdminAccountJson.byIds(deps, [actor!])).get(actor!)
+    return whole === undefined ? yield* deleted : JSON.stringify(whole)
+  }
+  const row = yield* accountRow(deps, actor!)
+  if (row.pending === true) return yield* notPublic
+  const shown = AccountJson.entity(row, deps.settings)
+  return JSON.stringify({ id: shown.id, username: shown.username, created_at: shown.created_at, account: shown })
+})
+
+const status: Render = (deps, hook, { object }) => statusOf(deps, hook, object!)
+
+const editedStatus: Render = (deps, hook, delivery) => {
+  // The announcement of the edit may not have reached this front's cache yet.
+  deps.hydration.dropPost(delivery.object!)
+  return status(deps, hook, delivery)
+}
+
+const factsOf = ({ hideCollections, locked }: AccountRow): number =>
+  (hideCollections ? FollowVisibility.facts.hidesFollows : 0) | (locked ? FollowVisibility.facts.locked : 0)
+
+const isListed = (follower: AccountRow, followee: AccountRow): boolean =>
+  FollowVisibility.isFollowVisible(factsOf(follower), factsOf(followee))
+
+const follow: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
+  const [follower, followee] = [yield* participant(deps, hook, actor!), yield* participant(deps, hook, object!)]
+  // A follow can be queued before this datacenter knows that its target is a group, which may be private.
+  if (!hook.isPrivate && (followee.isGroup === true || !isListed(follower, followee))) return yield* notPublic
+  return `{"account":${profileOf(deps, follower)},"target_account":${profileOf(deps, followee)}}`
+})
+
+const favourite: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
+  const liker = yield* participant(deps, hook, actor!)
+  return `{"account":${profileOf(deps, liker)},"status":${yield* statusOf(deps, hook, object!)}}`
+})
+
+const groupOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, id: bigint) {
+  const [entity] = yield* GroupJson.entities(deps, undefined, yield* deps.groups.store.byIds([AccountId.make(id)]))
+  if (entity === undefined) return yield* deleted
+  return hook.isPrivate || entity.visibility === "public" ? JSON.stringify(entity) : yield* notPublic
+})
+
+const group: Render = (deps, hook, { object }) => groupOf(deps, hook, object!)
+
+const membership: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
+  const [member, joined] = [yield* participant(deps, hook, actor!), yield* participant(deps, hook, object!)]
+  if (!hook.isPrivate && !isListed(member, joined)) return yield* notPublic
+  return `{"account":${profileOf(deps, member)},"group":${yield* groupOf(deps, hook, object!)}}`
+})
+
+const report: Render = Effect.fnUntraced(function*(deps, _hook, { object }) {
+  const [entity] = yield* AdminReportJson.entities(deps, yield* deps.moderation.reportsByIds([object!]))
+  return entity === undefined ? yield* deleted : JSON.stringify(entity)
+})
+
+const fixed = (data: (delivery: Delivery) => object): Render => (_deps, _hook, delivery) =>
+  Effect.succeed(JSON.stringify(data(delivery)))
+
+const renderers: Readonly<Record<Webhooks.EventOrPing, Render>> = {
+  "ping": fixed(({ hook }) => ({ webhook_id: String(hook) })),
+  "account.created": account,
+  "account.approved": account,
+  "account.updated": account,
+  "account.deleted": fixed(({ actor }) => ({ id: String(actor) })),
+  "status.created": status,
+  "status.updated": editedStatus,
+  "status.deleted": fixed(({ actor, object }) => ({ id: String(object), account_id: String(actor) })),
+  "follow.created": follow,
+  "follow.deleted": follow,
+  "favourite.created": favourite,
+  "favourite.deleted": favourite,
+  "group.created": group,
+  "group.updated": group,
+  "group.deleted": fixed(({ object }) => ({ id: String(object) })),
+  "group.joined": membership,
+  "group.left": membership,
+  "report.created": report,
+  "report.updated": report
+}
+
+/** Returns the bytes that are signed and sent. */
+export const bodyOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, delivery: Delivery) {
+  const { event, happenedAt } = delivery
+  if (!Object.hasOwn(renderers, event)) {
+    return yield* new Withheld({ reason: "only a newer version of Rookery knows this event", isTemporary: true })
+  }
+  if (event !== "ping" && !hook.isPrivate && optionsOf(deps.settings).members_only) return yield* membersOnly
+  const data = yield* renderers[event](deps, hook, delivery)
+  return Buffer.from(`{"type":"${event}","timestamp":"${happenedAt.toISOString()}","data":${data}}`)
+})

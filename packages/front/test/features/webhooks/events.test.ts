@@ -1,0 +1,153 @@
+/** Which events webhooks get, and what they contain. */
+import { assert, it } from "@effect/vitest"
+import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
+import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
+import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
+import * as Receivers from "../../fixtures/Receivers.ts"
+import { makeApply } from "../../fixtures/SignUps.ts"
+import * as Staff from "../../fixtures/Staff.ts"
+
+const options = { settings: Receivers.settings }
+const publicEvents = Webhooks.events.filter((event) => !Webhooks.isAlwaysPrivate(event))
+
+const setUp = Effect.fnUntraced(function*(client) {
+  const sql = yield* SqlClient.SqlClient
+  const owner = yield* Staff.member(client, sql, "olga", "owner")
+  const [ann, ben] = yield* Effect.forEach(["ann", "ben"], client.signUp)
+  const open = yield* Receivers.hook(client, owner, publicEvents)
+  const all = yield* Receivers.hook(client, owner, Webhooks.events, { private: true })
+  /** Does something, and returns what each hook got for it. Of an event that came twice, the last counts. */
+  const during = Effect.fnUntraced(function*(action) {
+    const result = yield* action
+    // It wakes the worker, which would otherwise take up to a second for each step.
+    yield* open.ok("POST", "/ping")
+    const [toOpen, toAll] = yield* Effect.forEach([open, all], (hook) =>
+      Effect.map(hook.settled, () => {
+        const events = hook.events().filter(({ type }) => type !== "ping")
+        hook.requests.length = 0
+        return Object.fromEntries(events.map(({ data, type }) => [type, data]))
+      }))
+    return { result, toOpen, toAll }
+  })
+  const by = ({ token }, method, path, json = undefined) => client.ok(method, `/api/v1/${path}`, { token, json })
+  return { sql, owner, ann, ben, during, by }
+})
+
+it.live("every event arrives, signed and with its subject", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { ann, ben, by, during, owner, sql } = yield* setUp(client)
+      const seen = new Set()
+      const step = Effect.fnUntraced(function*(action, ...types) {
+        const { result, toAll, toOpen } = yield* during(action)
+        assert.sameMembers(Object.keys(toAll), types)
+        assert.sameMembers(Object.keys(toOpen), types.filter((type) => publicEvents.includes(type)))
+        for (const type of types) seen.add(type)
+        return [toAll[types[0]], result, toOpen[types[0]]]
+      })
+
+      const [made, cleo, shown] = yield* step(client.signUp("cleo"), "account.created", "account.approved")
+      assert.deepInclude(made, { id: cleo.id, email: "cleo@rookery.example" })
+      assert.deepStrictEqual([shown.account.acct, JSON.stringify(shown).includes("cleo@")], ["cleo", false])
+      const [renamed] = yield* step(
+        by(cleo, "PATCH", "accounts/update_credentials", { display_name: "C" }),
+        "account.updated"
+      )
+      assert.strictEqual(renamed.account.display_name, "C")
+
+      const [posted, { id }] = yield* step(client.post(ann, "Grüße 🐦"), "status.created")
+      assert.deepStrictEqual(posted, yield* client.ok("GET", `/api/v1/statuses/${id}`))
+      const [edited] = yield* step(by(ann, "PUT", `statuses/${id}`, { status: "edited" }), "status.updated")
+      assert.strictEqual(edited.content, "<p>edited</p>")
+      for (const [verb, type] of [["favourite", "favourite.created"], ["unfavourite", "favourite.deleted"]]) {
+        const [like] = yield* step(by(ben, "POST", `statuses/${id}/${verb}`), type)
+        assert.deepStrictEqual([like.account.id, like.status.id], [ben.id, id])
+      }
+      for (const [verb, type] of [["follow", "follow.created"], ["unfollow", "follow.deleted"]]) {
+        const [follow] = yield* step(by(ben, "POST", `accounts/${ann.id}/${verb}`), type)
+        assert.deepStrictEqual([follow.account.id, follow.target_account.id], [ben.id, ann.id])
+      }
+      const [report] = yield* step(
+        by(ben, "POST", "reports", { account_id: ann.id, comment: "rude" }),
+        "report.created"
+      )
+      assert.strictEqual(report.comment, "rude")
+      const [assigned] = yield* step(by(owner, "POST", `admin/reports/${report.id}/assign_to_self`), "report.updated")
+      assert.strictEqual(assigned.assigned_account.id, owner.id)
+      const [resolved] = yield* step(by(owner, "POST", `admin/reports/${report.id}/resolve`), "report.updated")
+      assert.isTrue(resolved.action_taken)
+      const [deleted] = yield* step(by(ann, "DELETE", `statuses/${id}`), "status.deleted")
+      assert.deepStrictEqual(deleted, { id, account_id: ann.id })
+
+      const founding = Groups.make(client, ann, "choir", { visibility: "public" })
+      const [founded, group] = yield* step(founding, "group.created", "group.joined")
+      assert.deepInclude(founded, { id: group.id, acct: "choir", visibility: "public" })
+      const [ruled] = yield* step(group.ok(ann, "PATCH", "", { rules: "Sing" }), "group.updated")
+      assert.strictEqual(ruled.rules, "Sing")
+      for (const [route, type] of [["/join", "group.joined"], ["/leave", "group.left"]]) {
+        const [member] = yield* step(group.ok(ben, "POST", route), type)
+        assert.deepStrictEqual([member.account.id, member.group.id], [ben.id, group.id])
+      }
+      for (const [account, type] of [[group, "group.deleted"], [cleo, "account.deleted"]]) {
+        const { toAll, toOpen } = yield* during(removeAccount(sql, BigInt(account.id)))
+        assert.deepStrictEqual([toAll[type], toOpen[type]], [{ id: account.id }, { id: account.id }])
+        seen.add(type)
+      }
+      assert.sameMembers([...seen], [...Webhooks.events])
+    }),
+    options
+  ))
+
+it.live("what visitors cannot see goes only to a private hook", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { ann, ben, by, during, owner } = yield* setUp(client)
+      const secretly = Effect.fnUntraced(function*(action, type) {
+        const { result, toAll, toOpen } = yield* during(action)
+        assert.deepStrictEqual(toOpen, {}, type)
+        assert.property(toAll, type)
+        return result
+      })
+      yield* during(by(ben, "POST", `accounts/${ann.id}/follow`))
+      const group = yield* secretly(Groups.make(client, ann, "class"), "group.created")
+      yield* secretly(group.add(ben), "group.joined")
+      yield* secretly(group.ok(ann, "PATCH", "", { note: "4b" }), "group.updated")
+      for (const more of [{ visibility: "private" }, { visibility: "direct" }, { group_id: group.id }]) {
+        const { id } = yield* secretly(client.post(ann, "a secret for @ben", more), "status.created")
+        yield* secretly(by(ann, "PUT", `statuses/${id}`, { status: "another for @ben" }), "status.updated")
+        yield* secretly(by(ben, "POST", `statuses/${id}/favourite`), "favourite.created")
+        yield* secretly(by(ann, "DELETE", `statuses/${id}`), "status.deleted")
+      }
+      yield* secretly(group.ok(ben, "POST", "/leave"), "group.left")
+      yield* during(by(ann, "PATCH", "accounts/update_credentials", { hide_collections: true }))
+      yield* secretly(by(ben, "POST", `accounts/${ann.id}/unfollow`), "follow.deleted")
+
+      const choose = (json) => client.ok("PATCH", "/api/x/admin/settings", { token: owner.token, json })
+      yield* choose({ sign_up: "approval" })
+      yield* secretly((yield* makeApply(client))("dora"), "account.created")
+      const [dora] = yield* client.ok("GET", "/api/v1/admin/accounts?pending=true", owner)
+      const { toOpen } = yield* during(by(owner, "POST", `admin/accounts/${dora.id}/approve`))
+      assert.strictEqual(toOpen["account.approved"].username, "dora")
+
+      yield* choose({ members_only: true })
+      yield* eventually(client.call("GET", "/api/v1/timelines/public"), ({ status }) => status === 401)
+      yield* secretly(client.post(ann, "for members"), "status.created")
+    }),
+    options
+  ))
+
+it.live("an import causes no events, and ends nothing for later writes", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { ann, ben, during, sql } = yield* setUp(client)
+      const { result: { id } } = yield* during(client.post(ann, "old"))
+      const like = (person) => sql`INSERT INTO likes (account, post_id) VALUES (${BigInt(person.id)}, ${BigInt(id)})`
+      assert.deepStrictEqual((yield* during(withoutWebhooks(sql, like(ann)))).toAll, {})
+      assert.hasAllKeys((yield* during(like(ben))).toAll, ["favourite.created"])
+    }),
+    options
+  ))

@@ -1,0 +1,178 @@
+-- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
+-- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+
+-- Queues an event for each hook that wants it. What is not known to be private here is checked at the delivery.
+CREATE FUNCTION queue_webhooks(happened text, is_private boolean, who bigint, what bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO webhook_deliveries (hook, event, actor, object)
+  SELECT id, happened, who, what FROM webhooks WHERE enabled AND happened = ANY (events) AND (private OR NOT is_private);
+END $function$;
+
+-- Creates the triggers on new posts and on likes while a hook needs them, so that other servers do not pay for them.
+CREATE FUNCTION adjust_webhook_triggers(may_drop boolean)
+ RETURNS void
+ LANGUAGE plpgsql
+ SET lock_timeout TO '3s'
+AS $function$
+DECLARE
+  one record;
+BEGIN
+  FOR one IN
+    SELECT *, EXISTS (SELECT FROM webhooks WHERE enabled AND event = ANY (events)) AS is_needed,
+      EXISTS (SELECT FROM pg_trigger WHERE tgrelid = on_table::regclass AND tgname = name) AS is_there
+    FROM (VALUES
+      ('status.created', 'webhook_posted', 'posts', 'INSERT', 'NEW TABLE AS added'),
+      ('favourite.created', 'webhook_liked', 'likes', 'INSERT', 'NEW TABLE AS added'),
+      ('favourite.deleted', 'webhook_unliked', 'likes', 'DELETE', 'OLD TABLE AS removed')
+    ) t (event, name, on_table, operation, referencing)
+  LOOP
+    CONTINUE WHEN one.is_needed = one.is_there OR (one.is_there AND NOT may_drop);
+    SET LOCAL lock_timeout = '3s';
+    EXECUTE format('LOCK TABLE ONLY %I IN SHARE UPDATE EXCLUSIVE MODE', one.on_table);
+    IF one.is_needed THEN
+      SET LOCAL lock_timeout = '1s';
+      EXECUTE format($t$CREATE OR REPLACE TRIGGER %I AFTER %s ON %I REFERENCING %s FOR EACH STATEMENT
+        WHEN (current_setting('rookery.importing', true) IS DISTINCT FROM 'on' AND current_setting('rookery.quiet', true) IS DISTINCT FROM 'on')
+        EXECUTE FUNCTION %1$I()$t$, one.name, one.operation, one.on_table, one.referencing);
+    ELSE
+      SET LOCAL lock_timeout = '200ms';
+      EXECUTE format('DROP TRIGGER %I ON %I', one.name, one.on_table);
+    END IF;
+  END LOOP;
+END $function$;
+
+-- Creates the triggers that a new or changed hook needs, also if it came from another datacenter.
+CREATE FUNCTION webhook_saved()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM adjust_webhook_triggers(false);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_saved AFTER INSERT OR UPDATE OF events, enabled ON webhooks FOR EACH ROW WHEN (new.enabled) EXECUTE FUNCTION webhook_saved();
+
+-- Queues the events of a local account. One that is not pending is approved from its start. Argument: the event
+-- if the account is a group.
+CREATE FUNCTION webhook_account()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks(TG_ARGV[0], private, NULL, account) FROM groups WHERE account = coalesce(NEW.id, OLD.id);
+  IF FOUND THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' THEN
+    PERFORM queue_webhooks('account.created', NEW.disabled_at IS NOT NULL, NEW.id, NULL);
+    IF NEW.disabled_at IS NULL THEN PERFORM queue_webhooks('account.approved', false, NEW.id, NULL); END IF;
+  ELSIF TG_OP = 'UPDATE' THEN
+    PERFORM queue_webhooks('account.updated', false, NEW.id, NULL);
+  ELSE
+    PERFORM queue_webhooks('account.deleted', false, OLD.id, NULL);
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_account_created AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_account('group.created');
+CREATE TRIGGER webhook_account_deleted AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION webhook_account('group.deleted');
+CREATE TRIGGER webhook_account_updated AFTER UPDATE OF username, email, display_name, note, locked, bot, discoverable, indexable, hide_collections, fields, avatar, avatar_description, header, header_description, admin, role, disabled_at ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.username IS DISTINCT FROM new.username OR old.email IS DISTINCT FROM new.email OR old.display_name IS DISTINCT FROM new.display_name OR old.note IS DISTINCT FROM new.note OR old.locked IS DISTINCT FROM new.locked OR old.bot IS DISTINCT FROM new.bot OR old.discoverable IS DISTINCT FROM new.discoverable OR old.indexable IS DISTINCT FROM new.indexable OR old.hide_collections IS DISTINCT FROM new.hide_collections OR old.fields IS DISTINCT FROM new.fields OR old.avatar IS DISTINCT FROM new.avatar OR old.avatar_description IS DISTINCT FROM new.avatar_description OR old.header IS DISTINCT FROM new.header OR old.header_description IS DISTINCT FROM new.header_description OR old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role OR old.disabled_at IS DISTINCT FROM new.disabled_at)) EXECUTE FUNCTION webhook_account('group.updated');
+
+-- Queues the event of a local account that is no longer pending.
+CREATE FUNCTION webhook_approved()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('account.approved', false, NEW.account, NULL) WHERE NOT is_remote(NEW.account);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_approved AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION webhook_approved();
+
+-- Queues the events of new local posts. Its trigger comes from adjust_webhook_triggers.
+CREATE FUNCTION webhook_posted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('status.created', visibility > 1, author, id) FROM added
+  WHERE deleted_at IS NULL AND NOT is_remote(id);
+  RETURN NULL;
+END $function$;
+
+-- Queues the event of an edited or deleted local post.
+CREATE FUNCTION webhook_post_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks(CASE WHEN NEW.deleted_at IS NULL THEN 'status.updated' ELSE 'status.deleted' END,
+    NEW.visibility > 1, NEW.author, NEW.id)
+  WHERE NOT is_remote(NEW.id);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
+
+-- Queues the event of a local person's follow or membership that begins or ends.
+CREATE FUNCTION webhook_follow()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NEW.active = coalesce(OLD.active, false) OR NOT EXISTS (SELECT FROM webhooks) OR is_remote(NEW.follower) THEN
+    RETURN NULL;
+  END IF;
+  PERFORM queue_webhooks(CASE WHEN NEW.active THEN 'group.joined' ELSE 'group.left' END, private, NEW.follower, account)
+  FROM groups WHERE account = NEW.followee;
+  IF FOUND THEN RETURN NULL; END IF;
+  PERFORM queue_webhooks(CASE WHEN NEW.active THEN 'follow.created' ELSE 'follow.deleted' END, false,
+    NEW.follower, NEW.followee);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_follow AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_follow();
+
+-- Queues the event of a local group whose rules or way of joining have changed.
+CREATE FUNCTION webhook_group_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('group.updated', NEW.private, NULL, NEW.account)
+  FROM accounts WHERE id = NEW.account AND NOT remote;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules) EXECUTE FUNCTION webhook_group_changed();
+
+-- Queues the events of local people's likes. Its trigger comes from adjust_webhook_triggers.
+CREATE FUNCTION webhook_liked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('favourite.created', false, account, post_id) FROM added WHERE NOT is_remote(account);
+  RETURN NULL;
+END $function$;
+
+-- The same for likes that are taken back.
+CREATE FUNCTION webhook_unliked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('favourite.deleted', false, account, post_id) FROM removed WHERE NOT is_remote(account);
+  RETURN NULL;
+END $function$;
+
+-- Queues an event of a report, unless another datacenter made the change. Arguments: the event, the column of the id.
+CREATE FUNCTION webhook_report()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks(TG_ARGV[0], true, NULL, (to_jsonb(NEW) ->> TG_ARGV[1])::bigint)
+  WHERE current_setting('rookery.applying', true) IS DISTINCT FROM TG_TABLE_NAME;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_report_assigned AFTER INSERT OR UPDATE ON report_assignments FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.updated', 'report');
+CREATE TRIGGER webhook_report_created AFTER INSERT ON reports FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.created', 'id');
+CREATE TRIGGER webhook_report_updated AFTER UPDATE OF category, rules, resolved_at ON reports FOR EACH ROW WHEN (old.category IS DISTINCT FROM new.category OR old.rules IS DISTINCT FROM new.rules OR old.resolved_at IS DISTINCT FROM new.resolved_at) EXECUTE FUNCTION webhook_report('report.updated', 'id');
