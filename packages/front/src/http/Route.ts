@@ -13,7 +13,7 @@ import type { Fields } from "./input/Fields.ts"
 import type { Reader } from "./input/Input.ts"
 import type { Spool, SpooledFile } from "./input/Spool.ts"
 import type { FileNames } from "./input/Upload.ts"
-import type { Answers } from "./Output.ts"
+import type { Answers, Shape } from "./Output.ts"
 
 export interface Request {
   readonly method: string
@@ -111,6 +111,8 @@ export interface RouteDoc {
   readonly answer: Answers | string
   /** Sentences by status. Errors that follow from the access, the path and the input need none. */
   readonly errors?: Readonly<Record<number, string>>
+  /** The body of the webhooks that this route makes. */
+  readonly sends?: Shape
 }
 
 /** A route without its handler. Streams have only this, since they are served beside the router. */

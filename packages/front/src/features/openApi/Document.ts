@@ -1,4 +1,5 @@
 /** Makes the OpenAPI document from the routes. */
+import type { Shape } from "../../http/Output.ts"
 import type { Access, Operation, RouteDoc } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as Scopes from "../auth/Scopes.ts"
@@ -64,6 +65,15 @@ const oauthOf = (publicUrl: string, operations: ReadonlyArray<Operation>) => {
   }
 }
 
+const webhookOf = (body: Shape, converter: JsonSchemas.Converter) => ({
+  post: {
+    operationId: "receiveEvent",
+    summary: "An event for a webhook, signed as the Standard Webhooks specification says",
+    requestBody: { required: true, content: { "application/json": { schema: converter.ofAnswer(body.ast) } } },
+    responses: { "2XX": { description: "Delivered" }, "410": { description: "Turns the webhook off" } }
+  }
+})
+
 /** Leaves out operations without a description. Those are the pages and files of the web app. */
 export const of = (
   { publicUrl, title, version }: Pick<FrontSettings, "publicUrl" | "title" | "version">,
@@ -76,6 +86,7 @@ export const of = (
     const methods = paths[pathOf(operation.pattern)] ??= {}
     methods[operation.method.toLowerCase()] = operationOf(operation, operation.doc, converter)
   }
+  const event = operations.find(({ doc }) => doc?.sends !== undefined)?.doc?.sends
   const tags = new Set(Object.values(paths).flatMap((methods) => Object.values(methods).flatMap((one) => one.tags)))
   return {
     openapi: "3.1.0",
@@ -83,6 +94,7 @@ export const of = (
     servers: [{ url: publicUrl }],
     tags: [...tags].sort(Sections.compare).map((name) => ({ name })),
     paths,
+    ...event && { webhooks: { event: webhookOf(event, converter) } },
     components: {
       securitySchemes: { oauth: oauthOf(publicUrl, operations) },
       schemas: Object.fromEntries(Object.entries(converter.named).sort(([a], [b]) => a < b ? -1 : 1))

@@ -13,7 +13,7 @@ import { actOf, decodeReason, forRole } from "../moderation/AdminAccess.ts"
 import { found, idIn, linkOf } from "../RouteSteps.ts"
 import * as Signature from "./Signature.ts"
 import * as WebhookInput from "./WebhookInput.ts"
-import { Webhook, WebhookDelivery, WebhookWithSecret } from "./WebhookSchemas.ts"
+import { Webhook, WebhookDelivery, WebhookEvent, WebhookWithSecret } from "./WebhookSchemas.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly webhooks: WebhookStore["Service"]
@@ -115,6 +115,7 @@ const hookRoutes = (deps: Needs): ReadonlyArray<Route> => [
     input: [decodeChoices, decodeReason],
     fields,
     required: ["url", "events"],
+    sends: WebhookEvent,
     answer: WebhookWithSecret
   }, (request, me) =>
     Effect.gen(function*() {

@@ -1,6 +1,27 @@
 /** Describes webhooks and their deliveries. */
 import * as Webhooks from "@rookery/domain/webhooks/Webhooks"
-import { about, Count, entity, Flag, Id, list, oneOf, orNull, Text, Time, Url } from "../../http/Output.ts"
+import { Schema } from "effect"
+import {
+  about,
+  Count,
+  either,
+  entity,
+  Flag,
+  Id,
+  list,
+  object,
+  oneOf,
+  orNull,
+  type Shape,
+  Text,
+  Time,
+  Url
+} from "../../http/Output.ts"
+import { Account } from "../accounts/AccountSchemas.ts"
+import { Group } from "../groups/GroupSchemas.ts"
+import { AdminAccount } from "../moderation/ModerationSchemas.ts"
+import { AdminReport } from "../moderation/reports/ReportSchemas.ts"
+import { Status } from "../posts/PostSchemas.ts"
 
 export const Webhook = entity("Webhook", "An address to which the server sends events", () => ({
   id: Id,
@@ -32,3 +53,25 @@ export const WebhookDelivery = entity("WebhookDelivery", "One event for one webh
   status: about(orNull(Count), "The HTTP status of the last answer"),
   reason: about(orNull(Text), "Why the last attempt has no status")
 }))
+
+const eventOf = (types: ReadonlyArray<Webhooks.EventOrPing>, data: Shape): Shape =>
+  object({ type: oneOf(types), timestamp: Time, data })
+
+/** The body of a delivery. Payloads.ts renders it. */
+export const WebhookEvent: Shape = Schema.suspend(() =>
+  either(
+    eventOf(["ping"], object({ webhook_id: Id })),
+    eventOf(
+      ["account.created", "account.approved", "account.updated"],
+      either(AdminAccount, object({ id: Id, username: Text, created_at: Time, account: Account }))
+    ),
+    eventOf(["account.deleted", "group.deleted"], object({ id: Id })),
+    eventOf(["status.created", "status.updated"], Status),
+    eventOf(["status.deleted"], object({ id: Id, account_id: Id })),
+    eventOf(["follow.created", "follow.deleted"], object({ account: Account, target_account: Account })),
+    eventOf(["favourite.created", "favourite.deleted"], object({ account: Account, status: Status })),
+    eventOf(["group.created", "group.updated"], Group),
+    eventOf(["group.joined", "group.left"], object({ account: Account, group: Group })),
+    eventOf(["report.created", "report.updated"], AdminReport)
+  )
+).annotate({ identifier: "WebhookEvent", description: "What a webhook receives. `type` says what `data` is" })

@@ -5,12 +5,20 @@ import { removeAccount } from "@rookery/store/accounts/AccountRemoval"
 import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { WebhookEvent } from "../../../src/features/webhooks/WebhookSchemas.ts"
+import { answerProblem } from "../../fixtures/Described.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import { makeApply } from "../../fixtures/SignUps.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
+const described = {
+  method: "POST",
+  pattern: "/api/receiver",
+  access: { kind: "open" },
+  doc: { summary: "", answer: WebhookEvent }
+}
 const options = { settings: Receivers.settings }
 const publicEvents = Webhooks.events.filter((event) => !Webhooks.isAlwaysPrivate(event))
 
@@ -28,12 +36,14 @@ const setUp = Effect.fnUntraced(function*(client) {
     const [toOpen, toAll] = yield* Effect.forEach([open, all], (hook) =>
       Effect.map(hook.settled, () => {
         const events = hook.events().filter(({ type }) => type !== "ping")
-        hook.requests.length = 0
+        for (const { body } of hook.requests.splice(0)) {
+          assert.isUndefined(answerProblem(described, { status: 200, body }))
+        }
         return Object.fromEntries(events.map(({ data, type }) => [type, data]))
       }))
     return { result, toOpen, toAll }
   })
-  const by = ({ token }, method, path, json = undefined) => client.ok(method, `/api/v1/${path}`, { token, json })
+  const by = ({ token }, method, path, json?: object) => client.ok(method, `/api/v1/${path}`, { token, json })
   return { sql, owner, ann, ben, during, by }
 })
 
