@@ -29,9 +29,16 @@ const freeMachine = ({ sql }: Cell) =>
 
 const inCell = ({ sql }: Cell) => Effect.provideService(SqlClient.SqlClient, sql)
 
+/** The bench has no autovacuum. */
+const analyze = (cells: ReadonlyArray<Cell>) =>
+  Effect.forEach(cells, ({ sql }) => sql`VACUUM (ANALYZE) accounts, authors, readers, follows, oauth_tokens`)
+
 /** `cellOf` gives the index of a person's cell. Returns when all cells know what they must. */
 export const load = Effect.fnUntraced(
   function*(cells: ReadonlyArray<Cell>, workload: Workload, cellOf: (person: number) => number) {
+    // Until a cell has heard that all others are sparse, it sends them its counters.
+    const sparse = "SELECT count(*) AS n FROM gossip_datacenters WHERE answers_reads AND NOT gets_all_counts"
+    yield* awaitSum(cells, "links between sparse cells", cells.length * (cells.length - 1), sparse)
     const machines = yield* Effect.forEach(cells, freeMachine)
     const joined = Date.now() - dayMillis
     const people = Array.from({ length: workload.people }, (_, i): Person => ({
@@ -48,6 +55,7 @@ export const load = Effect.fnUntraced(
       yield* insertTokens(cell.sql, ids, (i) => people[i]!.cell === cell ? tokenOf(i) : undefined)
     }
     yield* awaitSum(cells, "profiles", cells.length * people.length, "SELECT count(*) AS n FROM accounts")
+    yield* analyze(cells)
 
     const edges = workload.followers.flatMap((followers, author) =>
       followers.map((follower) => ({ follower: people[follower]!, followee: people[author]! }))
@@ -59,7 +67,7 @@ export const load = Effect.fnUntraced(
     const accepted = "SELECT count(*) AS n FROM follows WHERE active AND NOT is_remote(followee)"
     yield* awaitSum(cells, "follows", edges.length, accepted)
     yield* awaitQuiet(cells)
-    yield* Effect.forEach(cells, ({ sql }) => sql`VACUUM (ANALYZE) accounts, authors, readers, follows, oauth_tokens`)
+    yield* analyze(cells)
     return people
   }
 )
