@@ -69,6 +69,9 @@ it.live(
           "/api/x/admin/appeals"
         ]
       ) assert.isNotEmpty(yield* read(path), path)
+      const groups = yield* read("/api/x/groups/mine")
+      assert.sameMembers(groups.map(({ visibility }) => visibility), ["private", "public"])
+      for (const { id } of groups) assert.lengthOf(yield* read(`/api/x/groups/${id}/timeline`), 5)
       yield* until("/api/v2/search?q=tortoise", ({ statuses }) => statuses.length === 2)
       const measures = yield* call("POST", "/api/v1/admin/measures", token, {
         keys: ["active_users", "interactions"],

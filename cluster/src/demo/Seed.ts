@@ -3,6 +3,7 @@ import { formOf, until } from "./Client.ts"
 import { announcement, member, owner, type Post, postOf, rules } from "./Community.ts"
 import type { Drawings } from "./Drawings.ts"
 import * as Everyday from "./Everyday.ts"
+import * as Groups from "./Groups.ts"
 import type { Past } from "./Past.ts"
 import { stories } from "./Stories.ts"
 import type { Town } from "./Town.ts"
@@ -16,6 +17,8 @@ interface Entry {
   readonly post: Post
   /** What it replies to, or quotes. */
   readonly parent?: Post
+  /** Its replies stay in the group by themselves. */
+  readonly group?: Groups.Group
 }
 
 const withAnswers = (entry: Entry): ReadonlyArray<Entry> => {
@@ -34,7 +37,10 @@ const entriesUntil = (now: number): ReadonlyArray<Entry> => {
     return { at: now - ageMillis + share * (ageMillis - 12 * hourMillis), post: postOf(line) }
   })
   const told = stories.flatMap(([hoursAgo, post]) => withAnswers({ at: now - hoursAgo * hourMillis, post }))
-  return [...everyday, ...told].toSorted((a, b) => a.at - b.at)
+  const inGroups = Groups.groups.flatMap((group) =>
+    group.posts.flatMap(([hoursAgo, post]) => withAnswers({ at: now - hoursAgo * hourMillis, post, group }))
+  )
+  return [...everyday, ...told, ...inGroups].toSorted((a, b) => a.at - b.at)
 }
 
 /** Returns the ids of the rules. */
@@ -73,11 +79,15 @@ export const seed = async (town: Town, past: Past, now: number, drawings: Drawin
   await town.join(owner)
   const ruleIds = await furnish(town, drawings)
   const ids = new Map<Post | undefined, string>()
-  for (const { at, parent, post } of entriesUntil(now)) {
+  const groupIds = new Map<Groups.Group | undefined, string>()
+  for (const { at, group, parent, post } of entriesUntil(now)) {
     past.goTo(at)
     if (!town.has(post.by)) await town.join(post.by)
+    const isFirst = group !== undefined && !groupIds.has(group)
+    if (isFirst) groupIds.set(group, await Groups.found(town, group, drawings))
     const relation = parent?.quotes?.includes(post) === true ? "quoted" : "replyTo"
-    const made = await town.publish(post, { [relation]: ids.get(parent) })
+    const made = await town.publish(post, { [relation]: ids.get(parent), group: groupIds.get(group) })
+    if (isFirst) await as(post.by, "PUT", `/api/x/groups/${groupIds.get(group)}/pins/${made.id}`)
     ids.set(post, made.id)
     await town.react(post, made)
     for (const name of post.repostedBy ?? []) await as(name, "POST", `/api/v1/statuses/${made.id}/reblog`)

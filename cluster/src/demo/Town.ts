@@ -10,6 +10,9 @@ export interface Passwords {
   readonly member: string
 }
 
+/** Ids of what a post answers or quotes, and of its group. */
+type About = Partial<Record<"group" | "quoted" | "replyTo", string | undefined>>
+
 export const newPassword = (): string => randomBytes(6).toString("hex")
 
 const scope = "read write follow admin:read admin:write"
@@ -70,7 +73,7 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
     return made
   }
 
-  const publish = async (post: Post, about: { replyTo?: string; quoted?: string } = {}): Promise<Answer> => {
+  const publish = async (post: Post, about: About = {}): Promise<Answer> => {
     const { by, language = "en", pictures = [], poll, video } = post
     const uploads = await Promise.all([
       ...pictures.map(({ description, scene }) =>
@@ -85,6 +88,7 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
       spoiler_text: post.warning,
       in_reply_to_id: about.replyTo,
       quoted_status_id: about.quoted,
+      group_id: about.group,
       media_ids: uploads.map(({ id }) => id),
       poll: poll && { options: Object.keys(poll), expires_in: pollSeconds }
     })

@@ -3,14 +3,16 @@ import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode } from "react"
 import type { Account, Relationship } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { accountQuery, pinnedQuery, relationshipQuery } from "../api/Queries.ts"
+import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
 import { withEmoji } from "../community/EmojiHtml.ts"
 import { pathOfChat } from "../conversations/Chats.ts"
 import { Familiar } from "../graph/Familiar.tsx"
+import { pathOfGroup } from "../groups/Group.ts"
 import { StaffBadge } from "../moderation/sanctions/StaffBadge.tsx"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
@@ -19,11 +21,11 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
-import { PostView } from "../posts/PostView.tsx"
 import { FollowButton } from "../relations/FollowButton.tsx"
 import { Timeline } from "../timelines/Timeline.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
+import { Pinned } from "./Pinned.tsx"
 
 const AccountMenu = lazy(() => import("./AccountMenu.tsx"))
 
@@ -151,18 +153,6 @@ const Card = ({ account }: { readonly account: Account }): ReactNode => {
   )
 }
 
-const Pinned = ({ account }: { readonly account: Account }): ReactNode => {
-  const words = useWords()
-  const { data = [] } = useQuery(pinnedQuery(useApi(), account.id))
-  if (data.length === 0) return null
-  return (
-    <section className="pinned">
-      <h2 className="section-title">{words.pinned}</h2>
-      {data.map((post) => <PostView key={post.id} post={post} />)}
-    </section>
-  )
-}
-
 type Show = "posts" | "replies" | "media"
 
 const isShow = (text: string | null): text is Show => text === "replies" || text === "media"
@@ -183,6 +173,7 @@ export default function ProfilePage({ params, query }: PageProps): ReactNode {
       </>
     )
   }
+  if (account.group) return <Moved to={pathOfGroup(account)} />
   const asked = query.get("show")
   const show = isShow(asked) ? asked : "posts"
   const path = pathOfAccount(account)

@@ -7,6 +7,7 @@ import { textsOf } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { community } from "../words/en/community.ts"
 import { forYou } from "../words/en/forYou.ts"
+import { groups as groupTexts } from "../words/en/groups.ts"
 import { insights } from "../words/en/insights.ts"
 import { mail } from "../words/en/mail.ts"
 import { sanctions } from "../words/en/sanctions.ts"
@@ -110,6 +111,13 @@ export const sections: ReadonlyArray<Section> = [
     may: isAdmin,
     texts: (words) => signUpTexts(words).blocks,
     Content: lazy(() => import("../signUp/BlocksSection.tsx"))
+  },
+  {
+    name: "groups",
+    group: "community",
+    may: isModerator,
+    texts: (words) => pair(words.group.title, textsOf(words, "groups", groupTexts).staffHint),
+    Content: lazy(() => import("../groups/manage/GroupsSection.tsx"))
   },
   {
     name: "announcements",

@@ -2,6 +2,7 @@
  * The client API. Browsers call it over HTTP, the renderer on the server inside its process (`server/PublicApi.ts`).
  */
 import type { mastodon } from "masto"
+import type { Group, Member } from "../groups/Group.ts"
 
 /** A person to follow, and why. */
 export interface Suggestion {
@@ -23,8 +24,34 @@ type ReadHistory = (
   params: { readonly accountIds: ReadonlyArray<string>; readonly limit: number }
 ) => Promise<{ readonly headers: Headers; readonly data: Array<Post> }>
 
+interface Paged<T> {
+  readonly list: {
+    readonly $raw: (
+      params: { readonly limit: number }
+    ) => Promise<{ readonly headers: Headers; readonly data: Array<T> }>
+  }
+}
+
+interface GroupSearch {
+  readonly fetch: (
+    params: { readonly q: string; readonly offset: string; readonly limit: number }
+  ) => Promise<Array<Group>>
+}
+
+interface GroupRoutes extends GroupSearch {
+  readonly mine: { readonly fetch: () => Promise<ReadonlyArray<Group>> }
+  readonly permission: { readonly fetch: () => Promise<{ readonly allowed: boolean }> }
+  readonly $select: (id: string) => {
+    readonly fetch: () => Promise<Group>
+    readonly timeline: Paged<Post>
+    readonly members: Paged<Member>
+  }
+}
+
 /** Rookery's additions under `/api/x`. masto calls them like all others, but has no types for them. */
 interface Additions {
+  readonly groups: GroupRoutes
+  readonly admin: { readonly groups: GroupSearch }
   readonly conversations: { readonly statuses: { readonly list: { readonly $raw: ReadHistory } } }
   readonly timelines: {
     readonly home: {

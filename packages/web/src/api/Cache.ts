@@ -109,6 +109,16 @@ export const removeAuthor = (queries: QueryClient, author: string, name?: Timeli
     true
   )
 
+/** Removes the posts that match from one timeline, or from all lists. Their own pages load again. */
+export const removeWhere = (queries: QueryClient, matches: Matches, name?: TimelineName): void => {
+  changeAll(queries, { queryKey: name === undefined ? ["posts"] : ["posts", name] }, matches, () => undefined, false)
+  if (name !== undefined) return
+  void queries.resetQueries({
+    queryKey: ["posts", "one"],
+    predicate: ({ state }) => Boolean(state.data) && matches(state.data as Post)
+  })
+}
+
 /** Ids of the posts that were deleted last. An answer that was already on its way must not bring them back. */
 const deleted = new Set<string>()
 const deletedMax = 1_000

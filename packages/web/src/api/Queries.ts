@@ -13,7 +13,7 @@ type Source =
   | { readonly kind: "search"; readonly text: string; readonly below: string }
   | { readonly kind: "tag"; readonly tag: string }
   | { readonly kind: "link"; readonly url: string }
-  | { readonly kind: "list"; readonly id: string }
+  | { readonly kind: "group" | "list"; readonly id: string }
   | { readonly kind: "account"; readonly id: string; readonly show: "posts" | "replies" | "media" }
 
 /** A timeline that the app can show. `navigation/Visit.ts` explains `visit`. */
@@ -57,6 +57,8 @@ export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | unde
       return readPage((params) => timelines.link.list.$raw({ url: name.url, ...params }), cursor).catch(emptyIfMissing)
     case "list":
       return readPage(timelines.list.$select(name.id).list.$raw, cursor)
+    case "group":
+      return readPage(api.x.groups.$select(name.id).timeline.list.$raw, cursor)
     case "account": {
       const filter = { posts: { excludeReplies: true }, replies: {}, media: { onlyMedia: true } }[name.show]
       return readPage((params) => api.v1.accounts.$select(name.id).statuses.list.$raw({ ...filter, ...params }), cursor)

@@ -8,7 +8,9 @@ import { useApi } from "../api/ApiContext.ts"
 import { itemsOf } from "../api/Pages.ts"
 import { accountQuery, relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { pathOfGroup } from "../groups/Group.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
+import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
@@ -148,5 +150,8 @@ export default function ChatPage({ params }: PageProps): ReactNode {
       ? <Failed onRetry={() => found.forEach(({ refetch }) => void refetch())} />
       : <Loading />
   }
+  // A message that begins with the name of a group would go to all its members.
+  const group = accounts.find((account) => account.group)
+  if (group !== undefined) return <Moved to={pathOfGroup(group)} />
   return <Chat people={accounts.length === 1 ? accounts : accounts.filter(({ id }) => id !== me.id)} />
 }

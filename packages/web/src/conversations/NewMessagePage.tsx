@@ -30,7 +30,7 @@ const Candidates = ({ chosen, onChoose, text }: CandidatesProps): ReactNode => {
   const found = useQuery(findPeopleQuery(api, text))
   const followed = useInfiniteQuery(peopleQuery(api, { kind: "following", id: me.id }))
   if (text !== "" && found.isError) return <Failed onRetry={() => void found.refetch()} />
-  const all = (text === "" ? followed.data?.pages[0]?.items : found.data) ?? []
+  const all = ((text === "" ? followed.data?.pages[0]?.items : found.data) ?? []).filter(({ group }) => !group)
   const offered = all.filter(({ id }) => id !== me.id && !chosen.some((one) => one.id === id))
   if (offered.length === 0 && text !== "") return found.isFetching ? null : <Empty title={words.nothingFound(text)} />
   if (offered.length === 0 && chosen.length === 0) return <div className="state">{words.conversations.nobody}</div>

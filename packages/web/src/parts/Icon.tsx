@@ -49,6 +49,7 @@ import star from "@phosphor-icons/core/assets/regular/star.svg?raw"
 import trash from "@phosphor-icons/core/assets/regular/trash.svg?raw"
 import userPlus from "@phosphor-icons/core/assets/regular/user-plus.svg?raw"
 import user from "@phosphor-icons/core/assets/regular/user.svg?raw"
+import users from "@phosphor-icons/core/assets/regular/users-three.svg?raw"
 import x from "@phosphor-icons/core/assets/regular/x.svg?raw"
 import type { ReactNode } from "react"
 
@@ -100,6 +101,7 @@ const icons = {
   trash,
   user,
   userPlus,
+  users,
   x
 }
 

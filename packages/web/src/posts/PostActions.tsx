@@ -2,6 +2,7 @@
 import { lazy, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { isInPrivateGroup } from "../groups/Group.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
 import { compactNumber } from "../words/Times.ts"
@@ -90,7 +91,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
     )
   }
   const mayRepost = visibility === "public" || visibility === "unlisted" ||
-    (visibility === "private" && post.account.id === me.id)
+    (visibility === "private" && post.account.id === me.id && !isInPrivateGroup(post))
   return (
     <div className="post-actions">
       <Action kind="reply" icon="chat" label={words.reply} count={repliesCount} href={`/write?reply=${post.id}`} />

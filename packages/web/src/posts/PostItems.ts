@@ -7,6 +7,7 @@ import { changePost } from "../api/Cache.ts"
 import { pinnedQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { forYouItems } from "../forYou/Reasons.ts"
+import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
 import { leave, navigate } from "../navigation/History.ts"
 import { MatchContext } from "../navigation/Page.ts"
 import { ask } from "../parts/Ask.tsx"
@@ -51,8 +52,8 @@ const editItems = ({ api, post, queries, words: { notDone, write: words } }: Con
   }
   return [
     { id: "edit", icon: "pencil", label: words.edit, href: `/write?edit=${post.id}` },
-    // The server pins no posts that only mentioned people see.
-    ...(post.visibility === "direct"
+    // The server pins no posts that only mentioned people or members see.
+    ...(post.visibility === "direct" || isInPrivateGroup(post)
       ? []
       : [{
         id: "pin",
@@ -121,6 +122,9 @@ export const usePostItems = (post: Post, entry: Post): ReadonlyArray<MenuItem> =
     navigator.clipboard.writeText(post.url ?? post.uri).then(() => say(words.write.copied), () => say(words.notDone))
   }
   const explain = (): void => {
+    const group = groupOf(post)
+    const isHereForGroup = group !== undefined && entry === post && (kind === "home" || kind === "group")
+    if (isHereForGroup) return void say(words.group.why(`@${group.acct}`))
     findReason({ api, kind, entry, match, words: words.write }).then(say, () => say(words.notDone))
   }
   const why: MenuItem = { id: "why", icon: "question", label: words.write.why, run: explain }

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react"
 import { useAuthorItems } from "../accounts/AccountActions.tsx"
 import type { Post } from "../api/Api.ts"
+import { useGroupItems } from "../groups/manage/PostItems.ts"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame } from "../parts/MenuItem.ts"
 import { useQuoteItems } from "../quotes/QuoteItems.tsx"
@@ -15,6 +16,6 @@ interface PostMenuProps extends MenuFrame {
 
 export default function PostMenu({ entry, post, ...frame }: PostMenuProps): ReactNode {
   // Those about the author come late, and stand below, so that nothing moves under the finger.
-  const items = [...useQuoteItems(post), ...usePostItems(post, entry), ...useAuthorItems(post)]
+  const items = [...useQuoteItems(post), ...usePostItems(post, entry), ...useGroupItems(post), ...useAuthorItems(post)]
   return <Menu {...frame} items={items} />
 }

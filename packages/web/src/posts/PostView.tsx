@@ -1,7 +1,9 @@
 /** One post, as in all lists and threads. */
-import { memo, type ReactNode } from "react"
+import { memo, type ReactNode, useContext } from "react"
 import type { Post } from "../api/Api.ts"
 import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
+import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
+import { GroupNote } from "../groups/GroupNote.tsx"
 import { CardView } from "../links/CardView.tsx"
 import { Pictures } from "../media/Pictures.tsx"
 import { StaffBadge } from "../moderation/sanctions/StaffBadge.tsx"
@@ -10,6 +12,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { FullTime, Time } from "../parts/Time.tsx"
 import { PollView } from "../polls/PollView.tsx"
 import { QuoteView } from "../quotes/QuoteView.tsx"
+import { KindContext } from "../timelines/Kind.ts"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./Addresses.ts"
 import { directionOf } from "./Direction.ts"
@@ -71,9 +74,10 @@ interface PostViewProps {
   readonly isJoined?: boolean
 }
 
-const Byline = ({ post }: { readonly post: Post }): ReactNode => {
+export const Byline = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const { account, editedAt, visibility } = post
+  const audience = isInPrivateGroup(post) ? words.group.membersOnly : words.visibility[visibility]
   return (
     <header className="post-byline">
       <a className="post-author" href={pathOfAccount(account)}>
@@ -83,7 +87,7 @@ const Byline = ({ post }: { readonly post: Post }): ReactNode => {
         <span className="handle">@{account.acct}</span>
       </a>
       {(visibility === "private" || visibility === "direct") && (
-        <span role="img" aria-label={words.visibility[visibility]} title={words.visibility[visibility]}>
+        <span role="img" aria-label={audience} title={audience}>
           <Icon name={visibility === "direct" ? "envelope" : "lock"} />
         </span>
       )}
@@ -130,6 +134,8 @@ export const PostView = memo((
   const words = useWords()
   const post = entry.reblog ?? entry
   const { account } = post
+  const group = groupOf(post)
+  const isOnGroupPage = useContext(KindContext) === "group"
   return (
     <article
       className={`post${isMain ? " post-main" : ""}${isJoined ? " post-joined" : ""}`}
@@ -143,6 +149,7 @@ export const PostView = memo((
           <a href={pathOfAccount(entry.account)}>{words.reposted(nameOf(entry.account))}</a>
         </p>
       )}
+      {group && !isOnGroupPage && (!isAnswer || isMain) && <GroupNote group={group} />}
       {!isAnswer && <ReplyNote post={post} />}
       <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true">
         <Avatar account={account} />

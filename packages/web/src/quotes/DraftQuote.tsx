@@ -13,7 +13,7 @@ import { Parent } from "../write/Parent.tsx"
 import { parentQuery, preferencesQuery } from "../write/Queries.ts"
 import type { QuotePolicy } from "./Quoted.ts"
 
-const useQuoted = ({ quote }: Draft) =>
+export const useQuoted = ({ quote }: Draft) =>
   useQuery({ ...parentQuery(useApi(), useQueryClient(), quote ?? ""), enabled: quote !== undefined })
 
 /** The server makes the quote of a followers-only post followers-only. The form must say so. */

@@ -5,6 +5,7 @@ import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { relationshipQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { pathOfGroup } from "../groups/Group.ts"
 import { logInPath, pathOfAccount } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { useChangeRelation } from "./useRelation.ts"
@@ -45,6 +46,7 @@ export const FollowButton = ({ account, isMain = false }: FollowButtonProps): Re
   const words = useWords()
   const me = useMe()
   if (me?.id === account.id) return null
+  if (account.group) return <a className="button" href={pathOfGroup(account)}>{words.group.open}</a>
   return me === undefined
     ? <a className="button" href={logInPath(pathOfAccount(account))}>{words.follow}</a>
     : <Known account={account} isMain={isMain} />

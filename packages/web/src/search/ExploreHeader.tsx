@@ -19,6 +19,7 @@ export const ExploreHeader = ({ current }: { readonly current: "/explore" | "/pe
         {tab("/explore", words.trending)}
         {tab("/public", words.newest)}
         {me !== undefined && tab("/people", words.people)}
+        {tab("/groups?show=all", words.group.title)}
       </nav>
     </>
   )

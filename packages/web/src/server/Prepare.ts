@@ -15,6 +15,8 @@ import {
   trendingTagsQuery
 } from "../api/Queries.ts"
 import { aboutQuery } from "../community/Queries.ts"
+import { mayRead, pathOfGroup } from "../groups/Group.ts"
+import { directoryQuery, groupQuery, membersQuery } from "../groups/Queries.ts"
 import { trendingLinksQuery } from "../links/Queries.ts"
 import { isForVisitors, isMembersOnly } from "../logIn/MembersOnly.ts"
 import type { Match } from "../navigation/Page.ts"
@@ -45,6 +47,12 @@ interface Context {
 
 const found = (head: Head): Prepared => ({ status: 200, head })
 
+const moved = (location: string, status = 301): Prepared => ({
+  status,
+  head: { title: "", description: "", canonical: "" },
+  location
+})
+
 const pictureOf = (post: Post): NonNullable<Head["image"]> => {
   const picture = shownPictures(post).find(({ type }) => type !== "audio")
   const url = picture?.previewUrl ?? picture?.url
@@ -62,9 +70,7 @@ const preparePost = async ({ api, params, queries, server }: Context): Promise<P
   const shown = post.reblog ?? post
   const path = pathOfPost(shown)
   // Each post has one address. Old or mistyped names lead to it.
-  if (params["name"] !== shown.account.acct || post !== shown) {
-    return { status: 301, head: { title: "", description: "", canonical: "" }, location: path }
-  }
+  if (params["name"] !== shown.account.acct || post !== shown) return moved(path)
   await queries.prefetchQuery(threadQuery(api, shown.id))
   return found({
     kind: "article",
@@ -98,11 +104,13 @@ const describeAccount = (account: Account, server: ServerFacts): Head => ({
   image: { url: account.avatarStatic, alt: "" }
 })
 
+const hasGroupPage = ({ group, suspended }: Account): boolean => group && suspended !== true
+
 const prepareProfile = async ({ api, params, query, queries, server }: Context): Promise<Prepared> => {
   const account = await queries.fetchQuery(accountQuery(api, params["name"]!))
-  if (params["name"] !== account.acct) {
-    return { status: 301, head: { title: "", description: "", canonical: "" }, location: pathOfAccount(account) }
-  }
+  // The profile shows a group while it is suspended, so browsers must not keep either redirect.
+  if (hasGroupPage(account)) return moved(pathOfGroup(account), 302)
+  if (params["name"] !== account.acct) return moved(pathOfAccount(account))
   const asked = query.get("show")
   const show = asked === "replies" || asked === "media" ? asked : "posts"
   await Promise.all([
@@ -110,6 +118,22 @@ const prepareProfile = async ({ api, params, query, queries, server }: Context):
     queries.prefetchQuery(pinnedQuery(api, account.id))
   ])
   return found(describeAccount(account, server))
+}
+
+const prepareGroup = async ({ api, params, query, queries, server }: Context): Promise<Prepared> => {
+  const account = await queries.fetchQuery(accountQuery(api, params["name"]!))
+  if (!hasGroupPage(account)) return moved(pathOfAccount(account), 302)
+  const { id } = account
+  const isOpen = mayRead(await queries.fetchQuery(groupQuery(api, id)))
+  if (isOpen) {
+    await (query.get("show") === "members" ? queries.prefetchInfiniteQuery(membersQuery(api, id)) : Promise.all([
+      queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "group", id })),
+      queries.prefetchQuery(pinnedQuery(api, id))
+    ]))
+  }
+  const { feed: _feed, ...withoutFeed } = describeAccount(account, server)
+  const head = isOpen ? describeAccount(account, server) : { ...withoutFeed, isHidden: true }
+  return found({ ...head, canonical: server.publicUrl + pathOfGroup(account) })
 }
 
 /** Followers, or the people whom somebody follows. */
@@ -172,6 +196,11 @@ const preparePublic = async (context: Context): Promise<Prepared> => {
   return plain("/public", "Explore")(context)
 }
 
+const prepareGroups = async (context: Context): Promise<Prepared> => {
+  await context.queries.prefetchInfiniteQuery(directoryQuery(context.api, ""))
+  return plain("/groups", "Groups")(context)
+}
+
 const prepareAbout = async (context: Context): Promise<Prepared> => {
   await context.queries.prefetchQuery(aboutQuery(context.api))
   return plain("/about", "About")(context)
@@ -198,6 +227,8 @@ const pages: Readonly<Record<string, (context: Context) => Prepared | Promise<Pr
   profile: prepareProfile,
   followers: preparePeople("followers"),
   following: preparePeople("following"),
+  groups: prepareGroups,
+  group: prepareGroup,
   tag: prepareTag,
   public: preparePublic,
   search: prepareSearch,

@@ -1,5 +1,6 @@
 /** The two pictures of a profile, with a way to replace and remove each. A new picture shows while it is sent. */
 import { type ReactNode, useState } from "react"
+import type { Account } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { Menu, MenuButton } from "../parts/MenuButton.tsx"
@@ -13,21 +14,25 @@ type Which = "avatar" | "header"
 
 const isSet = (address: string): boolean => !address.endsWith("/missing.svg") && !address.includes("/avatars/default/")
 
-const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: Which }): ReactNode => {
+interface AccountPicturesProps {
+  readonly account: Pick<Account, Which>
+  readonly save: (which: Which, file: File) => Promise<unknown>
+  readonly remove: (which: Which) => Promise<unknown>
+}
+
+const OnePicture = ({ which, ...props }: AccountPicturesProps & { readonly which: Which }): ReactNode => {
+  const { account } = props
   const words = useWords()
   const texts = words.preferences.profile
-  const api = useApi()
-  const save = useSaveOwn()
-  const change = useChangeOwn()
   const [sent, setSent] = useState<File>()
   const send = ([file]: ReadonlyArray<File>): void => {
     setSent(file)
-    save({ [which]: file }).catch((error: unknown) => say(reasonOf(error) ?? words.notDone))
+    props.save(which, file!).catch((error: unknown) => say(reasonOf(error) ?? words.notDone))
       .finally(() => setSent(undefined))
   }
-  const remove = (): void => void change(() => api.v1.profile[which].remove()).catch(() => say(words.notDone))
+  const remove = (): void => void props.remove(which).catch(() => say(words.notDone))
   const label = which === "avatar" ? texts.picture : texts.header
-  const hasPicture = isSet(own[which])
+  const hasPicture = isSet(account[which])
   return (
     <PictureDrop
       className={`own-${which}`}
@@ -40,7 +45,7 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
         <>
           {sent !== undefined
             ? <FilePicture file={sent} />
-            : (hasPicture || which === "avatar") && <img src={own[which]} alt="" />}
+            : (hasPicture || which === "avatar") && <img src={account[which]} alt="" />}
           <MenuButton
             className="button-icon button-icon-line"
             label={label}
@@ -70,9 +75,22 @@ const OnePicture = ({ own, which }: { readonly own: OwnAccount; readonly which: 
   )
 }
 
-export const ProfilePictures = ({ own }: { readonly own: OwnAccount }): ReactNode => (
+export const AccountPictures = (props: AccountPicturesProps): ReactNode => (
   <div className="own-pictures">
-    <OnePicture own={own} which="header" />
-    <OnePicture own={own} which="avatar" />
+    <OnePicture {...props} which="header" />
+    <OnePicture {...props} which="avatar" />
   </div>
 )
+
+export const ProfilePictures = ({ own }: { readonly own: OwnAccount }): ReactNode => {
+  const api = useApi()
+  const save = useSaveOwn()
+  const change = useChangeOwn()
+  return (
+    <AccountPictures
+      account={own}
+      save={(which, file) => save({ [which]: file })}
+      remove={(which) => change(() => api.v1.profile[which].remove())}
+    />
+  )
+}

@@ -9,6 +9,7 @@ import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { isModerator } from "../auth/Roles.ts"
 import { useChats } from "../conversations/Queries.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
+import { useNews } from "../groups/useNews.ts"
 import { useIsShutOut } from "../logIn/MembersOnly.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
@@ -21,6 +22,7 @@ import { useLocale, useWords, type Words } from "../words/Words.ts"
 import { DemoNote } from "./DemoNote.tsx"
 
 const notificationsPath = "/notifications"
+const groupsPath = "/groups"
 const messagesPath = "/conversations"
 
 interface MenuItem {
@@ -46,6 +48,7 @@ const memberMenu = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   item("search", words.search, "/search"),
   item("bell", words.notifications, notificationsPath, true),
   item("envelope", words.conversations.title, messagesPath, true),
+  item("users", words.group.title, groupsPath),
   item("bookmark", words.bookmarks, "/bookmarks"),
   item("list", words.lists.title, "/lists"),
   item("user", words.profile, pathOfAccount(me)),
@@ -60,6 +63,8 @@ const Badge = ({ count }: { readonly count: number }): ReactNode => {
 }
 
 const UnreadNotifications = (): ReactNode => <Badge count={useUnread()} />
+
+const UnreadGroups = (): ReactNode => <Badge count={useNews()} />
 
 const UnreadChats = (): ReactNode => <Badge count={useChats().filter(({ isUnread }) => isUnread).length} />
 
@@ -106,6 +111,7 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
           <Icon name={icon} />
           <span>{label}</span>
           {target === notificationsPath && <UnreadNotifications />}
+          {target === groupsPath && <UnreadGroups />}
           {target === messagesPath && <UnreadChats />}
         </a>
       ))}

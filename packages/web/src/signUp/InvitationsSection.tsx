@@ -4,12 +4,16 @@ import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode } from "react"
 import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
+import { useApi } from "../api/ApiContext.ts"
 import { isModerator } from "../auth/Roles.ts"
+import { InvitedGroups } from "../groups/manage/InvitedGroups.tsx"
+import { myGroupsQuery } from "../groups/Queries.ts"
 import { openDialog } from "../parts/Dialogs.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PagedList } from "../parts/LongList.tsx"
 import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
+import { nameOf } from "../posts/Addresses.ts"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
@@ -27,6 +31,7 @@ interface Invitation {
   readonly maxUses: number | null
   readonly expiresAt: string | null
   readonly username: string | null
+  readonly groupIds: ReadonlyArray<string>
 }
 
 interface Permission {
@@ -39,15 +44,17 @@ const ownPath = "/api/x/invitations"
 const InvitationCode = lazy(() => import("./InvitationCode.tsx"))
 
 const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly path: string }): ReactNode => {
-  const { expiresAt, id, maxUses, note, state, url, username, uses } = invitation
+  const { expiresAt, groupIds, id, maxUses, note, state, url, username, uses } = invitation
   const { code, words } = useLocale()
   const { invitations: texts, until } = useSignUpTexts()
   const { qrCode } = useTexts("admin", admin).invitation
   const change = useChange()
   // Browsers have no clipboard for pages without TLS.
   const copy = async (): Promise<void> => navigator.clipboard.writeText(url)
+  const { data: groups = [] } = useQuery(myGroupsQuery(useApi()))
   const facts = [
     path !== ownPath && username !== null && `@${username}`,
+    ...groups.filter((group) => groupIds.includes(group.id)).map(nameOf),
     texts.uses(maxUses === null ? String(uses) : `${uses}/${maxUses}`),
     state === "valid" ? expiresAt && until(Times.full(Date.parse(expiresAt), code)) : texts.states[state]
   ]
@@ -107,6 +114,7 @@ const Form = ({ permission: { allowed, signUp } }: { readonly permission: Permis
         defaultValue={1}
       />
       <ExpiryField days={7} />
+      <InvitedGroups />
     </AddForm>
   )
 }

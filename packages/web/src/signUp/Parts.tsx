@@ -19,6 +19,12 @@ export const useChange = (): (...request: Parameters<CallAdmin>) => Promise<bool
       .finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
 }
 
+/** Fields whose name ends with `[]` become lists. */
+const fieldsOf = (form: FormData): object =>
+  Object.fromEntries(
+    [...form].map(([name, value]) => name.endsWith("[]") ? [name.slice(0, -2), form.getAll(name)] : [name, value])
+  )
+
 interface AddFormProps {
   readonly path: string
   readonly action: string
@@ -34,7 +40,7 @@ export const AddForm = ({ action, children, hint, path }: AddFormProps): ReactNo
     event.preventDefault()
     const form = event.currentTarget
     setSending(true)
-    void change("POST", path, Object.fromEntries(new FormData(form))).then((isDone) => {
+    void change("POST", path, fieldsOf(new FormData(form))).then((isDone) => {
       if (isDone) form.reset()
       setSending(false)
     })

@@ -4,6 +4,7 @@
  */
 import type { mastodon } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
+import { groupOf } from "../groups/Group.ts"
 
 /**
  * Waits before another attempt, in milliseconds. They double, and chance spreads the browsers of a front that stopped.
@@ -24,6 +25,37 @@ const eventOf = (text: string): mastodon.streaming.Event => {
   return { event, stream, payload: content } as mastodon.streaming.Event
 }
 
+/** The group whose page is on the screen. Edits and deletions of its posts arrive like all others. */
+interface Watcher {
+  readonly id: string
+  readonly onPost: (post: mastodon.v1.Status) => void
+  /** Runs whenever its stream begins, to load what was missed. */
+  readonly onOpen: () => void
+  /** Runs if the server refuses or ends the stream, as for somebody who was removed. */
+  readonly onRefused: () => void
+}
+
+let watcher: Watcher | undefined
+let current: WebSocket | undefined
+
+const tellWatched = (type: "subscribe" | "unsubscribe"): void => {
+  if (watcher === undefined || current?.readyState !== WebSocket.OPEN) return
+  current.send(JSON.stringify({ type, stream: "group", group: watcher.id }))
+  if (type === "subscribe") watcher.onOpen()
+}
+
+/** Adds the stream of a group to the connection, in place of another group's, until the returned function is called. */
+export const watchGroup = (next: Watcher): () => void => {
+  tellWatched("unsubscribe")
+  watcher = next
+  tellWatched("subscribe")
+  return () => {
+    if (watcher !== next) return
+    tellWatched("unsubscribe")
+    watcher = undefined
+  }
+}
+
 /**
  * Listens until the returned function is called. `onOpen` loads what was missed before each connection, and returns
  * whether that worked. If not, the stream connects again later.
@@ -37,7 +69,12 @@ export const listen = (
   const { signal } = stopping
   let wait = waitMillisMin
   let timer: ReturnType<typeof setTimeout> | undefined
-  let current: WebSocket
+  const receive = (event: mastodon.streaming.Event): void => {
+    // An error names neither an event nor its stream.
+    if (event.event === undefined) watcher?.onRefused()
+    else if (event.event !== "update" || !event.stream.includes("group")) onEvent(event)
+    else if (groupOf(event.payload)?.id === watcher?.id) watcher?.onPost(event.payload)
+  }
   const connect = (): void => {
     const socket = current = new WebSocket(
       `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user`,
@@ -50,9 +87,10 @@ export const listen = (
     socket.addEventListener("open", () => {
       // Messages also come without a notification: from muted conversations, and from the person's other devices.
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
+      tellWatched("subscribe")
       void begin()
     }, { signal })
-    socket.addEventListener("message", ({ data }) => onEvent(eventOf(String(data))), { signal })
+    socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })
     socket.addEventListener("close", () => {
       timer = setTimeout(connect, wait * (1 + Math.random()))
       wait = Math.min(2 * wait, waitMillisMax)
@@ -62,6 +100,6 @@ export const listen = (
   return () => {
     stopping.abort()
     clearTimeout(timer)
-    current.close()
+    current?.close()
   }
 }

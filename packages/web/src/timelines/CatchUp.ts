@@ -3,6 +3,7 @@ import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { loadedPosts } from "../api/Cache.ts"
 import { home, pageSizeOf, readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
+import { groupOf } from "../groups/Group.ts"
 import { openingKey } from "./Opening.ts"
 import { isForHome } from "./Rows.ts"
 import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
@@ -41,8 +42,11 @@ const isPublicIn = (name: TimelineName, { tags, visibility }: Post): boolean =>
   (name.kind === "public" ||
     (name.kind === "tag" && tags.some((tag) => tag.name.toLowerCase() === name.tag.toLowerCase())))
 
+const belongsIn = (name: TimelineName, post: Post): boolean =>
+  name.kind === "group" ? name.id === groupOf(post)?.id : isPublicIn(name, post)
+
 /**
- * Brings the reader's new post into home, and into the public timeline on the screen. It waits like any other, unless
+ * Brings the reader's new post into home, and into the other timeline on the screen. It waits like any other, unless
  * they are at the top of home and it is no answer.
  */
 export const addOwnPost = async (
@@ -53,7 +57,7 @@ export const addOwnPost = async (
   if (!isForHome(post)) return
   for (const { queryKey } of queries.getQueryCache().findAll({ queryKey: ["posts"], type: "active" })) {
     const name = queryKey[1] as TimelineName
-    if (queryKey.length === 2 && !isAnswer && isPublicIn(name, post)) addWaiting(queries, name, [post])
+    if (queryKey.length === 2 && !isAnswer && belongsIn(name, post)) addWaiting(queries, name, [post])
   }
   const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
   await whenOpened(queries)

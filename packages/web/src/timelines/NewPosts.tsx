@@ -38,7 +38,7 @@ export const useShowWaiting = (name: TimelineName): () => void => {
   }
 }
 
-/** Home gets live events. These timelines ask for new posts while they are on the screen. */
+/** Home and groups get live events. These timelines ask for new posts while they are on the screen. */
 const polledKinds: ReadonlySet<TimelineName["kind"]> = new Set(["list", "public", "tag"])
 const pollMillis = 60_000
 const shortPollMillis = 15_000

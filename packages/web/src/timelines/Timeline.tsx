@@ -41,7 +41,14 @@ export const useTimeline = (wanted: TimelineName, enabled = true) => {
 /**
  * Timelines that people read in the order of time. In the others, a post's position is its rank, or when it was saved.
  */
-const withConversations: ReadonlySet<TimelineName["kind"]> = new Set(["home", "list", "public", "tag", "account"])
+const withConversations: ReadonlySet<TimelineName["kind"]> = new Set([
+  "home",
+  "list",
+  "public",
+  "tag",
+  "account",
+  "group"
+])
 
 /** Most posts of a timeline that counts as short. */
 const shortMax = 5

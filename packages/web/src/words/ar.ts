@@ -3,6 +3,7 @@ import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
+import { groups } from "./ar/groups.ts"
 import { insights } from "./ar/insights.ts"
 import { lists } from "./ar/lists.ts"
 import { log } from "./ar/log.ts"
@@ -22,7 +23,6 @@ import { signUp } from "./ar/signUp.ts"
 import { threads } from "./ar/threads.ts"
 import { transfer } from "./ar/transfer.ts"
 import { video } from "./ar/video.ts"
-import { viewer } from "./ar/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted, isolated } from "./Grammar.ts"
 
@@ -269,6 +269,24 @@ export const ar: Required<Words> = {
     date: "حسب التاريخ"
   },
 
+  group: {
+    title: "المجموعات",
+    open: "عرض المجموعة",
+    membersOnly: "أعضاء المجموعة فقط",
+    why: (name) => `إنه في المجموعة ${isolated(name)}.`
+  },
+
+  viewer: {
+    zoomIn: "تكبير",
+    zoomOut: "تصغير",
+    tall: "صورة طويلة",
+    wide: "صورة عريضة",
+    video: "فيديو",
+    audio: "مقطع صوتي",
+    sensitiveClip: "تسجيل حساس",
+    position: (at: number, count: number): string => `${at} من ${count}`
+  },
+
   write: {
     open: "كتابة",
     title: "منشور جديد",
@@ -492,11 +510,11 @@ export const ar: Required<Words> = {
   setup,
   threads,
   transfer,
-  viewer,
   areas: {
     admin,
     community,
     forYou,
+    groups,
     insights,
     log,
     mail,

@@ -6,6 +6,7 @@ import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
+import { groups } from "./de/groups.ts"
 import { insights } from "./de/insights.ts"
 import { lists } from "./de/lists.ts"
 import { log } from "./de/log.ts"
@@ -25,7 +26,6 @@ import { signUp } from "./de/signUp.ts"
 import { threads } from "./de/threads.ts"
 import { transfer } from "./de/transfer.ts"
 import { video } from "./de/video.ts"
-import { viewer } from "./de/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 
@@ -190,6 +190,24 @@ export const de: Required<Words> = {
     reply: "Nur Antworten",
     language: "In einer Sprache",
     date: "Nach Datum"
+  },
+
+  group: {
+    title: "Gruppen",
+    open: "Zur Gruppe",
+    membersOnly: "Nur Mitglieder der Gruppe",
+    why: (name) => `Der Beitrag ist in der Gruppe ${name}.`
+  },
+
+  viewer: {
+    zoomIn: "Vergrößern",
+    zoomOut: "Verkleinern",
+    tall: "Langes Bild",
+    wide: "Breites Bild",
+    video: "Video",
+    audio: "Audio",
+    sensitiveClip: "Sensible Aufnahme",
+    position: (at: number, count: number): string => `${at} von ${count}`
   },
 
   write: {
@@ -398,11 +416,11 @@ export const de: Required<Words> = {
   setup,
   threads,
   transfer,
-  viewer,
   areas: {
     admin,
     community,
     forYou,
+    groups,
     insights,
     log,
     mail,

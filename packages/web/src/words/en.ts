@@ -3,6 +3,7 @@ import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
+import type { groups } from "./en/groups.ts"
 import type { insights } from "./en/insights.ts"
 import { lists } from "./en/lists.ts"
 import type { log } from "./en/log.ts"
@@ -22,7 +23,6 @@ import type { signUp } from "./en/signUp.ts"
 import { threads } from "./en/threads.ts"
 import { transfer } from "./en/transfer.ts"
 import type { video } from "./en/video.ts"
-import { viewer } from "./en/viewer.ts"
 import { counted, type WordsOf } from "./Grammar.ts"
 
 const posts = counted("en", { one: "# post", other: "# posts" })
@@ -178,6 +178,24 @@ export const en = {
     reply: "Only replies",
     language: "In one language",
     date: "By date"
+  },
+
+  group: {
+    title: "Groups",
+    open: "View group",
+    membersOnly: "Only members of the group",
+    why: (name: string) => `It’s in the group ${name}.`
+  },
+
+  viewer: {
+    zoomIn: "Zoom in",
+    zoomOut: "Zoom out",
+    tall: "Long picture",
+    wide: "Wide picture",
+    video: "Video",
+    audio: "Audio",
+    sensitiveClip: "Sensitive recording",
+    position: (at: number, count: number): string => `${at} of ${count}`
   },
 
   write: {
@@ -383,8 +401,7 @@ export const en = {
   relations,
   setup,
   threads,
-  transfer,
-  viewer
+  transfer
 }
 
 /** The texts that load with their pages (Areas.ts). */
@@ -392,6 +409,7 @@ export type AreaTexts = WordsOf<{
   admin: typeof admin
   community: typeof community
   forYou: typeof forYou
+  groups: typeof groups
   insights: typeof insights
   log: typeof log
   mail: typeof mail

@@ -8,6 +8,7 @@ import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
+import { groups } from "./es/groups.ts"
 import { insights } from "./es/insights.ts"
 import { lists } from "./es/lists.ts"
 import { log } from "./es/log.ts"
@@ -27,7 +28,6 @@ import { signUp } from "./es/signUp.ts"
 import { threads } from "./es/threads.ts"
 import { transfer } from "./es/transfer.ts"
 import { video } from "./es/video.ts"
-import { viewer } from "./es/viewer.ts"
 import { counted } from "./Grammar.ts"
 
 const posts = counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" })
@@ -191,6 +191,24 @@ export const es: Required<Words> = {
     reply: "Solo respuestas",
     language: "En un idioma",
     date: "Por fecha"
+  },
+
+  group: {
+    title: "Grupos",
+    open: "Ver grupo",
+    membersOnly: "Solo miembros del grupo",
+    why: (name) => `Está en el grupo ${name}.`
+  },
+
+  viewer: {
+    zoomIn: "Ampliar",
+    zoomOut: "Reducir",
+    tall: "Imagen larga",
+    wide: "Imagen ancha",
+    video: "Vídeo",
+    audio: "Audio",
+    sensitiveClip: "Grabación sensible",
+    position: (at: number, count: number): string => `${at} de ${count}`
   },
 
   write: {
@@ -398,11 +416,11 @@ export const es: Required<Words> = {
   setup,
   threads,
   transfer,
-  viewer,
   areas: {
     admin,
     community,
     forYou,
+    groups,
     insights,
     log,
     mail,

@@ -5,6 +5,7 @@ import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
+import { groups } from "./ja/groups.ts"
 import { insights } from "./ja/insights.ts"
 import { lists } from "./ja/lists.ts"
 import { log } from "./ja/log.ts"
@@ -24,7 +25,6 @@ import { signUp } from "./ja/signUp.ts"
 import { threads } from "./ja/threads.ts"
 import { transfer } from "./ja/transfer.ts"
 import { video } from "./ja/video.ts"
-import { viewer } from "./ja/viewer.ts"
 
 const posts = counted("ja", { other: "#件の投稿" })
 const people = counted("ja", { other: "#人" })
@@ -184,6 +184,24 @@ export const ja: Required<Words> = {
     reply: "返信のみ",
     language: "言語を指定",
     date: "日付を指定"
+  },
+
+  group: {
+    title: "グループ",
+    open: "グループを見る",
+    membersOnly: "グループのメンバーのみ",
+    why: (name) => `グループ${name}の投稿です。`
+  },
+
+  viewer: {
+    zoomIn: "拡大",
+    zoomOut: "縮小",
+    tall: "縦長の画像",
+    wide: "横長の画像",
+    video: "動画",
+    audio: "音声",
+    sensitiveClip: "閲覧注意の動画・音声",
+    position: (at: number, count: number): string => `${at} / ${count}`
   },
 
   write: {
@@ -389,11 +407,11 @@ export const ja: Required<Words> = {
   setup,
   threads,
   transfer,
-  viewer,
   areas: {
     admin,
     community,
     forYou,
+    groups,
     insights,
     log,
     mail,

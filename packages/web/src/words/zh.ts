@@ -5,6 +5,7 @@ import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
+import { groups } from "./zh/groups.ts"
 import { insights } from "./zh/insights.ts"
 import { lists } from "./zh/lists.ts"
 import { log } from "./zh/log.ts"
@@ -24,7 +25,6 @@ import { signUp } from "./zh/signUp.ts"
 import { threads } from "./zh/threads.ts"
 import { transfer } from "./zh/transfer.ts"
 import { video } from "./zh/video.ts"
-import { viewer } from "./zh/viewer.ts"
 
 const posts = counted("zh", { other: "# 条帖子" })
 const people = counted("zh", { other: "# 人" })
@@ -179,6 +179,24 @@ export const zh: Required<Words> = {
     reply: "仅回复",
     language: "指定语言",
     date: "指定日期"
+  },
+
+  group: {
+    title: "群组",
+    open: "查看群组",
+    membersOnly: "仅群组成员",
+    why: (name) => `它发布在群组${name}中。`
+  },
+
+  viewer: {
+    zoomIn: "放大",
+    zoomOut: "缩小",
+    tall: "长图",
+    wide: "宽图",
+    video: "视频",
+    audio: "音频",
+    sensitiveClip: "敏感的视频或音频",
+    position: (at: number, count: number): string => `${at} / ${count}`
   },
 
   write: {
@@ -384,11 +402,11 @@ export const zh: Required<Words> = {
   setup,
   threads,
   transfer,
-  viewer,
   areas: {
     admin,
     community,
     forYou,
+    groups,
     insights,
     log,
     mail,

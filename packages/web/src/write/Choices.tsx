@@ -1,27 +1,46 @@
 /** Who can see a post, in which language it is, and when it appears. */
 import type { ReactNode } from "react"
+import { isId } from "../api/Ids.ts"
+import type { Audience } from "../groups/Audience.tsx"
 import { useNow } from "../parts/Time.tsx"
+import { nameOf } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
-import type { Visibility } from "./drafts/Draft.ts"
+import type { Draft, Visibility } from "./drafts/Draft.ts"
 import { isTooSoon, localTime } from "./drafts/Schedule.ts"
 import { languagesFor } from "./Languages.ts"
 
-const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
-
 interface VisibilityChoiceProps {
-  readonly value: Visibility
+  readonly draft: Draft
+  readonly audience: Audience
   /** A published post keeps its visibility. */
   readonly isFixed: boolean
-  readonly onChange: (visibility: Visibility) => void
+  readonly onChange: (changes: Pick<Draft, "group" | "visibility">) => void
 }
 
-export const VisibilityChoice = ({ isFixed, onChange, value }: VisibilityChoiceProps): ReactNode => {
+/** The choices are visibilities, and ids of groups. */
+export const VisibilityChoice = ({ audience, draft, isFixed, onChange }: VisibilityChoiceProps): ReactNode => {
   const { words } = useLocale()
+  const { groups, visibilities } = audience
+  const choose = (value: string): void =>
+    onChange(
+      isId(value) ? { group: value, visibility: undefined } : { group: undefined, visibility: value as Visibility }
+    )
+  const isLoading = draft.group !== undefined && audience.group === undefined
   return (
     <label className="select">
       <span className="hidden">{words.write.visibility}</span>
-      <select value={value} disabled={isFixed} onChange={(event) => onChange(event.target.value as Visibility)}>
+      <select
+        value={draft.group ?? draft.visibility}
+        disabled={isFixed || (visibilities.length === 0 && groups.length <= 1)}
+        onChange={(event) => choose(event.target.value)}
+      >
         {visibilities.map((one) => <option key={one} value={one}>{words.visibility[one]}</option>)}
+        {isLoading && <option value={draft.group}>…</option>}
+        {groups.length > 0 && (
+          <optgroup label={words.group.title}>
+            {groups.map((group) => <option key={group.id} value={group.id}>{nameOf(group)}</option>)}
+          </optgroup>
+        )}
       </select>
     </label>
   )

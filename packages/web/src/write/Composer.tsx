@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { ConfirmRecipients } from "../conversations/ConfirmRecipients.tsx"
+import { AudienceNote, useAudience } from "../groups/Audience.tsx"
 import { PictureList } from "../media/PictureList.tsx"
 import { usePictures } from "../media/usePictures.ts"
 import { leave } from "../navigation/History.ts"
@@ -78,14 +79,16 @@ export const Composer = (
   // The pictures of a published post count as gone.
   const mayBeGone = isRestored && !isPublished && !wasAttempted
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
-  const whole = useQuoteVisibility(withDefaults(draft, useDefaults(parent, isTargetGone)))
+  const audience = useAudience(withDefaults(draft, useDefaults(parent, isTargetGone)), parent, isPublished)
+  const whole = useQuoteVisibility(audience.draft)
   const parts = partsOf(whole)
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
   const current = parts.find(({ id }) => id === currentId) ?? parts[0]!
   const field = useRef<HTMLTextAreaElement>(null)
 
   const isWritten = JSON.stringify(draft) !== JSON.stringify(start)
-  const mayPost = !isSending && pictures.uploads.length === 0 && isWritten && isReady(draft, limits, now)
+  const mayPost = !isSending && pictures.uploads.length === 0 && isWritten && isReady(draft, limits, now) &&
+    audience.problem === undefined
   const post = (): void => {
     if (mayPost) send(whole)
   }
@@ -186,12 +189,9 @@ export const Composer = (
         {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>
       <footer className="composer-footer">
+        <AudienceNote audience={audience} />
         <div className="draft-choices">
-          <VisibilityChoice
-            value={whole.visibility!}
-            isFixed={isPublished}
-            onChange={(visibility) => change({ visibility })}
-          />
+          <VisibilityChoice draft={whole} audience={audience} isFixed={isPublished} onChange={change} />
           <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
           {isInline ? button : <PolicyChoice draft={whole} onChange={change} />}
         </div>

@@ -4,6 +4,7 @@ import type { Api } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
 import { instanceQuery, postQuery } from "../api/Queries.ts"
+import { myGroupsQuery } from "../groups/Queries.ts"
 import { type Draft, draftOf, pictureOf, type Visibility } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 
@@ -11,14 +12,15 @@ export const preferencesQuery = (api: Api) =>
   queryOptions({ queryKey: ["preferences"], queryFn: () => api.v1.preferences.fetch(), staleTime: 300_000 })
 
 /**
- * Whether the author's defaults and the server's limits are loaded, or cannot be. A post must not depend on how fast
+ * Whether the author's defaults and groups, and the server's limits are loaded, or cannot be. A post must not depend on how fast
  * they come.
  */
 export const useHasSettings = (): boolean => {
   const api = useApi()
   const preferences = useQuery(preferencesQuery(api))
   const instance = useQuery(instanceQuery(api))
-  return [preferences, instance].every(({ data, isFetched }) => data !== undefined || isFetched)
+  const groups = useQuery(myGroupsQuery(api))
+  return [preferences, instance, groups].every(({ data, isFetched }) => data !== undefined || isFetched)
 }
 
 export interface ScheduledPost {
@@ -83,6 +85,7 @@ interface ScheduledParams {
   readonly visibility: Visibility
   readonly language: string | null
   readonly inReplyToId: string | null
+  readonly groupId?: string
   readonly quotedStatusId: string | null
   readonly quoteApprovalPolicy: Draft["quotePolicy"]
   readonly poll: {
@@ -99,7 +102,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
     queryKey: ["rescheduled", id],
     queryFn: async (): Promise<Draft> => {
       const { mediaAttachments, params, scheduledAt } = await api.v1.scheduledStatuses.$select(id).fetch()
-      const { language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, text, visibility } =
+      const { groupId, language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, text, visibility } =
         params as unknown as ScheduledParams
       return {
         text,
@@ -108,6 +111,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
         isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,
         visibility,
         language: language ?? undefined,
+        group: groupId,
         quote: quotedStatusId ?? undefined,
         quotePolicy: quoteApprovalPolicy,
         poll: poll === null

@@ -7,6 +7,7 @@ import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
 import { showQuoted } from "../api/Freshness.ts"
+import { isInPrivateGroup } from "../groups/Group.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
 import type { Words } from "../words/Words.ts"
@@ -94,7 +95,7 @@ export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boole
   void addOwnPost(queries, post, isAnswer)
   const tabs = { posts: !isAnswer, replies: true, media: post.mediaAttachments.length > 0 }
   for (const show of ["posts", "replies", "media"] as const) {
-    if (tabs[show]) addNewest(queries, { kind: "account", id: post.account.id, show }, post)
+    if (tabs[show] && !isInPrivateGroup(post)) addNewest(queries, { kind: "account", id: post.account.id, show }, post)
   }
   void queries.invalidateQueries({ queryKey: ["admin", "checklist"] })
   addReply(queries, post)
@@ -111,10 +112,14 @@ export const remove = async (api: Api, queries: QueryClient, post: Post): Promis
   showQuoted(queries, deleted)
 }
 
+/** The server's error for somebody who is not in the group of their post. */
+const notInGroup = "Only members can post in this group"
+
 /** Says what went wrong, and what to do. */
 export const problemOf = (error: unknown, words: Words["write"]): string => {
   if (!navigator.onLine) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
+  if (error.statusCode === 403 && error.message === notInGroup) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
   if (error.statusCode === 429) return words.tooMany
   if (error.statusCode === 404) return words.parentMissing

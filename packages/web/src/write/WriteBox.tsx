@@ -1,7 +1,8 @@
-/** A line on Home or under an opened post. It becomes the composer when somebody begins to write. */
+/** A line on Home, in a group, or under an opened post. It becomes the composer when somebody begins to write. */
 import { type ReactNode, useEffect, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
+import { useGroupTexts } from "../groups/Texts.ts"
 import { useEntry } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { directionOf } from "../posts/Direction.ts"
@@ -15,24 +16,27 @@ interface WriteBoxProps {
   readonly me: SignedIn
   /** The post to answer. */
   readonly post?: Post
+  /** The id of the group that a new post is for. */
+  readonly group?: string
   readonly onSent?: () => void
 }
 
-const Box = ({ me, onSent, post }: WriteBoxProps): ReactNode => {
+const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
   const words = useWords().write
+  const texts = useGroupTexts()
   const hasSettings = useHasSettings()
   const [isOpen, setOpen] = useState(false)
   // A hidden page does not learn what happens to the draft meanwhile.
   useEffect(() => () => setOpen(false), [])
-  const target = post === undefined ? "" : `reply=${post.id}`
-  const hint = post === undefined ? words.placeholder : words.replyPlaceholder
+  const target = post ? `reply=${post.id}` : group ? `group=${group}` : ""
+  const hint = post ? words.replyPlaceholder : group ? texts.writeIn : words.placeholder
   const draftKey = keyOf(me.id, target)
   if (!hasSettings) return null
   if (isOpen) {
     return (
       <Composer
         me={me}
-        start={post === undefined ? empty : replyTo(post, me.acct)}
+        start={post === undefined ? { ...empty, group } : replyTo(post, me.acct)}
         target={{ replyTo: post?.id }}
         isTargetGone={false}
         address={`/write?${target}`}

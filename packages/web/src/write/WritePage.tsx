@@ -1,6 +1,6 @@
 /**
  * The page for writing, as a dialog over the page before. `reply`, `quote`, `edit` and `scheduled` in its address name
- * a post; `text`, `title` and `url` are what another app shares. With `visibility=direct`, it starts a message.
+ * a post, and `group` a group; `text`, `title` and `url` are what another app shares. With `visibility=direct`, it starts a message.
  */
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
@@ -21,7 +21,7 @@ import { editedQuery, parentQuery, rescheduledQuery, useHasSettings } from "./Qu
 import { WriteDialog } from "./WriteDialog.tsx"
 
 /** Names of the query's fields that say what the draft is for. `again` tells drafts of deleted posts from new ones. */
-const targetFields = ["reply", "quote", "edit", "scheduled", "again", "visibility"]
+const targetFields = ["reply", "quote", "edit", "scheduled", "again", "visibility", "group"]
 
 const targetOf = (query: URLSearchParams): string =>
   new URLSearchParams(targetFields.flatMap((name) => query.has(name) ? [[name, query.get(name)!]] : [])).toString()
@@ -58,7 +58,9 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     addShared(query, key)
     return key
   })
-  const [reply, quote, edit, scheduled] = ["reply", "quote", "edit", "scheduled"].map((name) => query.get(name) ?? "")
+  const [reply, quote, edit, scheduled, group] = ["reply", "quote", "edit", "scheduled", "group"].map((name) =>
+    query.get(name) ?? ""
+  )
     .map((id) => isId(id) ? id : undefined)
   const [parentOptions] = useState(() => parentQuery(api, queries, reply ?? ""))
   const parent = useQuery({ ...parentOptions, enabled: reply !== undefined })
@@ -88,7 +90,7 @@ const Start = ({ me, query }: StartProps): ReactNode => {
     // Later answers must not change the draft under the author's hands.
     const blank = query.get("visibility") === "direct"
       ? { ...empty, visibility: "direct" as const }
-      : { ...empty, quote }
+      : { ...empty, quote, group }
     setStart(edited.data ?? rescheduled.data ?? (parent.data === undefined ? blank : replyTo(parent.data, me.acct)))
     return null
   }

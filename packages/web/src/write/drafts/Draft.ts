@@ -1,6 +1,7 @@
 /** What somebody is writing, and how it is sent to the API. */
 import type { mastodon } from "masto"
 import type { Post } from "../../api/Api.ts"
+import { groupOf } from "../../groups/Group.ts"
 import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
 
 export type Visibility = mastodon.v1.StatusVisibility
@@ -52,6 +53,8 @@ export interface Draft extends Part {
   readonly quotePolicy?: QuotePolicy | undefined
   /** The id of the post that the first post quotes. */
   readonly quote?: string | undefined
+  /** The id of its group. A reply and a text that begins with a group's name need none (`groups/Place.ts`). */
+  readonly group?: string | undefined
   /** Local time, as in a `datetime-local` field. */
   readonly scheduledAt?: string | undefined
 }
@@ -67,16 +70,18 @@ const contentOf = ({ more = [], pictures, poll, text, warning }: Draft): string 
 export const isChanged = (draft: Draft, start: Draft): boolean => contentOf(draft) !== contentOf(start)
 
 /** From the most open to the most private. */
-const order: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
+export const visibilities: ReadonlyArray<Visibility> = ["public", "unlisted", "private", "direct"]
 
 /** A reply is as private as the post that it answers, or more if the author's preference is. */
 export const visibilityOfReply = (parent: Visibility, preferred: Visibility): Visibility =>
-  order[Math.max(order.indexOf(parent), order.indexOf(preferred))]!
+  visibilities[Math.max(visibilities.indexOf(parent), visibilities.indexOf(preferred))]!
 
 /** The text that a reply starts with: everybody who takes part, except the author of the reply. */
 export const mentionsOf = (parent: Post, me: string): string => {
   const names = new Set([parent.account.acct, ...parent.mentions.map(({ acct }) => acct)])
   names.delete(me)
+  // A reply stays in its group without that name, and could not be a message with it.
+  names.delete(groupOf(parent)?.acct ?? "")
   return [...names].map((name) => `@${name} `).join("")
 }
 
@@ -120,6 +125,7 @@ export const draftOf = (post: Post, text: string): Draft => ({
   visibility: post.visibility,
   recipients: post.visibility === "direct" ? post.mentions.map(({ id }) => id) : undefined,
   language: post.language ?? undefined,
+  group: groupOf(post)?.id,
   quote: quotedIdIn(post),
   quotePolicy: policyOf(post),
   poll: post.poll ? pollOf(post.poll) : undefined
@@ -132,7 +138,8 @@ export const writtenOptions = ({ options }: DraftPoll): ReadonlyArray<string> =>
 
 /** Returns the fields that new and edited posts share. */
 export const fieldsOf = (
-  { isSensitive, language, pictures, poll, quote, quotePolicy, recipients = [], text, visibility, warning = "" }: Draft,
+  { group, isSensitive, language, pictures, poll, quote, quotePolicy, recipients = [], text, visibility, warning = "" }:
+    Draft,
   now: number
 ) => ({
   status: text,
@@ -140,6 +147,7 @@ export const fieldsOf = (
   sensitive: warning !== "" || (pictures.length > 0 && isSensitive === true),
   ...(visibility === undefined ? {} : { visibility }),
   ...(visibility === "direct" ? { allowedMentions: recipients } : {}),
+  ...(group === undefined ? {} : { groupId: group }),
   ...(language === undefined ? {} : { language }),
   ...(quote === undefined ? {} : { quotedStatusId: quote }),
   ...(quotePolicy === undefined ? {} : { quoteApprovalPolicy: quotePolicy }),

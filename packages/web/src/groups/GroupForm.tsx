@@ -1,0 +1,140 @@
+/** The settings of a group, for a new one and to change one. */
+import "../styles/forms.css"
+import { type GroupVisibility, type Joining, joinings, rulesMax, visibilities } from "@rookery/domain/groups/Groups"
+import * as Limits from "@rookery/domain/Limits"
+import { useQueryClient } from "@tanstack/react-query"
+import { type ReactNode, type SubmitEvent, useId, useState } from "react"
+import { useAdmin } from "../api/Admin.ts"
+import { limitedTo } from "../LimitedTo.ts"
+import { Switch } from "../parts/Switch.tsx"
+import { useWords } from "../words/Words.ts"
+import type { Group } from "./Group.ts"
+import { useGroupTexts } from "./Texts.ts"
+import { groupsRoute, refusalOf } from "./useChange.ts"
+
+interface FieldProps {
+  readonly label: string
+  readonly hint?: string
+  readonly children: (props: { id: string; className: string; "aria-describedby": string | undefined }) => ReactNode
+}
+
+const Field = ({ children, hint, label }: FieldProps): ReactNode => {
+  const id = useId()
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      {children({ id, className: "input", "aria-describedby": hint && `${id}-hint` })}
+      {hint !== undefined && <p id={`${id}-hint`} className="field-hint">{hint}</p>}
+    </div>
+  )
+}
+
+interface ChoiceProps {
+  readonly name: string
+  readonly isOn: boolean
+  readonly onChoose: () => void
+  readonly children: ReactNode
+}
+
+const Choice = ({ children, isOn, name, onChoose }: ChoiceProps): ReactNode => (
+  <label className="choice">
+    <input type="radio" name={name} checked={isOn} onChange={onChoose} />
+    <span>{children}</span>
+  </label>
+)
+
+const TextFields = ({ group }: { readonly group: Group | undefined }): ReactNode => {
+  const words = useWords()
+  const texts = useGroupTexts()
+  const name = { name: "displayName", defaultValue: group?.displayName, ...limitedTo(Limits.displayNameMax) }
+  const note = { name: "note", defaultValue: group?.noteSource, ...limitedTo(Limits.noteMax) }
+  const rules = { name: "rules", defaultValue: group?.rules, ...limitedTo(rulesMax) }
+  return (
+    <>
+      <Field label={texts.name}>
+        {(field) => <input {...field} {...name} required pattern=".*\S.*" dir="auto" autoComplete="off" />}
+      </Field>
+      {group === undefined && (
+        <Field label={texts.username} hint={texts.usernameHint}>
+          {(field) => (
+            <input
+              {...field}
+              name="username"
+              required
+              pattern="\w+"
+              dir="ltr"
+              autoComplete="off"
+              autoCapitalize="none"
+            />
+          )}
+        </Field>
+      )}
+      <Field label={texts.description}>{(field) => <textarea {...field} {...note} dir="auto" />}</Field>
+      <Field label={words.rules} hint={texts.seenByAll}>
+        {(field) => <textarea {...field} {...rules} dir="auto" />}
+      </Field>
+    </>
+  )
+}
+
+interface GroupFormProps {
+  /** Undefined for a new group. */
+  readonly group?: Group
+  readonly onSaved: (group: Group) => void
+}
+
+export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
+  const words = useWords()
+  const texts = useGroupTexts()
+  const call = useAdmin()
+  const queries = useQueryClient()
+  const [visibility, setVisibility] = useState<GroupVisibility>(group?.visibility ?? "public")
+  // Until somebody chooses, each setting follows the one before it, like the defaults of the server.
+  const [chosenJoining, setJoining] = useState<Joining | undefined>(group?.joining)
+  const joining = chosenJoining ?? (visibility === "private" ? "invitation" : "open")
+  const [isListed, setListed] = useState(group && group.discoverable === true)
+  const discoverable = isListed ?? joining !== "invitation"
+  const [isSaving, setSaving] = useState(false)
+  const [problem, setProblem] = useState<string>()
+  const save = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const fields = { ...Object.fromEntries(new FormData(event.currentTarget)), visibility, joining, discoverable }
+    setSaving(true)
+    setProblem(undefined)
+    const sent = group ? call("PATCH", `${groupsRoute}/${group.id}`, fields) : call("POST", groupsRoute, fields)
+    sent.then(({ data }) => {
+      for (const key of ["groups", "account"]) void queries.invalidateQueries({ queryKey: [key] })
+      onSaved(data as Group)
+    }, (error: unknown) => setProblem(refusalOf(error) ?? words.notDone)).finally(() => setSaving(false))
+  }
+  return (
+    <form className="form" onSubmit={save}>
+      <TextFields group={group} />
+      {group === undefined && (
+        <fieldset className="field">
+          <legend>{texts.whoReads}</legend>
+          {visibilities.map((one) => (
+            <Choice key={one} name="visibility" isOn={one === visibility} onChoose={() => setVisibility(one)}>
+              {texts.visibility[one]}
+              <span className="field-hint">{texts.visibilityHints[one]}</span>
+            </Choice>
+          ))}
+          <p className="field-hint">{texts.staysSo}</p>
+        </fieldset>
+      )}
+      <fieldset className="field">
+        <legend>{texts.whoJoins}</legend>
+        {joinings.map((one) => (
+          <Choice key={one} name="joining" isOn={one === joining} onChoose={() => setJoining(one)}>
+            {texts.joining[one]}
+          </Choice>
+        ))}
+      </fieldset>
+      <Switch label={texts.discoverable} isOn={discoverable} onChange={setListed} />
+      {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
+      <p className="form-actions">
+        <button className="button button-main" disabled={isSaving}>{group ? words.save : texts.createNow}</button>
+      </p>
+    </form>
+  )
+}

@@ -1,0 +1,51 @@
+/** The pictures and settings of a group, and its deletion. */
+import { useQueryClient } from "@tanstack/react-query"
+import type { ReactNode } from "react"
+import { useAdmin } from "../../api/Admin.ts"
+import { removeWhere } from "../../api/Cache.ts"
+import { navigate } from "../../navigation/History.ts"
+import { ask } from "../../parts/Ask.tsx"
+import { say } from "../../parts/Messages.tsx"
+import { nameOf } from "../../posts/Addresses.ts"
+import { AccountPictures } from "../../settings/ProfilePictures.tsx"
+import { useWords } from "../../words/Words.ts"
+import { type Group, groupOf } from "../Group.ts"
+import { GroupForm } from "../GroupForm.tsx"
+import { useGroupTexts } from "../Texts.ts"
+import { groupsRoute, refusalOf, useChange } from "../useChange.ts"
+
+export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly mayDelete: boolean }): ReactNode => {
+  const words = useWords()
+  const texts = useGroupTexts()
+  const call = useAdmin()
+  const queries = useQueryClient()
+  const change = useChange(group)
+  const savePicture = (which: string, file: File): Promise<boolean> => {
+    const form = new FormData()
+    form.set(which, file)
+    return change("PATCH", "", form)
+  }
+  const remove = (): void =>
+    void call("DELETE", `${groupsRoute}/${group.id}`).then(() => {
+      navigate("/groups")
+      removeWhere(queries, (post) => groupOf(post)?.id === group.id)
+      void queries.invalidateQueries({ queryKey: ["groups"], refetchType: "none" })
+      say(words.write.deleted)
+    }, (error: unknown) => say(refusalOf(error) ?? words.notDone))
+  const question = { text: texts.deleteQuestion(nameOf(group)), yes: texts.delete, no: words.cancel }
+  return (
+    <>
+      <section className="setting">
+        <AccountPictures account={group} save={savePicture} remove={(which) => change("DELETE", `/${which}`)} />
+        <GroupForm group={group} onSaved={() => say(words.saved)} />
+      </section>
+      {mayDelete && (
+        <section className="setting">
+          <button type="button" className="button button-danger" onClick={() => ask(question, remove)}>
+            {texts.delete}
+          </button>
+        </section>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,147 @@
+/** Texts about groups. */
+import type { AreaTexts } from "../en.ts"
+import { counted, isolated } from "../Grammar.ts"
+
+export const groups: AreaTexts["groups"] = {
+  mine: "مجموعاتي",
+  directory: "البحث عن مجموعات",
+  search: "بحث في المجموعات",
+  noneMine: "لم تنضم إلى أي مجموعة بعد",
+  none: "لا توجد مجموعات بعد",
+  hint: "المجموعة مكان لمنشورات صف أو فريق أو نادٍ.",
+  create: "مجموعة جديدة",
+  createNow: "إنشاء المجموعة",
+  mayNotCreate: "لا يمكنك إنشاء مجموعة على هذا الخادم",
+  memberCount: counted("ar", {
+    zero: "لا أعضاء",
+    one: "عضو واحد",
+    two: "عضوان",
+    few: "# أعضاء",
+    many: "# عضوًا",
+    other: "# عضو"
+  }),
+  unread: counted("ar", {
+    zero: "لا منشورات غير مقروءة",
+    one: "منشور واحد غير مقروء",
+    two: "منشوران غير مقروءين",
+    few: "# منشورات غير مقروءة",
+    many: "# منشورًا غير مقروء",
+    other: "# منشور غير مقروء"
+  }),
+
+  name: "الاسم",
+  username: "اسم المستخدم",
+  usernameHint: "حروف لاتينية وأرقام وشرطات سفلية. لا يمكن تغييره لاحقًا.",
+  description: "الوصف",
+  seenByAll: "يرى الجميع الاسم والوصف والقواعد، حتى في المجموعة الخاصة.",
+  whoReads: "من يمكنه القراءة",
+  staysSo: "لا يمكن تغيير هذا لاحقًا.",
+  visibility: {
+    public: "مجموعة عامة",
+    private: "مجموعة خاصة"
+  },
+  visibilityHints: {
+    public: "يقرأ منشوراتها كل من يمكنه قراءة هذا الخادم.",
+    private: "يقرأ منشوراتها الأعضاء فقط، بما فيها المنشورات السابقة."
+  },
+  whoJoins: "من يمكنه الانضمام",
+  joining: {
+    open: "الانضمام متاح للجميع",
+    approval: "الانضمام بموافقة المشرفين",
+    invitation: "بدعوة فقط"
+  },
+  discoverable: "إظهارها في الدليل",
+
+  join: "انضمام",
+  ask: "طلب الانضمام",
+  withdraw: "سحب الطلب",
+  accept: "قبول",
+  decline: "رفض",
+  states: {
+    invited: "لديك دعوة",
+    requested: "بانتظار الموافقة",
+    banned: "أنت ممنوع من هذه المجموعة"
+  },
+  leave: "مغادرة المجموعة",
+  leaveQuestion: (name) => `مغادرة ${isolated(name)}؟ تبقى منشوراتك في المجموعة.`,
+  choices: "إعداداتك",
+  home: "إظهار منشوراتها في الرئيسية",
+  notify: "إشعاري بالمنشورات الجديدة",
+  members: "الأعضاء",
+  roles: {
+    member: "عضو",
+    moderator: "مشرف",
+    owner: "مالك"
+  },
+  noPosts: "لا توجد منشورات بعد",
+  closed: "هذه المجموعة خاصة",
+  closedHint: "لا يرى منشوراتها وأعضاءها إلا الأعضاء.",
+
+  writeIn: "الكتابة إلى المجموعة",
+  audience: {
+    public: (name) => `النشر في ${isolated(name)}. يمكن للجميع رؤيته.`,
+    private: (name) => `لا يراه إلا أعضاء ${isolated(name)}.`
+  },
+  joinFirst: (name) => `النشر في ${isolated(name)} للأعضاء فقط.`,
+  otherGroup: (name) => `لا يمكن إرسال هذا المنشور إلى ${isolated(name)}. يجب ألا يبدأ بهذا الاسم.`,
+
+  manage: "إدارة المجموعة",
+  tabs: {
+    requests: "الطلبات",
+    invitations: "الدعوات",
+    bans: "الممنوعون",
+    reports: "البلاغات"
+  },
+  empty: {
+    requests: "لا أحد ينتظر الانضمام",
+    invitations: "لا توجد دعوات معلّقة",
+    bans: "لا أحد ممنوع",
+    reports: "لا توجد بلاغات مفتوحة"
+  },
+  find: {
+    invitations: "البحث عن أشخاص لدعوتهم",
+    bans: "البحث عن أشخاص لمنعهم"
+  },
+  requestsWaiting: "هناك طلبات انضمام",
+  reportsWaiting: "هناك بلاغات مفتوحة",
+  invitePeople: "دعوة أشخاص",
+  invite: "دعوة",
+  invited: (name) => `تمت دعوة ${isolated(name)}`,
+  uninvite: "سحب",
+  admit: "قبول",
+  reject: "رفض",
+  appoint: {
+    member: "جعله عضوًا عاديًا",
+    moderator: "تعيينه مشرفًا",
+    owner: "تعيينه مالكًا"
+  },
+  ownerQuestion: (name) => `تعيين ${isolated(name)} مالكًا؟ يمكن للمالك تغيير دورك وحذف المجموعة.`,
+  remove: "إزالة من المجموعة",
+  removeQuestion: (name) => `إزالة ${isolated(name)} من المجموعة؟ تبقى المنشورات.`,
+  ban: "منع",
+  banQuestion: (name) => `منع ${isolated(name)}؟ تنتهي العضوية ولا يمكن الانضمام مجددًا حتى رفع المنع.`,
+  unban: "رفع المنع",
+  pin: "تثبيت في المجموعة",
+  unpin: "إلغاء التثبيت في المجموعة",
+  pinned: "تم التثبيت في المجموعة",
+  removePost: "حذف من المجموعة",
+  reportAbout: (name) => `بلاغ عن ${isolated(name)}`,
+  reportsHint: "تصل هذه البلاغات إلى مشرفي الخادم أيضًا. لا يظهر لك مرسلها.",
+  postsGone: "حُذفت المنشورات المبلّغ عنها.",
+  resolve: "تحديد كمحلول",
+  delete: "حذف المجموعة",
+  deleteQuestion: (name) => `حذف ${isolated(name)} مع كل منشوراتها؟ لا يمكن التراجع عن ذلك.`,
+
+  staffHint: "كل المجموعات، ومن يمكنه إنشاؤها",
+  whoCreates: "من يمكنه إنشاء المجموعات",
+  creators: {
+    member: "الجميع",
+    moderator: "المشرفون فما فوق",
+    admin: "المديرون والمالكون",
+    owner: "المالكون فقط"
+  },
+  read: "قراءة المنشورات",
+  readingIsLogged: "هذه المجموعة خاصة. تُسجَّل قراءتك لها في سجل الإشراف.",
+  actingIsLogged: "أنت هنا بصفتك من فريق الخادم. تُسجَّل تغييراتك وما تقرؤه من مجموعة خاصة في سجل الإشراف.",
+  invitedTo: "ينضم الأعضاء الجدد إلى هذه المجموعات"
+}

@@ -1,0 +1,135 @@
+/** Texts about groups. */
+import type { AreaTexts } from "../en.ts"
+import { counted } from "../Grammar.ts"
+
+export const groups: AreaTexts["groups"] = {
+  mine: "Meine Gruppen",
+  directory: "Gruppen finden",
+  search: "Nach Gruppen suchen",
+  noneMine: "Du bist noch in keiner Gruppe",
+  none: "Noch keine Gruppen",
+  hint: "Eine Gruppe ist ein Ort für die Beiträge einer Klasse, eines Teams oder eines Vereins.",
+  create: "Neue Gruppe",
+  createNow: "Gruppe erstellen",
+  mayNotCreate: "Du kannst auf diesem Server keine Gruppe erstellen",
+  memberCount: counted("de", { one: "# Mitglied", other: "# Mitglieder" }),
+  unread: counted("de", { one: "# ungelesener Beitrag", other: "# ungelesene Beiträge" }),
+
+  name: "Name",
+  username: "Benutzername",
+  usernameHint: "Buchstaben, Ziffern und Unterstriche. Er lässt sich später nicht ändern.",
+  description: "Beschreibung",
+  seenByAll: "Name, Beschreibung und Regeln sehen alle, auch bei einer privaten Gruppe.",
+  whoReads: "Wer sie lesen kann",
+  staysSo: "Das lässt sich später nicht ändern.",
+  visibility: {
+    public: "Öffentliche Gruppe",
+    private: "Private Gruppe"
+  },
+  visibilityHints: {
+    public: "Wer diesen Server lesen kann, kann auch ihre Beiträge lesen.",
+    private: "Nur Mitglieder können ihre Beiträge lesen, auch die früheren."
+  },
+  whoJoins: "Wer beitreten kann",
+  joining: {
+    open: "Alle können beitreten",
+    approval: "Moderatoren bestätigen neue Mitglieder",
+    invitation: "Nur mit Einladung"
+  },
+  discoverable: "Im Verzeichnis zeigen",
+
+  join: "Beitreten",
+  ask: "Beitritt anfragen",
+  withdraw: "Anfrage zurückziehen",
+  accept: "Annehmen",
+  decline: "Ablehnen",
+  states: {
+    invited: "Du bist eingeladen",
+    requested: "Wartet auf Bestätigung",
+    banned: "Du bist aus dieser Gruppe ausgeschlossen"
+  },
+  leave: "Gruppe verlassen",
+  leaveQuestion: (name) => `${name} verlassen? Deine Beiträge bleiben in der Gruppe.`,
+  choices: "Deine Einstellungen",
+  home: "Beiträge auf der Startseite zeigen",
+  notify: "Mitteilung bei neuen Beiträgen",
+  members: "Mitglieder",
+  roles: {
+    member: "Mitglied",
+    moderator: "Moderator",
+    owner: "Inhaber"
+  },
+  noPosts: "Noch keine Beiträge",
+  closed: "Diese Gruppe ist privat",
+  closedHint: "Nur Mitglieder sehen ihre Beiträge und wer dabei ist.",
+
+  writeIn: "Schreib an die Gruppe",
+  audience: {
+    public: (name) => `Beitrag in ${name}. Alle können ihn sehen.`,
+    private: (name) => `Nur Mitglieder von ${name} können das sehen.`
+  },
+  joinFirst: (name) => `Nur Mitglieder können in ${name} schreiben.`,
+  otherGroup: (name) => `Dieser Beitrag kann nicht an ${name} gehen. Beginne ihn nicht mit diesem Namen.`,
+
+  manage: "Gruppe verwalten",
+  tabs: {
+    requests: "Anfragen",
+    invitations: "Einladungen",
+    bans: "Ausschlüsse",
+    reports: "Meldungen"
+  },
+  empty: {
+    requests: "Niemand wartet auf den Beitritt",
+    invitations: "Keine offenen Einladungen",
+    bans: "Niemand ist ausgeschlossen",
+    reports: "Keine offenen Meldungen"
+  },
+  find: {
+    invitations: "Personen zum Einladen suchen",
+    bans: "Personen zum Ausschließen suchen"
+  },
+  requestsWaiting: "Es gibt Beitrittsanfragen",
+  reportsWaiting: "Es gibt offene Meldungen",
+  invitePeople: "Personen einladen",
+  invite: "Einladen",
+  invited: (name) => `${name} ist eingeladen`,
+  uninvite: "Zurückziehen",
+  admit: "Aufnehmen",
+  reject: "Ablehnen",
+  appoint: {
+    member: "Zum einfachen Mitglied machen",
+    moderator: "Zum Moderator machen",
+    owner: "Zum Inhaber machen"
+  },
+  ownerQuestion: (name) => `${name} zum Inhaber machen? Inhaber können deine Rolle ändern und die Gruppe löschen.`,
+  remove: "Aus der Gruppe entfernen",
+  removeQuestion: (name) => `${name} aus der Gruppe entfernen? Die Beiträge bleiben.`,
+  ban: "Ausschließen",
+  banQuestion: (name) =>
+    `${name} ausschließen? Die Person verlässt die Gruppe und kann erst wieder beitreten, wenn du das aufhebst.`,
+  unban: "Aufheben",
+  pin: "In der Gruppe anheften",
+  unpin: "In der Gruppe lösen",
+  pinned: "In der Gruppe angeheftet",
+  removePost: "Aus der Gruppe löschen",
+  reportAbout: (name) => `Meldung über ${name}`,
+  reportsHint: "Die Moderatoren des Servers erhalten diese Meldungen auch. Du siehst nicht, von wem sie kommen.",
+  postsGone: "Die gemeldeten Beiträge sind gelöscht.",
+  resolve: "Als erledigt markieren",
+  delete: "Gruppe löschen",
+  deleteQuestion: (name) => `${name} mit allen Beiträgen löschen? Das lässt sich nicht rückgängig machen.`,
+
+  staffHint: "Alle Gruppen, und wer welche erstellen darf",
+  whoCreates: "Wer Gruppen erstellen darf",
+  creators: {
+    member: "Alle",
+    moderator: "Ab Moderator",
+    admin: "Admins und Inhaber",
+    owner: "Nur Inhaber"
+  },
+  read: "Beiträge lesen",
+  readingIsLogged: "Diese Gruppe ist privat. Das Moderationsprotokoll hält fest, dass du sie liest.",
+  actingIsLogged:
+    "Du bist als Team des Servers hier. Das Moderationsprotokoll hält deine Änderungen fest, und was du in einer privaten Gruppe liest.",
+  invitedTo: "Neue Mitglieder treten diesen Gruppen bei"
+}

@@ -1,0 +1,133 @@
+/** Texts about groups. */
+import { counted } from "../Grammar.ts"
+
+export const groups = {
+  mine: "My groups",
+  directory: "Find groups",
+  search: "Search for groups",
+  noneMine: "You’re not in any groups yet",
+  none: "No groups yet",
+  hint: "A group is a place for the posts of a class, a team or a club.",
+  create: "New group",
+  createNow: "Create group",
+  mayNotCreate: "You can’t create a group on this server",
+  memberCount: counted("en", { one: "# member", other: "# members" }),
+  unread: counted("en", { one: "# unread post", other: "# unread posts" }),
+
+  name: "Name",
+  username: "Username",
+  usernameHint: "Letters, digits and underscores. It can’t be changed later.",
+  description: "Description",
+  seenByAll: "Anyone can see the name, description and rules, even of a private group.",
+  whoReads: "Who can read it",
+  staysSo: "This can’t be changed later.",
+  visibility: {
+    public: "Public group",
+    private: "Private group"
+  },
+  visibilityHints: {
+    public: "Anyone who can read this server can read its posts.",
+    private: "Only members can read its posts, including earlier ones."
+  },
+  whoJoins: "Who can join",
+  joining: {
+    open: "Anyone can join",
+    approval: "Moderators approve new members",
+    invitation: "By invitation only"
+  },
+  discoverable: "List it in the directory",
+
+  join: "Join",
+  ask: "Ask to join",
+  withdraw: "Withdraw request",
+  accept: "Accept",
+  decline: "Decline",
+  states: {
+    invited: "You’re invited",
+    requested: "Waiting for approval",
+    banned: "You’re banned from this group"
+  },
+  leave: "Leave group",
+  leaveQuestion: (name: string) => `Leave ${name}? Your posts stay in the group.`,
+  choices: "Your settings",
+  home: "Show its posts in Home",
+  notify: "Notify me of new posts",
+  members: "Members",
+  roles: {
+    member: "Member",
+    moderator: "Moderator",
+    owner: "Owner"
+  },
+  noPosts: "No posts yet",
+  closed: "This group is private",
+  closedHint: "Only members can see its posts and who is in it.",
+
+  writeIn: "Write to the group",
+  audience: {
+    public: (name: string) => `Posting in ${name}. Anyone can see this.`,
+    private: (name: string) => `Only members of ${name} can see this.`
+  },
+  joinFirst: (name: string) => `Only members can post in ${name}.`,
+  otherGroup: (name: string) => `This post can’t go to ${name}. Don’t begin it with that name.`,
+
+  manage: "Manage group",
+  tabs: {
+    requests: "Requests",
+    invitations: "Invitations",
+    bans: "Bans",
+    reports: "Reports"
+  },
+  empty: {
+    requests: "No one is waiting to join",
+    invitations: "No open invitations",
+    bans: "No one is banned",
+    reports: "No open reports"
+  },
+  find: {
+    invitations: "Search for people to invite",
+    bans: "Search for people to ban"
+  },
+  requestsWaiting: "People are asking to join",
+  reportsWaiting: "There are open reports",
+  invitePeople: "Invite people",
+  invite: "Invite",
+  invited: (name: string) => `Invited ${name}`,
+  uninvite: "Withdraw",
+  admit: "Approve",
+  reject: "Reject",
+  appoint: {
+    member: "Make a regular member",
+    moderator: "Make moderator",
+    owner: "Make owner"
+  },
+  ownerQuestion: (name: string) => `Make ${name} an owner? Owners can change your role and delete the group.`,
+  remove: "Remove from group",
+  removeQuestion: (name: string) => `Remove ${name} from the group? Their posts stay.`,
+  ban: "Ban",
+  banQuestion: (name: string) => `Ban ${name}? They leave the group and can’t join again until you lift the ban.`,
+  unban: "Lift ban",
+  pin: "Pin in group",
+  unpin: "Unpin from group",
+  pinned: "Pinned in the group",
+  removePost: "Delete from group",
+  reportAbout: (name: string) => `Report about ${name}`,
+  reportsHint: "The server’s moderators get these reports too. You don’t see who sent them.",
+  postsGone: "The reported posts have been deleted.",
+  resolve: "Mark as resolved",
+  delete: "Delete group",
+  deleteQuestion: (name: string) => `Delete ${name} with all its posts? This can’t be undone.`,
+
+  staffHint: "All groups, and who can create them",
+  whoCreates: "Who can create groups",
+  creators: {
+    member: "Everyone",
+    moderator: "Moderators and above",
+    admin: "Admins and owners",
+    owner: "Only owners"
+  },
+  read: "Read posts",
+  readingIsLogged: "This group is private. The moderation log records that you read it.",
+  actingIsLogged:
+    "You’re here as the server’s staff. The moderation log records your changes, and what you read of a private group.",
+  invitedTo: "New members join these groups"
+}

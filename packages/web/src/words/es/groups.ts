@@ -1,0 +1,135 @@
+/** Texts about groups. */
+import type { AreaTexts } from "../en.ts"
+import { counted } from "../Grammar.ts"
+
+export const groups: AreaTexts["groups"] = {
+  mine: "Mis grupos",
+  directory: "Buscar grupos",
+  search: "Buscar grupos por nombre",
+  noneMine: "Aún no estás en ningún grupo",
+  none: "Aún no hay grupos",
+  hint: "Un grupo reúne las publicaciones de una clase, un equipo o un club.",
+  create: "Nuevo grupo",
+  createNow: "Crear grupo",
+  mayNotCreate: "No puedes crear un grupo en este servidor",
+  memberCount: counted("es", { one: "# miembro", other: "# miembros" }),
+  unread: counted("es", { one: "# publicación sin leer", other: "# publicaciones sin leer" }),
+
+  name: "Nombre",
+  username: "Nombre de usuario",
+  usernameHint: "Letras, cifras y guiones bajos. No se puede cambiar después.",
+  description: "Descripción",
+  seenByAll: "Cualquiera puede ver el nombre, la descripción y las reglas, incluso de un grupo privado.",
+  whoReads: "Quién puede leerlo",
+  staysSo: "Esto no se puede cambiar después.",
+  visibility: {
+    public: "Grupo público",
+    private: "Grupo privado"
+  },
+  visibilityHints: {
+    public: "Quien pueda leer este servidor puede leer sus publicaciones.",
+    private: "Solo los miembros pueden leer sus publicaciones, incluidas las anteriores."
+  },
+  whoJoins: "Quién puede unirse",
+  joining: {
+    open: "Cualquiera puede unirse",
+    approval: "Los moderadores aprueban a los nuevos miembros",
+    invitation: "Solo con invitación"
+  },
+  discoverable: "Mostrarlo en el directorio",
+
+  join: "Unirse",
+  ask: "Solicitar unirse",
+  withdraw: "Retirar solicitud",
+  accept: "Aceptar",
+  decline: "Rechazar",
+  states: {
+    invited: "Tienes una invitación",
+    requested: "Pendiente de aprobación",
+    banned: "Tienes prohibida la entrada a este grupo"
+  },
+  leave: "Salir del grupo",
+  leaveQuestion: (name) => `¿Salir de ${name}? Tus publicaciones se quedan en el grupo.`,
+  choices: "Tus ajustes",
+  home: "Mostrar sus publicaciones en Inicio",
+  notify: "Avisarme de nuevas publicaciones",
+  members: "Miembros",
+  roles: {
+    member: "Miembro",
+    moderator: "Moderador",
+    owner: "Propietario"
+  },
+  noPosts: "Aún no hay publicaciones",
+  closed: "Este grupo es privado",
+  closedHint: "Solo los miembros ven sus publicaciones y quién está en él.",
+
+  writeIn: "Escribe al grupo",
+  audience: {
+    public: (name) => `Publicas en ${name}. Cualquiera puede verlo.`,
+    private: (name) => `Solo los miembros de ${name} pueden verlo.`
+  },
+  joinFirst: (name) => `Solo los miembros pueden publicar en ${name}.`,
+  otherGroup: (name) => `Esta publicación no puede ir a ${name}. No la empieces con ese nombre.`,
+
+  manage: "Gestionar grupo",
+  tabs: {
+    requests: "Solicitudes",
+    invitations: "Invitaciones",
+    bans: "Vetos",
+    reports: "Denuncias"
+  },
+  empty: {
+    requests: "Nadie espera para unirse",
+    invitations: "No hay invitaciones pendientes",
+    bans: "No hay nadie vetado",
+    reports: "No hay denuncias abiertas"
+  },
+  find: {
+    invitations: "Buscar personas para invitar",
+    bans: "Buscar personas para vetar"
+  },
+  requestsWaiting: "Hay solicitudes para unirse",
+  reportsWaiting: "Hay denuncias abiertas",
+  invitePeople: "Invitar a personas",
+  invite: "Invitar",
+  invited: (name) => `Has invitado a ${name}`,
+  uninvite: "Retirar",
+  admit: "Aprobar",
+  reject: "Rechazar",
+  appoint: {
+    member: "Dejar como miembro",
+    moderator: "Nombrar moderador",
+    owner: "Nombrar propietario"
+  },
+  ownerQuestion: (name) =>
+    `¿Nombrar propietario a ${name}? Los propietarios pueden cambiar tu rol y eliminar el grupo.`,
+  remove: "Quitar del grupo",
+  removeQuestion: (name) => `¿Quitar a ${name} del grupo? Sus publicaciones se quedan.`,
+  ban: "Vetar",
+  banQuestion: (name) => `¿Vetar a ${name}? Saldrá del grupo y no podrá volver hasta que levantes el veto.`,
+  unban: "Levantar veto",
+  pin: "Fijar en el grupo",
+  unpin: "Desfijar del grupo",
+  pinned: "Fijada en el grupo",
+  removePost: "Eliminar del grupo",
+  reportAbout: (name) => `Denuncia sobre ${name}`,
+  reportsHint: "Los moderadores del servidor también reciben estas denuncias. No ves quién las envió.",
+  postsGone: "Las publicaciones denunciadas se han eliminado.",
+  resolve: "Marcar como resuelta",
+  delete: "Eliminar grupo",
+  deleteQuestion: (name) => `¿Eliminar ${name} con todas sus publicaciones? No se puede deshacer.`,
+
+  staffHint: "Todos los grupos y quién puede crearlos",
+  whoCreates: "Quién puede crear grupos",
+  creators: {
+    member: "Todos",
+    moderator: "Moderadores o superior",
+    admin: "Administradores y propietarios",
+    owner: "Solo propietarios"
+  },
+  read: "Leer publicaciones",
+  readingIsLogged: "Este grupo es privado. El registro de moderación anota que lo has leído.",
+  actingIsLogged:
+    "Estás aquí como equipo del servidor. El registro de moderación anota tus cambios y lo que lees de un grupo privado.",
+  invitedTo: "Los nuevos miembros se unen a estos grupos"
+}

@@ -1,0 +1,134 @@
+/** Texts about groups. */
+import type { AreaTexts } from "../en.ts"
+import { counted } from "../Grammar.ts"
+
+export const groups: AreaTexts["groups"] = {
+  mine: "参加中のグループ",
+  directory: "グループを探す",
+  search: "グループを検索",
+  noneMine: "まだグループに参加していません",
+  none: "グループはまだありません",
+  hint: "グループは、クラスやチーム、サークルの投稿をまとめる場所です。",
+  create: "新しいグループ",
+  createNow: "グループを作成",
+  mayNotCreate: "このサーバーではグループを作成できません",
+  memberCount: counted("ja", { other: "メンバー#人" }),
+  unread: counted("ja", { other: "未読の投稿#件" }),
+
+  name: "名前",
+  username: "ユーザー名",
+  usernameHint: "英数字とアンダースコアが使えます。後から変更できません。",
+  description: "説明",
+  seenByAll: "名前・説明・ルールは、非公開グループでも誰でも見られます。",
+  whoReads: "閲覧できる人",
+  staysSo: "後から変更できません。",
+  visibility: {
+    public: "公開グループ",
+    private: "非公開グループ"
+  },
+  visibilityHints: {
+    public: "このサーバーを閲覧できる人は誰でも投稿を読めます。",
+    private: "過去の投稿も含め、メンバーだけが読めます。"
+  },
+  whoJoins: "参加できる人",
+  joining: {
+    open: "誰でも参加可能",
+    approval: "モデレーターの承認が必要",
+    invitation: "招待制"
+  },
+  discoverable: "グループ一覧に表示する",
+
+  join: "参加",
+  ask: "参加をリクエスト",
+  withdraw: "リクエストを取り消す",
+  accept: "承諾",
+  decline: "辞退",
+  states: {
+    invited: "招待されています",
+    requested: "承認待ち",
+    banned: "このグループへの参加を禁止されています"
+  },
+  leave: "グループを退出",
+  leaveQuestion: (name) => `${name}を退出しますか？投稿はグループに残ります。`,
+  choices: "自分の設定",
+  home: "投稿をホームに表示する",
+  notify: "新しい投稿を通知する",
+  members: "メンバー",
+  roles: {
+    member: "メンバー",
+    moderator: "モデレーター",
+    owner: "オーナー"
+  },
+  noPosts: "まだ投稿がありません",
+  closed: "このグループは非公開です",
+  closedHint: "投稿とメンバーは、メンバーだけが見られます。",
+
+  writeIn: "グループに投稿",
+  audience: {
+    public: (name) => `${name}に投稿します。誰でも見られます。`,
+    private: (name) => `${name}のメンバーだけが見られます。`
+  },
+  joinFirst: (name) => `${name}に投稿できるのはメンバーだけです。`,
+  otherGroup: (name) => `この投稿は${name}には送れません。先頭にその名前を書かないでください。`,
+
+  manage: "グループを管理",
+  tabs: {
+    requests: "リクエスト",
+    invitations: "招待",
+    bans: "参加禁止",
+    reports: "通報"
+  },
+  empty: {
+    requests: "参加を待っている人はいません",
+    invitations: "保留中の招待はありません",
+    bans: "参加を禁止された人はいません",
+    reports: "未対応の通報はありません"
+  },
+  find: {
+    invitations: "招待する人を検索",
+    bans: "参加を禁止する人を検索"
+  },
+  requestsWaiting: "参加リクエストがあります",
+  reportsWaiting: "未対応の通報があります",
+  invitePeople: "メンバーを招待",
+  invite: "招待",
+  invited: (name) => `${name}を招待しました`,
+  uninvite: "取り消す",
+  admit: "承認",
+  reject: "拒否",
+  appoint: {
+    member: "一般メンバーにする",
+    moderator: "モデレーターにする",
+    owner: "オーナーにする"
+  },
+  ownerQuestion: (name) => `${name}をオーナーにしますか？オーナーはあなたの役割の変更やグループの削除ができます。`,
+  remove: "グループから外す",
+  removeQuestion: (name) => `${name}をグループから外しますか？投稿は残ります。`,
+  ban: "参加を禁止",
+  banQuestion: (name) => `${name}の参加を禁止しますか？グループから外れ、解除するまで再参加できません。`,
+  unban: "禁止を解除",
+  pin: "グループに固定",
+  unpin: "グループの固定を解除",
+  pinned: "グループに固定しました",
+  removePost: "グループから削除",
+  reportAbout: (name) => `${name}についての通報`,
+  reportsHint: "これらの通報はサーバーのモデレーターにも届きます。通報者は表示されません。",
+  postsGone: "通報された投稿は削除されています。",
+  resolve: "対応済みにする",
+  delete: "グループを削除",
+  deleteQuestion: (name) => `${name}とすべての投稿を削除しますか？元に戻せません。`,
+
+  staffHint: "すべてのグループと、作成できる人",
+  whoCreates: "グループを作成できる人",
+  creators: {
+    member: "全員",
+    moderator: "モデレーター以上",
+    admin: "管理者とオーナー",
+    owner: "オーナーのみ"
+  },
+  read: "投稿を読む",
+  readingIsLogged: "このグループは非公開です。閲覧はモデレーションログに記録されます。",
+  actingIsLogged:
+    "サーバーのスタッフとして操作しています。変更と非公開グループの閲覧はモデレーションログに記録されます。",
+  invitedTo: "新しいメンバーが参加するグループ"
+}

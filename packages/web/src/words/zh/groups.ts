@@ -1,0 +1,133 @@
+/** Texts about groups. */
+import type { AreaTexts } from "../en.ts"
+import { counted } from "../Grammar.ts"
+
+export const groups: AreaTexts["groups"] = {
+  mine: "我的群组",
+  directory: "发现群组",
+  search: "搜索群组",
+  noneMine: "你还没有加入群组",
+  none: "还没有群组",
+  hint: "群组是班级、团队或社团发帖的地方。",
+  create: "新建群组",
+  createNow: "创建群组",
+  mayNotCreate: "你不能在此服务器上创建群组",
+  memberCount: counted("zh", { other: "# 位成员" }),
+  unread: counted("zh", { other: "# 条未读帖子" }),
+
+  name: "名称",
+  username: "用户名",
+  usernameHint: "可用字母、数字和下划线，之后无法更改。",
+  description: "简介",
+  seenByAll: "即使是私密群组，名称、简介和规则也对所有人可见。",
+  whoReads: "谁可以查看",
+  staysSo: "此项之后无法更改。",
+  visibility: {
+    public: "公开群组",
+    private: "私密群组"
+  },
+  visibilityHints: {
+    public: "能浏览此服务器的人都能看到其中的帖子。",
+    private: "只有成员能看到其中的帖子，包括以前的帖子。"
+  },
+  whoJoins: "谁可以加入",
+  joining: {
+    open: "任何人都可加入",
+    approval: "需版主批准",
+    invitation: "仅限受邀加入"
+  },
+  discoverable: "在群组目录中显示",
+
+  join: "加入",
+  ask: "申请加入",
+  withdraw: "撤回申请",
+  accept: "接受",
+  decline: "拒绝",
+  states: {
+    invited: "你收到了邀请",
+    requested: "等待批准",
+    banned: "你已被禁止加入此群组"
+  },
+  leave: "退出群组",
+  leaveQuestion: (name) => `退出${name}？你的帖子会留在群组中。`,
+  choices: "我的设置",
+  home: "在首页显示其帖子",
+  notify: "有新帖子时通知我",
+  members: "成员",
+  roles: {
+    member: "成员",
+    moderator: "版主",
+    owner: "所有者"
+  },
+  noPosts: "还没有帖子",
+  closed: "这是私密群组",
+  closedHint: "只有成员能看到帖子和成员名单。",
+
+  writeIn: "在群组中发帖",
+  audience: {
+    public: (name) => `发布到${name}，所有人可见。`,
+    private: (name) => `仅${name}的成员可见。`
+  },
+  joinFirst: (name) => `只有成员才能在${name}发帖。`,
+  otherGroup: (name) => `这条帖子不能发到${name}，请不要以该名称开头。`,
+
+  manage: "管理群组",
+  tabs: {
+    requests: "申请",
+    invitations: "邀请",
+    bans: "禁入名单",
+    reports: "举报"
+  },
+  empty: {
+    requests: "没有待处理的申请",
+    invitations: "没有待接受的邀请",
+    bans: "没有人被禁止加入",
+    reports: "没有待处理的举报"
+  },
+  find: {
+    invitations: "搜索要邀请的人",
+    bans: "搜索要禁止加入的人"
+  },
+  requestsWaiting: "有人申请加入",
+  reportsWaiting: "有待处理的举报",
+  invitePeople: "邀请他人",
+  invite: "邀请",
+  invited: (name) => `已邀请${name}`,
+  uninvite: "撤回",
+  admit: "批准",
+  reject: "拒绝",
+  appoint: {
+    member: "设为普通成员",
+    moderator: "设为版主",
+    owner: "设为所有者"
+  },
+  ownerQuestion: (name) => `将${name}设为所有者？所有者可以更改你的角色并删除群组。`,
+  remove: "移出群组",
+  removeQuestion: (name) => `将${name}移出群组？其帖子会保留。`,
+  ban: "禁止加入",
+  banQuestion: (name) => `禁止${name}加入？对方将被移出群组，解除前无法再加入。`,
+  unban: "解除",
+  pin: "在群组中置顶",
+  unpin: "取消群组置顶",
+  pinned: "已在群组中置顶",
+  removePost: "从群组中删除",
+  reportAbout: (name) => `关于${name}的举报`,
+  reportsHint: "服务器的版主也会收到这些举报。你看不到举报人。",
+  postsGone: "被举报的帖子已删除。",
+  resolve: "标记为已处理",
+  delete: "删除群组",
+  deleteQuestion: (name) => `删除${name}及其所有帖子？此操作无法撤销。`,
+
+  staffHint: "所有群组，以及谁可以创建",
+  whoCreates: "谁可以创建群组",
+  creators: {
+    member: "所有人",
+    moderator: "版主及以上",
+    admin: "管理员和所有者",
+    owner: "仅所有者"
+  },
+  read: "查看帖子",
+  readingIsLogged: "这是私密群组。你的查看会记入管理日志。",
+  actingIsLogged: "你正以服务器团队的身份操作。你的更改和对私密群组的查看会记入管理日志。",
+  invitedTo: "新成员将加入这些群组"
+}

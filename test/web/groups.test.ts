@@ -1,0 +1,236 @@
+/** Groups in a real browser: a private class, a public club with its moderator's tools, and the server's staff. */
+import { assert, describe, it } from "@effect/vitest"
+import type { Page } from "playwright-core"
+import { seriousProblems } from "./Accessibility.ts"
+import { makeCall } from "./Seed.ts"
+import { callAs, postWith, runSql, soon, useSite, visit, visitAs } from "./Site.ts"
+
+const site = useSite()
+
+const phone = { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true } as const
+
+const callX = (name: string, method: string, path: string, body?: object) =>
+  makeCall(site().url)(method, `/api/x/${path}`, site().seeded.people.get(name)!.token, body)
+
+const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click()
+const follow = (page: Page, name: string) => page.getByRole("link", { name, exact: true }).first().click()
+const choose = (page: Page, name: string) => page.getByRole("menuitem", { name, exact: true }).click()
+const confirm = (page: Page, name: string) => page.getByRole("dialog").getByRole("button", { name }).click()
+const sees = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor()
+const textBox = (page: Page) => page.locator(".composer textarea:visible")
+const send = (page: Page) => page.locator(".composer:visible").getByRole("button", { name: "Post", exact: true })
+
+const audienceIs = (page: Page, text: string): Promise<void> =>
+  soon(async () => assert.deepStrictEqual(await page.locator(".audience:visible").allTextContents(), [text]))
+
+const isAccessible = async (page: Page): Promise<void> => assert.deepStrictEqual(await seriousProblems(page), [])
+
+describe("a group", () => {
+  it("is a private class: the teacher invites two pupils, they talk, and one is removed", async () => {
+    const onlyMembers = "Only members of Class 5b can see this."
+    const teacher = await visitAs(site(), "ada", "/groups")
+    const { page } = teacher
+    await follow(page, "New group")
+    await page.getByLabel("Name", { exact: true }).fill("Class 5b")
+    await page.getByLabel("Username").fill("marta")
+    await page.getByLabel("Description").fill("Homework, trips and questions.")
+    await page.getByLabel("Rules", { exact: true }).fill("Be kind.\nNo answers before Friday.")
+    await page.getByLabel("Private group").check()
+    assert.isTrue(await page.getByLabel("By invitation only").isChecked())
+    await press(page, "Create group")
+    await sees(page, "Username has already been taken.")
+    await isAccessible(page)
+    teacher.problems.length = 0
+    await page.getByLabel("Username").fill("class5b")
+    await press(page, "Create group")
+
+    await follow(page, "Invite people")
+    for (const name of ["marta", "sam"]) {
+      await page.getByLabel("Search for people to invite").fill(name)
+      await page.locator("main .person:visible", { hasText: `@${name}` }).getByRole("button", { name: "Invite" })
+        .click()
+      await page.locator("main .person:visible", { hasText: `@${name}` }).getByText("Withdraw").waitFor()
+    }
+    await follow(page, "Class 5b")
+    await page.getByRole("textbox", { name: "Write to the group" }).click()
+    await audienceIs(page, onlyMembers)
+    await textBox(page).fill("Read chapter three")
+    await isAccessible(page)
+    await send(page).click()
+    await postWith(page, "Read chapter three").waitFor()
+
+    // One pupil replies from the group's page. A link to its account leads there.
+    const sam = await visitAs(site(), "sam", "/@class5b", phone)
+    await sees(sam.page, "This group is private")
+    await isAccessible(sam.page)
+    await press(sam.page, "Accept")
+    await postWith(sam.page, "Read chapter three").getByRole("link", { name: "Reply" }).click()
+    await audienceIs(sam.page, onlyMembers)
+    await textBox(sam.page).fill("@ada All of it?")
+    await isAccessible(sam.page)
+    await send(sam.page).click()
+    await postWith(page, "All of it?").waitFor()
+
+    // The other begins an ordinary post with the group's name, and edits it.
+    const marta = await visitAs(site(), "marta", "/groups")
+    await sees(marta.page, "You’re invited")
+    await press(marta.page, "Accept")
+    await marta.page.getByText("You’re invited").waitFor({ state: "detached" })
+    await follow(marta.page, "Write")
+    assert.strictEqual(await marta.page.getByLabel("Who can see it").inputValue(), "public")
+    await textBox(marta.page).fill("@Class5b I lost my book")
+    await audienceIs(marta.page, onlyMembers)
+    await send(marta.page).click()
+    await postWith(page, "I lost my book").waitFor()
+    await follow(marta.page, "Home")
+    const own = postWith(marta.page, "I lost my book")
+    await own.getByRole("link", { name: "Class 5b" }).waitFor()
+    assert.strictEqual(await own.getByRole("button", { name: "Repost" }).count(), 0)
+    await isAccessible(marta.page)
+    await own.getByRole("button", { name: "More" }).click()
+    await choose(marta.page, "Edit")
+    await audienceIs(marta.page, onlyMembers)
+    await textBox(marta.page).fill("I found my book")
+    await press(marta.page, "Save")
+    await postWith(sam.page, "I found my book").waitFor()
+    await isAccessible(sam.page)
+
+    await postWith(page, "Read chapter three").getByRole("button", { name: "More" }).click()
+    await choose(page, "Pin in group")
+    await page.locator(".pinned:visible", { hasText: "Read chapter three" }).waitFor()
+    await follow(page, "Members")
+    await page.locator("main .person:visible", { hasText: "@sam" }).getByRole("button").click()
+    await choose(page, "Remove from group")
+    await confirm(page, "Remove from group")
+    await sees(page, "2 members")
+    await isAccessible(page)
+
+    // Sam's page is still open. It gets nothing new, and closes.
+    await callAs(site(), "ada", "POST", "statuses", { status: "@class5b The test is on Monday" })
+    await sees(sam.page, "This group is private")
+    assert.strictEqual(await sam.page.locator(".post", { hasText: /chapter three|my book|on Monday/ }).count(), 0)
+
+    await follow(marta.page, "Groups")
+    await marta.page.getByRole("img", { name: /unread post/ }).waitFor()
+    await isAccessible(marta.page)
+    await marta.page.locator("main .group-row:visible").click()
+    await postWith(marta.page, "The test is on Monday").waitFor()
+    await marta.page.locator(".menu a[href='/groups'] .badge").waitFor({ state: "detached" })
+
+    const html = await (await fetch(`${site().url}/@class5b`)).text()
+    assert.include(html, "This group is private")
+    assert.notInclude(html, "chapter three")
+    for (const one of [teacher, marta, sam]) {
+      assert.deepStrictEqual(one.problems, [])
+      await one.close()
+    }
+  }, 180_000)
+
+  it("is a public club: people find it and ask to join, and its owner looks after it", async () => {
+    const { id } = await callX("lena", "POST", "groups", {
+      username: "cyclists",
+      display_name: "Cyclists",
+      note: "Rides on Sundays.",
+      visibility: "public",
+      joining: "approval"
+    })
+    await callAs(site(), "lena", "POST", "statuses", { status: "We meet at nine", group_id: id })
+    const visitor = await visit(site(), "/groups/@cyclists", { javaScriptEnabled: false })
+    await postWith(visitor.page, "We meet at nine").waitFor()
+    await visitor.close()
+
+    const omar = await visitAs(site(), "omar", "/groups?show=all", phone)
+    await omar.page.getByLabel("Search for groups").fill("sundays")
+    await press(omar.page, "Ask to join")
+    await sees(omar.page, "Waiting for approval")
+    await isAccessible(omar.page)
+    const { close, page, problems } = await visitAs(site(), "lena", "/groups/@cyclists", phone)
+    await follow(page, "People are asking to join")
+    await sees(page, "@omar")
+    await isAccessible(page)
+    await press(page, "Approve")
+    await sees(page, "No one is waiting to join")
+
+    await omar.page.goto("/groups/@cyclists")
+    await press(omar.page, "Your settings")
+    await omar.page.getByLabel("Show its posts in Home").uncheck()
+    await omar.page.getByLabel("Notify me of new posts").check()
+    await soon(async () =>
+      assert.include((await callX("omar", "GET", `groups/${id}`))["membership"], { home: false, notify: true })
+    )
+    await omar.page.goto("/write")
+    await omar.page.getByLabel("Who can see it").selectOption({ label: "Cyclists" })
+    await audienceIs(omar.page, "Posting in Cyclists. Anyone can see this.")
+    await textBox(omar.page).fill("Buy my saddles")
+    await send(omar.page).click()
+    await sees(omar.page, "Posted")
+    const [spam] = await callX("lena", "GET", `groups/${id}/timeline`) as any
+    await callAs(site(), "noor", "POST", "reports", {
+      account_id: spam.account.id,
+      status_ids: [spam.id],
+      comment: "An advert"
+    })
+
+    await follow(page, "Reports")
+    await sees(page, "Buy my saddles")
+    await isAccessible(page)
+    await press(page, "Delete from group")
+    await confirm(page, "Delete from group")
+    await sees(page, "The reported posts have been deleted.")
+    await press(page, "Mark as resolved")
+    await sees(page, "No open reports")
+    await follow(page, "Members")
+    const options = page.locator("main .person:visible", { hasText: "@omar" }).getByRole("button")
+    await options.click()
+    await choose(page, "Make moderator")
+    await sees(page, "Moderator")
+    await options.click()
+    await choose(page, "Ban")
+    await confirm(page, "Ban")
+    await options.waitFor({ state: "detached" })
+    await follow(page, "Bans")
+    await press(page, "Lift ban")
+    await sees(page, "No one is banned")
+    await page.locator("main").getByRole("link", { name: "Settings" }).click()
+    await page.getByLabel("Anyone can join").check()
+    await press(page, "Save")
+    await sees(page, "Saved")
+    await isAccessible(page)
+    assert.include(await callX("omar", "GET", `groups/${id}`), { joining: "open", note_source: "Rides on Sundays." })
+    await press(page, "Delete group")
+    await confirm(page, "Delete group")
+    await sees(page, "You’re not in any groups yet")
+    assert.deepStrictEqual([...problems, ...omar.problems], [])
+    await Promise.all([close(), omar.close()])
+  }, 180_000)
+
+  it("is open to the staff, who learn that the log shows it, and can be part of an invitation", async () => {
+    await runSql(site(), (sql) => sql`UPDATE accounts SET admin = true, role = 'owner' WHERE username = 'kenji'`)
+    const secret = await callX("noor", "POST", "groups", { username: "choir", visibility: "private" })
+    await callAs(site(), "noor", "POST", "statuses", { status: "A song for the mayor", group_id: secret["id"] })
+    const crew = await callX("kenji", "POST", "groups", { username: "crew", visibility: "private" })
+    const { close, page, problems } = await visitAs(site(), "kenji", "/admin/groups")
+    await page.getByLabel("Who can create groups").selectOption("moderator")
+    await soon(async () =>
+      assert.deepStrictEqual<unknown>(await callX("noor", "GET", "groups/permission"), { allowed: false })
+    )
+    await isAccessible(page)
+    await page.locator(".group-row", { hasText: "choir" }).getByRole("button", { name: "Read posts" }).click()
+    await sees(page, "The moderation log records that you read it.")
+    await confirm(page, "Read posts")
+    await postWith(page, "A song for the mayor").waitFor()
+    await isAccessible(page)
+    await page.goto("/admin/log")
+    await sees(page, "read the private group")
+
+    await page.goto("/admin/invitations")
+    await page.getByRole("checkbox", { name: "crew" }).check()
+    await page.locator("form.form").getByRole("button").click()
+    await sees(page, "Copy link")
+    await isAccessible(page)
+    const [invitation] = await callX("kenji", "GET", "invitations") as any
+    assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
+    assert.deepStrictEqual(problems, [])
+    await close()
+  }, 180_000)
+})
