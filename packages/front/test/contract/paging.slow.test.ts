@@ -4,9 +4,11 @@
  */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
+import * as Document from "../../src/features/openApi/Document.ts"
 import { hasContract } from "../fixtures/ContractFile.ts"
 import { isAnswered, nameOf, operations, routed } from "../fixtures/ContractPaths.ts"
-import { type Client, eventually, withFront } from "../fixtures/FrontFixture.ts"
+import { type Client, eventually, settingsOf, withFront } from "../fixtures/FrontFixture.ts"
+import * as Receivers from "../fixtures/Receivers.ts"
 import * as Lists from "./paging/Lists.ts"
 import { empty } from "./walk/Around.ts"
 
@@ -16,9 +18,13 @@ const ofContract = operations
     !empty.has(nameOf(one))
   )
   .map(nameOf)
-const own = routed.filter(({ doc }) => doc?.fields?.["max_id"] !== undefined).map(({ method, pattern }) =>
-  `${method} ${pattern}`
-)
+const described = Document.of(settingsOf({}), routed).paths
+const own = routed
+  .filter(({ method, pattern }) =>
+    method === "GET" && pattern.startsWith("/api/x/") &&
+    described[Document.pathOf(pattern)]?.["get"]?.parameters?.some(({ name }) => name === "max_id")
+  )
+  .map(({ method, pattern }) => `${method} ${pattern}`)
 
 interface Page {
   readonly ids: ReadonlyArray<string>
@@ -85,6 +91,5 @@ describe("every list", () => {
         const expected = hasContract ? [...ofContract, ...own] : [...new Set([...Object.keys(lists), ...own])]
         assert.sameMembers(Object.keys(lists), expected, "paging/Lists.ts must have a row for each list")
         for (const [name, list] of Object.entries(lists)) yield* check(client, name, list)
-      })
-    ), 120_000)
+      }), { settings: Receivers.settings }), 120_000)
 })

@@ -1,8 +1,11 @@
 /** Every list of the API, each with at least five items. */
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
+import * as Receivers from "../../fixtures/Receivers.ts"
 import { index } from "../../fixtures/SearchAndTrends.ts"
+import * as Staff from "../../fixtures/Staff.ts"
 
 /** An item of a list. Groups of notifications have a key instead of an id, and hashtags a name. */
 export interface Item {
@@ -18,6 +21,53 @@ export interface List {
   /** Finds the items in an answer. Default: the answer is the list. */
   readonly itemsOf?: (body: Readonly<Record<string, ReadonlyArray<Item>>>) => ReadonlyArray<Item>
 }
+
+const five = [0, 1, 2, 3, 4]
+
+const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
+  const act = (by, path, json = {}) => client.ok("POST", `/api/x/groups${path}`, { token: by.token, json })
+  const create = (username, joining) => act({ token }, "", { username, visibility: "private", joining })
+  const [club, queue, party] = [
+    yield* create("club", "open"),
+    yield* create("queue", "approval"),
+    yield* create("party", "invitation")
+  ]
+  const closed = yield* create("closed", "open")
+  for (const person of people) {
+    for (const { id } of [club, queue]) yield* act(person, `/${id}/join`)
+    yield* act({ token }, `/${party.id}/invitations`, { account_id: person.id })
+    yield* act({ token }, `/${closed.id}/bans`, { account_id: person.id })
+    const { id } = yield* client.post(person, "@club who is in?")
+    yield* client.ok("POST", "/api/v1/reports", { token, json: { account_id: person.id, status_ids: [id] } })
+  }
+  const lists = { members: club, timeline: club, reports: club, requests: queue, invitations: party, bans: closed }
+  return Object.fromEntries([
+    ...Object.entries(lists).map(([name, { id }]) => [
+      `GET /api/x/groups/:id/${name}`,
+      { path: `/api/x/groups/${id}/${name}`, token }
+    ]),
+    ["GET /api/x/admin/groups/:id/timeline", { path: `/api/x/admin/groups/${club.id}/timeline`, token: staff.token }]
+  ])
+})
+
+/** Call it last: afterwards, new accounts need approval. */
+const ofOwner = Effect.fnUntraced(function*(client) {
+  const { token } = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
+  const hook = yield* Receivers.hook(client, { token }, ["status.created"])
+  const app = yield* client.appToken()
+  yield* client.ok("PATCH", "/api/x/admin/settings", { token, json: { sign_up: "approval" } })
+  for (const n of five) {
+    yield* hook.ok("POST", "/ping")
+    yield* client.ok("POST", "/api/x/invitations", { token, json: {} })
+    const json = { username: `new${n}`, email: `new${n}@example.org`, password: "a long password", agreement: true }
+    yield* client.ok("POST", "/api/v1/accounts", { token: app, json: { ...json, locale: "en", reason: "to walk" } })
+  }
+  return Object.fromEntries(
+    ["invitations", "admin/invitations", "admin/applications", "admin/webhooks/:id/deliveries"].map((
+      path
+    ) => [`GET /api/x/${path}`, { path: `/api/x/${path.replace(":id", hook.id)}`, token }])
+  )
+})
 
 /** Fills all lists. Returns them by the name of their operation. */
 export const make = (client: Client) =>
@@ -84,7 +134,7 @@ export const make = (client: Client) =>
       "GET /api/v1/followed_tags": monas("/api/v1/followed_tags"),
       "GET /api/v1/lists/{id}/accounts": monas(`/api/v1/lists/${list.id}/accounts`),
       "GET /api/v1/mutes": sams("/api/v1/mutes"),
-      "GET /api/v1/notifications": monas("/api/v1/notifications"),
+      "GET /api/v1/notifications": monas("/api/v1/notifications?exclude_types[]=admin.report"),
       "GET /api/v1/notifications/requests": heras("/api/v1/notifications/requests"),
       "GET /api/v1/scheduled_statuses": monas("/api/v1/scheduled_statuses"),
       "GET /api/v2/notifications": {
@@ -106,7 +156,9 @@ export const make = (client: Client) =>
       "GET /api/x/sanctions": sams("/api/x/sanctions"),
       "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),
-      "GET /api/x/admin/log": monas("/api/x/admin/log")
+      "GET /api/x/admin/log": monas("/api/x/admin/log"),
+      ...yield* ofGroups(client, yield* client.signUp("tess"), mona, friends),
+      ...yield* ofOwner(client)
     }
     return lists
   })
