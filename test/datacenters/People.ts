@@ -49,6 +49,7 @@ export const call = (url: string, { body, method = body === undefined ? "GET" : 
       const text = await response.text()
       return {
         status: response.status,
+        link: response.headers.get("link"),
         isPartial: response.headers.has("x-rookery-partial"),
         json: text === "" ? undefined : JSON.parse(text) as unknown
       }

@@ -101,6 +101,7 @@ const connected = (configuration: Configuration, linked: Linked) =>
   Effect.gen(function*() {
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
+    const Trends = yield* Effect.promise(() => import("@rookery/datacenters/discovery/TrendsElsewhere"))
     // A single process is runner and front, which then share the cache.
     const copies = yield* Effect.cached(Scope.provide(remotePostCache(configuration), yield* Effect.scope))
     return {
@@ -108,18 +109,24 @@ const connected = (configuration: Configuration, linked: Linked) =>
         yield* Restored.requireRejoined
         return yield* Gossip.make(yield* gossipContext(configuration, linked, yield* copies))
       }),
+      refreshTrends: Trends.refresh(linked),
       connectFront: (settings: FrontSettings) =>
         Effect.flatMap(Effect.andThen(Restored.requireRejoined, copies), (cache) =>
           forFronts.connect(settings, {
             ...linked,
             copies: cache,
+            searchAgeMillis: configuration.remoteSearchDays * dayMillis,
             fronts: configuration.datacenters.map(({ fronts }) => fronts ?? []),
             media: configuration.datacenters.map(({ media }) => media?.replace(/\/$/, ""))
           }))
     }
   })
 
-const alone = { replication: Effect.succeed(Replication.none), connectFront: () => FrontPorts.none }
+const alone = {
+  replication: Effect.succeed(Replication.none),
+  refreshTrends: undefined,
+  connectFront: () => FrontPorts.none
+}
 
 /** Returns the ports of a program. They stay connected until the scope closes. */
 export const make = (configuration: Configuration, processName: string, retryPolicy: RetryPolicy) =>

@@ -5,7 +5,8 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import * as Metrics from "@rookery/observe/Metrics"
 import { SearchStore } from "@rookery/store/search/SearchStore"
-import { TrendStore } from "@rookery/store/trends/TrendStore"
+import type { StoreError } from "@rookery/store/StoreError"
+import { type TrendRules, TrendStore } from "@rookery/store/trends/TrendStore"
 import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Clock, Effect, Layer } from "effect"
 
@@ -31,9 +32,13 @@ const catchUp = Effect.gen(function*() {
   }
 })
 
-const compute = (options: Options) =>
+type Refresh = (now: number, rules: TrendRules) => Effect.Effect<boolean, StoreError>
+
+/** For a datacenter that has all posts. */
+const refreshAlone: Effect.Effect<Refresh, never, TrendStore> = Effect.map(TrendStore, ({ refresh }) => refresh)
+
+const compute = (options: Options, refresh: Refresh) =>
   Effect.gen(function*() {
-    const { refresh } = yield* TrendStore
     yield* refresh(yield* Clock.currentTimeMillis, {
       halfLifeMillis: options.trendsHalfLifeMillis,
       accountsMin: options.trendsAccountsMin,
@@ -41,7 +46,10 @@ const compute = (options: Options) =>
     })
   })
 
-export const layer = (options: Options): Layer.Layer<never, never, SearchStore | TrendStore> =>
+export const layer = <R = never>(
+  options: Options,
+  refreshTrends: Effect.Effect<Refresh, never, R | TrendStore> = refreshAlone
+) =>
   Layer.effectDiscard(Effect.gen(function*() {
     yield* Jobs.start(
       {
@@ -54,6 +62,6 @@ export const layer = (options: Options): Layer.Layer<never, never, SearchStore |
     )
     yield* Jobs.start(
       { name: "trends", everyMillis: options.trendsMillis, failure: "Computing trends failed; trying again later" },
-      compute(options)
+      compute(options, yield* refreshTrends)
     )
   }))

@@ -25,7 +25,7 @@ export const program = Effect.gen(function*() {
       SecretsJob.layer,
       Archive.layer(configuration),
       GraphJob.layer(configuration),
-      SearchAndTrends.layer(configuration)
+      SearchAndTrends.layer(configuration, others.refreshTrends)
     )
     const actors = Layer.provide(
       Entities.layer(Derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()),

@@ -119,7 +119,7 @@ export const serve = (
         SecretsJob.layer,
         Archive.layer(configuration),
         GraphJob.layer(configuration),
-        SearchAndTrends.layer(configuration),
+        SearchAndTrends.layer(configuration, others.refreshTrends),
         AdminInvalidations.layerListener
       ).pipe(
         Layer.provide(Layer.succeedContext(infrastructure))

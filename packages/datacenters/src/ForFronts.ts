@@ -46,7 +46,7 @@ export const connect = (
       instances: Instances.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
       remoteGroups: RemoteGroups.make(topology),
-      remotePosts: yield* RemotePosts.make(topology),
+      remotePosts: yield* RemotePosts.make(topology, limits),
       remoteProfiles: yield* RemoteProfiles.make(topology),
       settings: {
         secretPrefix: SecretOwner.prefixOf(topology.datacenters),

@@ -13,6 +13,8 @@ export interface Topology {
   readonly links: Links["Service"]
   /** Cached contents of remote posts. */
   readonly copies: RemotePostCache["Service"]
+  /** How old the posts of other sites may be that a search finds, in milliseconds. Default: as in `GossipSettings`. */
+  readonly searchAgeMillis?: number
 }
 
 /** What requests to other datacenters need. */

@@ -14,16 +14,20 @@ import * as SharedResultsAlone from "@rookery/store/cache/SharedResultsAlone"
 import * as AllStores from "@rookery/store/db/AllStores"
 import * as Client from "@rookery/store/db/Client"
 import * as Migrate from "@rookery/store/db/Migrate"
+import type { ForYouStore } from "@rookery/store/forYou/ForYouStore"
 import type { GraphStore } from "@rookery/store/graph/GraphStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
 import * as LocalIds from "@rookery/store/ids/LocalIds"
+import type { LinkTrendStore } from "@rookery/store/links/LinkTrendStore"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import type { PollStore } from "@rookery/store/polls/PollStore"
 import type { PostStore } from "@rookery/store/posts/PostStore"
 import type { QuoteStore } from "@rookery/store/quotes/QuoteStore"
+import type { SearchStore } from "@rookery/store/search/SearchStore"
 import type { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
 import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
 import { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import type { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Effect, identity, Layer, Redacted, type Scope } from "effect"
 import { MessageStorage, RunnerHealth, Runners, RunnerStorage, Sharding, ShardingConfig } from "effect/cluster"
 import type { SqlClient } from "effect/sql"
@@ -45,6 +49,10 @@ type ReplicationServices =
   | PollStore
   | PostStore
   | PublicTimelineStore
+  | ForYouStore
+  | LinkTrendStore
+  | SearchStore
+  | TrendStore
   | QuoteStore
   | Scope.Scope
   | Sharding.Sharding

@@ -6,6 +6,7 @@ import * as SearchAndTrends from "@rookery/cluster/jobs/SearchAndTrends"
 import * as Derive from "@rookery/cluster/programs/Derive"
 import * as EmbeddedPostgres from "@rookery/cluster/servers/EmbeddedPostgres"
 import * as Load from "@rookery/config/Load"
+import * as TrendsElsewhere from "@rookery/datacenters/discovery/TrendsElsewhere"
 import * as ForFronts from "@rookery/datacenters/ForFronts"
 import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
 import * as Front from "@rookery/front/Front"
@@ -32,7 +33,9 @@ const serve = Effect.fnUntraced(function*(replication?: GossipContext.GossipCont
       fronts: replication.datacenters.names.map(() => []),
       media: []
     })
-  yield* Layer.build(Layer.fresh(SearchAndTrends.layer(configuration)))
+  yield* Layer.build(
+    Layer.fresh(SearchAndTrends.layer(configuration, replication && TrendsElsewhere.refresh(replication)))
+  )
   const { port } = yield* Front.serve(settings, others)
   return { port, sql: yield* SqlClient.SqlClient } satisfies Cell
 })

@@ -2,7 +2,9 @@
 import * as Derive from "@rookery/cluster/programs/Derive"
 import * as Load from "@rookery/config/Load"
 import * as ForFronts from "@rookery/datacenters/ForFronts"
+import type { Topology } from "@rookery/datacenters/Topology"
 import * as Front from "@rookery/front/Front"
+import type { FrontLimits } from "@rookery/front/Settings"
 import { ConfigProvider, Effect } from "effect"
 import type { Datacenter } from "./Deployment.ts"
 
@@ -10,12 +12,21 @@ import type { Datacenter } from "./Deployment.ts"
 const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", LINK_PREVIEWS: "false" }
 
 /** Returns the URL of a new front. It forwards no requests, and ends with the scope. */
-export const serve = (datacenter: Datacenter) =>
+export const serve = (
+  datacenter: Datacenter,
+  more: { topology?: Partial<Topology>; limits?: Partial<FrontLimits> } = {}
+) =>
   Effect.gen(function*() {
     const { replication } = datacenter.running()!
     const configuration = yield* Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromUnknown(env)))
-    const settings = { ...Derive.front(configuration, "test"), port: 0 }
-    const topology = { ...replication, fronts: replication.datacenters.names.map(() => []), media: [] }
+    const derived = Derive.front(configuration, "test")
+    const settings = { ...derived, limits: { ...derived.limits, ...more.limits }, port: 0 }
+    const topology = {
+      ...replication,
+      fronts: replication.datacenters.names.map(() => []),
+      media: [],
+      ...more.topology
+    }
     const { port } = yield* Front.serve(settings, yield* ForFronts.connect(settings, topology))
     return `http://127.0.0.1:${port}`
   }).pipe(Effect.provideContext(datacenter.running()!.context))

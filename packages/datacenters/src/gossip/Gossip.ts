@@ -10,6 +10,7 @@ import { PollStore } from "@rookery/store/polls/PollStore"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { Effect, Latch, Queue } from "effect"
 import type { ShardingConfig } from "effect/cluster"
+import * as DiscoveryAnswers from "../discovery/DiscoveryAnswers.ts"
 import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
 import * as Moves from "../moves/Moves.ts"
 import * as ContentAnswers from "../posts/ContentAnswers.ts"
@@ -91,6 +92,7 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* OwnerAnswers.start(context)
     yield* ContentAnswers.start(context, yield* PostStore)
     yield* ReadAnswers.start(context)
+    yield* DiscoveryAnswers.start(context)
     yield* Votes.answer(context, yield* PollStore, bus)
     yield* RemoteFollowees.answer(context, yield* GraphStore)
     yield* CopyAnswers.start(context)
@@ -111,6 +113,7 @@ export const make = (context: GossipContext) =>
     Effect.context<
       | AuthorStore
       | Bus
+      | DiscoveryAnswers.Stores
       | GraphStore
       | IdSource
       | PollStore

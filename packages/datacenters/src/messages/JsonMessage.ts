@@ -29,10 +29,15 @@ export const kind = <Q extends Schema.Struct.Fields, A extends Schema.Struct.Fie
 
 const utf8 = { encode: new TextEncoder(), decode: new TextDecoder() }
 
+export const encodeText = <T>(codec: Schema.Codec<T, string>, value: T): string => Schema.encodeSync(codec)(value)
+
+export const decodeText = <T>(codec: Schema.Codec<T, string>, text: string): Effect.Effect<T, string> =>
+  Effect.mapError(Schema.decodeEffect(codec)(text), (error) => error.message.slice(0, 200))
+
 /** Encodes our own request or answer. It must match the schema. */
 export const encode = <T>(codec: Schema.Codec<T, string>, value: T): Uint8Array =>
-  utf8.encode.encode(Schema.encodeSync(codec)(value))
+  utf8.encode.encode(encodeText(codec, value))
 
 /** Decodes a request or answer. Fails with a readable reason. */
 export const decode = <T>(codec: Schema.Codec<T, string>, data: Uint8Array): Effect.Effect<T, string> =>
-  Schema.decodeEffect(codec)(utf8.decode.decode(data)).pipe(Effect.mapError((error) => error.message.slice(0, 200)))
+  decodeText(codec, utf8.decode.decode(data))

@@ -1,7 +1,10 @@
 /** Implements the port `RemotePosts` of fronts. */
+import * as FrontDiscovery from "@rookery/front/read/Discovery"
 import * as Owners from "@rookery/front/read/Owners"
 import type { PostCache, RemotePosts } from "@rookery/front/read/RemotePosts"
+import { defaultLimits } from "@rookery/front/Settings"
 import { Effect } from "effect"
+import * as Discovery from "../discovery/Discovery.ts"
 import * as AccountTotals from "../rows/AccountTotals.ts"
 import * as OwnerLists from "../rows/OwnerLists.ts"
 import * as Patience from "../rows/Patience.ts"
@@ -49,6 +52,7 @@ export const of = (topology: Topology, { byIds, fill }: PostContents.PostContent
   const isRemote = (id: bigint): boolean => remoteOwnerOf(topology, id) !== undefined
   return {
     owners: Owners.none,
+    discovery: { ...FrontDiscovery.none, isAtSite: (id) => !isRemote(id) },
     isRemote,
     addTo: (own, makeCache) => Effect.map(makeCache({ byIds, loadsMax }), (remote) => combine(own, remote, isRemote)),
     fill: (post, before) =>
@@ -77,7 +81,7 @@ const switching = (retention: RetentionWatch.RetentionWatch, caches: readonly [P
   }
 }
 
-export const make = Effect.fnUntraced(function*(topology: Topology) {
+export const make = Effect.fnUntraced(function*(topology: Topology, lifetimes: Discovery.Lifetimes = defaultLimits) {
   const retention = yield* RetentionWatch.make
   const patiently = Patience.make(topology)
   const contents = yield* PostContents.make(topology, waitMillis)
@@ -87,6 +91,7 @@ export const make = Effect.fnUntraced(function*(topology: Topology) {
   const port = of(topology, sparse)
   const made: RemotePosts = {
     ...port,
+    discovery: yield* Discovery.make(topology, retention, patiently, lifetimes),
     owners: {
       ...(yield* OwnerLists.make(topology, retention, patiently, states)),
       keep: sparse.keep,

@@ -3,18 +3,18 @@ import { Effect } from "effect"
 import { type Linked, nameOf } from "../Topology.ts"
 
 /** Milliseconds that a request may take, and for which an owner gets none after one that failed. */
-const waitMillis = 1_500
+export const waitMillis = 1_500
 const backoffMillis = 1_000
 
 /** Runs a request to an owner. Undefined if there is no answer in time. */
 export type Patience = <A, E>(owner: number, request: Effect.Effect<A, E>) => Effect.Effect<A | undefined>
 
-export const make = (topology: Linked): Patience => {
+export const make = (topology: Linked, millis = waitMillis): Patience => {
   const backoffUntil = new Map<number, number>()
   return (owner, request) =>
     Effect.suspend(() =>
       (backoffUntil.get(owner) ?? 0) > performance.now() ? Effect.undefined : request.pipe(
-        Effect.timeout(waitMillis),
+        Effect.timeout(millis),
         Effect.catch((error) => {
           backoffUntil.set(owner, performance.now() + backoffMillis)
           return Effect.as(Effect.logDebug(`${nameOf(topology, owner)} does not answer a read`, error), undefined)

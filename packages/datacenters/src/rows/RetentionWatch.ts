@@ -1,6 +1,6 @@
 /** A front's copy of `Retention`. Reads renew it, so an idle front asks nothing. */
 import * as WithoutDatabase from "@rookery/front/read/WithoutDatabase"
-import { Effect } from "effect"
+import { Effect, Latch } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Retention from "./Retention.ts"
 
@@ -19,6 +19,9 @@ export const make = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   let last = Retention.complete
   let until = 0
+  /** Closed during the first renewal after an idle time, when `last` may be of any age. */
+  const awake = Latch.makeUnsafe(true)
+  const known = Effect.map(awake.await, () => last)
   const renew = Retention.read(sql).pipe(
     Effect.map((read) => last = read),
     Effect.catch((error) => Effect.as(Effect.logDebug("the retention of remote rows could not be read", error), last))
@@ -27,9 +30,13 @@ export const make = Effect.gen(function*() {
   const watch: RetentionWatch = {
     last: () => last,
     current: Effect.suspend(() => {
-      if (performance.now() < until || WithoutDatabase.isActive()) return Effect.succeed(last)
-      until = performance.now() + freshMillis
-      return Effect.timeoutOrElse(renew, { duration: waitMillis, orElse: () => Effect.succeed(last) })
+      if (WithoutDatabase.isActive()) return Effect.succeed(last)
+      const now = performance.now()
+      if (now < until) return known
+      const wasIdle = now > until + freshMillis
+      until = now + freshMillis
+      const renewed = Effect.timeoutOrElse(renew, { duration: waitMillis, orElse: () => Effect.succeed(last) })
+      return wasIdle ? Effect.acquireUseRelease(awake.close, () => renewed, () => awake.open) : renewed
     })
   }
   return watch

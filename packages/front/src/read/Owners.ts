@@ -32,6 +32,12 @@ export interface Completed<A> {
   readonly isPartial: boolean
 }
 
+/** Adds the posts of other datacenters to the ids of a page, newest first. */
+export type Completion = (
+  query: PageQuery & WithShownTo,
+  local: ReadonlyArray<bigint>
+) => Effect.Effect<Completed<ReadonlyArray<bigint>>, StoreError>
+
 /** Both lists have the oldest post first. */
 export interface Thread {
   readonly ancestors: ReadonlyArray<PostId>

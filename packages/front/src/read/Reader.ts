@@ -94,7 +94,7 @@ export interface Timeline<E> {
   readonly skeleton: SkeletonRead<E>
   readonly context: DisplayContext
   /** Set if `skeleton` knows only local rows, so that other datacenters may have more. */
-  readonly source?: Owners.Source | undefined
+  readonly source?: Owners.Source | Owners.Completion | undefined
   /** Chooses which visible posts belong on the page. Default: all. */
   readonly belongs?: ((item: Hydrated) => boolean) | undefined
   /**
@@ -182,12 +182,18 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     let isPartial = false
     const read: Array<bigint> = []
     const skeleton: SkeletonRead<E | StoreError> = (part) =>
-      Effect.flatMap(timeline.skeleton(part), (local) =>
-        Effect.map(owners.page(source, part, local), (completed) => {
-          isPartial ||= completed.isPartial
-          read.push(...completed.value)
-          return completed.value
-        }))
+      Effect.flatMap(
+        timeline.skeleton(part),
+        (local) =>
+          Effect.map(
+            typeof source === "function" ? source(part, local) : owners.page(source, part, local),
+            (completed) => {
+              isPartial ||= completed.isPartial
+              read.push(...completed.value)
+              return completed.value
+            }
+          )
+      )
     return Effect.map(
       readFull({ ...timeline, skeleton }, query),
       (page): Page => isPartial || read.some(hydration.isUnavailable) ? { ...page, isPartial: true } : page

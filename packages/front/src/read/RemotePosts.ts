@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import type { LoadingCache } from "../cache/LoadingCache.ts"
 import type { RenderedPost } from "../features/posts/StatusJson.ts"
 import type { ApiError } from "../http/Errors.ts"
+import * as Discovery from "./Discovery.ts"
 import * as Owners from "./Owners.ts"
 import type { UnavailablePosts } from "./UnavailablePosts.ts"
 
@@ -36,6 +37,7 @@ type Origin = NonNullable<PublicTimelinePageQuery["origin"]>
 
 export interface RemotePosts {
   readonly owners: Owners.Owners
+  readonly discovery: Discovery.Discovery
   /** Whether another datacenter owns this post or picture. */
   readonly isRemote: (id: bigint) => boolean
   /**
@@ -66,6 +68,7 @@ export interface RemotePosts {
 /** For a single datacenter, which owns all posts. */
 export const none: RemotePosts = {
   owners: Owners.none,
+  discovery: Discovery.none,
   isRemote: () => false,
   addTo: Effect.succeed,
   fill: Effect.succeed,

@@ -12,7 +12,7 @@ import type { OwnRecord, RecordQuery } from "../transfer/OwnRecords.ts"
 import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
 import { removeAccount } from "./AccountRemoval.ts"
 import type { AccountRow, Credentials, DirectoryOrder, NewAccount, ProfileChange, TakenField } from "./AccountTypes.ts"
-import { directory } from "./Directory.ts"
+import { directory, type DirectoryQuery } from "./Directory.ts"
 
 export * from "./AccountTypes.ts"
 
@@ -219,7 +219,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /**
        * Returns the discoverable accounts at the top of the directory. `isLocal` leaves out those of other datacenters.
        */
-      directory: (order: DirectoryOrder, isLocal: boolean, limit: number) => directory(sql, order, isLocal, limit),
+      directory: (order: DirectoryOrder, isLocal: boolean, limit: number) =>
+        Effect.map(directory(sql, { order, isLocal, limit }), (rows) => rows.map(({ id }) => id)),
+      /** The same in a form that can be merged with the lists of other datacenters. */
+      directoryEntries: (query: DirectoryQuery) => directory(sql, query),
       /** Lists this datacenter's own accounts above `after`, ascending by id. */
       list: (after: AccountId | undefined, limit: number): Sql<ReadonlyArray<AccountRow>> =>
         Effect.map(

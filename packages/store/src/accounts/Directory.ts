@@ -4,33 +4,50 @@
  * yet.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
-import { Effect } from "effect"
+import type { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
+import * as Share from "../posts/Share.ts"
 import type { DirectoryOrder } from "./AccountTypes.ts"
 
 /** Maximum number of posts to search for active accounts. */
 const postsMax = 20_000
 
+export interface DirectoryQuery {
+  readonly order: DirectoryOrder
+  /** Leaves out the accounts of other datacenters, except those of `cells`. */
+  readonly isLocal: boolean
+  readonly cells?: ReadonlyArray<number>
+  /** Applies to the order `active`, which needs posts. Every datacenter has all profiles. */
+  readonly share?: Share.Share
+  readonly limit: number
+}
+
+export interface DirectoryEntry {
+  readonly id: AccountId
+  /** In the order `active`: the time of the last post, in milliseconds since 1970. Otherwise 0. */
+  readonly at: number
+}
+
 /** Returns the accounts in order, without suspended and limited ones, and those that do not want to be found. */
 export const directory = (
   sql: SqlClient.SqlClient,
-  order: DirectoryOrder,
-  isLocal: boolean,
-  limit: number
-): Effect.Effect<ReadonlyArray<AccountId>, SqlError.SqlError> => {
-  const isShown = sql.literal(
-    `a.discoverable AND a.disabled_at IS NULL AND NOT ${isLimited("a.id")}${isLocal ? " AND NOT a.remote" : ""}`
-  )
+  { cells = [], isLocal, limit, order, share = "unasked" }: DirectoryQuery
+): Effect.Effect<ReadonlyArray<DirectoryEntry>, SqlError.SqlError> => {
+  const isShown = sql`a.discoverable AND a.disabled_at IS NULL AND NOT ${sql.literal(isLimited("a.id"))}
+    AND ${isLocal ? Share.isAtSite(sql, "a.id", cells) : sql`true`}
+    AND ${sql.literal(order === "new" ? "true" : Share.isIn(share, "a.id"))}`
   const newest = sql`SELECT a.id FROM accounts a WHERE ${isShown} ORDER BY a.id DESC LIMIT ${limit}`
-  const rows = order === "new" ? sql<{ id: AccountId }>`${newest}` : sql<{ id: AccountId }>`
+  return order === "new" ?
+    sql<DirectoryEntry>`SELECT id, 0 AS at FROM (${newest}) n ORDER BY id DESC` :
+    sql<DirectoryEntry>`
     WITH recent AS MATERIALIZED (
       SELECT author FROM posts
       WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author)
+        AND ${sql.literal(Share.isIn(share, "id"))}
       ORDER BY id DESC LIMIT ${postsMax}
     )
-    SELECT a.id FROM accounts a JOIN authors w ON w.account = a.id
+    SELECT a.id, coalesce(date_part('epoch', w.last_status_at) * 1000, 0) AS at FROM accounts a JOIN authors w ON w.account = a.id
     WHERE a.id IN (SELECT author FROM recent UNION (${newest})) AND ${isShown}
     ORDER BY w.last_status_at DESC NULLS LAST, a.id DESC LIMIT ${limit}`
-  return Effect.map(rows, (found) => found.map((row) => row.id))
 }

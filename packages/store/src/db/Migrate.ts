@@ -62,6 +62,7 @@ import firstSteps from "./migrations/0077_first_steps.ts"
 import activityMail from "./migrations/0079_activity_mail.ts"
 import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import sparseRows from "./migrations/0081_sparse_rows.ts"
+import partialTrends from "./migrations/0086_partial_trends.ts"
 import groups from "./migrations/0090_groups.ts"
 import apps from "./migrations/0094_apps.ts"
 import externalIds from "./migrations/0096_external_ids.ts"
@@ -130,6 +131,7 @@ const migrations = {
   "0079_activity_mail": activityMail,
   "0080_for_you_tuning": forYouTuning,
   "0081_sparse_rows": sparseRows,
+  "0086_partial_trends": partialTrends,
   "0090_groups": groups,
   "0094_apps": apps,
   "0096_external_ids": externalIds,

@@ -1736,7 +1736,8 @@ CREATE INDEX tags_posts ON tags USING btree (posts DESC);
 CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION tag_counted();
 
 CREATE TABLE trend_progress (
-  computed_at timestamp with time zone NOT NULL
+  computed_at timestamp with time zone NOT NULL,
+  is_partial boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE trend_reviews (

@@ -7,6 +7,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import * as Share from "../posts/Share.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { communityPosts } from "../trends/TrendStore.ts"
 import * as TuningSql from "./TuningSql.ts"
@@ -39,6 +40,12 @@ export interface Engager {
   readonly postId: bigint
   /** What it has done with the post and not taken back: 1 like, 2 repost, 3 reply. */
   readonly kinds: ReadonlyArray<number>
+}
+
+/** A post, and how many established accounts have liked or reposted it. */
+export interface Backed {
+  readonly id: bigint
+  readonly backers: number
 }
 
 export const seenMax = 2_000
@@ -147,12 +154,12 @@ const lists = (sql: SqlClient.SqlClient, reader: AccountId, id: bigint | undefin
   }
   ORDER BY id DESC`
 
-const newest = (sql: SqlClient.SqlClient, newAccountMillis: number) => sql<{ id: bigint }>`
+const newest = (sql: SqlClient.SqlClient, newAccountMillis: number, share: Share.Share) => sql<{ id: bigint }>`
   SELECT id FROM (
     SELECT p.id, row_number() OVER (PARTITION BY p.author ORDER BY p.id DESC) AS place
     FROM (
       SELECT id, author, reply_to, sensitive FROM posts
-      WHERE id >= ${idBefore(postAgeMillisMax)}
+      WHERE id >= ${idBefore(postAgeMillisMax)} AND ${sql.literal(Share.isIn(share, "id"))}
         AND deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author)
       ORDER BY id DESC LIMIT ${newestRead}
     ) p JOIN accounts a ON a.id = p.author
@@ -163,14 +170,17 @@ const newest = (sql: SqlClient.SqlClient, newAccountMillis: number) => sql<{ id:
 const backedByEstablished = (
   sql: SqlClient.SqlClient,
   postIds: ReadonlyArray<bigint>,
-  newAccountMillis: number
-) => sql<{ id: bigint }>`
-  SELECT p.id FROM unnest(${int8s(postIds)}) AS p (id) CROSS JOIN LATERAL (
+  newAccountMillis: number,
+  share: Share.Share
+) => sql<Backed>`
+  SELECT p.id, backers::int FROM unnest(${int8s(postIds)}) AS p (id) CROSS JOIN LATERAL (
     SELECT count(DISTINCT account) AS backers FROM (
       (SELECT account FROM likes WHERE post_id = p.id ORDER BY id LIMIT ${backersMax})
+      UNION ALL (${sql.literal(Share.remoteLikers(share, "p.id"))} ORDER BY place LIMIT ${backersMax})
       UNION ALL (SELECT account FROM reposts WHERE post_id = p.id AND NOT private ORDER BY wrapper LIMIT ${backersMax})
     ) e WHERE account < ${idBefore(newAccountMillis)}
-  ) e WHERE backers >= ${popularMin} ORDER BY backers DESC, p.id DESC`
+  ) e WHERE backers >= ${popularMin} AND ${sql.literal(Share.isIn(share, "p.id"))}
+  ORDER BY backers DESC, p.id DESC`
 
 type Pairs = ReadonlyArray<readonly [accountNo: number, postId: bigint]>
 
@@ -245,11 +255,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
    * Returns the newest public posts of discoverable authors, at most three of each. It leaves out authors who are
    * younger than `newAccountMillis`, unless the server itself is less than twice as old.
    */
-  newest: (millis: number): Stored<ReadonlyArray<bigint>> =>
-    heavyRead(sql, "ForYouStore.newest", Effect.map(newest(sql, millis), idsOf)),
+  newest: (millis: number, share: Share.Share = "unasked"): Stored<ReadonlyArray<bigint>> =>
+    heavyRead(sql, "ForYouStore.newest", Effect.map(newest(sql, millis, share), idsOf)),
   /** Returns those posts that enough accounts above that age liked or reposted, most of them first. */
   backedByEstablished: (postIds: ReadonlyArray<bigint>, millis: number): Stored<ReadonlyArray<bigint>> =>
-    heavyRead(sql, "ForYouStore.backedByEstablished", Effect.map(backedByEstablished(sql, postIds, millis), idsOf))
+    heavyRead(
+      sql,
+      "ForYouStore.backedByEstablished",
+      Effect.map(backedByEstablished(sql, postIds, millis, "unasked"), idsOf)
+    ),
+  /** The same in a form that can be merged with the lists of other datacenters. */
+  backers: (postIds: ReadonlyArray<bigint>, millis: number, share: Share.Share): Stored<ReadonlyArray<Backed>> =>
+    heavyRead(sql, "ForYouStore.backers", backedByEstablished(sql, postIds, millis, share))
 }))
 
 export class ForYouStore extends Context.Service<ForYouStore>()("rookery/store/ForYouStore", { make }) {}

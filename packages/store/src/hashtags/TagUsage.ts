@@ -3,7 +3,8 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { texts } from "../db/Statement.ts"
-import type { TagUsageDay } from "../timelines/PublicTimelineStore.ts"
+import * as Share from "../posts/Share.ts"
+import type { TagUsageDay, Usages } from "../timelines/PublicTimelineStore.ts"
 
 const dayMillis = 86_400_000
 const usageDays = 7
@@ -17,7 +18,14 @@ interface Row {
   readonly accounts: bigint
 }
 
-type Usages = Effect.Effect<ReadonlyMap<string, ReadonlyArray<TagUsageDay>>, SqlError.SqlError>
+/** Adds what other datacenters have counted, on the days of `local`. Each account posts in one datacenter only. */
+export const withOthers = (local: Usages, others: ReadonlyArray<Usages>): Usages =>
+  new Map(Array.from(local, ([key, days]) => {
+    const all = others.flatMap((usages) => usages.get(key) ?? [])
+    const add = (a: TagUsageDay, b: TagUsageDay): TagUsageDay =>
+      a.day === b.day ? { day: a.day, uses: a.uses + b.uses, accounts: a.accounts + b.accounts } : a
+    return [key, days.map((day) => all.reduce(add, day))]
+  }))
 
 /** Average number of accounts a day, without today. */
 export const accountsPerDay = (days: ReadonlyArray<TagUsageDay>): number =>
@@ -31,8 +39,9 @@ export const dailyUsages = (
   sql: SqlClient.SqlClient,
   tags: ReadonlyArray<string>,
   now: number,
-  uses: string
-): Usages => {
+  uses: string,
+  share: Share.Share = "unasked"
+): Effect.Effect<Usages, SqlError.SqlError> => {
   const today = Math.floor(now / dayMillis)
   const days = Array.from({ length: usageDays }, (_, i) => (today - i) * dayMillis)
   const floor = Snowflake.floorAt(days[usageDays - 1]!)
@@ -41,6 +50,7 @@ export const dailyUsages = (
       count(*) AS uses, count(DISTINCT u.author) AS accounts
     FROM unnest(${texts(tags)}) AS w (tag) CROSS JOIN LATERAL (
       SELECT post_id, author FROM ${sql.literal(uses)} AND t.post_id >= ${floor}
+        AND ${sql.literal(Share.isIn(share, "t.post_id"))}
         AND t.author NOT IN (SELECT account FROM authors WHERE disabled)
       ORDER BY post_id DESC LIMIT ${usageMax}
     ) u GROUP BY 1, 2`
@@ -56,5 +66,10 @@ export const dailyUsages = (
   })
 }
 
-export const tagUsages = (sql: SqlClient.SqlClient, tags: ReadonlyArray<string>, now: number): Usages =>
-  dailyUsages(sql, tags, now, "post_tags t WHERE t.tag = w.tag AND t.visibility = 0")
+export const tagUsages = (
+  sql: SqlClient.SqlClient,
+  tags: ReadonlyArray<string>,
+  now: number,
+  share?: Share.Share
+): Effect.Effect<Usages, SqlError.SqlError> =>
+  dailyUsages(sql, tags, now, "post_tags t WHERE t.tag = w.tag AND t.visibility = 0", share)

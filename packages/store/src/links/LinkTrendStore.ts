@@ -10,12 +10,14 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
 import { float8s, int8s, operation, operations, type Stored, texts } from "../db/Statement.ts"
-import { accountsPerDay, dailyUsages } from "../hashtags/TagUsage.ts"
+import { accountsPerDay, dailyUsages, withOthers } from "../hashtags/TagUsage.ts"
 import { isKeptOutOfTrends } from "../moderation/sanctions/Restrictions.ts"
+import * as Share from "../posts/Share.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { heavyRead, preferReplica } from "../replicas/Routing.ts"
-import type { TagUsageDay } from "../timelines/PublicTimelineStore.ts"
+import type { TagUsageDay, Usages } from "../timelines/PublicTimelineStore.ts"
+import * as TrendCandidates from "../trends/TrendCandidates.ts"
 import { type Candidate, decision, mayTrend } from "../trends/TrendReviewStore.ts"
 import type { TrendRules } from "../trends/TrendStore.ts"
 
@@ -33,45 +35,59 @@ const usesMax = 100_000
 const trendsMax = 100
 /** So that one site cannot fill the list. */
 const perHostMax = 5
-const samplesMax = 3
+export const samplesMax = 3
 
 /** Conditions on the row `t` of `post_links`. */
 const isDiscoverable = "(SELECT a.discoverable AND a.disabled_at IS NULL FROM accounts a WHERE a.id = t.author)"
 const counts = `${isDiscoverable} AND NOT ${isKeptOutOfTrends("t.author")}
   AND (SELECT p.deleted_at IS NULL AND NOT p.sensitive FROM posts p WHERE p.id = t.post_id)`
 
-const usages = (sql: SqlClient.SqlClient, ids: ReadonlyArray<string>, now: number) =>
-  dailyUsages(sql, ids, now, "post_links t WHERE t.link = w.tag::bigint")
+const usages = (sql: SqlClient.SqlClient, ids: ReadonlyArray<string>, now: number, share?: Share.Share) =>
+  dailyUsages(sql, ids, now, "post_links t WHERE t.link = w.tag::bigint", share)
 
-const scored = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, now: number, rules: TrendRules) {
-  const { accountsMin, halfLifeMillis } = rules
-  const rows = yield* sql<{ id: string; host: string; weight: number }>`
-    WITH recent AS MATERIALIZED (
-      SELECT * FROM post_links
-      WHERE post_id >= ${Snowflake.floorAt(now - halfLives * halfLifeMillis)} AND post_id < ${
-        Snowflake.floorAt(now + 1)
-      }
-      ORDER BY post_id DESC LIMIT ${usesMax}
-    ), used AS (
-      SELECT link, host, ((max(post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
-      FROM recent t WHERE ${sql.literal(counts)} GROUP BY link, host, author
-    )
-    SELECT link::text AS id, host, sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
-    FROM used GROUP BY link, host HAVING count(*) >= ${accountsMin} ORDER BY weight DESC LIMIT ${2 * trendsMax}`
-  const days = yield* usages(sql, rows.map(({ id }) => id), now)
-  const usual = (id: string) => Trends.expected(accountsPerDay(days.get(id) ?? []), halfLifeMillis)
-  const all = rows.map(({ host, id, weight }) => ({ id, host, score: Trends.surprise(weight, usual(id)) }))
-  return Trends.rank(all, ({ host }) => host, perHostMax, trendsMax)
-})
+export const usedLinks = (
+  sql: SqlClient.SqlClient,
+  now: number,
+  { halfLifeMillis }: TrendRules,
+  share: Share.Share,
+  { accountsMin, limit }: TrendCandidates.Cut
+) => sql<TrendCandidates.UsedLink>`
+  WITH recent AS MATERIALIZED (
+    SELECT * FROM post_links
+    WHERE post_id >= ${Snowflake.floorAt(now - halfLives * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)}
+      AND ${sql.literal(Share.isIn(share, "post_id"))}
+    ORDER BY post_id DESC LIMIT ${usesMax}
+  ), used AS (
+    SELECT link, host, ((max(post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
+    FROM recent t WHERE ${sql.literal(counts)} GROUP BY link, host, author
+  )
+  SELECT link::text AS key, host, count(*)::int AS accounts,
+    sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
+  FROM used GROUP BY link, host HAVING count(*) >= ${accountsMin} ORDER BY weight DESC LIMIT ${limit}`
+
+const scored = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, now: number, rules: TrendRules, elsewhere: TrendCandidates.Elsewhere) {
+    const cut = { accountsMin: rules.accountsMin, limit: 2 * trendsMax }
+    const others = elsewhere.candidates.flatMap(({ links }) => links)
+    const local = usedLinks(sql, now, rules, "unasked", others.length === 0 ? cut : TrendCandidates.wide)
+    const rows = TrendCandidates.sum([...(yield* preferReplica(sql, local)), ...others], cut)
+    const ids = rows.map(({ key }) => key)
+    const days = withOthers(yield* preferReplica(sql, usages(sql, ids, now)), yield* elsewhere.usages("links", ids))
+    const usual = (id: string) => Trends.expected(accountsPerDay(days.get(id) ?? []), rules.halfLifeMillis)
+    const all = rows.map(({ host, key, weight }) => ({ id: key, host, score: Trends.surprise(weight, usual(key)) }))
+    return Trends.rank(all, ({ host }) => host, perHostMax, trendsMax)
+  }
+)
 
 /** Replaces the trending links. Call it in the transaction that computes all trends. */
 export const refreshLinks = (
   sql: SqlClient.SqlClient,
   now: number,
-  rules: TrendRules
+  rules: TrendRules,
+  elsewhere = TrendCandidates.nowhere
 ): Effect.Effect<void, SqlError.SqlError> =>
   Effect.gen(function*() {
-    const links = yield* preferReplica(sql, scored(sql, now, rules))
+    const links = yield* scored(sql, now, rules, elsewhere)
     yield* sql`DELETE FROM trending_links`
     yield* sql`
       INSERT INTO trending_links SELECT * FROM unnest(${int8s(links.map(({ id }) => BigInt(id)))},
@@ -79,13 +95,14 @@ export const refreshLinks = (
   })
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  const describe = Effect.fnUntraced(function*(ids: ReadonlyArray<string>) {
+  const describe = Effect.fnUntraced(function*(ids: ReadonlyArray<string>, share: Share.Share) {
     const samples = yield* sql<{ id: string; post: PostId }>`
       SELECT w.id, s.post_id AS post FROM unnest(${texts(ids)}) AS w (id) CROSS JOIN LATERAL (
         SELECT post_id FROM post_links t WHERE t.link = w.id::bigint AND ${sql.literal(counts)}
+          AND ${sql.literal(Share.isIn(share, "post_id"))}
         ORDER BY post_id DESC LIMIT ${samplesMax}
       ) s ORDER BY post DESC`
-    const days = yield* usages(sql, ids, Date.now())
+    const days = yield* usages(sql, ids, Date.now(), share)
     return ids.map((id) => ({
       id,
       posts: samples.flatMap((sample) => sample.id === id ? [sample.post] : []),
@@ -112,18 +129,25 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WHERE coalesce(${sql.literal(decision("link", "link"))}, ${sql.literal(mayTrend("publisher", "host"))})
       ORDER BY score DESC, link`
       .pipe(Effect.map((rows) => rows.map(({ id }) => id)), (read) => operation("LinkTrendStore.trending", read)),
-    describe: (ids: ReadonlyArray<string>): Stored<ReadonlyArray<SharedLink>> =>
-      heavyRead(sql, "LinkTrendStore.describe", describe(ids)),
+    describe: (ids: ReadonlyArray<string>, share: Share.Share = "unasked"): Stored<ReadonlyArray<SharedLink>> =>
+      heavyRead(sql, "LinkTrendStore.describe", describe(ids, share)),
+    usage: (ids: ReadonlyArray<string>, share: Share.Share): Stored<Usages> =>
+      heavyRead(sql, "LinkTrendStore.usage", Effect.suspend(() => usages(sql, ids, Date.now(), share))),
     /** Whether a public post has a card with this URL. */
     isShared: (url: string): Stored<boolean> =>
       sql`SELECT 1 FROM post_links WHERE link = (SELECT link_id(${url})) LIMIT 1`
         .pipe(Effect.map((rows) => rows.length > 0), (read) => operation("LinkTrendStore.isShared", read)),
     /** Public posts of discoverable accounts whose card has this URL, newest first. */
-    page: (url: string, query: PageQuery & WithShownTo): Stored<ReadonlyArray<PostId>> => {
+    page: (
+      url: string,
+      query: PageQuery & WithShownTo,
+      share: Share.Share = "unasked"
+    ): Stored<ReadonlyArray<PostId>> => {
       const [{ above, below }, isUpwards] = [boundsOf(query), query.minId > 0n]
       return sql<{ id: PostId }>`
         SELECT post_id AS id FROM post_links t
         WHERE link = (SELECT link_id(${url})) AND post_id > ${above} AND post_id < ${below}
+          AND ${sql.literal(Share.isIn(share, "post_id"))}
           AND ${sql.literal(isDiscoverable)} ${onlyVisible(sql, query.shownTo, "t.post_id")}
         ORDER BY post_id ${sql.literal(isUpwards ? "ASC" : "DESC")} LIMIT ${query.limit}`
         .pipe(

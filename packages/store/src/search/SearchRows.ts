@@ -9,6 +9,7 @@ import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
 import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
+import * as Share from "../posts/Share.ts"
 import { retag } from "./SearchRetag.ts"
 import { countTags } from "./SearchTags.ts"
 import { vectorOf } from "./SearchWords.ts"
@@ -30,6 +31,8 @@ export interface Row {
   /** Whether the post must not be in the index: it is deleted or a repost. */
   readonly isGone: boolean
   readonly isIndexed: boolean
+  /** Whether searches ask the owner for the post, so that it is not indexed here. */
+  readonly isAsked?: boolean
   /** Its rows in `post_tags`. */
   readonly storedTags?: ReadonlyArray<string> | null
   /** Tags of a remote post, whose text is not here. */
@@ -52,7 +55,7 @@ const selectRows = `
   SELECT p.id, p.author, p.visibility, p.version, p.text, p.spoiler, p.sensitive, p.language, p.mentions, p.media,
     ${pollOptionsOf("p")} AS "pollOptions",
     p.reply_to IS NOT NULL AS "isReply", p.media IS NOT NULL AS "hasMedia", p.content, ${chunkColumn},
-    p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone",
+    p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone", NOT ${Share.isIn("unasked", "p.id")} AS "isAsked",
     EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed",
     (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS "storedTags",
     CASE WHEN p.content = ${textLocations.remote} THEN (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) END AS "announcedTags",
@@ -105,7 +108,7 @@ export const replace = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Eff
     if (old.length > 0) yield* removeFromIndex(sql, old)
     const posts = rows.map(searched)
     yield* retag(sql, posts.filter((post) => post.isGone || post.text !== "" || post.content !== textLocations.remote))
-    const current = posts.filter((post) => !post.isGone)
+    const current = posts.filter((post) => !post.isGone && post.isAsked !== true)
     if (current.length === 0) return
     yield* insert(sql, current)
     yield* countTags(sql, current.filter((post) => post.visibility === 0))

@@ -10,6 +10,7 @@ import * as SearchText from "@rookery/domain/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
+import { groupOf } from "../groups/GroupSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
 import { recentTags, spellingsOf, tagsBeginning } from "./SearchTags.ts"
@@ -27,6 +28,8 @@ export interface PostSearch {
   readonly limit: number
   /** Time limit in milliseconds. */
   readonly millis: number
+  /** Set if another datacenter asks. It gets only posts of this one, and none of a private group. */
+  readonly isForOthers?: boolean
 }
 
 /** A post that matches, and the version that was searched. */
@@ -42,12 +45,20 @@ export interface PostHits {
   readonly reached: bigint
   /** Whether the search reached the end. */
   readonly isWhole: boolean
+  /** Whether another datacenter was asked and did not answer. */
+  readonly isPartial?: boolean
 }
 
 /** A normalised tag, and how people wrote it: `cafe` and `Café`. */
 export interface SpelledTag {
   readonly tag: string
   readonly spelling: string
+}
+
+export interface CountedTag {
+  readonly tag: string
+  /** Public posts in this datacenter's index. */
+  readonly posts: number
 }
 
 /** Result of one indexing run. */
@@ -79,6 +90,9 @@ interface IdRow {
   readonly id: AccountId
 }
 
+const isForOthers = `AND NOT is_remote(h.post_id)
+  AND (h.visibility <= 1 OR (SELECT ${groupOf("p")} IS NULL FROM posts p WHERE p.id = h.post_id))`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const span = Effect.map(
     sql<
@@ -108,6 +122,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
     SELECT h.post_id AS id, h.version FROM h
     WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${readable(search.viewer)}
+      ${sql.literal(search.isForOthers === true ? isForOthers : "")}
     ORDER BY h.post_id ${sql.literal(search.upwards ? "ASC" : "DESC")} LIMIT ${limit}`
 
   /** Searches slice after slice and adds the results to `found`. Ends when the page is full or no slice is left. */
@@ -212,7 +227,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * Returns normalised tags that start with `prefix`: the exact match first, then those with the most public posts.
      */
     tags: (prefix: string, limit: number): Stored<ReadonlyArray<string>> =>
-      heavyRead(sql, "SearchStore.tags", tagsBeginning(sql, prefix, limit)),
+      heavyRead(
+        sql,
+        "SearchStore.tags",
+        Effect.map(tagsBeginning(sql, prefix, limit), (all) => all.map(({ tag }) => tag))
+      ),
+    /** The same in a form that can be merged with the lists of other datacenters. */
+    countedTags: (prefix: string, limit: number): Stored<ReadonlyArray<CountedTag>> =>
+      heavyRead(sql, "SearchStore.countedTags", tagsBeginning(sql, prefix, limit)),
     /** Like `tags`, among the public posts that were written or edited last, indexed or not. */
     recentTags: (prefix: string, limit: number): Stored<ReadonlyArray<SpelledTag>> =>
       heavyRead(sql, "SearchStore.recentTags", recentTags(sql, prefix, limit)),

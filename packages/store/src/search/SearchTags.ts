@@ -5,7 +5,7 @@ import * as TextTokens from "@rookery/domain/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
-import type { SpelledTag } from "./SearchStore.ts"
+import type { CountedTag, SpelledTag } from "./SearchStore.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -74,9 +74,11 @@ export const countTags = (sql: SqlClient.SqlClient, posts: ReadonlyArray<TaggedP
       spelled_in = CASE WHEN ${sql.literal(isRespelled)} THEN excluded.spelled_in ELSE t.spelled_in END`)
 }
 
-export const tagsBeginning = (sql: SqlClient.SqlClient, prefix: string, limit: number): Sql<ReadonlyArray<string>> =>
-  Effect.map(
-    sql<{ tag: string }>`
+export const tagsBeginning = (
+  sql: SqlClient.SqlClient,
+  prefix: string,
+  limit: number
+): Sql<ReadonlyArray<CountedTag>> => sql<CountedTag>`
       WITH top AS MATERIALIZED (
         SELECT tag, posts FROM tags ORDER BY posts DESC LIMIT ${topTagsMax}
       ), begun AS MATERIALIZED (
@@ -85,9 +87,7 @@ export const tagsBeginning = (sql: SqlClient.SqlClient, prefix: string, limit: n
       ), found AS (
         SELECT * FROM top WHERE starts_with(tag, ${prefix}) UNION SELECT * FROM begun
       )
-      SELECT tag FROM found WHERE posts > 0 ORDER BY tag = ${prefix} DESC, posts DESC, tag LIMIT ${limit}`,
-    (rows) => rows.map((row) => row.tag)
-  )
+      SELECT tag, posts::float8 FROM found WHERE posts > 0 ORDER BY tag = ${prefix} DESC, posts DESC, tag LIMIT ${limit}`
 
 /**
  * `posts_to` stays `Limits.overlapMillis` behind the clock, so this also covers results of `tagsBeginning` that fronts

@@ -10,15 +10,18 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
 import { type Stored, texts } from "../db/Statement.ts"
 import { tagUsages } from "../hashtags/TagUsage.ts"
+import * as Share from "../posts/Share.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import type { AuthorQuery } from "./TimelineTypes.ts"
 
-/** Restricts a page to posts with pictures, or to posts of this or of other datacenters. */
+/** Restricts a page to posts with pictures, or to posts of this or of other sites. */
 export interface PublicTimelinePageQuery extends PageQuery, WithShownTo {
   readonly onlyMedia?: boolean
   readonly origin?: "own" | "others" | undefined
+  /** The numbers of the other datacenters that `origin` counts as own. */
+  readonly cells?: ReadonlyArray<number>
 }
 
 /** Normalised tags. A post matches if it has one of `any`, each of `all` and none of `none`. */
@@ -35,6 +38,9 @@ export interface TagUsageDay {
   readonly uses: number
   readonly accounts: number
 }
+
+/** The days of each hashtag or link, today first. */
+export type Usages = ReadonlyMap<string, ReadonlyArray<TagUsageDay>>
 
 interface IdRow {
   readonly id: PostId
@@ -54,8 +60,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
 
   /** Empty unless the query names an origin, so it costs nothing with a single datacenter. */
-  const withOrigin = ({ origin }: PublicTimelinePageQuery, id: string) =>
-    sql.literal(origin === undefined ? "" : `AND ${origin === "own" ? "NOT " : ""}is_remote(${id})`)
+  const withOrigin = ({ cells = [], origin }: PublicTimelinePageQuery, id: string) =>
+    origin === undefined
+      ? sql``
+      : sql`AND ${sql.literal(origin === "own" ? "" : "NOT")} ${Share.isAtSite(sql, id, cells)}`
 
   const publicPage = (query: PublicTimelinePageQuery) => {
     const { above, below } = boundsOf(query)
@@ -124,11 +132,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      * Returns the last seven days of each tag, today first. For a very popular tag, counts only its newest 100,000
      * posts. At most 100 tags.
      */
-    tagUsage: (tags: ReadonlyArray<string>): Stored<ReadonlyMap<string, ReadonlyArray<TagUsageDay>>> =>
+    tagUsage: (
+      tags: ReadonlyArray<string>,
+      share?: Share.Share
+    ): Stored<Usages> =>
       heavyRead(
         sql,
         "PublicTimelineStore.tagUsage",
-        Effect.flatMap(Clock.currentTimeMillis, (now) => tagUsages(sql, tags, now))
+        Effect.flatMap(Clock.currentTimeMillis, (now) => tagUsages(sql, tags, now, share))
       )
   }
 })

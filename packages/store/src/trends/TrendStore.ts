@@ -7,11 +7,13 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Trends from "@rookery/domain/trends/Trends"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { float8s, int4s, int8s, operations, type Sql, texts } from "../db/Statement.ts"
-import { accountsPerDay, tagUsages } from "../hashtags/TagUsage.ts"
-import { refreshLinks } from "../links/LinkTrendStore.ts"
+import { float8s, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { accountsPerDay, tagUsages, withOthers } from "../hashtags/TagUsage.ts"
+import { refreshLinks, usedLinks } from "../links/LinkTrendStore.ts"
 import { isKeptOutOfTrends, isLimited } from "../moderation/sanctions/Restrictions.ts"
-import { hasReplicas, preferReplica } from "../replicas/Routing.ts"
+import * as Share from "../posts/Share.ts"
+import { hasReplicas, heavyRead, preferReplica } from "../replicas/Routing.ts"
+import * as TrendCandidates from "./TrendCandidates.ts"
 import { mayTrend } from "./TrendReviewStore.ts"
 
 /** Times are milliseconds. */
@@ -62,16 +64,7 @@ const allCandidatesMax = 1_000
 /** If a post has more interactions than this, the query uses its counters instead of counting accounts. */
 const interactionsMax = 1_000
 
-interface TagRow {
-  readonly tag: string
-  readonly accounts: bigint
-  readonly weight: number
-}
-
-interface PostRow {
-  readonly id: PostId
-  readonly author: AccountId
-  readonly accounts: bigint
+interface PostRow extends TrendCandidates.LikedPost {
   /** The author's community and its run. Null if the author has none. */
   readonly community: number | null
   readonly run: bigint | null
@@ -85,12 +78,18 @@ const publishedRun = "(SELECT id FROM graph_runs WHERE published_at IS NOT NULL)
  * Returns the most used tags by weight. Counts each account's latest use of a tag, in public posts that are not
  * sensitive.
  */
-const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLifeMillis }: TrendRules) => sql<TagRow>`
+const usedTags = (
+  sql: SqlClient.SqlClient,
+  now: number,
+  { halfLifeMillis }: TrendRules,
+  share: Share.Share,
+  { accountsMin, limit }: TrendCandidates.Cut
+) => sql<TrendCandidates.Used>`
   WITH recent AS MATERIALIZED (
     SELECT post_id, tag, author FROM post_tags
     WHERE post_id >= ${Snowflake.floorAt(now - tagWindow * halfLifeMillis)} AND post_id < ${
       Snowflake.floorAt(now + 1)
-    } AND visibility = 0
+    } AND visibility = 0 AND ${sql.literal(Share.isIn(share, "post_id"))}
     ORDER BY post_id DESC LIMIT ${usesMax}
   ), used AS MATERIALIZED (
     SELECT r.tag, r.author, ((max(r.post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
@@ -100,42 +99,53 @@ const usedTags = (sql: SqlClient.SqlClient, now: number, { accountsMin, halfLife
     }
     GROUP BY r.tag, r.author
   )
-  SELECT tag, count(*) AS accounts, sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
-  FROM used GROUP BY tag HAVING count(*) >= ${accountsMin} ORDER BY weight DESC LIMIT ${candidatesMax}`
+  SELECT tag AS key, count(*)::int AS accounts, sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
+  FROM used GROUP BY tag HAVING count(*) >= ${accountsMin} ORDER BY weight DESC LIMIT ${limit}`
 
-const scoredTags = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =>
+const scoredTags = (sql: SqlClient.SqlClient, now: number, rules: TrendRules, elsewhere: TrendCandidates.Elsewhere) =>
   Effect.gen(function*() {
-    const rows = yield* usedTags(sql, now, rules)
-    const usages = yield* tagUsages(sql, rows.map((row) => row.tag), now)
-    const judged = rows.map(({ accounts, tag, weight }): TrendingTag => {
+    const cut = { accountsMin: rules.accountsMin, limit: candidatesMax }
+    const others = elsewhere.candidates.flatMap(({ tags }) => tags)
+    const local = usedTags(sql, now, rules, "unasked", others.length === 0 ? cut : TrendCandidates.wide)
+    const rows = TrendCandidates.sum([...(yield* preferReplica(sql, local)), ...others], cut)
+    const tags = rows.map(({ key }) => key)
+    const usages = withOthers(
+      yield* preferReplica(sql, tagUsages(sql, tags, now)),
+      yield* elsewhere.usages("tags", tags)
+    )
+    const judged = rows.map(({ accounts, key: tag, weight }): TrendingTag => {
       const usual = Trends.expected(accountsPerDay(usages.get(tag) ?? []), rules.halfLifeMillis)
-      return { tag, accounts: Number(accounts), score: Trends.surprise(weight, usual) }
+      return { tag, accounts, score: Trends.surprise(weight, usual) }
     })
     return Trends.rank(judged, ({ tag }) => tag, 1, trendsMax)
   })
 
+/** Joins the community of the account `a` as `s`. It says something about follows, so those who hide them have none. */
+const withCommunity = `LEFT JOIN LATERAL (
+  SELECT run, community FROM graph_scores
+  WHERE run = ${publishedRun} AND account_no = a.no AND NOT a.hide_collections AND NOT a.locked LIMIT 1
+) s ON true`
+
 /**
  * Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody
- * else, by discoverable authors. A community says something about an author's follows, so authors who hide them have
- * none here.
+ * else, by discoverable authors.
  */
 const postsWithInteractions = (
   sql: SqlClient.SqlClient,
   now: number,
-  { accountsMin, halfLifeMillis }: TrendRules
+  { accountsMin, halfLifeMillis }: TrendRules,
+  share: Share.Share
 ) => sql<PostRow>`
   WITH recent AS MATERIALIZED (
     SELECT post_id, likes, reposts FROM post_counts
     WHERE post_id >= ${Snowflake.floorAt(now - postWindow * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)}
+      AND ${sql.literal(Share.isIn(share, "post_id"))}
     ORDER BY post_id DESC LIMIT ${countsMax}
   ), eligible AS (
     SELECT p.id, p.author, r.likes, r.reposts, s.run, s.community,
       row_number() OVER (ORDER BY ln(r.likes + r.reposts) * 2 + ln(2::float8) * (p.id >> 22)::float8 / ${halfLifeMillis}::float8 DESC) AS rank
     FROM recent r JOIN posts p ON p.id = r.post_id JOIN accounts a ON a.id = p.author
-    LEFT JOIN LATERAL (
-      SELECT run, community FROM graph_scores
-      WHERE run = ${sql.literal(publishedRun)} AND account_no = a.no AND NOT a.hide_collections AND NOT a.locked LIMIT 1
-    ) s ON true
+    ${sql.literal(withCommunity)}
     WHERE r.likes + r.reposts >= ${accountsMin}
       AND p.deleted_at IS NULL AND p.visibility = 0 AND NOT p.sensitive AND p.spoiler = '' AND p.repost_of IS NULL
       AND (p.reply_to IS NULL OR p.reply_to_author = p.author) AND a.disabled_at IS NULL AND a.discoverable
@@ -146,23 +156,44 @@ const postsWithInteractions = (
       candidatesMax * 2
     } OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
   )
-  SELECT c.id, c.author, c.run, c.community, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts)::bigint ELSE (
-    SELECT count(DISTINCT m.account) FROM (
+  SELECT c.id, c.author, c.run, c.community, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts) ELSE (
+    SELECT count(DISTINCT m.account)::int FROM (
       SELECT account FROM likes WHERE post_id = c.id UNION ALL SELECT account FROM reposts WHERE post_id = c.id
+      UNION ALL ${sql.literal(Share.remoteLikers(share, "c.id"))}
     ) m JOIN authors w ON w.account = m.account WHERE m.account <> c.author AND NOT w.disabled
       AND NOT ${sql.literal(isLimited("m.account"))}
   ) END AS accounts
   FROM candidate c`
 
-const scoredPosts = (sql: SqlClient.SqlClient, now: number, rules: TrendRules) =>
-  Effect.map(postsWithInteractions(sql, now, rules), (rows) => {
-    const enough = rows.filter((row) => row.accounts >= rules.accountsMin)
-    return enough.map((row): ScoredPost =>
-      Object.assign(row, {
-        score: Trends.postScore(Number(row.accounts), now - Snowflake.millisOf(row.id), rules.halfLifeMillis)
-      })
-    )
-  })
+/** Each datacenter finds its own communities. */
+const withCommunities = (
+  sql: SqlClient.SqlClient,
+  posts: ReadonlyArray<TrendCandidates.LikedPost>
+): Sql<ReadonlyArray<PostRow>> =>
+  posts.length === 0 ? Effect.succeed([]) : sql<PostRow>`
+    SELECT p.*, s.run, s.community
+    FROM unnest(${int8s(posts.map((one) => one.id))}, ${int8s(posts.map((one) => one.author))},
+      ${int4s(posts.map((one) => one.accounts))}) AS p (id, author, accounts)
+    JOIN accounts a ON a.id = p.author ${sql.literal(withCommunity)}`
+
+const scoredPosts = (
+  sql: SqlClient.SqlClient,
+  now: number,
+  rules: TrendRules,
+  { candidates }: TrendCandidates.Elsewhere
+) =>
+  Effect.zipWith(
+    postsWithInteractions(sql, now, rules, "unasked"),
+    withCommunities(sql, candidates.flatMap(({ posts }) => posts)),
+    (local, others) => {
+      const enough = [...local, ...others].filter((row) => row.accounts >= rules.accountsMin)
+      return enough.map((row): ScoredPost =>
+        Object.assign(row, {
+          score: Trends.postScore(row.accounts, now - Snowflake.millisOf(row.id), rules.halfLifeMillis)
+        })
+      )
+    }
+  )
 
 /** The trends of an account's community, best first. Also a part of other statements. */
 export const communityPosts = (sql: SqlClient.SqlClient, accountNo: number) => sql<{ id: PostId }>`
@@ -206,40 +237,54 @@ const save = (sql: SqlClient.SqlClient, tags: ReadonlyArray<TrendingTag>, posts:
   })
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  const due = (now: number, everyMillis: number) =>
+    sql`SELECT FROM trend_progress WHERE computed_at <= to_timestamp(${(now - everyMillis) / 1_000}::float8)`
+
   /** Returns false at once while another process computes. */
   const claim = (now: number, everyMillis: number) =>
-    Effect.map(
-      sql`SELECT FROM trend_progress WHERE computed_at <= to_timestamp(${
-        (now - everyMillis) / 1_000
-      }::float8) FOR UPDATE SKIP LOCKED`,
-      (rows) => rows.length > 0
-    )
+    Effect.map(sql`${due(now, everyMillis)} FOR UPDATE SKIP LOCKED`, (rows) => rows.length > 0)
 
   /**
    * Computes all lists as of `now` (milliseconds since 1970). Returns false if another process is doing it, or did it
    * within `everyMillis`.
    */
-  const refresh = (now: number, rules: TrendRules): Sql<boolean> =>
+  const refresh = (now: number, rules: TrendRules, elsewhere = TrendCandidates.nowhere): Sql<boolean> =>
     sql.withTransaction(Effect.gen(function*() {
       if (!(yield* claim(now, rules.everyMillis))) return false
-      // This transaction is idle while a replica computes. Its own time limit still holds.
-      if (hasReplicas(sql)) yield* sql`SET LOCAL idle_in_transaction_session_timeout = 0`
+      // This transaction is idle while a replica or another datacenter computes. Its own time limit still holds.
+      if (hasReplicas(sql) || elsewhere !== TrendCandidates.nowhere) {
+        yield* sql`SET LOCAL idle_in_transaction_session_timeout = 0`
+      }
       const posts = Trends.rank(
-        yield* preferReplica(sql, scoredPosts(sql, now, rules)),
+        yield* preferReplica(sql, scoredPosts(sql, now, rules, elsewhere)),
         ({ author }) => author,
         postsPerAuthorMax,
         allCandidatesMax
       )
-      yield* save(sql, yield* preferReplica(sql, scoredTags(sql, now, rules)), posts.slice(0, trendsMax))
+      yield* save(sql, yield* scoredTags(sql, now, rules, elsewhere), posts.slice(0, trendsMax))
       yield* saveCommunities(sql, posts)
-      yield* refreshLinks(sql, now, rules)
-      yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${now / 1_000}::float8)`
+      yield* refreshLinks(sql, now, rules, elsewhere)
+      yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${
+        now / 1_000
+      }::float8), is_partial = ${elsewhere.isPartial()}`
       return true
     }))
 
   const [allowedTag, allowedPost] = [sql.literal(mayTrend("tag", "tag")), sql.literal(mayTrend("status", "post_id"))]
 
-  return operations("TrendStore", {
+  /** What may trend among the posts of this datacenter, for another one. */
+  const candidates = (now: number, rules: TrendRules): Stored<TrendCandidates.Candidates> =>
+    heavyRead(
+      sql,
+      "TrendStore.candidates",
+      Effect.all({
+        tags: usedTags(sql, now, rules, "own", TrendCandidates.wide),
+        links: usedLinks(sql, now, rules, "own", TrendCandidates.wide),
+        posts: postsWithInteractions(sql, now, rules, "own")
+      })
+    )
+
+  const stored = operations("TrendStore", {
     /** The highest score first. Only what the review allows (TrendReviewStore.ts). */
     tags: sql<TrendingTag>`SELECT tag, score, accounts FROM trending_tags WHERE ${allowedTag} ORDER BY score DESC, tag`,
     posts: sql<TrendingPost>`SELECT post_id AS id, author, score FROM trending_posts WHERE ${allowedPost}
@@ -249,8 +294,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
      */
     communityPosts: (accountNo: number): Sql<ReadonlyArray<PostId>> =>
       Effect.map(communityPosts(sql, accountNo), (rows) => rows.map(({ id }) => id)),
+    /** Whether `refresh` would compute now. */
+    isDue: (now: number, everyMillis: number): Sql<boolean> =>
+      Effect.map(due(now, everyMillis), (rows) => rows.length > 0),
+    /** Whether a datacenter was missing in the last computation. */
+    isPartial: Effect.map(sql`SELECT FROM trend_progress WHERE is_partial`, (rows) => rows.length > 0),
     refresh
   })
+  return { ...stored, candidates }
 })
 
 export class TrendStore extends Context.Service<TrendStore>()("rookery/store/TrendStore", { make }) {}

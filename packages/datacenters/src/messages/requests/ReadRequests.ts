@@ -10,7 +10,7 @@ export const tagsMax = 100
 const list = <S extends Schema.Top>(item: S, max: number) => Schema.Array(item).check(Schema.isMaxLength(max))
 
 const Bound = Schema.BigIntFromString
-const Limit = Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: postsMax }))
+export const Limit = Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: postsMax }))
 
 const AccountTotals = Schema.Struct({
   id: Account,
@@ -49,9 +49,9 @@ export const accounts = kind(
 )
 
 /** The bounds of a page, as in `PageQuery`. */
-const page = { maxId: Bound, sinceId: Bound, minId: Bound, limit: Limit }
+export const page = { maxId: Bound, sinceId: Bound, minId: Bound, limit: Limit }
 /** Newest first. The asker applies the rules of visibility. */
-const ids = { ids: list(Post, postsMax) }
+export const ids = { ids: list(Post, postsMax) }
 
 /** Asks for the posts that followers of these authors and hashtags get. */
 export const followed = kind("followed-posts", {

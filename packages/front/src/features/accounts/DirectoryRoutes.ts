@@ -9,7 +9,7 @@ import { accountPage, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 import * as AccountSchemas from "./AccountSchemas.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "remotePosts" | "settings"> {
   readonly searchAndTrends: SearchAndTrends
 }
 
@@ -25,12 +25,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       Effect.gen(function*() {
         const input = yield* decode(request.fields)
         const ids = yield* deps.searchAndTrends.directory(input.order || "active", input.local === true)
-        return Answer.json(yield* accountPage(deps, ids, viewerOf(request), Input.offsetBounds(input, 40, 80)))
+        const page = yield* accountPage(deps, ids, viewerOf(request), Input.offsetBounds(input, 40, 80))
+        return Answer.partial(Answer.json(page), yield* deps.remotePosts.discovery.isPartial)
       }))),
     {
       summary: "Accounts that want to be found",
       input: decode,
-      fields: { order: "By their last post (the default), or by their age", local: "Only accounts of this datacenter" },
+      fields: { order: "By their last post (the default), or by their age", local: "Only accounts of this site" },
       answer: Output.list(AccountSchemas.Account)
     }
   )

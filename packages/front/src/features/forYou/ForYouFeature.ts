@@ -12,7 +12,7 @@ import * as TuningRoute from "./TuningRoute.ts"
 
 export const make = (deps: Deps & SearchFeature.Shared): Effect.Effect<Feature, never, ForYouStore | SharedResults> =>
   Effect.gen(function*() {
-    const forYou = yield* ForYouStore
+    const forYou = deps.remotePosts.discovery.forYou(yield* ForYouStore)
     const scoring = deps.settings.forYou ?? Score.defaults
     const commonLists = yield* CommonLists.make({
       forYou,

@@ -62,11 +62,11 @@ const timeline = (deps: Needs) =>
         ? Pages.first(deps, reader, wanted)
         : Pages.after(deps, reader, cursor, wanted)
       const statuses = yield* deps.reader.presentEach(me, page.items)
-      return {
+      return Answer.partial({
         ...Answer.bytes(withReasons(statuses, page.reasons)),
         link: page.next && `<${addressOf(deps, request)}?${kept}&cursor=${page.next}>; rel="next"`,
         ...(page.isPersonal ? {} : { headers: ["x-rookery-degraded", "popular"] })
-      }
+      }, yield* deps.remotePosts.discovery.isPartial)
     }))
 
 const explain = (deps: Needs) =>

@@ -18,7 +18,7 @@ import * as Pipeline from "./Pipeline.ts"
 import * as Reader from "./Reader.ts"
 import * as Sources from "./Sources.ts"
 
-export type Needs = Sources.Needs & Pick<Deps, "overload">
+export type Needs = Sources.Needs & Pick<Deps, "overload" | "remotePosts">
 
 export interface Wanted {
   readonly limit: number

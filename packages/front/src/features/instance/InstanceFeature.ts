@@ -24,8 +24,9 @@ export const make = (
 ): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | SharedResults> =>
   Effect.gen(function*() {
     const sharing = { results: yield* SharedResults, isSaving: deps.overload.isSaving }
-    const totals = yield* Totals.make(deps.accounts, sharing)
-    const activity = yield* Totals.makeActivity(deps.accounts, sharing)
+    const accounts = deps.remotePosts.discovery.accounts(deps.accounts)
+    const totals = yield* Totals.make(accounts, sharing)
+    const activity = yield* Totals.makeActivity(accounts, sharing)
     const needs = { ...deps, activity, ids: yield* IdSource, totals }
     return {
       routes: [

@@ -27,7 +27,7 @@ export const make = (deps: Deps & MediaFeature.Shared): Effect.Effect<Feature, n
       }
       yield* CardWorker.start({ ...needs, fetchPage: PageFetcher.make(needs), posts: yield* PostStore })
     }
-    const linkTrends = yield* LinkTrendStore
+    const linkTrends = deps.remotePosts.discovery.links(yield* LinkTrendStore)
     const cache = yield* LoadingCache.make<"now", ReadonlyArray<SharedLink>>({
       bytesMax: 1024 * 1024,
       sizeOf: (links) => 1_000 * links.length,

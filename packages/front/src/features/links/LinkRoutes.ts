@@ -22,7 +22,7 @@ import { addressOf, found, viewerOf } from "../RouteSteps.ts"
 import { type Reviewed, reviewRoutes } from "../trends/TrendReviewRoutes.ts"
 import * as LinkSchemas from "./LinkSchemas.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "reader" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "reader" | "remotePosts" | "settings"> {
   readonly linkTrends: LinkTrendStore["Service"]
   readonly reviews: TrendReviewStore["Service"]
   /** Cached for a moment. */
@@ -57,7 +57,8 @@ const trending = (deps: Needs) =>
     Effect.gen(function*() {
       const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
       const page = yield* entitiesOf(deps, (yield* deps.trendingLinks).slice(offset, offset + limit))
-      return EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(page.map(({ entity }) => entity)))
+      const answer = EdgeCaching.cacheable(request, deps.settings.limits, Answer.json(page.map(({ entity }) => entity)))
+      return Answer.partial(answer, yield* deps.remotePosts.discovery.areTrendsPartial)
     }))
 
 const timeline = (deps: Needs) =>
@@ -68,15 +69,18 @@ const timeline = (deps: Needs) =>
       const url = parsed === null ? undefined : Links.normalised(parsed)
       if (url === undefined) return Answer.json([])
       const viewer = viewerOf(request)
-      const { cursors, items } = yield* deps.reader.readPage({
+      const { cursors, isPartial = false, items } = yield* deps.reader.readPage({
         viewer,
         context: "offered",
         skeleton: (query) => deps.linkTrends.page(url, query),
+        source: deps.remotePosts.discovery.timeline({ _tag: "Link", url }, {}),
         belongs: (item) => isPromoted(item) && urlOf(deps, item) === url
       }, Input.pageBounds(input))
-      if (items.length === 0 && !(yield* deps.linkTrends.isShared(url))) return yield* Effect.fail(notFound())
+      if (items.length === 0 && !isPartial && !(yield* deps.linkTrends.isShared(url))) {
+        return yield* Effect.fail(notFound())
+      }
       const headers = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-      return Answer.bytes(yield* deps.reader.present(viewer, items), headers)
+      return Answer.partial(Answer.bytes(yield* deps.reader.present(viewer, items), headers), isPartial)
     }))
 
 const reviewedLinks = (deps: Needs): Reviewed<string> => ({

@@ -27,6 +27,8 @@ export interface FoundPosts {
   readonly reached: bigint
   /** Whether all posts were searched. */
   readonly isWhole: boolean
+  /** Set if posts may be missing because another datacenter did not answer. */
+  readonly isPartial?: true
 }
 
 export interface PostSearch {
@@ -44,7 +46,8 @@ export const make = (
   search: SearchStore["Service"],
   reader: Pick<Reader, "visible">,
   millisMax: number,
-  now: () => number
+  now: () => number,
+  isUnavailable: (id: bigint) => boolean = () => false
 ): PostSearch => {
   /**
    * Returns the visible hits. It leaves out posts that were edited after they were indexed, because the words may be
@@ -62,31 +65,33 @@ export const make = (
     viewer: Account,
     question: PostQuestion,
     until: number,
-    found: ReadonlyArray<Hydrated>
+    found: Pick<FoundPosts, "isPartial" | "items">
   ): Effect.Effect<FoundPosts, StoreError> =>
     Effect.gen(function*() {
       const { limit, upwards } = question
       const left = until - now()
-      const asked = Math.min(hitsMax, limit - found.length + spare)
-      const { hits, isWhole, reached } = yield* search.posts({
+      const asked = Math.min(hitsMax, limit - found.items.length + spare)
+      const { hits, isPartial, isWhole, reached } = yield* search.posts({
         ...question,
         viewer: viewer.id,
         limit: asked,
         millis: left
       })
-      const items = [...found, ...(yield* shown(viewer, hits))]
+      const items = [...found.items, ...(yield* shown(viewer, hits))]
+      const lacksSome = isPartial === true || hits.some(({ id }) => isUnavailable(id))
+      const all = { ...found, items, ...lacksSome && { isPartial: true as const } }
       if (items.length > limit || (items.length === limit && !isWhole)) {
         const page = items.slice(0, limit)
-        return { items: page, reached: page[limit - 1]!.rendered.id, isWhole: false }
+        return { ...all, items: page, reached: page[limit - 1]!.rendered.id, isWhole: false }
       }
-      if (isWhole || until - now() < millisMin) return { items, reached, isWhole }
-      return yield* fill(viewer, { ...question, ...(upwards ? { above: reached } : { below: reached }) }, until, items)
+      if (isWhole || until - now() < millisMin) return { ...all, reached, isWhole }
+      return yield* fill(viewer, { ...question, ...(upwards ? { above: reached } : { below: reached }) }, until, all)
     })
 
   return {
     page: (viewer, question) =>
       Effect.map(
-        Effect.suspend(() => fill(viewer, question, now() + millisMax, [])),
+        Effect.suspend(() => fill(viewer, question, now() + millisMax, { items: [] })),
         (found) => question.upwards ? { ...found, items: found.items.toReversed() } : found
       )
   }

@@ -13,6 +13,7 @@ import type { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Effect, Schema } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import * as SharedCache from "../../cache/SharedCache.ts"
+import type { Discovery } from "../../read/Discovery.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as TagJson from "../hashtags/TagJson.ts"
@@ -89,7 +90,8 @@ export const make = (
   { accounts: accountStore, search, publicTimelines, trends }: Stores,
   publicUrl: string,
   limits: Limits,
-  sharing: SharedCache.Sharing
+  sharing: SharedCache.Sharing,
+  withOthers: Discovery["tagUsage"] = Effect.succeed
 ): Effect.Effect<SearchAndTrends> =>
   Effect.gen(function*() {
     const shared = <V>(
@@ -138,7 +140,10 @@ export const make = (
       recentTags: (prefix) => isBusy() ? Effect.succeed([]) : search.recentTags(prefix, recentTagsMax),
       spellings: (names) => isBusy() ? Effect.succeed([]) : search.spellings(names),
       tagEntities: (names) =>
-        Effect.map(days.all(names), (all) => names.map((name, i) => TagJson.entity(name, all[i] ?? [], publicUrl))),
+        days.all(names).pipe(
+          Effect.flatMap((local) => withOthers(new Map(names.map((name, i) => [name, local[i] ?? []])))),
+          Effect.map((all) => names.map((name) => TagJson.entity(name, all.get(name)!, publicUrl)))
+        ),
       communityPosts: (viewerNo) => isBusy() ? Effect.succeed([]) : trends.communityPosts(viewerNo),
       trendingTags: tagTrends("now"),
       trendingPosts: postTrends("now")

@@ -21,19 +21,32 @@ type Stores = FeaturedTagStore | PublicTimelineStore | SearchStore | SharedResul
 export const make = (deps: Deps): Effect.Effect<Feature & { readonly shared: Shared }, never, Stores> =>
   Effect.gen(function*() {
     const { limits, publicUrl } = deps.settings
-    const search = yield* SearchStore
+    const { discovery } = deps.remotePosts
+    const search = discovery.search(yield* SearchStore)
     const searchAndTrends = yield* SearchAndTrends.make(
-      { accounts: deps.accounts, search, publicTimelines: yield* PublicTimelineStore, trends: yield* TrendStore },
+      {
+        accounts: discovery.accounts(deps.accounts),
+        search,
+        publicTimelines: yield* PublicTimelineStore,
+        trends: yield* TrendStore
+      },
       publicUrl,
       limits,
-      { results: yield* SharedResults, isSaving: deps.overload.isSaving }
+      { results: yield* SharedResults, isSaving: deps.overload.isSaving },
+      discovery.tagUsage
     )
     const needs = {
       ...deps,
       featuredTags: yield* FeaturedTagStore,
       search,
       searchAndTrends,
-      postSearch: PostSearch.make(search, deps.reader, limits.searchMillisMax, () => performance.now()),
+      postSearch: PostSearch.make(
+        search,
+        deps.reader,
+        limits.searchMillisMax,
+        () => performance.now(),
+        deps.hydration.isUnavailable
+      ),
       // Searches of posts queue by account. Each occupies a connection and a core of Postgres for up to seconds.
       searches: FairQueue.make(limits.searches)
     }

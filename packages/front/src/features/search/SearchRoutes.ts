@@ -7,7 +7,7 @@ import { Effect, Schema } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import * as OffsetCursors from "../../cache/OffsetCursors.ts"
 import type { Deps } from "../../Deps.ts"
-import type * as Answer from "../../http/Answer.ts"
+import * as Answer from "../../http/Answer.ts"
 import { unauthorized } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -23,10 +23,10 @@ import { accountList, viewerOf } from "../RouteSteps.ts"
 import type { PostSearch } from "./PostSearch.ts"
 import * as SearchAccounts from "./SearchAccounts.ts"
 import type { SearchAndTrends } from "./SearchAndTrends.ts"
-import { statusesPage } from "./SearchStatuses.ts"
+import { type StatusesPage, statusesPage } from "./SearchStatuses.ts"
 import { spelledTagList, tagsPage } from "./SearchTags.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "settings"> {
+interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly featuredTags: FeaturedTagStore["Service"]
   readonly postSearch: PostSearch
   readonly search: SearchStore["Service"]
@@ -54,6 +54,7 @@ interface Found {
   readonly hashtags: ReadonlyArray<Tag>
   readonly statuses: ReadonlyArray<Hydrated>
   readonly link?: string | undefined
+  readonly isPartial?: boolean
 }
 
 const nothing: Found = { accounts: [], hashtags: [], statuses: [] }
@@ -129,17 +130,20 @@ const makeFind = (
         offset
       })
       : []
-    const hashtags = wants("hashtags") ? yield* tagsPage(deps, viewer, text, offset, limit) : []
-    const posts = wants("statuses") && viewer !== undefined
-      ? yield* statusesPage(deps, offsetCursors, request, viewer, {
+    const findTags = wants("hashtags") ? tagsPage(deps, viewer, text, offset, limit) : Effect.succeed([])
+    const findPosts = wants("statuses") && viewer !== undefined
+      ? statusesPage(deps, offsetCursors, request, viewer, {
         text,
         author: Input.idOf(input.account_id),
         ...bounds,
         limit,
         offset
       })
-      : { items: [], link: undefined }
-    const found: Found = { accounts, hashtags, statuses: posts.items, link: posts.link }
+      : Effect.succeed<StatusesPage>({ items: [], link: undefined })
+    // Both may wait for the same datacenter.
+    const [hashtags, posts] = yield* Effect.all([findTags, findPosts], { concurrency: 2 })
+    const isPartial = posts.isPartial === true || (wants("hashtags") && (yield* deps.remotePosts.discovery.isPartial))
+    const found: Found = { accounts, hashtags, statuses: posts.items, link: posts.link, isPartial }
     return found
   })
 }
@@ -155,12 +159,13 @@ const checkAccess = (viewer: Account | undefined, input: SearchInput) => {
     : Effect.void
 }
 
-const answer = (deps: Needs, viewer: Account | undefined, { accounts, hashtags, link, statuses }: Found) =>
-  Effect.map(deps.reader.present(viewer, statuses), (bytes): Answer.Answer => ({
-    status: 200,
-    body: `${JSON.stringify({ accounts, hashtags }).slice(0, -1)},"statuses":${bytes.toString("utf8")}}`,
-    link
-  }))
+const answer = (deps: Needs, viewer: Account | undefined, { accounts, hashtags, isPartial, link, statuses }: Found) =>
+  Effect.map(deps.reader.present(viewer, statuses), (bytes) =>
+    Answer.partial({
+      status: 200,
+      body: `${JSON.stringify({ accounts, hashtags }).slice(0, -1)},"statuses":${bytes.toString("utf8")}}`,
+      link
+    }, isPartial))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const offsetCursors = OffsetCursors.make(() => performance.now())

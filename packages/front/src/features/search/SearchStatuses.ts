@@ -34,6 +34,7 @@ export interface StatusesQuestion {
 export interface StatusesPage {
   readonly items: ReadonlyArray<Hydrated>
   readonly link: string | undefined
+  readonly isPartial?: boolean | undefined
 }
 
 const nothing: StatusesPage = { items: [], link: undefined }
@@ -127,5 +128,5 @@ export const statusesPage = (
       ? found.items.slice(0, Math.max(0, found.items.length - skipped))
       : found.items.slice(skipped)
     if (!found.isWhole) offsetCursors.set(keyOf(input.offset + items.length), found.reached)
-    return { items, link: linkOf(deps, request, { ...found, items }, question) }
+    return { items, link: linkOf(deps, request, { ...found, items }, question), isPartial: found.isPartial }
   })

@@ -187,7 +187,7 @@ export const make = (
       hydration: deps.hydration,
       viewerStates,
       relations: deps,
-      isRemote: deps.remotePosts.isRemote,
+      isRemote: (id) => !deps.remotePosts.discovery.isAtSite(id),
       bufferMax: clients.limits.socketBufferMax
     })
     const { blocksAndMutes, homePage, hydration, notifications, posts, reader, skeleton, streamEvents } = deps

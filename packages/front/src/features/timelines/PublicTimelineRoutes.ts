@@ -13,7 +13,8 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Request, type Route, route } from "../../http/Route.ts"
-import type { Page, SkeletonRead } from "../../read/Reader.ts"
+import type { OpenTimeline } from "../../read/Discovery.ts"
+import type { Page, SkeletonRead, Timeline } from "../../read/Reader.ts"
 import { isPromoted } from "../../read/Rules.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -58,37 +59,41 @@ interface TimelineFilter {
 
 type Ids = SkeletonRead<ApiError | StoreError>
 
+type Filter = Pick<PublicTimelinePageQuery, "cells" | "onlyMedia" | "origin">
+
 /**
- * Reads ids through a filter for the query parameters. `local` and `remote` together select everything, like neither of
- * them.
+ * Reads a timeline through a filter for the query parameters. `local` and `remote` together select everything, like
+ * neither of them.
  */
 const filtered = (
-  { remotePosts }: Needs,
+  { remotePosts: { discovery, filterFor } }: Needs,
+  timeline: OpenTimeline,
   { local = false, only_media: onlyMedia = false, remote = false }: TimelineFilter,
-  read: (filter: Pick<PublicTimelinePageQuery, "onlyMedia" | "origin">) => Ids
-): Ids => {
-  const origin = local === remote ? undefined : remotePosts.filterFor(local ? "own" : "others")
-  return origin === "none" ? () => Effect.succeed([]) : read({ onlyMedia, origin })
+  read: (filter: Filter) => Ids
+): Pick<Timeline<ApiError | StoreError>, "skeleton" | "source"> => {
+  const origin = local === remote ? undefined : filterFor(local ? "own" : "others")
+  if (origin === "none") return { skeleton: () => Effect.succeed([]) }
+  const filter = { onlyMedia, origin, cells: discovery.otherCells() }
+  return { skeleton: read(filter), source: discovery.timeline(timeline, filter) }
 }
 
 /**
  * Reads the ids of a timeline. Timelines in memory do not know which posts have pictures or who owns them, so filtered
  * pages come from the database.
  */
-const idsOf = (deps: Needs, timeline: string, input: TimelineFilter): Ids =>
-  filtered(
-    deps,
-    input,
-    (filter) => (query) =>
-      filter.onlyMedia === true || filter.origin !== undefined || query.shownTo !== undefined
-        ? deps.publicTimelines.page(timeline, { ...query, ...filter })
-        : deps.publicTimelineReads.page(timeline, query)
-  )
+const idsOf = (deps: Needs, timeline: string) => (filter: Filter): Ids => (query) =>
+  filter.onlyMedia === true || filter.origin !== undefined || query.shownTo !== undefined
+    ? deps.publicTimelines.page(timeline, { ...query, ...filter })
+    : deps.publicTimelineReads.page(timeline, query)
 
 const answer = (deps: Needs, request: Request, page: Page) =>
   Effect.map(
     deps.reader.present(viewerOf(request), page.items),
-    (bytes) => Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors))
+    (bytes) =>
+      Answer.partial(
+        Answer.bytes(bytes, LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)),
+        page.isPartial
+      )
   )
 
 const publicTimeline = (deps: Needs) =>
@@ -98,7 +103,7 @@ const publicTimeline = (deps: Needs) =>
       const page = yield* deps.reader.readPage({
         viewer: viewerOf(request),
         context: "offered",
-        skeleton: idsOf(deps, PublicTimelines.publicTimeline, input),
+        ...filtered(deps, { _tag: "Public" }, input, idsOf(deps, PublicTimelines.publicTimeline)),
         belongs: isPromoted
       }, Input.pageBounds(input))
       return yield* answer(deps, request, page)
@@ -114,6 +119,7 @@ const hashtagTimeline = (deps: Needs) =>
       const tag = yield* tagNamed(request.params[0]!)
       const [any, all, none] = [keysOf(input.any), keysOf(input.all), keysOf(input.none)]
       const isPlain = any.length + all.length + none.length === 0
+      const tags = { _tag: "Tags", any: [tag, ...any], all, none } as const
       const viewer = viewerOf(request)
       const bounds = Input.pageBounds(input)
       const page = isPlain
@@ -122,7 +128,7 @@ const hashtagTimeline = (deps: Needs) =>
         ? yield* deps.reader.readPage({
           viewer,
           context: "offered",
-          skeleton: idsOf(deps, PublicTimelines.ofTag(tag), input),
+          ...filtered(deps, tags, input, idsOf(deps, PublicTimelines.ofTag(tag))),
           belongs: (item) =>
             isPromoted(item) && item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
         }, bounds)
@@ -130,10 +136,11 @@ const hashtagTimeline = (deps: Needs) =>
           viewer,
           context: "offered",
           belongs: isPromoted,
-          skeleton: filtered(
+          ...filtered(
             deps,
+            tags,
             input,
-            (filter) => (query) => deps.publicTimelines.tagPage({ ...query, ...filter, any: [tag, ...any], all, none })
+            (filter) => (query) => deps.publicTimelines.tagPage({ ...query, ...filter, ...tags })
           )
         }, bounds)
       return yield* answer(deps, request, page)
@@ -142,10 +149,11 @@ const hashtagTimeline = (deps: Needs) =>
 const one = (deps: Needs) => route("GET", "/api/v1/tags/:name", optional("read"), (request) =>
   Effect.gen(function*() {
     const name = yield* tagNamed(request.params[0]!)
-    return Answer.json((yield* tagList(deps, [name], viewerOf(request)))[0])
+    const [tag] = yield* tagList(deps, [name], viewerOf(request))
+    return Answer.partial(Answer.json(tag), yield* deps.remotePosts.discovery.isPartial)
   }))
 
-const fields = { local: "Only posts of this datacenter", remote: "Only posts of other datacenters" }
+const fields = { local: "Only posts of this site", remote: "Only posts of other sites" }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(publicTimeline(deps), {

@@ -34,7 +34,7 @@ export interface PublicTimelineDeps {
   readonly hydration: Hydration
   readonly viewerStates: ViewerStates
   readonly relations: Rules.Relations
-  /** Whether another datacenter owns the post. */
+  /** Whether the post comes from another site. */
   readonly isRemote: (id: bigint) => boolean
   readonly bufferMax: number
 }

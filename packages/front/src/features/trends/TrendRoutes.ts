@@ -12,23 +12,24 @@ import * as PostSchemas from "../posts/PostSchemas.ts"
 import { tagList, viewerOf } from "../RouteSteps.ts"
 import type { SearchAndTrends } from "../search/SearchAndTrends.ts"
 
-interface Needs extends Pick<Deps, "blocksAndMutes" | "reader" | "settings"> {
+interface Needs extends Pick<Deps, "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly featuredTags: FeaturedTagStore["Service"]
   readonly searchAndTrends: SearchAndTrends
 }
 
 const decodePage = Input.decoder(Schema.Struct(Input.Offsets))
 
+/** Call it last, since a partial answer must not be cached. */
+const marked = ({ remotePosts }: Needs, answer: Answer.Answer) =>
+  Effect.map(remotePosts.discovery.areTrendsPartial, (isPartial) => Answer.partial(answer, isPartial))
+
 /** Trending hashtags. `/api/v1/trends` is the older name of this route. */
 const tags = (deps: Needs, path: string) => route("GET", path, optional(), (request) =>
   Effect.gen(function*() {
     const { limit, offset } = Input.offsetBounds(yield* decodePage(request.fields), 10, 20)
     const names = (yield* deps.searchAndTrends.trendingTags).slice(offset, offset + limit)
-    return EdgeCaching.cacheable(
-      request,
-      deps.settings.limits,
-      Answer.json(yield* tagList(deps, names, viewerOf(request)))
-    )
+    const answer = Answer.json(yield* tagList(deps, names, viewerOf(request)))
+    return yield* marked(deps, EdgeCaching.cacheable(request, deps.settings.limits, answer))
   }))
 
 /** Answers with a page of trending posts. Hidden posts are removed before the page is cut, so that pages are full. */
@@ -53,9 +54,9 @@ const statuses = (deps: Needs) =>
     "/api/v1/trends/statuses",
     optional(),
     (request) =>
-      Effect.map(
+      Effect.flatMap(
         pageOf(deps, request, deps.searchAndTrends.trendingPosts),
-        (answer) => EdgeCaching.cacheable(request, deps.settings.limits, answer)
+        (answer) => marked(deps, EdgeCaching.cacheable(request, deps.settings.limits, answer))
       )
   )
 
@@ -65,7 +66,11 @@ const community = (deps: Needs) =>
       "GET",
       "/api/x/trends/community",
       "read:statuses",
-      (request, me) => pageOf(deps, request, deps.searchAndTrends.communityPosts(me.no))
+      (request, me) =>
+        Effect.flatMap(
+          pageOf(deps, request, deps.searchAndTrends.communityPosts(me.no)),
+          (answer) => marked(deps, answer)
+        )
     ),
     {
       summary: "Trending posts by people in your community: a group of people who follow each other a lot",

@@ -1,0 +1,100 @@
+/**
+ * Asks all datacenters whose posts have no rows here, at once and with one deadline (decision 204). Each answer is cached
+ * by itself, so one datacenter that is away does not make the others answer more often.
+ */
+import * as LoadingCache from "@rookery/front/cache/LoadingCache"
+import { Effect } from "effect"
+import * as DatacenterCalls from "../links/DatacenterCalls.ts"
+import * as JsonMessage from "../messages/JsonMessage.ts"
+import * as Patience from "../rows/Patience.ts"
+import type { RetentionWatch } from "../rows/RetentionWatch.ts"
+import { type Linked, nameOf } from "../Topology.ts"
+
+export interface Gathered<A> {
+  /** Empty unless this datacenter is sparse. */
+  readonly answers: ReadonlyArray<A>
+  /** Whether an answer is missing. */
+  readonly isPartial: boolean
+}
+
+export interface Scope {
+  /** Chooses among the datacenters. Default: all. */
+  readonly among?: ((datacenter: number) => boolean) | undefined
+  /** An earlier deadline, in milliseconds from now. */
+  readonly waitMillis?: number
+}
+
+export type Gather<Q, A> = (question: Q, scope?: Scope) => Effect.Effect<Gathered<A>>
+
+/** Milliseconds. */
+export interface Times {
+  /** How long equal requests share an answer. With 0, only those that are under way together do. */
+  readonly cacheMillis: number
+  /** For slow requests. Their failures say nothing about other kinds. */
+  readonly waitMillis?: number
+}
+
+/** Limits for each kind of request. */
+const cacheBytes = 8 * 1024 * 1024
+const requestsAtOnce = 256
+
+/** Lets a request time out before its readers do, so that their next request knows of the failure. */
+const marginMillis = 20
+
+/** With `shared`, a datacenter that has failed gets no request for a second. So a reader waits for it only once. */
+export const make = (topology: Linked, retention: RetentionWatch, shared = Patience.make(topology)) => {
+  const asked = Effect.map(retention.current, ({ askedOwners }) => [...askedOwners])
+
+  const of = Effect.fnUntraced(function*<Q, A>(kind: JsonMessage.RequestKind<Q, A>, times: Times) {
+    const { cacheMillis, waitMillis = Patience.waitMillis } = times
+    const patiently = times.waitMillis === undefined ? shared : Patience.make(topology, waitMillis)
+    const load = ([key = ""]: ReadonlyArray<string>) => {
+      const to = Number.parseInt(key)
+      const request = Effect.flatMap(
+        JsonMessage.decodeText(kind.request, key.slice(key.indexOf(" ") + 1)),
+        (question) => DatacenterCalls.ask(topology, to, kind, question, waitMillis)
+      )
+      const sized = (answer: A) => ({
+        answer,
+        bytes: cacheMillis === 0 ? 0 : 2 * (key.length + JsonMessage.encodeText(kind.answer, answer).length)
+      })
+      return Effect.map(patiently(to, request), (answer) => new Map(answer === undefined ? [] : [[key, sized(answer)]]))
+    }
+    const cache = yield* LoadingCache.make<string, { readonly answer: A; readonly bytes: number }>({
+      bytesMax: cacheBytes,
+      sizeOf: ({ bytes }) => bytes,
+      millis: cacheMillis,
+      missingMillis: () => 0,
+      batchMax: 1,
+      loadsMax: requestsAtOnce,
+      load
+    })
+    const gather: Gather<Q, A> = Effect.fnUntraced(function*(question, scope = {}) {
+      const all = (yield* asked).filter((to) => scope.among?.(to) ?? true)
+      if (all.length === 0) return { answers: [], isPartial: false }
+      const text = JsonMessage.encodeText(kind.request, question)
+      const answers = new Map<number, A>()
+      const one = (to: number) =>
+        Effect.map(cache.all([`${to} ${text}`]), ([found]) => found && answers.set(to, found.answer))
+      // `load` cannot fail. The deadline also covers the time in the cache's queue.
+      yield* Effect.timeoutOption(
+        Effect.orDie(Effect.forEach(all, one, { concurrency: "unbounded", discard: true })),
+        (scope.waitMillis ?? waitMillis) + marginMillis
+      )
+      return {
+        answers: all.filter((to) => answers.has(to)).map((to) => answers.get(to)!),
+        isPartial: answers.size < all.length
+      }
+    })
+    return gather
+  })
+
+  return {
+    of,
+    isSparse: Effect.map(asked, (all) => all.length > 0),
+    /** Whether the link to one of them is down. */
+    isCutOff: Effect.map(asked, (all) => all.some((to) => !topology.links.state(nameOf(topology, to)).connected))
+  }
+}
+
+export type Gathering = ReturnType<typeof make>
