@@ -23,6 +23,7 @@ import * as Invalidations from "./cache/Invalidations.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
+import * as AppTokens from "./features/apps/AppTokens.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
 import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
 import * as Community from "./features/community/Community.ts"
@@ -83,6 +84,7 @@ const makeDeps = (
       { accounts, blocksAndMutes: context, follows, hydration, settings }
     )
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
+    const tokens = yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited)
     const parts = {
       settings,
       overload,
@@ -92,7 +94,7 @@ const makeDeps = (
       calls,
       accounts,
       follows,
-      tokens: yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited),
+      tokens: yield* AppTokens.addTo(tokens, { accounts, directory, registry, settings, tables }, isLimited),
       notificationSubjects: NotificationSubjects.make(),
       skeleton: yield* Skeleton.make(calls),
       hydration,

@@ -1,6 +1,8 @@
 /**
  * Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number.
+ * So do the ids of apps' keys.
  */
+import * as KeyFormat from "@rookery/front/features/apps/KeyFormat"
 import * as Secrets from "@rookery/front/features/auth/Secrets"
 import type { Datacenters } from "../Datacenters.ts"
 import type { Topology } from "../Topology.ts"
@@ -29,4 +31,4 @@ export const numberOf = (secret: string): number | undefined => {
 }
 
 export const ofSecret = (topology: Pick<Topology, "datacenters">, secret: unknown): Destination =>
-  typeof secret === "string" ? onlyRemote(topology, numberOf(secret)) : undefined
+  typeof secret === "string" ? onlyRemote(topology, numberOf(secret) ?? KeyFormat.datacenterOf(secret)) : undefined

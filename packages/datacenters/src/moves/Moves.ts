@@ -69,6 +69,9 @@ const prepare = Effect.fnUntraced(
     if ((yield* sql`SELECT FROM account_moves WHERE former = ${id}`).length > 0) {
       return yield* refuse(`${username} is what an earlier move left behind, and cannot move`)
     }
+    if ((yield* sql`SELECT FROM app_accounts WHERE account = ${id}`).length > 0) {
+      return yield* refuse(`${username} belongs to an app, and all accounts of an app stay in its datacenter`)
+    }
     if ((yield* sql`SELECT FROM scheduled_posts WHERE account = ${id} AND attempt_at IS NOT NULL LIMIT 1`).length > 0) {
       return yield* refuse(
         `${username} has scheduled posts, which cannot move: wait until they are published or deleted`

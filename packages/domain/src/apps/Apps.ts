@@ -3,6 +3,11 @@
 export const appsMax = 100
 export const nameMax = 60
 export const keysPerAppMax = 20
+export const keyDaysMax = 3_650
+export const defaultScopes = "read write"
+
+/** The rate limit of a server key for which the owner chooses none. */
+export const serverRequestsPerMinute = 6_000
 export const requestsPerMinuteMax = 10_000_000
 
 /** A `server` key is a secret that the app's server sends. With a `signing` key, it signs tokens for its users. */

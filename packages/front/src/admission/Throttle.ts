@@ -1,6 +1,7 @@
 /**
- * Rate limits: first for each address, then for each token and account. A client over a limit is refused before its
- * body is read and before any query.
+ * Rate limits: first for each address, then for each token and account. An app's server key counts in place of its
+ * address, since it sends the requests of many people. A client over a limit is refused before its body is read and
+ * before any query.
  */
 import {
   accountClasses,
@@ -15,6 +16,7 @@ import type { Limiter, RateLimits, Usage } from "@rookery/store/admission/RateLi
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
+import type { Key } from "../features/apps/Keys.ts"
 import type { Identity } from "../features/auth/Identity.ts"
 import type { Tokens } from "../features/auth/Tokens.ts"
 import type { AuthorizeStream } from "../features/streaming/StreamRequest.ts"
@@ -31,6 +33,8 @@ export interface CountedRequest {
   readonly rateClass: RouteClass
   /** Whether it was counted as a request without a person's token. */
   isAnonymous: boolean
+  /** Whether it was counted for the key of an app. */
+  isCountedForKey?: boolean
   /** State of the limit with the fewest requests left, among all that count this request. */
   usage: Usage | undefined
 }
@@ -42,7 +46,11 @@ export interface Throttle {
    * Counts a request for its address as soon as it is called, before the body is parsed. `hasToken`: in the headers or
    * the query. Fails with 429.
    */
-  readonly enter: (counted: CountedRequest, hasToken: boolean) => Effect.Effect<void, ApiError>
+  readonly enter: (
+    counted: CountedRequest,
+    hasToken: boolean,
+    headers?: IncomingHttpHeaders
+  ) => Effect.Effect<void, ApiError>
   /**
    * Finds out who calls, with `authorize`, and counts the request for that account. Fails as `authorize` does, and with
    * 429.
@@ -75,6 +83,7 @@ export const makeCounted = (client: Client, rateClass: RouteClass): CountedReque
   client,
   rateClass,
   isAnonymous: false,
+  isCountedForKey: false,
   usage: undefined
 })
 
@@ -137,6 +146,30 @@ const refusalAt = (rateClass: RouteClass, rule: Rule | undefined, key: string, n
   return usage === undefined ? undefined : refuse(rateClass, rule, usage)
 }
 
+/** The owner chooses a key's limit, so it applies to exempt addresses too. */
+const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: Tokens) => {
+  const byLimit = new Map<number, Rule>()
+  const ruleOf = (limit: number): Rule => {
+    const rule = byLimit.get(limit) ??
+      {
+        name: "app",
+        limiter: rateLimits.limiter({ name: `keys of ${limit}`, limit, windowSeconds: 60 }),
+        refusesUntil: 0
+      }
+    byLimit.set(limit, rule)
+    return rule
+  }
+  return {
+    serverKeyIn: (headers: IncomingHttpHeaders | undefined): Key | undefined =>
+      headers?.authorization?.includes(" rk_") === true ? tokens.serverKeyOf?.(tokenOf(headers, empty)!) : undefined,
+    countKey: (counted: CountedRequest, { id, requestsPerMinute }: Key): Effect.Effect<void, ApiError> => {
+      if (counted.isCountedForKey || requestsPerMinute === null) return Effect.void
+      counted.isCountedForKey = true
+      return count(counted, ruleOf(requestsPerMinute), id)
+    }
+  }
+}
+
 /** `onUntrustedProxy` runs once, when an address over a limit may be a proxy that is missing in `TRUSTED_PROXIES`. */
 export const make = (
   limits: RequestLimits,
@@ -146,6 +179,7 @@ export const make = (
 ): Throttle => {
   const rules = rulesOf(limits, rateLimits)
   const classes = classRulesOf(rules)
+  const { countKey, serverKeyIn } = makeKeyLimits(rateLimits, tokens)
   let wasReported = false
 
   const refusalOfAddress = (
@@ -160,6 +194,7 @@ export const make = (
     const refusal = refusalAt(rateClass, rules.address, address, now) ??
       refusalAt(rateClass, byAddress, address, now) ??
       (hasToken ? undefined : refusalAt(rateClass, anonymous, address, now))
+    if (refusal !== undefined && serverKeyIn(request.headers) !== undefined) return undefined
     if (refusal !== undefined && !wasReported && mayBeUntrustedProxy(request, client)) {
       wasReported = true
       onUntrustedProxy(address)
@@ -184,10 +219,10 @@ export const make = (
   }
   const countCaller = (counted: CountedRequest, identity: Identity | undefined): Effect.Effect<void, ApiError> => {
     const account = identity?.account
-    if (account === undefined) return countAnonymous(counted)
+    if (account === undefined) return identity?.key === undefined ? countAnonymous(counted) : Effect.void
     if (!counted.client.isLimited || !identity!.isLimited) return Effect.void
     return andThen(
-      count(counted, rules.app, identity!.tokenHash),
+      count(counted, identity!.key?.kind === "server" ? undefined : rules.app, identity!.tokenHash),
       () => count(counted, classes[counted.rateClass].byAccount, String(account.no))
     )
   }
@@ -201,9 +236,12 @@ export const make = (
         ? undefined
         : refusalAt(counted.rateClass, rules["wrong-token"], address, Date.now())
       if (refusal !== undefined) return Effect.fail(refusal)
-      return Effect.tap(
-        tokens.resolve(token),
-        (identity) => identity === undefined ? count(counted, rules["wrong-token"], address) : Effect.void
+      const countWrong = () => count(counted, rules["wrong-token"], address)
+      return tokens.resolve(token).pipe(
+        Effect.tapError((error) =>
+          error._tag === "ApiError" && error.status === 401 && !tokens.wasGood(token) ? countWrong() : Effect.void
+        ),
+        Effect.tap((identity) => identity === undefined ? countWrong() : Effect.void)
       )
     }
 
@@ -213,8 +251,10 @@ export const make = (
       const now = Date.now()
       return refusalOfAddress(client, rateClass, request, now) ?? refusalOfPerson(rateClass, request.headers, now)
     },
-    enter: (counted, hasToken) => {
+    enter: (counted, hasToken, headers) => {
       const { client: { address, isLimited }, rateClass } = counted
+      const key = hasToken ? serverKeyIn(headers) : undefined
+      if (key !== undefined) return countKey(counted, key)
       if (!isLimited || rateClass === "probe") return Effect.void
       const { byAddress } = classes[rateClass]
       const all = count(counted, rules.address, address)
@@ -223,7 +263,10 @@ export const make = (
     },
     identify: (counted, access, headers, fields) =>
       Effect.flatMap(authorize(tokens.peek, resolve(counted), access, headers, fields), (identity) => {
-        const counting = countCaller(counted, identity)
+        const key = identity?.key
+        const ofCaller = countCaller(counted, identity)
+        // The key comes last, so that one person over their limit does not use up that of all others.
+        const counting = key === undefined ? ofCaller : andThen(ofCaller, () => countKey(counted, key))
         return counting === Effect.void ? Effect.succeed(identity) : Effect.as(counting, identity)
       })
   }
@@ -234,5 +277,8 @@ export const forStreams =
   (throttle: Throttle, clientOf: (request: IncomingMessage) => Client): AuthorizeStream =>
   (request, access, headers) => {
     const counted = makeCounted(clientOf(request), "stream")
-    return Effect.flatMap(throttle.enter(counted, true), () => throttle.identify(counted, access, headers, empty))
+    return Effect.flatMap(
+      throttle.enter(counted, true, headers),
+      () => throttle.identify(counted, access, headers, empty)
+    )
   }

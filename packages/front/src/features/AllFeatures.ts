@@ -5,6 +5,8 @@ import type { Listener } from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
 import type { Route } from "../http/Route.ts"
 import * as AccountFeature from "./accounts/AccountFeature.ts"
+import * as AppAccess from "./apps/AppAccess.ts"
+import * as AppFeature from "./apps/AppFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
 import type { Community } from "./community/Community.ts"
 import * as CommunityFeature from "./community/CommunityFeature.ts"
@@ -101,6 +103,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       operations,
       yield* AccountFeature.make({ ...deps, ...auth.shared, ...mail.shared, ...media.shared, ...search.shared }),
       yield* ActivityMailFeature.make(deps),
+      yield* AppFeature.make(deps),
       yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),
       yield* FilterFeature.make(deps),
@@ -128,7 +131,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
 
     const { pages, routes } = OpenApiFeature.make(deps, features)
     const all: AllFeatures = {
-      routes: MembersOnlyFeature.make(deps, instance, routes),
+      routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(routes)),
       pages,
       listeners: features.flatMap((feature) => feature.listener ?? []),
       startStreams: streaming.startStreams,

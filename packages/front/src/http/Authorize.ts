@@ -17,7 +17,8 @@ import type { Access } from "./Route.ts"
 const readToken = Input.tokens("access_token")
 const sentToken = Input.has("access_token")
 
-const tokenLengthMax = 256
+/** Leaves room for the claims of a signed token. */
+const tokenLengthMax = 4_096
 
 /** Returns the token from the header, or from the query for clients that cannot set headers. */
 export const tokenOf = (headers: IncomingHttpHeaders, fields: Fields): string | undefined => {

@@ -175,7 +175,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       })
     const names = fileNamesOf(route, request)
     const hasTokenInHead = route.access.kind !== "open" && hasToken(request.headers, query)
-    const entered = throttle.enter(counted, hasTokenInHead)
+    const entered = throttle.enter(counted, hasTokenInHead, request.headers)
     return Effect.flatMap(route.guard ? Effect.andThen(entered, route.guard(request.headers)) : entered, () => {
       if (names !== undefined) return handleFiles(names)
       if (body === undefined) return handle(query)

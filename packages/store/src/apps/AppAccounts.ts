@@ -1,13 +1,24 @@
 /** Which account an app means by its own id. Only the app's datacenter writes this, and it owns these accounts. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"
+import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 
 export interface AppAccount {
   readonly app: bigint
   readonly externalId: string
   readonly account: AccountId
+}
+
+/** What a request needs to know about the account that an app acts for. */
+export interface ActedFor {
+  readonly id: AccountId
+  readonly no: LocalNo
+  readonly shard: number
+  readonly username: string
+  /** Also true for a frozen account. */
+  readonly isSuspended: boolean
 }
 
 /**
@@ -33,6 +44,22 @@ export const make = (sql: SqlClient.SqlClient) => ({
         SELECT given.id, m.account FROM unnest(${texts(externalIds)}) AS given (id)
         JOIN app_accounts m ON m.app = ${app} AND m.id_hash = external_id_hash(given.id)`,
       (rows) => new Map(rows.map(({ account, id }) => [id, account]))
+    ),
+  /** Returns the accounts in the order of the ids. An app may act for none that has a role, so those are undefined. */
+  actedFor: (people: ReadonlyArray<Omit<AppAccount, "account">>): Sql<ReadonlyArray<ActedFor | undefined>> =>
+    Effect.map(
+      sql<ActedFor & { place: number }>`
+        SELECT given.place::int - 1 AS place, a.id, a.no, a.shard, a.username,
+          a.disabled_at IS NOT NULL OR ${sql.literal(isFrozen("a.id"))} AS "isSuspended"
+        FROM unnest(${int8s(people.map(({ app }) => app))}, ${texts(people.map(({ externalId }) => externalId))})
+          WITH ORDINALITY AS given (app, id, place)
+        JOIN app_accounts m ON m.app = given.app AND m.id_hash = external_id_hash(given.id)
+        JOIN accounts a ON a.id = m.account AND NOT a.remote
+        WHERE NOT EXISTS (SELECT FROM account_roles r WHERE r.account = a.id)`,
+      (rows) => {
+        const byPlace = new Map(rows.map((row) => [row.place, row]))
+        return people.map((_, place) => byPlace.get(place))
+      }
     ),
   /** Leaves out accounts that belong to no app. */
   externalIdsOf: (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AppAccount>> => sql<AppAccount>`

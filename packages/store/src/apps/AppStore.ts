@@ -98,6 +98,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       find,
       /** Includes expired keys. */
       keys: sql<AppKey>`SELECT ${keyColumns} FROM app_keys ORDER BY created_at, id`,
+      hasKey: (id: string): Sql<boolean> =>
+        Effect.map(
+          sql`SELECT 1 FROM app_keys k JOIN apps a ON a.id = k.app WHERE k.id = ${id}`,
+          (rows) => rows.length > 0
+        ),
       ...AppAccounts.make(sql)
     }),
     /** This datacenter will own the app's accounts. */

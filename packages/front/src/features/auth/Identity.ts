@@ -1,6 +1,7 @@
 /** The caller of a request, as the token proves it. */
 import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
 import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
+import type { Key } from "../apps/Keys.ts"
 
 /** The account of a token's owner. */
 export interface Account {
@@ -14,6 +15,7 @@ export interface Account {
 }
 
 export interface Identity {
+  /** For an app: its key's id and, after a colon, its id of the account. */
   readonly tokenHash: string
   readonly appId: bigint
   readonly scopes: ReadonlySet<string>
@@ -25,4 +27,8 @@ export interface Identity {
   readonly waitsFor?: WaitsFor | undefined
   /** False for accounts that the settings exempt from rate limits. */
   readonly isLimited: boolean
+  /** Set for a server key, and for a token that was signed with a key. */
+  readonly key?: Key
+  /** Whether such a token has expired since, or its key was revoked. */
+  readonly hasEnded?: () => boolean
 }

@@ -8,7 +8,9 @@ import type { OAuthStore, TokenInUse } from "@rookery/store/auth/OAuthStore"
 import { StoreError } from "@rookery/store/StoreError"
 import { Effect, FiberSet, type Scope } from "effect"
 import * as RefreshAhead from "../../cache/RefreshAhead.ts"
+import type { ApiError } from "../../http/Errors.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import type { Key } from "../apps/Keys.ts"
 import type { Identity } from "./Identity.ts"
 import * as Secrets from "./Secrets.ts"
 
@@ -25,9 +27,13 @@ export interface Tokens {
   readonly peek: (token: string) => Identity | undefined
   /** Whether the token was valid when it was last loaded, however long ago. */
   readonly wasGood: (token: string) => boolean
-  readonly resolve: (token: string) => Effect.Effect<Identity | undefined, StoreError>
+  /** Returns undefined for an invalid token, or fails with an error that says what is wrong with it. */
+  readonly resolve: (token: string) => Effect.Effect<Identity | undefined, ApiError | StoreError>
   /** Like `resolve`, for callers that store only the hash. */
   readonly resolveHash: (tokenHash: string) => Effect.Effect<Identity | undefined, StoreError>
+  /** Returns the key, if the token has a valid server key that this front knows. */
+  readonly serverKeyOf?: (token: string) => Key | undefined
+  /** Also takes the id of a key. */
   readonly dropToken: (tokenHash: string) => void
   readonly dropAccount: (account: bigint) => void
   readonly clear: () => void
@@ -49,7 +55,7 @@ const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effec
 }
 
 /** Whether rate limits apply to an account. The settings can exempt accounts by lower-case username or by id. */
-type IsLimited = (id: bigint, username: string) => boolean
+export type IsLimited = (id: bigint, username: string) => boolean
 
 export const isLimitedUnless = (exempt: ReadonlyArray<string>): IsLimited => {
   const names = new Set(exempt.map((name) => name.toLowerCase()))
@@ -69,16 +75,13 @@ const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArra
     })
   })
 
-/** Makes the cache of tokens. It holds `entriesMax` of them for `millis` each. */
-export const make = (
-  oauth: Store,
-  entriesMax: number,
-  millis: number,
-  isLimited: IsLimited = () => true
-): Effect.Effect<Tokens, never, Scope.Scope> =>
+type Query = (hashes: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<Identity | undefined>, StoreError>
+
+/** Caches `entriesMax` identities by their `tokenHash`, for `millis` each. */
+export const makeCached = (query: Query, entriesMax: number, millis: number) =>
   Effect.gen(function*() {
     const cache = makeCache(entriesMax, millis)
-    const load = cache.filledBy(identities(oauth, isLimited))
+    const load = cache.filledBy(query)
     const loads = yield* Batcher.make<string, Identity | undefined, StoreError>({
       inFlightMax: 2,
       batchMax: tokensAtOnce,
@@ -109,16 +112,23 @@ export const make = (
         return identity === undefined ? loads.request(tokenHash) : Effect.succeed(identity)
       })
 
-    return {
-      peek: (token) => known(Secrets.digest(token)),
-      wasGood: (token) => cache.get(Secrets.digest(token)) !== undefined,
-      resolve: (token) => resolveHash(Secrets.digest(token)),
-      resolveHash,
-      dropToken: cache.dropToken,
-      dropAccount: cache.dropAccount,
-      clear: cache.clear
-    }
+    const { clear, dropAccount, dropToken, get } = cache
+    return { known, get, resolveHash, dropToken, dropAccount, clear }
   })
+
+/** Makes the cache of tokens. It holds `entriesMax` of them for `millis` each. */
+export const make = (
+  oauth: Store,
+  entriesMax: number,
+  millis: number,
+  isLimited: IsLimited = () => true
+): Effect.Effect<Tokens, never, Scope.Scope> =>
+  Effect.map(makeCached(identities(oauth, isLimited), entriesMax, millis), ({ get, known, ...byHash }) => ({
+    ...byHash,
+    peek: (token) => known(Secrets.digest(token)),
+    wasGood: (token) => get(Secrets.digest(token)) !== undefined,
+    resolve: (token) => byHash.resolveHash(Secrets.digest(token))
+  }))
 
 /** Maximum number of changed accounts to remember. With more, the whole cache is cleared. */
 const changesMax = 10_000
@@ -167,7 +177,7 @@ const makeCache = (entriesMax: number, millis: number) => {
     /** How long the entry may be used after it has expired, in milliseconds. */
     graceMillisOf: ({ readAt }: Cached): number => readAt > forgottenAt ? WithoutDatabase.graceMillis() : 0,
     /** Wraps a query: caches the tokens that it finds, and removes those that it does not find. */
-    filledBy: (query: ReturnType<typeof identities>) => (hashes: ReadonlyArray<string>) =>
+    filledBy: (query: Query) => (hashes: ReadonlyArray<string>) =>
       Effect.suspend(() => {
         const before = drops
         const readAt = performance.now()

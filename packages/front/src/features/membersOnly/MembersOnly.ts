@@ -39,6 +39,9 @@ const forVisitors: ReadonlySet<string> = new Set([
   "/sign-up",
   "/sign-up/status",
   "/forgot-password",
+  // For the server key of an app, which sees only its own accounts there
+  "/api/x/app/accounts",
+  "/api/x/app/accounts/:external_id",
   // Links that contain a secret
   "/api/web/push_subscriptions/:id/:key",
   "/archive/:key",

@@ -2,6 +2,7 @@
 import type { Shape } from "../../http/Output.ts"
 import type { Access, Operation, RouteDoc } from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import * as AppSecurity from "../apps/AppSecurity.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import * as JsonSchemas from "./JsonSchemas.ts"
 import * as Requests from "./Requests.ts"
@@ -31,15 +32,16 @@ const idOf = ({ method, pattern }: Operation): string =>
 const scopesOf = (access: Access): ReadonlyArray<string> =>
   access.kind === "open" || access.scope === undefined ? [] : [access.scope]
 
-const securityOf = (access: Access): ReadonlyArray<{ readonly oauth?: ReadonlyArray<string> }> => {
+const securityOf = (operation: Operation): ReadonlyArray<Readonly<Record<string, ReadonlyArray<string>>>> => {
+  const { access } = operation
   if (access.kind === "open") return []
-  const needed = { oauth: scopesOf(access) }
+  const needed = AppSecurity.schemesFor(operation).map((scheme) => ({ [scheme]: scopesOf(access) }))
   // The empty requirement means that the route works without a token too.
-  return access.kind === "optional" ? [needed, {}] : [needed]
+  return access.kind === "optional" ? [...needed, {}] : needed
 }
 
 const operationOf = (operation: Operation, doc: RouteDoc, converter: JsonSchemas.Converter) => {
-  const { access, pattern, role } = operation
+  const { pattern, role } = operation
   const [summary = "", ...more] = doc.summary.split(". ")
   const sentences = role === undefined ? more : [...more, `It needs at least the role \`${role}\``]
   return {
@@ -47,7 +49,7 @@ const operationOf = (operation: Operation, doc: RouteDoc, converter: JsonSchemas
     tags: [Sections.of(pattern)],
     summary,
     ...sentences.length > 0 && { description: `${sentences.join(". ")}.` },
-    security: securityOf(access),
+    security: securityOf(operation),
     ...Requests.of(operation, doc, converter, Responses.isPage(doc)),
     responses: Responses.of(operation, doc, converter)
   }
@@ -96,7 +98,7 @@ export const of = (
     paths,
     ...event && { webhooks: { event: webhookOf(event, converter) } },
     components: {
-      securitySchemes: { oauth: oauthOf(publicUrl, operations) },
+      securitySchemes: { oauth: oauthOf(publicUrl, operations), ...AppSecurity.schemes },
       schemas: Object.fromEntries(Object.entries(converter.named).sort(([a], [b]) => a < b ? -1 : 1))
     }
   }

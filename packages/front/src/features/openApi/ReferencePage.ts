@@ -47,9 +47,12 @@ const fieldsOf = (schema: JsonSchema, isRequest = false): Markup | undefined => 
 }
 
 const accessOf = ({ security }: Document.Described): string => {
-  const [scope] = security[0]?.oauth ?? []
-  const token = scope === undefined ? "any token" : `a token with the scope \`${scope}\``
-  return ["Open to all.", `Needs ${token}.`, `Open to all, and takes ${token}.`][security.length]!
+  const [first] = security
+  if (first === undefined) return "Open to all."
+  const [scope] = Object.values(first).flat()
+  const kind = "oauth" in first ? "token" : "server key"
+  const token = scope === undefined ? `any ${kind}` : `a ${kind} with the scope \`${scope}\``
+  return Object.keys(security.at(-1)!).length === 0 ? `Open to all, and takes ${token}.` : `Needs ${token}.`
 }
 
 const responseOf = ([status, { content = {}, description, headers = {} }]: readonly [string, Response]): Markup => {

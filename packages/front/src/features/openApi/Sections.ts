@@ -11,7 +11,7 @@ const shared: Readonly<Record<string, ReadonlyArray<string>>> = {
   "Hashtags": ["tags", "featured_tags", "followed_tags"],
   "Push": ["push_subscriptions"],
   "Server": ["", "openapi.json", "instance", "announcements", "custom_emojis", "status", "doctor"],
-  "Apps and tokens": ["apps"]
+  "Apps and tokens": ["app", "apps"]
 }
 
 /** The same below `admin`. */

@@ -18,6 +18,8 @@ export interface Client {
   readonly connection?: Duplex | undefined
   readonly account: Account
   readonly tokenHash: string
+  /** Set if its token can expire. */
+  readonly hasEnded?: (() => boolean) | undefined
   /** Scopes that streams need, as far as the token has them. */
   readonly mayReadStatuses: boolean
   readonly mayReadNotifications: boolean
@@ -103,6 +105,11 @@ export const drop = (client: Client, code: number, reason: string): void => {
   else if (reason === "slow") socket.destroy()
   else socket.end()
   Metrics.streamsDropped.at(reason).value++
+}
+
+/** Closes a stream whose signed token or key is no longer valid. */
+export const dropIfEnded = (client: Client): void => {
+  if (client.hasEnded?.() === true) drop(client, closeCodes.policy, "expired")
 }
 
 export const terminate = (client: Client): void => {

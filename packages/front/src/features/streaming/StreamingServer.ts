@@ -159,7 +159,10 @@ const attach = (clients: Streams.Streams, onUpgrade: ReturnType<typeof WebSocket
     const forEachClient = (name: string, everyMillis: number, visit: typeof Client.check) =>
       Jobs.start({ name, everyMillis, isDelayed: true }, Effect.sync(() => clients.open.forEach(visit)))
     yield* forEachClient("stream-pings", clients.limits.pingMillis, Client.check)
-    yield* forEachClient("stream-closing", closeMillis, Client.endIfClosing)
+    yield* forEachClient("stream-closing", closeMillis, (client) => {
+      Client.endIfClosing(client)
+      Client.dropIfEnded(client)
+    })
     server.on("upgrade", onUpgrade)
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {

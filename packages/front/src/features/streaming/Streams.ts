@@ -56,6 +56,7 @@ export const enter = (
     connection,
     account: person.account,
     tokenHash: identity.tokenHash,
+    hasEnded: identity.hasEnded,
     ...StreamRequest.permissionsOf(identity),
     streams: [],
     alive: true,

@@ -35,7 +35,8 @@ export const make = (
   }
   return {
     one: (client) => run(checkOne(client)),
-    ofToken: (tokenHash) => check([...open].filter((client) => client.tokenHash === tokenHash)),
+    // The id of a key is the start of all that its streams have in place of a hash.
+    ofToken: (tokenHash) => check([...open].filter((client) => client.tokenHash.startsWith(tokenHash))),
     // Do not search all streams here: any client can cause this at any time by changing its account.
     ofAccount: (account) => {
       const person = people.byId.get(account)

@@ -75,6 +75,11 @@ moderator admin:read:accounts                GET    x/appeals
 moderator admin:write:accounts               POST   x/appeals/:id/approve
 moderator admin:write:accounts               POST   x/appeals/:id/reject
 moderator admin:read:accounts                GET    x/applications
+owner     admin:read                         GET    x/apps
+owner     admin:write                        POST   x/apps
+owner     admin:write                        DELETE x/apps/:id
+owner     admin:write                        POST   x/apps/:id/keys
+owner     admin:write                        DELETE x/apps/:id/keys/:key
 owner     admin:read                         GET    x/checklist
 admin     admin:read                         GET    x/documents/:kind
 admin     admin:write                        POST   x/documents/:kind

@@ -4,9 +4,9 @@ import { events, overlapHours, states } from "@rookery/domain/webhooks/Webhooks"
 import type { Delivery } from "@rookery/store/webhooks/WebhookStore"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
-import * as AdminLayer from "../admin/AdminLayer.ts"
-import * as Webhooks from "../admin/Webhooks.ts"
-import { reason } from "./Accounts.ts"
+import * as AdminLayer from "../../admin/AdminLayer.ts"
+import * as Webhooks from "../../admin/Webhooks.ts"
+import { reason } from "../Accounts.ts"
 
 const id = Argument.String("id").pipe(Argument.withDescription('the webhook\'s id, from "rookery webhooks list"'))
 const urlHelp = "where events are sent"

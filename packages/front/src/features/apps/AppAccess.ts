@@ -1,0 +1,23 @@
+/** Which routes take server keys and signed tokens. */
+import { Effect } from "effect"
+import { forbidden } from "../../http/Errors.ts"
+import type { Operation, Route } from "../../http/Route.ts"
+
+/** The routes with which an app manages its accounts begin with this. They take only a server key. */
+export const accountsPath = "/api/x/app/accounts"
+
+/** These manage or give access to the server. Through them, an app could get access that outlives its key. */
+const closedPaths = ["/api/v1/emails", "/api/x/account", "/api/x/invitations", "/log-in", "/log-out"]
+
+export const isClosed = ({ method, pattern }: Pick<Operation, "method" | "pattern">): boolean =>
+  (method === "POST" && pattern === "/api/v1/accounts") ||
+  closedPaths.some((path) => pattern === path || pattern.startsWith(`${path}/`))
+
+const refusal = Effect.fail(forbidden("A server key or a signed token cannot manage log-ins, sign-ups or invitations"))
+
+export const guard = (routes: ReadonlyArray<Route>): ReadonlyArray<Route> =>
+  routes.map((route) =>
+    isClosed(route)
+      ? { ...route, handle: (request) => request.identity?.key === undefined ? route.handle(request) : refusal }
+      : route
+  )

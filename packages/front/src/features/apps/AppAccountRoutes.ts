@@ -1,0 +1,110 @@
+/** An app's server creates, finds and deletes its accounts by its own ids. */
+import * as Roles from "@rookery/domain/accounts/Roles"
+import * as Apps from "@rookery/domain/apps/Apps"
+import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { App } from "@rookery/store/apps/AppStore"
+import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
+import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { forbidden, invalid } from "../../http/Errors.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, type Handler, type Request, type Route, route, type RouteDoc, token } from "../../http/Route.ts"
+import * as AccountChanges from "../accounts/AccountChanges.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
+import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import { anyAccount, found } from "../RouteSteps.ts"
+import { accountsPath } from "./AppAccess.ts"
+import { notForStaff } from "./AppTokens.ts"
+import * as NewAccounts from "./NewAccounts.ts"
+
+interface Needs extends NewAccounts.Needs, Pick<Deps, "bus" | "hydration" | "tokens"> {
+  readonly moderation: ModerationStore["Service"]
+}
+
+const AppAccount = Output.entity("AppAccount", "An account of an app", () => ({
+  external_id: Output.about(Output.Text, "The app's own id"),
+  account: AccountSchemas.Account
+}))
+
+const needsServerKey = forbidden("This needs a server key, without the id of an account after it")
+
+const forServer = (
+  method: Route["method"],
+  path: string,
+  doc: RouteDoc,
+  handle: (request: Request, app: App) => ReturnType<Handler>
+): Route =>
+  documented(
+    route(method, accountsPath + path, token(method === "GET" ? "read:accounts" : "write:accounts"), (request) => {
+      const { account, key } = request.identity!
+      return key === undefined || account !== undefined ? Effect.fail(needsServerKey) : handle(request, key.app)
+    }),
+    doc
+  )
+
+const idOf = ({ apps }: Needs, app: App, externalId: string) =>
+  Apps.isExternalId(externalId)
+    ? Effect.map(apps.accountsOf(app.id, [externalId]), (accounts) => accounts.get(externalId) ?? undefined)
+    : Effect.fail(invalid(`Validation failed: External id ${Apps.externalIdRule}`))
+
+const accountIn = Effect.fnUntraced(function*(deps: Needs, request: Request, app: App) {
+  return yield* anyAccount(deps, yield* found(yield* idOf(deps, app, request.params[0]!)))
+})
+
+const answer = ({ settings }: Needs, externalId: string, row: AccountRow): Answer.Answer =>
+  Answer.json({ external_id: externalId, account: AccountJson.entity(row, settings) })
+
+const decode = Input.decoder(Schema.Struct({
+  external_id: Schema.String,
+  username: Schema.optionalKey(Input.Text),
+  display_name: Schema.optionalKey(Input.Text)
+}))
+
+const idField = { external_id: `The app's own id for the person. It ${Apps.externalIdRule}` }
+
+export const routes = (deps: Needs): ReadonlyArray<Route> => {
+  const newAccounts = NewAccounts.make(deps)
+  return [
+    forServer(
+      "POST",
+      "",
+      {
+        summary: "Create an account under the app's own id. If the id has one, it is returned unchanged",
+        input: decode,
+        fields: { ...idField, username: "Letters, digits and underscores. Default: `user_` and random characters" },
+        answer: AppAccount
+      },
+      Effect.fnUntraced(function*(request, app) {
+        const { display_name: displayName, external_id: externalId, username } = yield* decode(request.fields)
+        const id = (yield* idOf(deps, app, externalId)) ??
+          (yield* newAccounts.exactly(app, externalId, { displayName, username }))
+        return answer(deps, externalId, yield* anyAccount(deps, id))
+      })
+    ),
+    forServer(
+      "GET",
+      "/:external_id",
+      { summary: "Find an account by the app's own id", fields: idField, answer: AppAccount },
+      (request, app) => Effect.map(accountIn(deps, request, app), (row) => answer(deps, request.params[0]!, row))
+    ),
+    forServer(
+      "DELETE",
+      "/:external_id",
+      {
+        summary: "Delete an account of the app for good. It is hidden at once, and erased in the background",
+        fields: idField,
+        answer: Output.empty
+      },
+      Effect.fnUntraced(function*(request, app) {
+        const row = yield* accountIn(deps, request, app)
+        if (Roles.of(row) !== "none") return yield* Effect.fail(notForStaff)
+        yield* deps.accounts.requestRemoval(row.id)
+        yield* deps.moderation.setSuspended(row.id, true, { by: null, reason: `deleted by the app ${app.name}` })
+        yield* AccountChanges.access(deps, row)
+        return Answer.json({})
+      })
+    )
+  ]
+}

@@ -1,0 +1,44 @@
+/** Apps and keys as the owner sees them, with their descriptions. */
+import * as Apps from "@rookery/domain/apps/Apps"
+import type { App, AppKey } from "@rookery/store/apps/AppStore"
+import * as Output from "../../http/Output.ts"
+
+export const key = ({ createdAt, expiresAt, id, kind, requestsPerMinute, scopes }: AppKey) => ({
+  id,
+  kind,
+  scopes: scopes.split(" "),
+  requests_per_minute: requestsPerMinute,
+  expires_at: expiresAt?.toISOString() ?? null,
+  created_at: createdAt.toISOString()
+})
+
+/** `keys` may include those of other apps. */
+export const app = ({ createdAt, id, name }: App, keys: ReadonlyArray<AppKey>) => ({
+  id: String(id),
+  name,
+  created_at: createdAt.toISOString(),
+  keys: keys.filter((one) => one.app === id).map(key)
+})
+
+const keyFields = () => ({
+  id: Output.about(Output.Id, "No secret. A signed token has it as `kid`"),
+  kind: Output.oneOf(Apps.keyKinds),
+  scopes: Output.list(Output.Text),
+  requests_per_minute: Output.orNull(Output.Count),
+  expires_at: Output.orNull(Output.Time),
+  created_at: Output.Time
+})
+
+const Key = Output.entity("AppKey", "A key of an app, without its secret", keyFields)
+
+export const NewKey = Output.entity("NewAppKey", "A key that was just made", () => ({
+  ...keyFields(),
+  secret: Output.about(Output.Text, "The server key, or the private signing key as PKCS #8 in PEM. Shown only now")
+}))
+
+export const OwnApp = Output.entity("App", "An app that the owner has added, with accounts of its own", () => ({
+  id: Output.Id,
+  name: Output.Text,
+  created_at: Output.Time,
+  keys: Output.list(Key)
+}))

@@ -1,0 +1,176 @@
+/**
+ * Adds server keys and signed tokens to the tokens that a front accepts. The key and the time are checked for each
+ * request. The account comes from a cache like that of other tokens.
+ */
+import * as Apps from "@rookery/domain/apps/Apps"
+import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import { IdSource } from "@rookery/store/ids/IdSource"
+import type { StoreError } from "@rookery/store/StoreError"
+import { Effect, type Scope } from "effect"
+import type { Deps } from "../../Deps.ts"
+import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
+import type { Identity } from "../auth/Identity.ts"
+import * as Secrets from "../auth/Secrets.ts"
+import * as Tokens from "../auth/Tokens.ts"
+import * as KeyFormat from "./KeyFormat.ts"
+import * as Keys from "./Keys.ts"
+import * as NewAccounts from "./NewAccounts.ts"
+import * as SignedTokens from "./SignedTokens.ts"
+
+type Needs = Omit<NewAccounts.Needs, "apps" | "ids"> & Pick<Deps, "tables">
+
+/** What a token has proved. */
+interface Grant {
+  readonly key: Keys.Key
+  /** Undefined for a server key that acts for nobody. */
+  readonly externalId: string | undefined
+  readonly claims?: SignedTokens.Claims
+}
+
+export const notForStaff = forbidden("An app cannot act for a member of the staff")
+
+const endOf = ({ claims, key }: Grant): number => Math.min(key.expiresAt, claims?.expiresAt ?? Infinity)
+
+/** Another datacenter has copies of the keys, but cannot act for their accounts. */
+const isUsable = (grant: Grant): boolean => grant.key.app.isOwn && Date.now() < endOf(grant)
+
+const cacheKeyOf = (key: Keys.Key, externalId: string): string => `${key.app.id}:${externalId}`
+
+const split = (text: string): readonly [string, string] => {
+  const colon = text.indexOf(":")
+  return [text.slice(0, colon), text.slice(colon + 1)]
+}
+
+/** Loads the accounts for keys of the cache. Their identities allow nothing until a grant is added. */
+const loadPeople = (apps: AppStore["Service"], isLimited: Tokens.IsLimited) => (cacheKeys: ReadonlyArray<string>) =>
+  Effect.map(
+    apps.actedFor(cacheKeys.map(split).map(([app, externalId]) => ({ app: BigInt(app), externalId }))),
+    (people) =>
+      people.map((person, i): Identity | undefined =>
+        person && {
+          tokenHash: cacheKeys[i]!,
+          appId: 0n,
+          scopes: new Set(),
+          account: { id: person.id, no: person.no, shard: person.shard },
+          suspended: person.isSuspended,
+          isLimited: isLimited(person.id, person.username)
+        }
+      )
+  )
+
+/** Turns tokens into grants. */
+const makeGrants = (keys: Keys.Keys, { limits, publicUrl }: Deps["settings"]) => {
+  /** By the token's hash. It saves checking the signature for each request. */
+  const verified = new Map<string, SignedTokens.Claims>()
+
+  const peek = (token: string): Grant | undefined => {
+    const server = KeyFormat.parseServerToken(token)
+    if (server !== undefined) {
+      const key = keys.peek(server.keyId)
+      const isRight = key?.kind === "server" && key.verifier === Secrets.digest(server.secret)
+      return isRight ? { key, externalId: server.externalId } : undefined
+    }
+    const claims = verified.get(Secrets.digest(token))
+    const key = claims && keys.peek(claims.keyId)
+    return key && claims && claims.expiresAt > Date.now() ? { key, externalId: claims.externalId, claims } : undefined
+  }
+
+  const load = Effect.fnUntraced(function*(token: string) {
+    const server = KeyFormat.parseServerToken(token)
+    if (server !== undefined) return yield* Effect.map(keys.find(server.keyId), () => peek(token))
+    const header = KeyFormat.headerOf(token)
+    if (header === undefined) return undefined
+    const key = KeyFormat.isKeyId(header.kid) ? yield* keys.find(header.kid) : undefined
+    if (key?.kind !== "signing") return yield* Effect.fail(SignedTokens.refusal(`"kid" names no signing key`))
+    const claims = yield* SignedTokens.verify(token, key, publicUrl)
+    RecentKeys.put(verified, Secrets.digest(token), claims, limits.tokensCached)
+    return peek(token)
+  })
+
+  return { peek, load }
+}
+
+export const addTo = (
+  others: Tokens.Tokens,
+  deps: Needs,
+  isLimited: Tokens.IsLimited
+): Effect.Effect<Tokens.Tokens, never, AppStore | IdSource | Scope.Scope> =>
+  Effect.gen(function*() {
+    const { limits } = deps.settings
+    const apps = yield* AppStore
+    const keys = yield* Keys.make(apps, deps.tables)
+    const grants = makeGrants(keys, deps.settings)
+    const people = yield* Tokens.makeCached(loadPeople(apps, isLimited), limits.tokensCached, limits.tokenMillis)
+    const newAccounts = NewAccounts.make({ ...deps, apps, ids: yield* IdSource })
+
+    const identityOf = (grant: Grant, person?: Identity): Identity => ({
+      tokenHash: grant.externalId === undefined ? grant.key.id : `${grant.key.id}:${grant.externalId}`,
+      appId: grant.key.app.client ?? 0n,
+      scopes: (grant.claims ?? grant.key).scopes,
+      account: person?.account,
+      suspended: person?.suspended ?? false,
+      isLimited: person?.isLimited ?? true,
+      key: grant.key,
+      hasEnded: () => Date.now() >= endOf(grant) || keys.peek(grant.key.id) === undefined
+    })
+
+    const personOf = Effect.fnUntraced(function*({ claims, key }: Grant, externalId: string) {
+      if (!Apps.isExternalId(externalId)) {
+        return yield* Effect.fail(unauthorized(`The id after the key ${Apps.externalIdRule}`))
+      }
+      const find = people.resolveHash(cacheKeyOf(key, externalId))
+      const known = yield* find
+      if (known !== undefined) return known
+      const account = (yield* apps.accountsOf(key.app.id, [externalId])).get(externalId)
+      if (account === null) return yield* Effect.fail(unauthorized("The account with this id was deleted"))
+      if (account === undefined) {
+        if (claims === undefined) return yield* Effect.fail(unauthorized("The app has no account with this id"))
+        yield* newAccounts.withAnyName(key.app, externalId, claims)
+      }
+      return (yield* find) ?? (yield* Effect.fail(notForStaff))
+    })
+
+    const resolve = Effect.fnUntraced(
+      function*(token: string): Effect.fn.Return<Identity | undefined, ApiError | StoreError> {
+        const grant = grants.peek(token) ?? (yield* grants.load(token))
+        if (grant === undefined) return yield* others.resolve(token)
+        if (grant.key.expiresAt <= Date.now()) return yield* Effect.fail(unauthorized("The key has expired"))
+        if (!isUsable(grant)) return undefined
+        return identityOf(grant, grant.externalId === undefined ? undefined : yield* personOf(grant, grant.externalId))
+      }
+    )
+
+    const usable = (token: string): Grant | undefined => {
+      const grant = grants.peek(token)
+      return grant && isUsable(grant) ? grant : undefined
+    }
+
+    const peek = (token: string): Identity | undefined => {
+      const grant = usable(token)
+      if (grant?.externalId === undefined) return grant && identityOf(grant)
+      const person = people.known(cacheKeyOf(grant.key, grant.externalId))
+      return person && identityOf(grant, person)
+    }
+
+    /** For an open stream, which keeps the scopes and the end of its own token. */
+    const resolveAgain = (tokenHash: string) => {
+      const [keyId, externalId] = split(tokenHash)
+      const key = keys.peek(keyId)
+      return key === undefined ? Effect.succeed(undefined) : people.resolveHash(cacheKeyOf(key, externalId))
+    }
+
+    return {
+      peek: (token) => KeyFormat.mayBeOfApp(token) ? peek(token) : others.peek(token),
+      wasGood: (token) => KeyFormat.mayBeOfApp(token) ? usable(token) !== undefined : others.wasGood(token),
+      resolve: (token) => KeyFormat.mayBeOfApp(token) ? resolve(token) : others.resolve(token),
+      resolveHash: (tokenHash) => tokenHash.includes(":") ? resolveAgain(tokenHash) : others.resolveHash(tokenHash),
+      serverKeyOf: (token) => {
+        const key = grants.peek(token)?.key
+        return key?.kind === "server" && key.expiresAt > Date.now() ? key : undefined
+      },
+      dropToken: (tokenHash) => KeyFormat.isKeyId(tokenHash) ? keys.drop(tokenHash) : others.dropToken(tokenHash),
+      dropAccount: (account) => [others, people].forEach((cache) => cache.dropAccount(account)),
+      clear: () => [others, people].forEach((cache) => cache.clear())
+    }
+  })
