@@ -51,7 +51,8 @@ const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
     postgresUrl,
     seed: 1,
     datacenters: count,
-    gossip: { ...GossipContext.defaults, rowMillis: 7 * 86_400_000 }
+    // Comparisons write nothing here, and those of all pairs of cells would keep this one process busy.
+    gossip: { ...GossipContext.defaults, rowMillis: 7 * 86_400_000, repairMillis: 600_000, fullScanMillis: 600_000 }
   })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!

@@ -10,7 +10,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Jobs from "@rookery/observe/Jobs"
 import { Clock, Effect, Semaphore } from "effect"
 import { LinkDown } from "../links/Links.ts"
-import { forEachOther, nameOf } from "../Topology.ts"
+import { forEachOther, nameOf, others } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import { buckets, type GossipKind, gossipKinds, type GossipRange } from "./GossipStore.ts"
@@ -132,6 +132,9 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
   return repeat(`repair-recent:${name}`, `comparing recent records with ${name}`, context.settings.repairMillis, round)
 }
 
+/** With more origins, each scan takes longer pauses, so that together they cost what this many do. */
+const originsAtFullSpeed = 3
+
 const fullScan = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
   const name = nameOf(context, origin)
   const { fastFullScanMillis, fullScanMillis } = context.settings
@@ -170,7 +173,8 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     }
     // Limits the load on the databases. A fast scan uses at most half of the time, a normal one a fifth.
     const took = performance.now() - startedAt
-    return fastSteps > 0 ? Math.max(fastFullScanMillis, took) : Math.max(fullScanMillis, 4 * took)
+    const pause = fastSteps > 0 ? Math.max(fastFullScanMillis, took) : Math.max(fullScanMillis, 4 * took)
+    return pause * Math.max(1, others(context).length / originsAtFullSpeed)
   })
   return repeat(`repair-all:${name}`, `comparing all records with ${name}`, fullScanMillis, round)
 }
