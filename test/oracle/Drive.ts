@@ -38,7 +38,7 @@ const check = (scenario: Scenario, drive: Drive, random: Seeded.Seeded) =>
 /** Runs the plan and ends with a check. Fails with the seed and the violated promise. */
 export const drive = (scenario: Scenario, options: Drive) => {
   const random = Seeded.make(options.replay.seed)
-  const plan = Plan.make(random.fork(), scenario.people.length)
+  const plan = Plan.make(random.fork(), scenario.people.length, scenario.groups.length)
   const checks = random.fork()
   const disturbances = random.fork()
   const report = { batches: 0, operations: 0, checks: 0 }

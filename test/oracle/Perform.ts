@@ -8,7 +8,7 @@ import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
 import * as Oracle from "@rookery/testkit/Oracle"
 import { Effect } from "effect"
 import type { Operation } from "./Plan.ts"
-import { changingPair, readPage, type Scenario, violated, withPair } from "./Scenario.ts"
+import { accountOf, changingPair, readPage, type Scenario, violated, withPair } from "./Scenario.ts"
 
 type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag }>
 
@@ -22,15 +22,16 @@ export const textOf = (
   [`post ${post}`, ...(tag === null ? [] : [`#${tag}`]), ...(mentioned === null ? [] : [`@${people[mentioned]!.name}`])]
     .join(" ")
 
-/** Adds the planned quote and policy to a draft. */
+/** Adds the planned quote, policy and group to a draft. */
 export const withQuote = (
   draft: PostDraft,
   { quotePolicy, visibility }: Of<"Publish">,
-  quoteOf: PostId | null
+  quoteOf: PostId | null,
+  group: bigint | null = null
 ): PostDraft =>
   PartsBlob.attach(
     draft,
-    PartsBlob.ofJson({ quote: quoteOf?.toString() ?? null, quotePolicy: storedPolicy(quotePolicy, visibility) })
+    PartsBlob.ofJson({ ...group !== null && { group: String(group) }, quote: quoteOf?.toString() ?? null, quotePolicy: storedPolicy(quotePolicy, visibility) })
   )
 
 const draftOf = (
@@ -75,18 +76,21 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
     const repostOf = postOf(scenario, operation.repostOf)
     const quoteOf = postOf(scenario, operation.quoteOf)
     if (replyTo === undefined || repostOf === undefined || quoteOf === undefined) return
+    const group = operation.group === null ? null : accountOf(scenario, operation.group).id
     const isForbidden = isQuoteForbidden(scenario, operation)
     const key = `${scenario.run}:${operation.post}`
     const draft = withQuote(
       draftOf(operation, repostOf === null ? textOf(operation, scenario.people) : "", replyTo, repostOf),
       operation,
-      quoteOf
+      quoteOf,
+      group
     )
     const post = yield* scenario.client.publish(by.id, key, draft)
     if (isForbidden) yield* violated("people quote only what they may", { by: by.id, quoteOf })
+    if (isOutsider(scenario, operation)) yield* violated("only members post in a group", { by: by.id, group })
     // If the repost already exists, the actor returns the existing one.
     if (!scenario.oracle.posts.has(post.id)) {
-      Oracle.publish(scenario.oracle, { ...post, repostOf, replyTo, quoteOf, quotePolicy: operation.quotePolicy })
+      Oracle.publish(scenario.oracle, { ...post, repostOf, replyTo, quoteOf, group, quotePolicy: operation.quotePolicy })
     }
     scenario.posts[operation.post] = post.id
     if (operation.again) {
@@ -113,9 +117,12 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
       const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
       const isBarred = about !== undefined &&
         Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, about)
-      return missing || isBarred || isQuoteForbidden(scenario, operation) ? Effect.void : Effect.fail(error)
+      return missing || isBarred || isOutsider(scenario, operation) || isQuoteForbidden(scenario, operation) ? Effect.void : Effect.fail(error)
     })
   )
+
+const isOutsider = (scenario: Scenario, { by, group }: Of<"Publish">): boolean =>
+  group !== null && !scenario.oracle.follows.get(scenario.people[by]!.id)!.has(accountOf(scenario, group).id)
 
 const isQuoteForbidden = ({ oracle, people, posts }: Scenario, { by, quoteOf }: Of<"Publish">): boolean =>
   quoteOf !== null && !Oracle.mayQuote(oracle, people[by]!.id, oracle.posts.get(posts[quoteOf]!)!)
@@ -143,7 +150,7 @@ const isShownTo = (scenario: Scenario, reader: bigint, id: bigint): boolean => {
 
 const follow = (scenario: Scenario, { by, followee, following }: Of<"Follow">) => {
   const reader = scenario.people[by]!
-  const other = scenario.people[followee]!
+  const other = accountOf(scenario, followee)
   const change = Effect.gen(function*() {
     yield* scenario.client.setFollow(reader.id, other.id, following)
     Oracle.setFollow(scenario.oracle, reader.id, other.id, following)
@@ -179,7 +186,7 @@ const block = (scenario: Scenario, { blocked, by, other }: Of<"Block">) => {
 }
 
 const mute = (scenario: Scenario, { by, muted, other }: Of<"Mute">) => {
-  const [one, two] = [scenario.people[by]!, scenario.people[other]!]
+  const [one, two] = [scenario.people[by]!, accountOf(scenario, other)]
   const change = Effect.andThen(
     scenario.client.setMute(one.id, two.id, muted),
     Effect.sync(() => Oracle.setMute(scenario.oracle, one.id, two.id, muted))
@@ -190,7 +197,7 @@ const mute = (scenario: Scenario, { by, muted, other }: Of<"Mute">) => {
 /** A member of an exclusive list leaves the home timeline, and comes back later. */
 const setListed = (scenario: Scenario, operation: Of<"List">) => {
   const owner = scenario.people[operation.by]!
-  const other = scenario.people[operation.other]!
+  const other = accountOf(scenario, operation.other)
   const list = operation.exclusive ? owner.exclusiveList : owner.list
   const change = Effect.gen(function*() {
     yield* scenario.client.setListed(owner.id, list, other.id, operation.listed)
@@ -251,7 +258,7 @@ const like = (scenario: Scenario, operation: Of<"Like">) =>
 
 const setOverride = (scenario: Scenario, { by, override }: Of<"Override">) =>
   Effect.gen(function*() {
-    const { id } = scenario.people[by]!
+    const { id } = accountOf(scenario, by)
     yield* scenario.client.setOverride(id, override)
     scenario.overrides.set(id, override)
   })

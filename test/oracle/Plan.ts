@@ -8,7 +8,8 @@ import type { Override } from "@rookery/domain/timelines/FanoutMode"
 import * as Seeded from "@rookery/testkit/Seeded"
 
 /**
- * `by`, `followee` and `other` are numbers of people. `post`, `replyTo`, `repostOf` and `quoteOf` are numbers of posts.
+ * `by`, `followee` and `other` are numbers of people, or of groups, which follow after the people.
+ * `post`, `replyTo`, `repostOf` and `quoteOf` are numbers of posts.
  */
 export type Operation =
   | {
@@ -20,6 +21,7 @@ export type Operation =
     readonly repostOf: number | null
     readonly quoteOf: number | null
     readonly quotePolicy: QuotePolicy
+    readonly group: number | null
     /** The text ends with this hashtag. */
     readonly tag: string | null
     /** The person whom the text mentions. */
@@ -61,12 +63,15 @@ interface PlannedPost {
   readonly visibility: Visibility
   readonly repostOf: number | null
   readonly quoteOf: number | null
+  readonly group: number | null
   deleted: boolean
 }
 
 export interface Plan {
   readonly random: Seeded.Seeded
   readonly people: number
+  /** The first group is private. */
+  readonly groups: number
   /**
    * Hashtags of this plan only. Several rounds may share a database, and home timelines have posts of strangers with
    * followed hashtags.
@@ -83,9 +88,10 @@ export interface Plan {
 
 const setsFor = (people: number) => Array.from({ length: people }, () => new Set<number>())
 
-export const make = (random: Seeded.Seeded, people: number): Plan => ({
+export const make = (random: Seeded.Seeded, people: number, groups = 0): Plan => ({
   random,
   people,
+  groups,
   tags: ["red", "blue"].map((color) => color + random.int(1_000_000_000)),
   posts: [],
   follows: setsFor(people),
@@ -97,6 +103,10 @@ export const make = (random: Seeded.Seeded, people: number): Plan => ({
 
 /** People with small numbers get the most followers, so that some are close to the threshold. */
 const popular = (plan: Plan): number => Math.floor(plan.random.next() ** 2 * plan.people)
+
+/** Returns a group in this share of the calls. */
+const someGroup = ({ groups, people, random }: Plan, share: number): number | null =>
+  groups > 0 && random.chance(share) ? people + random.int(groups) : null
 
 const livingPost = (plan: Plan, before: number, fits: (post: PlannedPost) => boolean): number | null => {
   // People mostly choose one of the newest posts.
@@ -111,6 +121,8 @@ const livingPost = (plan: Plan, before: number, fits: (post: PlannedPost) => boo
 const isOpen = (post: PlannedPost): boolean =>
   post.repostOf === null && (post.visibility === "public" || post.visibility === "unlisted")
 
+const isAnswerable = (post: PlannedPost): boolean => isOpen(post) || post.group !== null
+
 const visibilityWeights: Readonly<Record<Visibility, number>> = { public: 6, unlisted: 1, private: 2, direct: 1 }
 
 const someTag = ({ random, tags }: Plan): string | null => random.chance(0.25) ? random.pick(tags) : null
@@ -119,15 +131,20 @@ const publish = (plan: Plan, by: number, before: number): Operation => {
   const { random } = plan
   const how = random.weighted({ plain: 6, reply: 2, repost: 2, quote: 2 })
   // People also try to quote what they must not.
-  const fits = how === "quote" ? (post: PlannedPost) => post.repostOf === null : isOpen
+  const fits = how === "quote" ? (post: PlannedPost) => post.repostOf === null : how === "reply" ? isAnswerable : isOpen
   const about = how === "plain" ? null : livingPost(plan, before, fits)
   const quoteOf = how === "quote" ? about : null
   const repostOf = how === "repost" ? about : null
-  const visibility: Visibility = repostOf === null
+  const inherited = about === null || repostOf !== null ? null : plan.posts[about]!.group
+  const group = about === null ? someGroup(plan, 0.4) : how === "reply" || inherited === plan.people ? inherited : null
+  const isPrivate = group === plan.people
+  const visibility: Visibility = group !== null
+    ? isPrivate ? "direct" : random.weighted({ public: 4, unlisted: 1 })
+    : repostOf === null
     ? random.weighted(visibilityWeights)
     : random.weighted({ public: 4, private: 1 })
-  const post = plan.posts.push({ author: by, visibility, repostOf, quoteOf, deleted: false }) - 1
-  const mentioned = random.chance(0.15) ? random.int(plan.people) : null
+  const post = plan.posts.push({ author: by, visibility, repostOf, quoteOf, group, deleted: false }) - 1
+  const mentioned = !isPrivate && random.chance(0.15) ? random.int(plan.people) : null
   return {
     _tag: "Publish",
     by,
@@ -136,6 +153,7 @@ const publish = (plan: Plan, by: number, before: number): Operation => {
     replyTo: how === "reply" ? about : null,
     repostOf,
     quoteOf,
+    group,
     quotePolicy: random.weighted({ public: 6, followers: 2, nobody: 1 }),
     tag: someTag(plan),
     mentioned,
@@ -150,6 +168,8 @@ const setFollow = (plan: Plan, by: number, followee: number, following: boolean)
 }
 
 const follow = (plan: Plan, by: number): Operation => {
+  const group = someGroup(plan, 0.35)
+  if (group !== null) return setFollow(plan, by, group, plan.random.chance(0.75))
   const followee = popular(plan)
   if (followee === by) return read(plan, by)
   // Sometimes repeats an existing relation, which must change nothing.
@@ -193,9 +213,11 @@ const like = (plan: Plan, by: number, before: number): Operation => {
 const endShare = 0.6
 
 /** Chooses somebody whom `by` has blocked or muted, to undo that, or less often somebody new. */
-const other = (plan: Plan, by: number, set: ReadonlySet<number>): readonly [other: number, on: boolean] => {
+const other = (plan: Plan, by: number, set: ReadonlySet<number>, groupShare = 0.15): readonly [other: number, on: boolean] => {
   const [oldest] = set
   if (oldest !== undefined && plan.random.chance(endShare)) return [oldest, false]
+  const group = someGroup(plan, groupShare)
+  if (group !== null) return [group, true]
   const someone = plan.random.int(plan.people - 1)
   return [someone < by ? someone : someone + 1, true]
 }
@@ -206,7 +228,7 @@ const put = (set: Set<number>, member: number, present: boolean): void => {
 }
 
 const block = (plan: Plan, by: number): Operation => {
-  const [whom, blocked] = other(plan, by, plan.blocks[by]!)
+  const [whom, blocked] = other(plan, by, plan.blocks[by]!, 0)
   put(plan.blocks[by]!, whom, blocked)
   if (blocked) {
     plan.follows[by]!.delete(whom)
@@ -232,7 +254,8 @@ const list = (plan: Plan, by: number): Operation => {
 
 const override = (plan: Plan, by: number): Operation => ({
   _tag: "Override",
-  by,
+  // Each group has one person who changes it, so that two changes never race.
+  by: by < plan.groups ? plan.people + by : by,
   override: plan.random.weighted({ auto: 2, push: 1, pull: 1 })
 })
 

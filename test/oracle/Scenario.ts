@@ -1,4 +1,5 @@
 /** People and posts of a random run, the oracle, and checks that are valid while people are writing. */
+import * as Groups from "@rookery/domain/groups/Groups"
 import { AccountId, type PostId } from "@rookery/domain/ids/Ids"
 import { repliesPolicies } from "@rookery/domain/lists/Lists"
 import type { Post } from "@rookery/domain/posts/Post"
@@ -11,12 +12,13 @@ import { type ListSettings, ListStore } from "@rookery/store/lists/ListStore"
 import type * as Client from "@rookery/testkit/Client"
 import * as Oracle from "@rookery/testkit/Oracle"
 import { Effect, Semaphore } from "effect"
+import { SqlClient } from "effect/sql"
 
 export interface TestPerson extends Client.Person {
   readonly name: string
   readonly list: bigint
   readonly exclusiveList: bigint
-  /** Posts that this person has read in the home timeline, with their authors. They must not disappear later. */
+  /** Posts that this person has read in the home timeline, with their authors or groups. They must not disappear later. */
   readonly seen: Map<bigint, bigint>
 }
 
@@ -24,6 +26,8 @@ export interface Scenario {
   readonly client: Client.Client
   readonly oracle: Oracle.Oracle
   readonly people: ReadonlyArray<TestPerson>
+  /** The first one is private. */
+  readonly groups: ReadonlyArray<TestPerson>
   /** Id of each planned post, once it exists. */
   readonly posts: Array<PostId | undefined>
   /** Posts that are being deleted. Until the deletion is acknowledged, readers may or may not see them. */
@@ -91,18 +95,22 @@ const createList = (oracle: Oracle.Oracle, owner: AccountId, settings: ListSetti
     return list!.id
   })
 
-export const make = (client: Client.Client, run: string, people: number, threshold = defaultThreshold) =>
+export const make = (client: Client.Client, run: string, people: number, threshold = defaultThreshold, groups = 0) =>
   Effect.gen(function*() {
     const oracle = Oracle.make()
     const everyone = yield* Effect.forEach(
-      Array.from({ length: people }, (_, n) => n),
+      Array.from({ length: people + groups }, (_, n) => n),
       (n) => createPerson(client, oracle, run, n)
     )
     for (const person of everyone) Oracle.addAccount(oracle, person.id, person.name)
+    for (const [n, { id }] of everyone.slice(people).entries()) {
+      yield* SqlClient.SqlClient.use((sql) => sql`INSERT INTO groups VALUES (${id}, ${n === 0}, 'open')`)
+    }
     const scenario: Scenario = {
       client,
       oracle,
-      people: everyone,
+      people: everyone.slice(0, people),
+      groups: everyone.slice(people),
       posts: [],
       deleting: new Set(),
       overrides: new Map(),
@@ -114,6 +122,9 @@ export const make = (client: Client.Client, run: string, people: number, thresho
     }
     return scenario
   })
+
+/** The person or the group with this number of the plan. */
+export const accountOf = ({ groups, people }: Scenario, n: number): TestPerson => people[n] ?? groups[n - people.length]!
 
 export const pairOf = (one: bigint, other: bigint): string => one < other ? `${one} ${other}` : `${other} ${one}`
 
@@ -187,19 +198,21 @@ const flaw = (
       return "a deleted post stays deleted (I3)"
     }
     const authors = Oracle.authorsOf(scenario.oracle, scenario.oracle.posts.get(post.id) ?? { ...post, deleted: false })
-    if (authors.some((author) => uncertain.has(pairOf(reader.id, author)))) continue
+    const source = Groups.of(post) ?? post.author
+    if ([source, ...authors].some((author) => uncertain.has(pairOf(reader.id, author)))) continue
     if (authors.some((author) => Oracle.isHidden(scenario.oracle, reader.id, author))) {
       return "nobody blocked or muted is in a timeline (I4)"
     }
+    const isFollowed = scenario.oracle.follows.get(reader.id)!.has(source)
+    if (Groups.isPrivate(post) && !isFollowed) return "only members read a private group (I19)"
     if (post.author === reader.id) continue
-    if (Oracle.isInExclusiveList(scenario.oracle, reader.id, post.author)) {
+    if (Oracle.isInExclusiveList(scenario.oracle, reader.id, source)) {
       return "members of exclusive lists are not in a home timeline"
     }
-    const isFollowed = scenario.oracle.follows.get(reader.id)!.has(post.author)
     if (!isFollowed && TextTokens.tagsOf(post.text).length === 0) {
       return "only followed authors and hashtags are in a timeline (I4)"
     }
-    if (post.visibility === "direct") return "nobody else sees a direct post"
+    if (post.visibility === "direct" && source === post.author) return "nobody else sees a direct post"
   }
   return undefined
 }
@@ -244,6 +257,6 @@ export const readPage = (scenario: Scenario, reader: TestPerson, query: PageQuer
         })
       }
     }
-    for (const post of page) reader.seen.set(post.id, post.author)
+    for (const post of page) reader.seen.set(post.id, Groups.of(post) ?? post.author)
     return page
   })

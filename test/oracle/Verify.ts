@@ -213,7 +213,7 @@ const mode = (scenario: Scenario, author: TestPerson) =>
 
 /** Checks that every author's mode matches the number of followers and the override. */
 export const verifyModes = (scenario: Scenario) =>
-  Effect.forEach(scenario.people, (person) => mode(scenario, person), { discard: true })
+  Effect.forEach([...scenario.people, ...scenario.groups], (person) => mode(scenario, person), { discard: true })
 
 export const verify = (scenario: Scenario, random: Seeded) =>
   Effect.gen(function*() {
@@ -227,6 +227,7 @@ export const verify = (scenario: Scenario, random: Seeded) =>
         yield* authorTimelines(scenario, person, own)
         for (const list of [person.list, person.exclusiveList]) yield* listTimeline(scenario, person, list, own)
       }), { concurrency: 4, discard: true })
+    for (const group of scenario.groups) yield* authorTimelines(scenario, group, random)
     yield* counters(scenario)
     yield* verifyModes(scenario)
   })

@@ -17,6 +17,7 @@ const roundMillis = Math.min(8_000, millis)
 const rounds = millis === 0 ? 1 : Math.ceil(millis / roundMillis)
 const operations = 200
 const people = 12
+const groups = 2
 
 const tell = (what: string, seed: number, report: Report): void => {
   console.log(`${what}: seed ${seed}`, report)
@@ -35,7 +36,7 @@ const oneRunner = (seed: number) =>
     const cluster = TestCluster.layer({ databaseUrl, snapshots, ...tuned })
     const run = Effect.gen(function*() {
       const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 20_000 })
-      const scenario = yield* Scenario.make(client, "one", people, tuned.settings.threshold)
+      const scenario = yield* Scenario.make(client, "one", people, tuned.settings.threshold, groups)
       return yield* drive(scenario, {
         replay: Replay.fromSeed(seed),
         operations,
@@ -56,7 +57,7 @@ const fleet = (seed: number) =>
     const runners = yield* Fleet.make({ databaseUrl, snapshots, ...tuned }, 2)
     const run = Effect.gen(function*() {
       const client = yield* Client.make({ attemptMillis: 5_000, patienceMillis: 30_000 })
-      const scenario = yield* Scenario.make(client, "fleet", people, tuned.settings.threshold)
+      const scenario = yield* Scenario.make(client, "fleet", people, tuned.settings.threshold, groups)
       const disturbances = { disturb: runners.change, disturbShare: 0.1 }
       return yield* drive(scenario, {
         replay: Replay.fromSeed(seed),

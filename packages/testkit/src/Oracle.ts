@@ -16,6 +16,8 @@ export interface OraclePost {
   readonly replyTo: bigint | null
   readonly repostOf: bigint | null
   readonly quoteOf?: bigint | null
+  /** The account of its group, whose followers are the members. In a private group, the visibility is `direct`. */
+  readonly group?: bigint | null
   /** As the author asked for it. Public if it is missing. */
   readonly quotePolicy?: QuotePolicy
   /** Whether the author of the quoted post has detached it. */
@@ -156,6 +158,20 @@ export const setLike = (oracle: Oracle, account: bigint, id: bigint, liked: bool
 const originalOf = (oracle: Oracle, post: OraclePost): OraclePost | undefined =>
   post.repostOf === null ? undefined : oracle.posts.get(post.repostOf)
 
+/** The account whose followers get the post. */
+export const sourceOf = (post: Pick<OraclePost, "author" | "group">): bigint => post.group ?? post.author
+
+const isInGroup = (post: OraclePost): boolean => sourceOf(post) !== post.author
+
+const isInPrivateGroup = (post: OraclePost): boolean => isInGroup(post) && post.visibility === "direct"
+
+const followsSource = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
+  oracle.follows.get(reader)!.has(sourceOf(post))
+
+/** Whether the reader's own timelines take a post from its group. */
+const comesFromGroup = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
+  followsSource(oracle, reader, post) && !oracle.mutes.get(reader)!.has(sourceOf(post))
+
 /** The author of a post. For a repost, also the author of the original. */
 export const authorsOf = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
   const original = originalOf(oracle, post)
@@ -179,7 +195,7 @@ const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
 /** All people whose relation to a reader decides whether the post is in the reader's home timeline. */
 export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
   const answered = answeredBy(oracle, post)
-  return [...authorsOf(oracle, post), ...mentionedIn(oracle, post), ...(answered === undefined ? [] : [answered])]
+  return [sourceOf(post), ...authorsOf(oracle, post), ...mentionedIn(oracle, post), ...(answered === undefined ? [] : [answered])]
 }
 
 /**
@@ -210,6 +226,7 @@ export const isInExclusiveList = (oracle: Oracle, reader: bigint, author: bigint
 const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
   if (
     post.deleted || isFiltered(oracle, reader, post) ||
+    (isInPrivateGroup(post) && !followsSource(oracle, reader, post)) ||
     authorsOf(oracle, post).some((author) => isHidden(oracle, reader, author))
   ) return true
   const [blocks, mutes] = [oracle.blocks.get(reader)!, oracle.mutes.get(reader)!]
@@ -220,8 +237,10 @@ const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =
 export const isEntitled = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
   if (isUnwanted(oracle, reader, post)) return false
   if (post.author === reader) return true
-  return !isInExclusiveList(oracle, reader, post.author) &&
-    (comesFromFollowee(oracle, reader, post) || comesFromTag(oracle, reader, post))
+  if (isInExclusiveList(oracle, reader, sourceOf(post))) return false
+  return isInGroup(post)
+    ? comesFromGroup(oracle, reader, post) && isReplyWanted(oracle, reader, post, oracle.follows.get(reader)!)
+    : comesFromFollowee(oracle, reader, post) || comesFromTag(oracle, reader, post)
 }
 
 /** Whether "For you" may have the post. Its ranking decides whether it does. */
@@ -237,8 +256,10 @@ export const mayBeRecommended = (oracle: Oracle, reader: bigint, post: OraclePos
  * Whether the post belongs in the list. Followers-only posts are there if the owner follows the author or is mentioned.
  */
 const isListed = (oracle: Oracle, { members, owner, repliesPolicy }: OracleList, post: OraclePost): boolean => {
-  if (!members.has(post.author) || !reachesFollowers(post.visibility) || isUnwanted(oracle, owner, post)) return false
+  if (!members.has(sourceOf(post)) || isUnwanted(oracle, owner, post)) return false
+  if (!isInGroup(post) && !reachesFollowers(post.visibility)) return false
   if (post.author === owner) return true
+  if (isInGroup(post) && !comesFromGroup(oracle, owner, post)) return false
   const follows = oracle.follows.get(owner)!
   // A mention in the original gives no access to a followers-only repost.
   const isMentioned = post.repostOf === null && mentionedIn(oracle, post).includes(owner)
@@ -277,13 +298,13 @@ const withoutRepeats = (oracle: Oracle, entries: ReadonlyArray<bigint>): Array<b
 const isReplyToOther = (oracle: Oracle, post: OraclePost): boolean =>
   post.replyTo !== null && answeredBy(oracle, post) !== post.author
 
-/** The posts on an author's profile, as others see them, newest first. */
+/** The posts on the profile of a person or a group, as others see them, newest first. */
 export const authorTimeline = (oracle: Oracle, author: bigint, view: AuthorView): Array<bigint> =>
   idsWhere(oracle, (post) =>
-    post.author === author &&
+    (post.author === author || post.group === author) &&
     !post.deleted &&
-    (post.visibility !== "private" || view.includePrivate) &&
-    post.visibility !== "direct" &&
+    (isVisibleToAnyone(post.visibility) || view.includePrivate) &&
+    (post.visibility !== "direct" || post.group === author) &&
     !(view.excludeReplies && isReplyToOther(oracle, post)) &&
     !(view.excludeReposts && post.repostOf !== null))
 
@@ -307,7 +328,9 @@ const countPosts = (oracle: Oracle, holds: (post: OraclePost) => boolean): numbe
 export const postCounts = (oracle: Oracle, id: bigint): PostCounts => ({
   likes: oracle.likes.get(id)!.size,
   reposts: countPosts(oracle, (post) => post.repostOf === id),
-  replies: countPosts(oracle, (post) => post.replyTo === id)
+  // All who see a post of a private group see its replies.
+  replies: countPosts(oracle, (post) => post.replyTo === id) +
+    idsWhere(oracle, (post) => post.replyTo === id && !post.deleted && isInPrivateGroup(post)).length
 })
 
 export const revoke = (oracle: Oracle, id: bigint): void => {
@@ -319,6 +342,7 @@ export const quoteCount = (oracle: Oracle, id: bigint): number =>
 
 /** Whether the visibility of a post that is no repost includes the reader. Enough to report it, whoever blocks whom. */
 export const isWrittenFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
+  isInPrivateGroup(post) ? followsSource(oracle, reader, post) :
   post.author === reader || isVisibleToAnyone(post.visibility) || mentionedIn(oracle, post).includes(reader) ||
   (post.visibility === "private" && oracle.follows.get(reader)!.has(post.author))
 
@@ -328,6 +352,7 @@ export const maySee = (oracle: Oracle, reader: bigint, post: OraclePost): boolea
 
 /** Whether the reader's search looks at the post. Blocks and mutes apply to the results. */
 export const isSearchedFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
+  (isInGroup(post) && followsSource(oracle, reader, post)) ||
   isWrittenFor(oracle, reader, post.visibility === "unlisted" ? { ...post, visibility: "private" } : post)
 
 /** Whether the reader is notified of a post, because it mentions or quotes them. */
@@ -339,8 +364,10 @@ export const mayRepost = (oracle: Oracle, reader: bigint, post: OraclePost): boo
   maySee(oracle, reader, post) &&
   (isVisibleToAnyone(post.visibility) || (post.visibility === "private" && post.author === reader))
 
+/** The quote of a post in a private group goes into that group. */
 export const mayQuote = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
-  if (!maySee(oracle, reader, post) || post.visibility === "direct") return false
+  if (!maySee(oracle, reader, post)) return false
+  if (post.visibility === "direct") return isInGroup(post)
   if (post.author === reader) return true
   if (post.visibility === "private" || post.quotePolicy === "nobody") return false
   return post.quotePolicy !== "followers" || oracle.follows.get(reader)!.has(post.author)

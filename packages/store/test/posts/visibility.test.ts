@@ -29,11 +29,11 @@ const makeWorld = Effect.gen(function*() {
   const people = yield* Effect.forEach(names, (name) => Database.account(name))
   for (const { id, username } of people) Oracle.addAccount(oracle, id, username)
   const [author, stranger, follower, followee, blocker, blocked, muter, friend] = people
-  const publish = Effect.fnUntraced(function*(who, { mentions = [], quoteOf, quotePolicy, ...draft }) {
+  const publish = Effect.fnUntraced(function*(who, { mentions = [], quoteOf, quotePolicy, group, ...draft }) {
     const text = ["word", ...mentions.map((name) => `@${name}`)].join(" ")
-    const parts = PartsBlob.ofJson({ ...quoteOf && { quote: String(quoteOf) }, ...quotePolicy && { quotePolicy } })
+    const parts = PartsBlob.ofJson({ ...group && { group: String(group) }, ...quoteOf && { quote: String(quoteOf) }, ...quotePolicy && { quotePolicy } })
     const post = yield* Database.post(who, { ...draft, text, mentions, ...parts && { parts } })
-    Oracle.publish(oracle, { ...post, quoteOf, quotePolicy })
+    Oracle.publish(oracle, { ...post, quoteOf, quotePolicy, group })
     return oracle.posts.get(post.id)
   })
   const follow = (one, other) => {
@@ -68,7 +68,17 @@ const makeWorld = Effect.gen(function*() {
     for (const mentions of [[], names.slice(1)]) posts.push(yield* publish(author, { visibility, mentions }))
   }
   for (const quotePolicy of ["followers", "nobody"]) posts.push(yield* publish(author, { quotePolicy }))
-  return { oracle, author, people, posts, publish, quoted, quotes, ownPosts, friend }
+  // Each group has the author, one of the author's followers, somebody who is none, and the blocked and muting people.
+  const groups = []
+  for (const kinds of [["direct"], ["public", "unlisted"]]) {
+    const group = yield* Database.account(`${kinds[0]}_group`)
+    yield* (yield* SqlClient.SqlClient)`INSERT INTO groups VALUES (${group.id}, ${kinds[0] === "direct"}, 'open')`
+    Oracle.addAccount(oracle, group.id)
+    groups.push(group.id)
+    for (const one of [author, friend, followee, blocker, blocked, muter]) yield* follow(one, group)
+    for (const visibility of kinds) posts.push(yield* publish(author, { visibility, group: group.id }))
+  }
+  return { oracle, groups, author, people, posts, publish, quoted, quotes, ownPosts, friend }
 })
 
 class World extends Context.Service<World, Effect.Success<typeof makeWorld>>()("World") {}
@@ -80,7 +90,7 @@ const acceptedBy = (draftOf) => ({ posts }, reader) =>
   Effect.map(
     Effect.filter(
       posts,
-      (post) => rolledBack(Effect.map(Database.attempt(reader, draftOf(post.id)), ({ _tag }) => _tag === "Published"))
+      (post) => rolledBack(Effect.map(Database.attempt(reader, draftOf(post.id, post)), ({ _tag }) => _tag === "Published"))
     ),
     idsOf
   )
@@ -144,7 +154,9 @@ const copies = {
   "somebody may reply to": { found: acceptedBy((replyTo) => ({ replyTo })), model: Oracle.maySee },
   "somebody may repost": { found: acceptedBy((repostOf) => ({ repostOf })), model: Oracle.mayRepost },
   "somebody may quote": {
-    found: acceptedBy((id) => ({ parts: PartsBlob.ofJson({ quote: String(id) }) })),
+    found: acceptedBy((id, { group, visibility }) => ({
+      parts: PartsBlob.ofJson({ quote: String(id), ...group && visibility === "direct" && { group: String(group) } })
+    })),
     model: Oracle.mayQuote
   },
   "somebody may report": {
@@ -154,7 +166,7 @@ const copies = {
       ),
     // The front refuses reports of oneself before it asks.
     model: (oracle, reader, post) =>
-      reader === post.author ? isVisibleToAnyone(post.visibility) : Oracle.isWrittenFor(oracle, reader, post)
+      reader === post.author && !post.group ? isVisibleToAnyone(post.visibility) : Oracle.isWrittenFor(oracle, reader, post)
   },
   "a quoted author can find": {
     found: Effect.fnUntraced(function*({ posts }, reader) {
@@ -173,8 +185,8 @@ layer(world, { excludeTestServices: true })("SQL agrees with the reference model
   const compare = ({ people, posts }, found, expected) =>
     Effect.forEach(people, (reader) =>
       Effect.map(found(reader), (ids) => {
-        const label = ({ quotePolicy = "", replyTo, text, visibility }) =>
-          `${visibility} ${replyTo === null ? "post" : "reply"} ${text} ${quotePolicy}`
+        const label = ({ group, quotePolicy = "", replyTo, text, visibility }) =>
+          `${visibility} ${replyTo === null ? "post" : "reply"} ${text} ${quotePolicy}${group ? " in a group" : ""}`
         assert.deepStrictEqual(
           posts.filter(({ id }) => ids.includes(id)).map(label),
           posts.filter((post) => expected(reader, post)).map(label),
@@ -190,7 +202,7 @@ layer(world, { excludeTestServices: true })("SQL agrees with the reference model
   it.effect.each(repliesPolicies)("on what a list with replies to %s shows", (repliesPolicy) =>
     Effect.gen(function*() {
       const [all, lists] = [yield* World, yield* ListStore]
-      const members = [all.author.id, all.friend.id]
+      const members = [all.author.id, all.friend.id, ...all.groups]
       const listOf = new Map()
       const found = Effect.fnUntraced(function*(reader) {
         const list = yield* lists.create(reader.id, { title: "list", repliesPolicy, exclusive: false })
