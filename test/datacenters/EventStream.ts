@@ -26,6 +26,8 @@ const consume = async (body: ReadableStream<Uint8Array>, take: (received: Receiv
 
 export interface Options {
   readonly token: string
+  /** Another stream than `/api/x/stream`. */
+  readonly path?: string
   /** Id of the last received event, to resume after it. */
   readonly cursor: string | undefined
   readonly signal: AbortSignal
@@ -35,8 +37,9 @@ export interface Options {
 }
 
 /** Reads `/api/x/stream` of a front until it ends, and returns the HTTP status. Rejects if the connection breaks. */
-export const read = async (frontsUrl: string, { cursor, onOpen, signal, take, token }: Options): Promise<number> => {
-  const response = await fetch(`${frontsUrl}/api/x/stream`, {
+export const read = async (frontsUrl: string, options: Options): Promise<number> => {
+  const { cursor, onOpen, path = "/api/x/stream", signal, take, token } = options
+  const response = await fetch(`${frontsUrl}${path}`, {
     signal,
     headers: { authorization: `Bearer ${token}`, ...(cursor === undefined ? {} : { "last-event-id": cursor }) }
   })

@@ -31,7 +31,11 @@ export const withQuote = (
 ): PostDraft =>
   PartsBlob.attach(
     draft,
-    PartsBlob.ofJson({ ...group !== null && { group: String(group) }, quote: quoteOf?.toString() ?? null, quotePolicy: storedPolicy(quotePolicy, visibility) })
+    PartsBlob.ofJson({
+      ...group !== null && { group: String(group) },
+      quote: quoteOf?.toString() ?? null,
+      quotePolicy: storedPolicy(quotePolicy, visibility)
+    })
   )
 
 const draftOf = (
@@ -90,7 +94,14 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
     if (isOutsider(scenario, operation)) yield* violated("only members post in a group", { by: by.id, group })
     // If the repost already exists, the actor returns the existing one.
     if (!scenario.oracle.posts.has(post.id)) {
-      Oracle.publish(scenario.oracle, { ...post, repostOf, replyTo, quoteOf, group, quotePolicy: operation.quotePolicy })
+      Oracle.publish(scenario.oracle, {
+        ...post,
+        repostOf,
+        replyTo,
+        quoteOf,
+        group,
+        quotePolicy: operation.quotePolicy
+      })
     }
     scenario.posts[operation.post] = post.id
     if (operation.again) {
@@ -117,7 +128,9 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
       const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
       const isBarred = about !== undefined &&
         Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, about)
-      return missing || isBarred || isOutsider(scenario, operation) || isQuoteForbidden(scenario, operation) ? Effect.void : Effect.fail(error)
+      return missing || isBarred || isOutsider(scenario, operation) || isQuoteForbidden(scenario, operation)
+        ? Effect.void
+        : Effect.fail(error)
     })
   )
 

@@ -213,7 +213,12 @@ const like = (plan: Plan, by: number, before: number): Operation => {
 const endShare = 0.6
 
 /** Chooses somebody whom `by` has blocked or muted, to undo that, or less often somebody new. */
-const other = (plan: Plan, by: number, set: ReadonlySet<number>, groupShare = 0.15): readonly [other: number, on: boolean] => {
+const other = (
+  plan: Plan,
+  by: number,
+  set: ReadonlySet<number>,
+  groupShare = 0.15
+): readonly [other: number, on: boolean] => {
   const [oldest] = set
   if (oldest !== undefined && plan.random.chance(endShare)) return [oldest, false]
   const group = someGroup(plan, groupShare)

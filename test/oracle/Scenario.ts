@@ -124,7 +124,8 @@ export const make = (client: Client.Client, run: string, people: number, thresho
   })
 
 /** The person or the group with this number of the plan. */
-export const accountOf = ({ groups, people }: Scenario, n: number): TestPerson => people[n] ?? groups[n - people.length]!
+export const accountOf = ({ groups, people }: Scenario, n: number): TestPerson =>
+  people[n] ?? groups[n - people.length]!
 
 export const pairOf = (one: bigint, other: bigint): string => one < other ? `${one} ${other}` : `${other} ${one}`
 

@@ -194,8 +194,8 @@ const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
 
 /** All people whose relation to a reader decides whether the post is in the reader's home timeline. */
 export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
-  const answered = answeredBy(oracle, post)
-  return [sourceOf(post), ...authorsOf(oracle, post), ...mentionedIn(oracle, post), ...(answered === undefined ? [] : [answered])]
+  const named = [sourceOf(post), ...authorsOf(oracle, post), ...mentionedIn(oracle, post)]
+  return named.concat(answeredBy(oracle, post) ?? [])
 }
 
 /**
@@ -342,9 +342,10 @@ export const quoteCount = (oracle: Oracle, id: bigint): number =>
 
 /** Whether the visibility of a post that is no repost includes the reader. Enough to report it, whoever blocks whom. */
 export const isWrittenFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
-  isInPrivateGroup(post) ? followsSource(oracle, reader, post) :
-  post.author === reader || isVisibleToAnyone(post.visibility) || mentionedIn(oracle, post).includes(reader) ||
-  (post.visibility === "private" && oracle.follows.get(reader)!.has(post.author))
+  isInPrivateGroup(post) ?
+    followsSource(oracle, reader, post) :
+    post.author === reader || isVisibleToAnyone(post.visibility) || mentionedIn(oracle, post).includes(reader) ||
+    (post.visibility === "private" && oracle.follows.get(reader)!.has(post.author))
 
 /** Whether the reader may open a post that is no repost. */
 export const maySee = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>

@@ -1,9 +1,11 @@
-/** Encodes the quoted post and the link of replicated posts, as extensions after the last change of a message. */
+/** Encodes the quoted post, the link and the group of replicated posts, as extensions after a message's last change. */
+import type { AccountId } from "@rookery/domain/ids/Ids"
+import { mentionsMax } from "@rookery/domain/text/TextTokens"
 import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import type { ReplicatedChange, ReplicatedPost } from "./ReplicatedChange.ts"
 
-const fields = { quoted: 1, link: 2 } as const
+const fields = { quoted: 1, link: 2, group: 3 } as const
 
 /** A name in the DNS has at most 253. */
 const hostBytesMax = 2_048
@@ -15,10 +17,20 @@ const valueOf = (id: bigint, host?: string): Uint8Array => {
   return ByteCodec.bytesOf(out)
 }
 
+/** The group's id, and then those of the mentioned people. */
+const groupValueOf = (ids: ReadonlyArray<AccountId>): Uint8Array => {
+  const out = ByteCodec.writer(64)
+  for (const id of ids) ByteCodec.putId(out, id)
+  return ByteCodec.bytesOf(out)
+}
+
 /** `item` is the place of the change in its message, from 1. */
 export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: number): void => {
   if (change._tag !== "Post") return
-  const { link, quoted } = change
+  const { group, groupMentions = [], link, quoted } = change
+  if (group !== undefined) {
+    Extensions.put(out, { field: fields.group, item, value: groupValueOf([group, ...groupMentions]) })
+  }
   if (quoted !== undefined) Extensions.put(out, { field: fields.quoted, item, value: valueOf(quoted) })
   if (link === undefined) return
   Extensions.put(out, { field: fields.link, item, value: link ? valueOf(link.id, link.host) : new Uint8Array() })
@@ -26,7 +38,7 @@ export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: n
 
 /** The bytes that `put` writes, at most. */
 export const bytesOf = (change: ReplicatedChange, itemsMax: number): number => {
-  if (change._tag !== "Post" || (change.quoted === undefined && change.link === undefined)) return 0
+  if (change._tag !== "Post" || ((change.quoted ?? change.group) === undefined && change.link === undefined)) return 0
   const out = ByteCodec.writer(64)
   put(out, change, itemsMax)
   return out.length
@@ -37,15 +49,25 @@ const linkOf = (value: Uint8Array): Exclude<ReplicatedPost["link"], undefined> =
   return value.length === 0 ? null : { id: ByteCodec.takeId(from), host: ByteCodec.takeText(from, hostBytesMax) }
 }
 
+const groupOf = (value: Uint8Array): Pick<ReplicatedPost, "group" | "groupMentions"> => {
+  const from = ByteCodec.reader(value)
+  const group = ByteCodec.takeAccount(from)
+  const groupMentions: Array<AccountId> = []
+  while (!ByteCodec.isAtEnd(from) && groupMentions.length < mentionsMax) groupMentions.push(ByteCodec.takeAccount(from))
+  return { group, groupMentions }
+}
+
 /** Reads the rest of a message. Returns a function that completes the change in a place. */
 export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, item: number) => ReplicatedChange => {
+  const groups = Extensions.take({ ...from }, fields.group)
   const [quotes, links] = [Extensions.take({ ...from }, fields.quoted), Extensions.take(from, fields.link)]
   return (change, item) => {
-    const [quoted, link] = [quotes.get(item), links.get(item)]
-    return change._tag !== "Post" || (quoted === undefined && link === undefined) ? change : {
+    const [quoted, link, group] = [quotes.get(item), links.get(item), groups.get(item)]
+    return change._tag !== "Post" || (quoted ?? link ?? group) === undefined ? change : {
       ...change,
       ...(quoted && { quoted: ByteCodec.takePost(ByteCodec.reader(quoted)) }),
-      ...(link && { link: linkOf(link) })
+      ...(link && { link: linkOf(link) }),
+      ...(group && groupOf(group))
     }
   }
 }

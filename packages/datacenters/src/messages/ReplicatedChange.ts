@@ -64,7 +64,14 @@ export interface ReplicatedPost {
   readonly quoted?: PostId
   /** Null if this version of a public post has no card. `id` is a hash of the URL. */
   readonly link?: { readonly id: bigint; readonly host: string } | null
+  /** The group that the post is in. Earlier versions leave it out. */
+  readonly group?: AccountId
+  /** Only with `group`: the people whom a post in a private group mentions. */
+  readonly groupMentions?: ReadonlyArray<AccountId>
 }
+
+/** The account whose followers get a post. */
+export const sourceOf = ({ author, group }: Pick<ReplicatedPost, "author" | "group">): AccountId => group ?? author
 
 /** The deletion of a post. If the owner no longer knows the author, `author` is the post's own id. */
 export interface ReplicatedTombstone {

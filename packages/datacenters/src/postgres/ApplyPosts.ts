@@ -5,7 +5,8 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Limits from "@rookery/domain/Limits"
-import { bools, int2s, int4s, int8s, texts } from "@rookery/store/db/Statement"
+import { bools, int8s } from "@rookery/store/db/Statement"
+import { groupOf } from "@rookery/store/groups/GroupSql"
 import { notificationKind, withdrawNotifications } from "@rookery/store/notifications/NotificationWrites"
 import { followUpClaimMillis, taskKinds } from "@rookery/store/outbox/OutboxTask"
 import { changeKinds, tagsOfChanged } from "@rookery/store/posts/PostChanges"
@@ -19,6 +20,7 @@ import type { ReplicatedPost, ReplicatedTombstone } from "../messages/Replicated
 import { everything, type Needs } from "../rows/Needs.ts"
 import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
+import { inputOf } from "./PostInput.ts"
 import { ageMarginMillis, type Settings } from "./Settings.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -80,24 +82,6 @@ export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<Readon
   )
 }
 
-/** A CTE `input` with the changes as columns. The usernames of mentioned people arrive later with the text. */
-const inputOf = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => {
-  const mentions = changes.map(({ mentions }) =>
-    mentions.length === 0 ? null : JSON.stringify(mentions.map((id) => ({ id: String(id), username: "" })))
-  )
-  return sql`input AS MATERIALIZED (
-    SELECT * FROM unnest(${int8s(changes.map((change) => change.id))}, ${int8s(changes.map((change) => change.author))},
-      ${int4s(changes.map((change) => change.version))}, ${int2s(changes.map((change) => change.visibility))},
-      ${bools(changes.map((change) => change.sensitive))}, ${int8s(changes.map((change) => change.replyTo))},
-      ${int8s(changes.map((change) => change.replyToAuthor))}, ${int8s(changes.map((change) => change.repostOf))},
-      ${int8s(changes.map((change) => change.conversation))}, ${
-        int8s(changes.map((change) => BigInt(change.editedAt)))
-      }, ${texts(mentions)},
-      ${bools(changes.map((change) => change.pictures))})
-    AS i (id, author, version, visibility, sensitive, reply_to, reply_to_author, repost_of, conversation, edited_at, mentions, pictures)
-  )`
-}
-
 /**
  * Posts with pictures get an empty list, for the partial indexes. The pictures themselves arrive later with the text.
  */
@@ -118,9 +102,9 @@ const endOfHour = (now: number): bigint => Snowflake.floorAt(Math.ceil(now / hou
 /** CTEs that insert the posts of `input`. */
 const rowsOfInput = `posted AS (
     INSERT INTO posts (id, author, author_no, visibility, sensitive, version, reply_to, reply_to_author, repost_of,
-      conversation, edited_at, mentions, media, content)
+      conversation, edited_at, mentions, media, content, parts)
     SELECT i.id, i.author, a.no, i.visibility, i.sensitive, i.version, i.reply_to, i.reply_to_author, i.repost_of,
-      i.conversation, ${editedAt}, i.mentions::jsonb, ${media}, 1
+      i.conversation, ${editedAt}, i.mentions::jsonb, ${media}, 1, i.parts
     FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
   ), wrapping AS (
     INSERT INTO reposts AS r (account, post_id, wrapper, private)
@@ -131,9 +115,12 @@ const rowsOfInput = `posted AS (
 const fanoutPayload =
   "jsonb_build_object('replyTo', reply_to::text, 'repostOf', repost_of::text, 'visibility', visibility)"
 
-/** An outbox row for each post in `fanned`, which any runner may claim at once. */
-const rowForEach = `
-  SELECT author, ${taskKinds.Fanout}, id, ${fanoutPayload}, clock_timestamp() FROM fanned ORDER BY id`
+/** The account that delivers the post `i`. */
+const source = `coalesce(${groupOf("i")}, i.author)`
+
+/** An outbox row for each of these posts, which any runner may claim at once. */
+const rowForEach = (posts: string): string => `
+  SELECT ${source}, ${taskKinds.Fanout}, id, ${fanoutPayload}, clock_timestamp() FROM ${posts} ORDER BY id`
 
 /** One row for all, as for the posts of one commit (migration `0073_shared_fanouts`). The writer has its claim. */
 const sharedRow = `
@@ -142,7 +129,10 @@ const sharedRow = `
     clock_timestamp() + interval '${followUpClaimMillis} ms'
   FROM (SELECT * FROM fanned ORDER BY id LIMIT 1) oldest`
 
-/** Inserts new posts. Only authors with followers here need a fan-out. Returns the posts that have one. */
+/**
+ * Inserts new posts. Only authors with followers here need a fan-out. Returns the posts that have one. A post in a group
+ * always gets a row of its own, since the stream of a public group has readers who are no members.
+ */
 const insert = (
   sql: SqlClient.SqlClient,
   changes: ReadonlyArray<ReplicatedPost>,
@@ -151,13 +141,19 @@ const insert = (
 ) => sql<{ id: PostId; outboxId: bigint }>`
       WITH ${inputOf(sql, changes)}, ${sql.literal(rowsOfInput)}, late AS (
         INSERT INTO post_changes (post_id, author, kind)
-        SELECT id, author, ${changeKinds.late} FROM input WHERE id < ${lateBelow(now)} RETURNING post_id
+        SELECT id, ${sql.literal(source)}, ${changeKinds.late} FROM input i WHERE id < ${
+          lateBelow(now)
+        } RETURNING post_id
       ), for_snapshots AS (
         INSERT INTO late_posts (until, lowest)
         SELECT * FROM (SELECT ${endOfHour(now)}::bigint AS until, min(post_id) AS lowest FROM late) n
         WHERE lowest IS NOT NULL AND NOT EXISTS (SELECT FROM late_posts l WHERE l.until = n.until AND l.lowest <= n.lowest)
       ), fanned AS MATERIALIZED (
-        SELECT i.* FROM input i JOIN authors a ON a.account = i.author WHERE a.followers > 0 AND i.visibility < 3
+        SELECT i.* FROM input i JOIN authors a ON a.account = i.author
+        WHERE a.followers > 0 AND i.visibility < 3 AND i.parts IS NULL
+      ), queued_for_groups AS (
+        INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
+        ${sql.literal(rowForEach("input i WHERE i.parts IS NOT NULL"))}
       ), queued AS (
         INSERT INTO outbox (owner, kind, post_id, payload, claimed_until) ${sql.literal(outboxRows)} RETURNING id
       )
@@ -198,13 +194,20 @@ const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>
       UPDATE posts p SET version = i.version, sensitive = i.sensitive, edited_at = ${
         sql.literal(editedAt)
       }, mentions = i.mentions::jsonb,
-        media = ${sql.literal(media)}
+        media = ${sql.literal(media)}, parts = coalesce(i.parts, p.parts)
       FROM input i WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} RETURNING p.id, p.author
     ), logged AS (
       INSERT INTO post_changes (post_id, author, kind) SELECT id, author, ${changeKinds.edit} FROM changed
     )
     INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
     SELECT author, ${taskKinds.Edited}, id, '{}', clock_timestamp() FROM changed`
+
+/** Adds the group to rows that a process of an earlier version has stored without it. */
+const addGroups = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
+    WITH ${inputOf(sql, changes)} UPDATE posts p SET parts = i.parts FROM input i
+    WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} AND p.parts IS NULL AND p.deleted_at IS NULL`
+
+const isInGroup = ({ group }: ReplicatedPost): boolean => group !== undefined
 
 /** Stores mentions of this datacenter's people. If an edit removes a mention, withdraws its notification too. */
 const updateMentions = (
@@ -268,7 +271,8 @@ const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicated
     WITH changed AS (
       UPDATE posts p SET deleted_at = timestamptz 'epoch' + i.at * interval '1 millisecond'
       FROM unnest(${ids}, ${times}) AS i (id, at)
-      WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} AND p.deleted_at IS NULL RETURNING p.id, p.author, p.repost_of
+      WHERE ${sql.literal(unprunedMatch("p.id", "i.id"))} AND p.deleted_at IS NULL
+      RETURNING p.id, p.author, p.repost_of, p.visibility
     ), unwrapped AS (
       DELETE FROM reposts r USING changed
       WHERE r.account = changed.author AND r.post_id = changed.repost_of AND r.wrapper = changed.id
@@ -280,7 +284,7 @@ const markDeleted = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Replicated
       SELECT id, author, ${changeKinds.delete}, ${sql.literal(tagsOfChanged)} FROM changed
     )
     INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-    SELECT author, ${taskKinds.Removed}, id, '{}', clock_timestamp() FROM changed`
+    SELECT author, ${taskKinds.Removed}, id, jsonb_build_object('visibility', visibility), clock_timestamp() FROM changed`
 }
 
 /** Below this id, an unknown post may have had a tombstone that was deleted since. */
@@ -326,9 +330,14 @@ export const posts = (
     const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
     if (stored.length > 0) yield* sql`WITH ${inputOf(sql, stored)}, ${sql.literal(rowsOfInput)} SELECT`
-    const fanned = fresh.length > 0 ? yield* insert(sql, fresh, now, needs.isSparse ? sharedRow : rowForEach) : []
+    const fanned = fresh.length > 0
+      ? yield* insert(sql, fresh, now, needs.isSparse ? sharedRow : rowForEach("fanned i"))
+      : []
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* update(sql, edited)
+    const known = set.Post.filter((change) => isInGroup(change) && standing.has(change.id))
+    if (known.length > 0) yield* addGroups(sql, known)
+    const inGroups = [...fresh, ...edited].filter(isInGroup).map(({ id }) => id)
     if (expired.length > 0) yield* announceWithoutRows(sql, expired)
     const unchanged = needs.isSparse && confirmed
       ? set.Post.filter(({ id, version }) => standing.get(id) === version)
@@ -357,7 +366,7 @@ export const posts = (
       unknownOldPosts: unknownOld,
       changedPosts: [...edited, ...ended, ...withoutRows].map((change) => change.id),
       liveEvents,
-      notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting])],
+      notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting, ...inGroups])],
       hasOutboxRows: edited.length + ended.length + expired.length + (isClaimed ? 0 : fanned.length) > 0,
       ...(isClaimed
         ? { fanout: { outboxId: fanned[0]!.outboxId, posts: fresh.filter(({ id }) => fannedIds.has(id)) } }

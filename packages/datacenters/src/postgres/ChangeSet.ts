@@ -76,7 +76,7 @@ export const accountsOf = (set: ChangeSet): ReadonlyArray<bigint> => {
   const ids = new Set<bigint>()
   for (const change of set.Account) ids.add(change.id)
   for (const change of set.AccountCounts) ids.add(change.id)
-  for (const change of set.Post) ids.add(change.author)
+  for (const change of set.Post) ids.add(change.author).add(change.group ?? change.author)
   for (const change of set.Tombstone) if (change.author as bigint !== change.id) ids.add(change.author)
   for (const change of [...set.Follow, ...set.Answer]) ids.add(change.follower).add(change.followee)
   for (const change of set.Block) ids.add(change.account).add(change.target)

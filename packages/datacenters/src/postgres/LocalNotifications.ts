@@ -5,6 +5,7 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { int8s } from "@rookery/store/db/Statement"
+import { notifyMembers } from "@rookery/store/groups/GroupWrites"
 import {
   announceTogether,
   createNotifications,
@@ -35,10 +36,12 @@ const acceptedOf = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>): Sta
     ), ${insertConversations(sql)}`
 
 /**
- * Notifies the people that the posts concern. With `fresh`, also notifies those who subscribed to the author's posts.
+ * Notifies the people that the posts concern. With `fresh`, also notifies those who subscribed to the author or the group.
  */
 const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: boolean) => {
-  const notified = fresh ? sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)}` : notifyNamedPeople(sql)
+  const notified = fresh
+    ? sql`${notifyNamedPeople(sql)} UNION ALL ${notifySubscribers(sql)} UNION ALL ${notifyMembers(sql)}`
+    : notifyNamedPeople(sql)
   return posts.length === 0
     ? Effect.void
     : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, notified)} SELECT`

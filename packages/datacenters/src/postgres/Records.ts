@@ -1,5 +1,6 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
 import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
+import { groupOf } from "@rookery/store/groups/GroupSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
 
@@ -19,21 +20,34 @@ const postPayload =
   `CASE WHEN r.deleted_at IS NULL THEN gossip_post(r.id, r.author, r.version, r.visibility, r.sensitive, r.reply_to,
   r.reply_to_author, r.repost_of, r.conversation, r.edited_at, r.mentions, ${
     partsOf("r")
-  }) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
+  }) || gossip_group(r.parts) ELSE gossip_tombstone(r.id, r.author, r.deleted_at) END`
 
 /**
  * Condition: the asker keeps the live post `p`. Both sides must find the same, so it leaves out posts that the asker
- * keeps for reasons which the origin does not know, such as a followed hashtag.
+ * keeps for reasons which the origin does not know, such as a followed hashtag or the members of a group.
  */
 const isKept = (sql: SqlClient.SqlClient, { asker, rowsFrom }: GossipRange, post: string): Statement.Fragment => {
   if (rowsFrom === undefined) return sql`true`
   const [p, there] = [sql.literal(post), sql`${asker}::smallint`]
-  return sql`(${there} IN (home_of(${p}.reply_to), home_of(${p}.repost_of), home_of(${p}.conversation))
-    OR ${p}.id >= ${rowsFrom} AND EXISTS (
+  const group = sql.literal(groupOf(post))
+  return sql`(${there} IN (home_of(${p}.reply_to), home_of(${p}.repost_of), home_of(${p}.conversation), home_of(${group}))
+    OR ${p}.id >= ${rowsFrom} AND ${group} IS NULL AND EXISTS (
       SELECT FROM follows f WHERE f.followee = ${p}.author AND f.active AND home_of(f.follower) = ${there} OFFSET 0)
     OR EXISTS (SELECT FROM jsonb_array_elements(${p}.mentions) m WHERE home_of((m->>'id')::bigint) = ${there})
     OR EXISTS (SELECT FROM quotes k WHERE k.post_id = ${p}.id AND home_of(k.quoted) = ${there} OFFSET 0)) IS TRUE`
 }
+
+/** Condition: the post `p` is in a group, and both sides know groups. Each side has heard that of the other only. */
+const isInGroup = (
+  sql: SqlClient.SqlClient,
+  { asker, origin }: GossipRange,
+  post: string
+): Statement.Fragment => sql`(${sql.literal(groupOf(post))} IS NOT NULL AND EXISTS (
+    SELECT FROM gossip_datacenters WHERE number IN (${asker}::smallint, ${origin}::smallint) AND answers_reads))`
+
+/** The state of the live post `r`. It shows where a process of an earlier version has dropped the group. */
+const stateOf = (sql: SqlClient.SqlClient, range: GossipRange): Statement.Fragment =>
+  sql`(version + (${isInGroup(sql, range, "r")}::int::bigint << 32))`
 
 /** Live direct posts are compared only with datacenters of mentioned people, their tombstones with all. */
 const posts = (
@@ -41,7 +55,9 @@ const posts = (
   range: GossipRange
 ) => {
   const { deletedAfter, from, origin, to } = range
-  return sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN version ELSE -1 END::bigint AS state,
+  return sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN ${
+    stateOf(sql, range)
+  } ELSE -1 END::bigint AS state,
         home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN visibility < 3 AND ${
           isKept(sql, range, "r")
         }
@@ -49,12 +65,14 @@ const posts = (
       FROM posts r WHERE id >= ${from} AND id < ${to}`
 }
 
-const direct = (
-  sql: SqlClient.SqlClient,
-  { asker, from, origin, to, withAllDirect = false }: GossipRange
-) => sql`SELECT id AS key, 0::bigint AS other, version::bigint AS state, home_of(id) = ${origin}::smallint AND (${withAllDirect} OR EXISTS (
+/** Posts of private groups are stored as direct posts. */
+const direct = (sql: SqlClient.SqlClient, range: GossipRange) => {
+  const { asker, from, origin, to, withAllDirect = false } = range
+  return sql`SELECT id AS key, 0::bigint AS other, ${stateOf(sql, range)} AS state, home_of(id) = ${origin}::smallint
+      AND (${withAllDirect} OR ${isInGroup(sql, range, "r")} AND ${isKept(sql, range, "r")} OR EXISTS (
         SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to} AND visibility = 3 AND deleted_at IS NULL`
+}
 
 /** Posts with a quote or a link. A process of an earlier version stores a post without them. */
 const references = (
@@ -106,8 +124,10 @@ const polls = (
 ) => {
   const { from, origin, to, withAllDirect = false } = range
   return sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
-        SELECT FROM posts p WHERE p.id = r.post_id AND (${withAllDirect} OR p.visibility < 3) AND p.deleted_at IS NULL
-          AND ${isKept(sql, range, "p")}) AS asked, r
+        SELECT FROM posts p WHERE p.id = r.post_id AND p.deleted_at IS NULL
+          AND (${withAllDirect} OR p.visibility < 3 OR ${isInGroup(sql, range, "p")}) AND ${
+            isKept(sql, range, "p")
+          }) AS asked, r
       FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`
 }
 

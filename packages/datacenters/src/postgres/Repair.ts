@@ -80,12 +80,14 @@ export const postsOf = (
         CASE WHEN p.id IS NULL THEN gossip_tombstone(i.id, i.id, now())
           WHEN p.deleted_at IS NOT NULL THEN gossip_tombstone(p.id, p.author, p.deleted_at)
           ELSE gossip_post(p.id, p.author, p.version, p.visibility, p.sensitive, p.reply_to, p.reply_to_author, p.repost_of,
-            p.conversation, p.edited_at, p.mentions, ${sql.literal(partsOf("p"))}) END AS payload
+            p.conversation, p.edited_at, p.mentions, ${
+              sql.literal(partsOf("p"))
+            }) || gossip_group(p.parts) END AS payload
       FROM unnest(${int8s(ids)}) AS i (id) LEFT JOIN posts p ON p.id = i.id
       WHERE NOT is_remote(i.id) AND (p.id IS NULL AND i.id > ${
         sql.literal(firstAccount)
-      } OR p.deleted_at IS NOT NULL OR p.visibility < 3 OR EXISTS (
-        SELECT FROM jsonb_array_elements(p.mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint))`,
+      } OR p.deleted_at IS NOT NULL OR p.visibility < 3
+        OR ${asker}::smallint IN (SELECT gossip_recipients(p.visibility, p.mentions, p.parts)))`,
     (rows) => rows.map(changeOf)
   )
 

@@ -47,6 +47,7 @@ const idNames = new Set([
   "repostOf",
   "conversation",
   "quoted",
+  "group",
   "follower",
   "followee",
   "account",
@@ -60,7 +61,7 @@ export interface StoredChange {
 }
 
 const valueOf = (name: string, value: unknown): unknown => {
-  if (name === "mentions") return (value as ReadonlyArray<string>).map(BigInt)
+  if (name === "mentions" || name === "groupMentions") return (value as ReadonlyArray<string>).map(BigInt)
   if (name === "link" && value !== null) {
     const { host, id } = value as { readonly id: string; readonly host: string }
     return { id: BigInt(id), host }

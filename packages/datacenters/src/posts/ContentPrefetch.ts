@@ -13,7 +13,7 @@ import * as Datacenters from "../Datacenters.ts"
 import type { PostUpdate } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import type { Want } from "../messages/PostContentCodec.ts"
-import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
+import { type ReplicatedPost, sourceOf } from "../messages/ReplicatedChange.ts"
 
 /**
  * How many authors are remembered as having many or few readers, and for how long in milliseconds. Authors with few
@@ -82,10 +82,10 @@ export const make = (context: GossipContext, authors: AuthorStore["Service"], fe
     const fetchFew = (changes: ReadonlyArray<ReplicatedPost>) =>
       Effect.gen(function*() {
         const many = new Set<AccountId>()
-        for (const author of new Set(changes.map((change) => change.author))) {
+        for (const author of new Set(changes.map(sourceOf))) {
           if (yield* hasMany(author)) many.add(author)
         }
-        const wanted = changes.filter((change) => many.has(change.author) && change.repostOf === null)
+        const wanted = changes.filter((change) => many.has(sourceOf(change)) && change.repostOf === null)
         const byOwner = Map.groupBy(wanted, (change) => Datacenters.ownerOf(context.datacenters, change.id))
         for (const [owner, own] of byOwner) {
           if (owner === undefined) continue

@@ -44,7 +44,8 @@ BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
     n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND t.visibility < 3), n.media IS NOT NULL)
-  FROM new_rows n CROSS JOIN LATERAL gossip_destinations(n.visibility, n.mentions) d
+    || gossip_group(n.parts)
+  FROM new_rows n CROSS JOIN LATERAL gossip_recipients(n.visibility, n.mentions, n.parts) d
   WHERE NOT is_remote(n.author) ORDER BY n.id;
   RETURN NULL;
 END $function$;
@@ -58,9 +59,10 @@ BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
     n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND t.visibility < 3), n.media IS NOT NULL)
+    || gossip_group(n.parts)
   FROM new_rows n JOIN old_rows o ON o.id = n.id
   CROSS JOIN LATERAL (
-    SELECT gossip_destinations(n.visibility, n.mentions) UNION SELECT gossip_destinations(o.visibility, o.mentions)
+    SELECT gossip_recipients(n.visibility, n.mentions, n.parts) UNION SELECT gossip_destinations(o.visibility, o.mentions)
   ) x (d)
   WHERE n.version <> o.version AND n.deleted_at IS NULL AND NOT is_remote(n.author)
   UNION ALL
@@ -167,7 +169,8 @@ BEGIN
   IF is_remote(NEW.post_id) OR NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own) THEN RETURN NULL; END IF;
   IF TG_OP = 'INSERT' OR NEW.version <> OLD.version THEN
     INSERT INTO gossip_outbox (destination, kind, key, payload)
-    SELECT d, 11, NEW.post_id, gossip_poll(NEW) FROM posts p CROSS JOIN LATERAL gossip_destinations(p.visibility, p.mentions) d WHERE p.id = NEW.post_id;
+    SELECT d, 11, NEW.post_id, gossip_poll(NEW)
+    FROM posts p CROSS JOIN LATERAL gossip_recipients(p.visibility, p.mentions, p.parts) d WHERE p.id = NEW.post_id;
   ELSIF (NEW.votes, NEW.voters) <> (OLD.votes, OLD.voters) THEN
     INSERT INTO gossip_marks (kind, key) VALUES (3, NEW.post_id) ON CONFLICT DO NOTHING;
   END IF;
@@ -196,3 +199,27 @@ AS $function$
 BEGIN
   RETURN NOT EXISTS (SELECT FROM gossip_datacenters WHERE NOT own AND reads_references IS NULL);
 END $function$;
+
+-- Returns the group of a post, and the people whom it mentions in a private one, as they are sent.
+CREATE FUNCTION gossip_group(parts jsonb)
+ RETURNS jsonb
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF parts -> 'group' IS NULL THEN RETURN '{}'; END IF;
+  IF NOT gossip_has_references() THEN RETURN '{}'; END IF;
+  RETURN jsonb_build_object('group', parts -> 'group',
+    'groupMentions', jsonb_path_query_array(parts, '$.groupMentions[*].id'));
+END $function$;
+
+-- Returns the datacenters that get a post. Those of a private group go to all that know groups.
+CREATE FUNCTION gossip_recipients(visibility smallint, mentions jsonb, parts jsonb)
+ RETURNS SETOF smallint
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
+  UNION ALL
+  SELECT number FROM gossip_datacenters WHERE visibility = 3 AND parts -> 'group' IS NOT NULL AND NOT own AND answers_reads
+$function$;

@@ -1,11 +1,12 @@
 /**
- * Fetches the recent posts of an author or a hashtag that has got its first follower here. Triggers queue the work in
+ * Fetches the recent posts of an author, a group or a hashtag that has got its first follower here. Triggers queue the work in
  * `backfills`. The posts get rows without fan-out or notifications (Needs.ts); the followers' home timelines load again
  * instead.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Jobs from "@rookery/observe/Jobs"
 import { int8s } from "@rookery/store/db/Statement"
+import { groupOf } from "@rookery/store/groups/GroupSql"
 import { reloadWindow } from "@rookery/store/timelines/WindowReload"
 import * as WorkSigns from "@rookery/store/WorkSigns"
 import { Effect } from "effect"
@@ -48,7 +49,10 @@ const finish = (sql: SqlClient.SqlClient, owner: number, done: ReadonlyArray<Wai
     const readers = yield* sql<{ follower: AccountId }>`
       WITH done AS (DELETE FROM backfills WHERE id = ANY(${int8s(done.map(({ id }) => id))}) RETURNING author)
       SELECT DISTINCT f.follower FROM done JOIN follows f ON f.followee = done.author AND f.active
-      WHERE EXISTS (SELECT FROM posts p WHERE p.author = done.author AND p.deleted_at IS NULL) ORDER BY 1`
+      WHERE EXISTS (SELECT FROM posts p WHERE p.author = done.author AND p.deleted_at IS NULL)
+        OR EXISTS (SELECT FROM posts p WHERE ${
+          sql.literal(groupOf("p"))
+        } = done.author AND p.deleted_at IS NULL) ORDER BY 1`
     const rows = yield* Effect.forEach(readers, ({ follower }) => reloadWindow(sql, follower))
     // No actor is told of these rows, so the sweeper may have them at once.
     yield* sql`UPDATE outbox SET claimed_until = clock_timestamp() WHERE id = ANY(${

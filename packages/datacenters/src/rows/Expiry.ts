@@ -5,6 +5,7 @@
 import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Jobs from "@rookery/observe/Jobs"
 import { int8s } from "@rookery/store/db/Statement"
+import { groupOf } from "@rookery/store/groups/GroupSql"
 import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -23,7 +24,9 @@ const has = (rows: string): string => `EXISTS (SELECT FROM ${rows} OFFSET 0)`
 /** Conditions that keep the remote post `p`: it concerns this datacenter (Needs.ts), or somebody here has acted on it. */
 const reasons = [
   "p.visibility = 3",
-  ...["p.reply_to", "p.repost_of", "p.conversation"].map((id) => `${id} IS NOT NULL AND NOT ${isAsked(id)}`),
+  ...["p.reply_to", "p.repost_of", "p.conversation", groupOf("p")].map((id) =>
+    `${id} IS NOT NULL AND NOT ${isAsked(id)}`
+  ),
   has("post_mentions WHERE post_id = p.id"),
   has(`quotes WHERE post_id = p.id AND NOT ${isAsked("quoted")}`),
   has("likes WHERE post_id = p.id"),
@@ -36,7 +39,9 @@ const reasons = [
   has("post_counts_elsewhere WHERE post_id = p.id AND datacenter = (SELECT own_datacenter())"),
   has("gossip_marks WHERE kind = 0 AND key = p.id"),
   has(`follows f JOIN notifications n ON n.account = f.follower AND n.kind = ${notificationKind.status}
-    AND n.object = p.id AND n.from_account = p.author WHERE f.followee = p.author AND f.active AND f.notify`),
+    AND n.object = p.id AND n.from_account = p.author WHERE f.followee = coalesce(${
+      groupOf("p")
+    }, p.author) AND f.active AND f.notify`),
   "p.id::text IN (SELECT v #>> '{}' FROM scheduled_posts, LATERAL (VALUES (draft->'replyTo'), ((draft->>'parts')::jsonb->'quote')) AS d (v) WHERE jsonb_typeof(v) = 'string')"
 ]
 

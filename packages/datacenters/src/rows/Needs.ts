@@ -8,7 +8,7 @@ import { int8s, storable, texts } from "@rookery/store/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { type Datacenters, isOwn } from "../Datacenters.ts"
-import type { ReplicatedPost } from "../messages/ReplicatedChange.ts"
+import { type ReplicatedPost, sourceOf } from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
 import * as Retention from "./Retention.ts"
 
@@ -23,7 +23,7 @@ export interface Needs {
   /** The hashtags of a post that get rows. */
   readonly tagsOf: (post: ReplicatedPost) => ReadonlyArray<string>
   /** Whether a post without a row may have had one, and so may be in a home timeline here. */
-  readonly mayHaveExpired: (post: Pick<ReplicatedPost, "id" | "author">) => boolean
+  readonly mayHaveExpired: (post: Pick<ReplicatedPost, "id" | "author" | "group">) => boolean
   readonly isSparse: boolean
 }
 
@@ -57,9 +57,7 @@ const followedAuthors = (sql: SqlClient.SqlClient, { Post, Tombstone }: ChangeSe
     sql<Followed<AccountId>>`
       SELECT account AS key,
         (SELECT coalesce(max(followed_at), 0) FROM backfills WHERE author = a.account AND a.mode = 0) AS "backfilledTo"
-      FROM authors a WHERE account = ANY(${
-        int8s([...Post, ...Tombstone].map(({ author }) => author))
-      }) AND followers > 0`,
+      FROM authors a WHERE account = ANY(${int8s([...Post, ...Tombstone].map(sourceOf))}) AND followers > 0`,
     byKey
   )
 
@@ -79,11 +77,11 @@ const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed
 
 /**
  * Whether a post needs a row for good: it mentions somebody here, or belongs to a thread, the reposts or the quotes of a
- * post that no other datacenter can be asked about. `Expiry.ts` keeps the same posts.
+ * post that no other datacenter can be asked about, or to such a group. `Expiry.ts` keeps the same posts.
  */
 const concernsUs = (datacenters: Datacenters, retention: Retention.Retention, post: ReplicatedPost): boolean =>
   post.mentions.some((id) => isOwn(datacenters, id)) ||
-  [post.replyTo, post.repostOf, post.conversation, post.quoted ?? null].some((id) =>
+  [post.replyTo, post.repostOf, post.conversation, post.quoted ?? null, post.group ?? null].some((id) =>
     id !== null && !Retention.isAsked(datacenters, retention, id)
   )
 
@@ -101,7 +99,7 @@ export const find = Effect.fnUntraced(function*(
 
   const of = (post: ReplicatedPost): Need => {
     if (concernsUs(datacenters, retention, post)) return "deliver"
-    const follows = [authors.get(post.author) ?? [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
+    const follows = [authors.get(sourceOf(post)) ?? [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
     // A new post is delivered however long its link was down.
     const isNew = !arrival.confirmed && post.version === 1
     if (follows.length === 0 || (post.id < retention.rowsFrom && !isNew)) {
@@ -113,7 +111,7 @@ export const find = Effect.fnUntraced(function*(
   return {
     of,
     tagsOf,
-    mayHaveExpired: ({ author, id }) => id < retention.rowsFrom && authors.has(author),
+    mayHaveExpired: ({ author, group, id }) => id < retention.rowsFrom && group === undefined && authors.has(author),
     isSparse: true
   }
 })

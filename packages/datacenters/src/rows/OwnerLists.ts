@@ -6,6 +6,7 @@ import { type Completed, type Owners, type Source, whole } from "@rookery/front/
 import * as WithoutDatabase from "@rookery/front/read/WithoutDatabase"
 import { boundsOf } from "@rookery/store/db/Paging"
 import { operation } from "@rookery/store/db/Statement"
+import { isGroup } from "@rookery/store/groups/GroupSql"
 import { inExclusiveListText, mutedText } from "@rookery/store/relations/RelationRules"
 import { Array as Arrays, Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
@@ -75,20 +76,28 @@ const boundsFor = (query: PageQuery, below = boundsOf(query).below) => ({
   limit: Math.min(query.limit, ReadRequests.postsMax)
 })
 
+interface Followed {
+  readonly author: AccountId | null
+  readonly tag: string | null
+  readonly isGroup: boolean
+}
+
 /** Selects the remote authors and the hashtags of a home timeline or a list. Younger accounts have no old posts. */
 const followedBy = (sql: SqlClient.SqlClient, source: Extract<Source, { _tag: "Home" | "List" }>, below: bigint) =>
   operation(
     "OwnerLists.followed",
     source._tag === "List"
-      ? sql<{ author: AccountId | null; tag: string | null }>`
-        SELECT account AS author, NULL AS tag FROM list_members
+      ? sql<Followed>`
+        SELECT account AS author, NULL AS tag, ${
+          sql.literal(isGroup("list_members.account"))
+        } AS "isGroup" FROM list_members
         WHERE list = ${source.list} AND account < ${below} AND is_remote(account) ORDER BY 1`
-      : sql<{ author: AccountId | null; tag: string | null }>`
-        SELECT followee AS author, NULL AS tag FROM follows
+      : sql<Followed>`
+        SELECT followee AS author, NULL AS tag, ${sql.literal(isGroup("followee"))} AS "isGroup" FROM follows
         WHERE follower = ${source.reader} AND active AND followee < ${below} AND is_remote(followee)
           AND NOT ${sql.literal(mutedText("follower", "followee"))}
           AND NOT ${sql.literal(inExclusiveListText("follower", "followee"))}
-        UNION ALL SELECT NULL, tag FROM followed_tags WHERE account = ${source.reader} ORDER BY 1, 2`
+        UNION ALL SELECT NULL, tag, false FROM followed_tags WHERE account = ${source.reader} ORDER BY 1, 2`
   )
 
 export const make = Effect.fnUntraced(
@@ -118,10 +127,14 @@ export const make = Effect.fnUntraced(
       const { below } = boundsOf(query)
       const bounds = boundsFor(query, below < rowsFrom ? below : rowsFrom)
       const rows = yield* followedBy(sql, source, bounds.maxId)
-      const byOwner = Map.groupBy(rows.flatMap(({ author }) => author ?? []), (id) => ownerOf(topology.datacenters, id))
+      // Every datacenter may own posts of a group.
+      const sourcesAt = (owner: number) =>
+        rows.flatMap(({ author, isGroup }) =>
+          author !== null && (isGroup || ownerOf(topology.datacenters, author) === owner) ? [author] : []
+        )
       const tags = Arrays.chunksOf(rows.flatMap(({ tag }) => tag ?? []), ReadRequests.tagsMax)
       const requests = [...askedOwners].flatMap((owner) => {
-        const authors = Arrays.chunksOf(byOwner.get(owner) ?? [], ReadRequests.accountsMax)
+        const authors = Arrays.chunksOf(sourcesAt(owner), ReadRequests.accountsMax)
         return Array.from(
           { length: Math.max(authors.length, tags.length) },
           (_, i) => ask.followed(owner, { ...bounds, authors: authors[i] ?? [], tags: tags[i] ?? [] })

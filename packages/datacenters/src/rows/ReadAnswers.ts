@@ -6,6 +6,7 @@ import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
 import { AccountStore } from "@rookery/store/accounts/AccountStore"
 import { boundsOf } from "@rookery/store/db/Paging"
 import { int8s, storable, texts } from "@rookery/store/db/Statement"
+import { deliveredBy } from "@rookery/store/groups/GroupSql"
 import { PostStore } from "@rookery/store/posts/PostStore"
 import { QuoteStore } from "@rookery/store/quotes/QuoteStore"
 import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
@@ -37,12 +38,12 @@ const totalsOf = (
 const followedPosts = (sql: SqlClient.SqlClient, question: typeof ReadRequests.followed.request.Type) => {
   const { above, below, upwards } = boundsOf(question)
   const first = sql`ORDER BY 1 ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT ${question.limit}`
+  const rest = sql`AND p.id > ${above} AND p.id < ${below} AND NOT is_remote(p.id) ${first}`
   return Effect.map(
     sql<{ id: PostId }>`
       SELECT e.id FROM unnest(${int8s(question.authors)}) AS a (id) CROSS JOIN LATERAL (
-        SELECT p.id FROM posts p
-        WHERE p.author = a.id AND p.deleted_at IS NULL AND p.visibility < 3 AND p.id > ${above} AND p.id < ${below} ${first}
-      ) e WHERE NOT is_remote(a.id)
+        ${deliveredBy(sql, { source: "a.id", rest })}
+      ) e
       UNION
       SELECT e.id FROM unnest(${texts(question.tags.map(storable))}) AS f (tag) CROSS JOIN LATERAL (
         SELECT t.post_id AS id FROM post_tags t

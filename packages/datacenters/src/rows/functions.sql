@@ -19,7 +19,8 @@ AS $function$
 BEGIN
   IF NOT is_remote(NEW.account) THEN RETURN NULL; END IF;
   INSERT INTO backfills (datacenter, author) SELECT number, NEW.account FROM gossip_datacenters
-  WHERE number = home_of(NEW.account) AND answers_reads AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL);
+  WHERE (number = home_of(NEW.account) OR EXISTS (SELECT FROM groups WHERE account = NEW.account))
+    AND answers_reads AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL);
   RETURN NULL;
 END $function$;
 CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW WHEN (old.followers = 0 AND new.followers > 0) EXECUTE FUNCTION backfill_author();

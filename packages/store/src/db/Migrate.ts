@@ -64,6 +64,7 @@ import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import sparseRows from "./migrations/0081_sparse_rows.ts"
 import partialTrends from "./migrations/0086_partial_trends.ts"
 import groups from "./migrations/0090_groups.ts"
+import groupsAcrossDatacenters from "./migrations/0091_groups_across_datacenters.ts"
 import apps from "./migrations/0094_apps.ts"
 import externalIds from "./migrations/0096_external_ids.ts"
 import webhooks from "./migrations/0097_webhooks.ts"
@@ -133,6 +134,7 @@ const migrations = {
   "0081_sparse_rows": sparseRows,
   "0086_partial_trends": partialTrends,
   "0090_groups": groups,
+  "0091_groups_across_datacenters": groupsAcrossDatacenters,
   "0094_apps": apps,
   "0096_external_ids": externalIds,
   "0097_webhooks": webhooks

@@ -30,6 +30,9 @@ export const outsidersAmong = (
 
 const group = "(a.parts::jsonb ->> 'group')::bigint"
 
+/** A remote post has its quote only in the table. A new local one is not there yet. */
+const quoted = "coalesce((a.parts::jsonb ->> 'quote')::bigint, (SELECT quoted FROM quotes WHERE post_id = a.id))"
+
 /** Selects the members whom the posts of private groups in the CTE `posts` mention, as candidates of notifications. */
 export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): Statement.Fragment => sql`
       SELECT (m ->> 'id')::bigint, ${notificationKind.mention}::int, a.author, a.id, false
@@ -40,10 +43,10 @@ export const mentionedMembers = (sql: SqlClient.SqlClient, posts: string): State
 export const notifyMembers = (sql: SqlClient.SqlClient): Statement.Fragment => sql`${mentionedMembers(sql, "accepted")}
       UNION ALL
       SELECT q.author, ${notificationKind.quote}::int, a.author, a.id, false
-      FROM accepted a JOIN posts q ON ${sql.literal(unprunedMatch("q.id", "(a.parts::jsonb ->> 'quote')::bigint"))}
-      WHERE a.visibility = 3 AND ${sql.literal(isMember("q.author", group))}
+      FROM accepted a JOIN posts q ON ${sql.literal(unprunedMatch("q.id", quoted))}
+      WHERE a.visibility = 3 AND a.parts IS NOT NULL AND ${sql.literal(isMember("q.author", group))}
       UNION ALL
       SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
         SELECT follower FROM follows WHERE followee = ${sql.literal(group)} AND active AND notify LIMIT ${notifiedMax}
       ) f
-      WHERE a.answered IS NULL`
+      WHERE a.answered IS NULL AND a.parts IS NOT NULL`

@@ -208,6 +208,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       remove,
       addMembers,
       removeMembers,
+      /** Whether a list of the owner could show a deleted post of `source`. A list may have accounts that they do not follow. */
+      couldShow: (owner: AccountId, source: bigint, post: bigint): Sql<boolean> =>
+        Effect.map(
+          sql`
+            SELECT WHERE ${owner === source} OR EXISTS (SELECT FROM posts WHERE id = ${post} AND visibility <= 1)
+              OR EXISTS (SELECT FROM follows WHERE follower = ${owner} AND followee = ${source} AND active)`,
+          (rows) => rows.length > 0
+        ),
       /** Returns the oldest list first. */
       ofOwner: (owner: AccountId): Sql<ReadonlyArray<List>> =>
         lists(sql<ListRow>`${from} WHERE l.owner = ${owner} ORDER BY l.id`),

@@ -7,6 +7,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
+import { groupOf } from "../groups/GroupSql.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
 import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
 import * as Share from "../posts/Share.ts"
@@ -45,10 +46,11 @@ export interface Row {
 }
 
 /**
- * Condition: somebody here may find the remote post. It is public, its author has followers here, or it mentions
- * somebody.
+ * Condition: somebody here may find the remote post. It is public, its author or group has followers here, or
+ * it mentions somebody.
  */
-const isFindable = `(p.visibility = 0 OR EXISTS (SELECT FROM authors a WHERE a.account = p.author AND a.followers > 0)
+const isFindable = `(p.visibility = 0 OR EXISTS (
+    SELECT FROM authors a WHERE a.account = coalesce(${groupOf("p")}, p.author) AND a.followers > 0)
   OR EXISTS (SELECT FROM post_mentions m WHERE m.post_id = p.id))`
 
 const selectRows = `

@@ -112,7 +112,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     viewer: AccountId
   ) => sql`((h.visibility = 0 AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = h.author AND NOT a.indexable)) OR h.author = ${viewer}
       OR (h.visibility <= 2 AND EXISTS (SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = h.author AND f.active))
-      OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = h.post_id))`
+      OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = h.post_id)
+      OR (EXISTS (SELECT FROM groups) AND EXISTS (
+        SELECT FROM posts p WHERE p.id = h.post_id AND ${sql.literal(groupOf("p"))} IN (
+          SELECT followee FROM follows WHERE follower = ${viewer} AND active) OFFSET 0)))`
 
   /** `MATERIALIZED` makes Postgres use the word index instead of the id order. */
   const slice = (search: PostSearch, { above, below, times }: IndexTerms.Slice, limit: number) => sql<PostHit>`

@@ -31,7 +31,11 @@ const makeWorld = Effect.gen(function*() {
   const [author, stranger, follower, followee, blocker, blocked, muter, friend] = people
   const publish = Effect.fnUntraced(function*(who, { mentions = [], quoteOf, quotePolicy, group, ...draft }) {
     const text = ["word", ...mentions.map((name) => `@${name}`)].join(" ")
-    const parts = PartsBlob.ofJson({ ...group && { group: String(group) }, ...quoteOf && { quote: String(quoteOf) }, ...quotePolicy && { quotePolicy } })
+    const parts = PartsBlob.ofJson({
+      ...group && { group: String(group) },
+      ...quoteOf && { quote: String(quoteOf) },
+      ...quotePolicy && { quotePolicy }
+    })
     const post = yield* Database.post(who, { ...draft, text, mentions, ...parts && { parts } })
     Oracle.publish(oracle, { ...post, quoteOf, quotePolicy, group })
     return oracle.posts.get(post.id)
@@ -90,7 +94,8 @@ const acceptedBy = (draftOf) => ({ posts }, reader) =>
   Effect.map(
     Effect.filter(
       posts,
-      (post) => rolledBack(Effect.map(Database.attempt(reader, draftOf(post.id, post)), ({ _tag }) => _tag === "Published"))
+      (post) =>
+        rolledBack(Effect.map(Database.attempt(reader, draftOf(post.id, post)), ({ _tag }) => _tag === "Published"))
     ),
     idsOf
   )
@@ -166,7 +171,9 @@ const copies = {
       ),
     // The front refuses reports of oneself before it asks.
     model: (oracle, reader, post) =>
-      reader === post.author && !post.group ? isVisibleToAnyone(post.visibility) : Oracle.isWrittenFor(oracle, reader, post)
+      reader === post.author && !post.group
+        ? isVisibleToAnyone(post.visibility)
+        : Oracle.isWrittenFor(oracle, reader, post)
   },
   "a quoted author can find": {
     found: Effect.fnUntraced(function*({ posts }, reader) {

@@ -53,7 +53,7 @@ export const page = { maxId: Bound, sinceId: Bound, minId: Bound, limit: Limit }
 /** Newest first. The asker applies the rules of visibility. */
 export const ids = { ids: list(Post, postsMax) }
 
-/** Asks for the posts that followers of these authors and hashtags get. */
+/** Asks for the owner's posts that followers of these authors, groups and hashtags get. */
 export const followed = kind("followed-posts", {
   ...page,
   authors: list(Account, accountsMax),

@@ -31,6 +31,7 @@ export interface ListFeeds {
   readonly of: (owner: AccountId, list: bigint) => Effect.Effect<ListFeed | undefined, StoreError>
   /** Reads the ids of the list's timeline. */
   readonly idsOf: (feed: ListFeed) => SkeletonRead<StoreError>
+  readonly couldShow: ListStore["Service"]["couldShow"]
   /** Records a new post. Pass 0 if only the author is known; then their lists are loaded again. */
   readonly posted: (author: bigint, post: bigint) => void
   /** Drops a list that has changed. Results of loads under way are not cached. */
@@ -156,6 +157,7 @@ export const make = (lists: ListStore["Service"], bytesMax: number, millis: numb
           const page = TimelinePage.read([feed.window], query)
           return page.complete ? Effect.succeed(page.entries.map((entry) => entry.id)) : complete(feed, query, page)
         },
+        couldShow: lists.couldShow,
         posted: recent.add,
         drop: (owner, list) => cache.invalidate(keyOf(owner, list)),
         clear: cache.clear

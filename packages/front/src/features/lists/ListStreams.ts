@@ -111,6 +111,12 @@ export const make = (deps: ListStreamDeps): ListStreams => {
         send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])))
       })
 
+  /** Even the id of a post is only for those who could read it. */
+  const sendDeletion = (author: bigint, post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
+    Effect.map(deps.listFeeds.couldShow(list.owner, author, post), (could) => {
+      if (could) send(list, Frames.deleted(post))
+    })
+
   /** Runs `use` for each list that may contain the author. Forgets lists without streams. */
   const forLists = (author: bigint, use: (list: WatchedList) => Effect.Effect<void, StoreError>): void => {
     if (watched.size === 0) return
@@ -155,7 +161,7 @@ export const make = (deps: ListStreamDeps): ListStreams => {
         author,
         kind === "edit"
           ? sendStatus("status.update", post)
-          : (list) => Effect.sync(() => send(list, Frames.deleted(post)))
+          : sendDeletion(author, post)
       ),
     reload: (only) => {
       for (const list of watched.values()) if (only === undefined || list.id === only) load(list)

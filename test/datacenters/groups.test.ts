@@ -1,0 +1,167 @@
+/** Groups whose members, moderators and authors are in other datacenters than the group. */
+import { assert, it } from "@effect/vitest"
+import * as Expiry from "@rookery/datacenters/rows/Expiry"
+import { checkCounters } from "@rookery/store/db/CounterRepair"
+import { Effect, References, Stream } from "effect"
+import { SqlClient } from "effect/sql"
+import { inject } from "vitest"
+import * as EventStream from "./EventStream.ts"
+import * as Deployment from "./inProcess/Deployment.ts"
+import * as Fronts from "./inProcess/Fronts.ts"
+import * as People from "./People.ts"
+
+const rows = (at: Deployment.Datacenter, query: string) =>
+  at.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe(query)))
+
+const idsOf = (all: ReadonlyArray<{ readonly id: string }>) => all.map(({ id }) => id)
+
+const becomes = <E>(what: string, read: Effect.Effect<unknown, E>, expected: unknown) =>
+  People.until(
+    `${what} is ${JSON.stringify(expected)}`,
+    read,
+    (value) => JSON.stringify(value) === JSON.stringify(expected),
+    10
+  )
+
+const signUp = Effect.fnUntraced(function*(url: string, name: string) {
+  const person = yield* People.soon(`${name} signs up`, People.signUp(url, name))
+  const client = People.at(person)
+  const groups = (method: string, path: string, body?: Record<string, unknown>) =>
+    People.soon(`${name}: ${method} ${path}`, client.api(`/../x/groups${path}`, { method, ...body && { body } }), 20)
+  const list = (path: string) => Effect.map(client.api(path), idsOf)
+  const notified = Effect.map(
+    client.api("/notifications"),
+    (all) => all.flatMap(({ status, type }) => status ? [`${type} ${status.id}`] : [])
+  )
+  return { ...client, ...person, groups, list, notified, homeIds: list("/timelines/home") }
+})
+
+/** Opens a stream. Returns an effect that gives the names of its events so far. */
+const listen = Effect.fnUntraced(function*({ frontsUrl, token }: People.Person, stream: string) {
+  const events = []
+  const [signal, path] = [yield* Effect.abortSignal, `/api/v1/streaming/${stream}`]
+  const take = ({ event }) => void (event && events.push(event))
+  yield* Effect.callback((resume) => {
+    const onOpen = () => resume(Effect.void)
+    const fail = (why) => resume(Effect.die(why))
+    EventStream.read(frontsUrl, { token, path, signal, take, onOpen, cursor: undefined }).then(fail, fail)
+  })
+  return Effect.sync(() => events)
+})
+
+const story = Effect.gen(function*() {
+  const { all, network } = yield* Deployment.make({
+    postgresUrl: inject("postgresUrl"),
+    seed: 1,
+    datacenters: 3,
+    gossip: { rowMillis: 0 }
+  })
+  const [east, west, south] = all
+  const expire = (millis: number) =>
+    Effect.forEach([east, south], (at) => at.run(SqlClient.SqlClient.use((sql) => Expiry.expireNow(sql, millis))))
+  yield* expire(7 * 86_400_000)
+  const urls = yield* Effect.forEach(all, Fronts.serve)
+  const [teacher, ann, fan, ben, outsider] = yield* Effect.forEach(
+    [[0, "teacher"], [1, "ann"], [1, "fan"], [2, "ben"], [2, "outsider"]],
+    ([at, name]) => signUp(urls[at], name),
+    { concurrency: 5 }
+  )
+  const isReady = `SELECT (SELECT count(*) FROM accounts WHERE username <> '')::int AS people,
+    count(*) FILTER (WHERE answers_reads)::int AS asked FROM gossip_datacenters`
+  for (const at of all) yield* becomes(at.name, rows(at, isReady), [{ people: 5, asked: 2 }])
+  for (const one of [fan, outsider]) yield* one.follow(ann.id)
+
+  const { id } = yield* teacher.groups("POST", "", { username: "class", visibility: "private", joining: "approval" })
+  const timelineOf = (one: typeof ann) => one.list(`/accounts/${id}/statuses`)
+  const stateOf = (one: typeof ann) => Effect.map(one.groups("GET", `/${id}`), ({ membership }) => membership.state)
+  yield* teacher.groups("POST", `/${id}/invitations`, { account_id: ann.id })
+  yield* ann.groups("POST", `/${id}/join`)
+  yield* becomes("ann", stateOf(ann), "member")
+  yield* teacher.groups("PUT", `/${id}/members/${ann.id}`, { role: "moderator" })
+
+  // Posts, replies, mentions, quotes and votes go both ways.
+  const welcome = yield* teacher.post("@class Welcome", { poll: { options: ["yes", "no"], expires_in: 600 } })
+  yield* becomes("ann's home", ann.homeIds, [welcome.id])
+  const question = yield* ann.post("@class Who is @outsider, @teacher? #secret")
+  const reply = yield* ann.post("Thanks", { in_reply_to_id: welcome.id })
+  const quote = yield* ann.post("Read this", { quoted_status_id: welcome.id })
+  const history = idsOf([quote, reply, question, welcome])
+  yield* becomes("the teacher's home", teacher.homeIds, history)
+  yield* becomes("the teacher's notifications", teacher.notified, [`quote ${quote.id}`, `mention ${question.id}`])
+  assert.strictEqual((yield* ann.api(`/polls/${welcome.poll.id}/votes`, { body: { choices: [1] } })).votes_count, 1)
+
+  const isShownNothing = Effect.fnUntraced(function*(one: typeof ann) {
+    for (const post of history) assert.strictEqual((yield* one.status(post)).status, 404)
+    for (
+      const path of ["/timelines/home", "/timelines/public", "/timelines/tag/secret", `/accounts/${ann.id}/statuses`]
+    ) {
+      assert.deepStrictEqual(yield* one.list(path), [], path)
+    }
+    assert.deepStrictEqual([yield* timelineOf(one), yield* one.notified], [[], []])
+  })
+  const live = "SELECT id::text FROM posts WHERE deleted_at IS NULL AND parts ? 'group' ORDER BY posts.id DESC"
+  assert.deepStrictEqual([idsOf(yield* rows(west, live)), yield* rows(south, live)], [history, []])
+  yield* Effect.forEach([fan, ben, outsider], isShownNothing)
+
+  // A moderator admits somebody from a third datacenter, who gets the history of all.
+  yield* ben.groups("POST", `/${id}/join`)
+  yield* becomes("the requests", Effect.map(ann.groups("GET", `/${id}/requests`), idsOf), [ben.id])
+  yield* ann.groups("POST", `/${id}/requests/${ben.id}/admit`)
+  yield* becomes("ben's timeline", timelineOf(ben), history)
+  yield* becomes("ben's home", ben.homeIds, idsOf([quote, question, welcome]))
+  assert.deepStrictEqual(idsOf((yield* ben.api(`/statuses/${welcome.id}/context`)).descendants), [reply.id])
+  yield* isShownNothing(outsider)
+
+  // Members go on without the group's datacenter.
+  const [stream, outside] = [yield* listen(ben, `group?group=${id}`), yield* listen(outsider, "user")]
+  for (const [one, other] of [["east", "west"], ["east", "south"]]) network.cut(one, other)
+  const alone = yield* ann.post("@class Anybody?")
+  yield* becomes("ben's stream", stream, ["update"])
+  for (const [one, other] of [["east", "west"], ["east", "south"]]) network.heal(one, other)
+  yield* ann.edit(alone.id, "@class Anybody, @ben?")
+  yield* becomes("ben's stream", stream, ["update", "status.update"])
+  yield* becomes("ben's notifications", ben.notified, [`mention ${alone.id}`])
+  yield* teacher.groups("DELETE", `/${id}/statuses/${alone.id}`)
+  yield* becomes("ben's stream", stream, ["update", "status.update", "delete"])
+
+  // Repair brings back a lost post, and the group that an earlier version has dropped.
+  const damage = `PERFORM set_config('rookery.quiet', 'on', true); DELETE FROM posts WHERE id = ${question.id};
+    UPDATE posts SET parts = NULL WHERE id = ${reply.id}`
+  yield* rows(east, `DO $$ BEGIN ${damage}; END $$`)
+  yield* becomes("the rows in the east", Effect.map(rows(east, live), idsOf), history)
+
+  yield* ann.groups("DELETE", `/${id}/members/${ben.id}`)
+  yield* becomes("ben", stateOf(ben), "none")
+  yield* becomes("ben's home", ben.homeIds, [])
+  yield* isShownNothing(ben)
+
+  // Anybody reads a public group. Its posts reach its members, and not the followers of their authors.
+  const chess = yield* teacher.groups("POST", "", { username: "chess", visibility: "public" })
+  for (const one of [ann, ben]) yield* one.groups("POST", `/${chess.id}/join`)
+  const move = yield* ann.post("@chess e4")
+  const own = yield* ann.post("Hello")
+  yield* becomes("ben's home", ben.homeIds, [move.id])
+  yield* becomes("the outsider's home", outsider.homeIds, [own.id])
+  yield* becomes("the outsider's stream", outside, ["update"])
+  yield* expire(1)
+  for (const one of [teacher, outsider]) {
+    yield* becomes("the group", one.list(`/accounts/${chess.id}/statuses`), [move.id])
+  }
+  yield* ben.api(`/accounts/${chess.id}/follow`, { body: { reblogs: true } })
+  yield* becomes("ben's home", ben.homeIds, [move.id])
+  for (const at of all) {
+    const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
+    assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
+  }
+
+  // The datacenter with all rows has the history for a new member too.
+  yield* teacher.groups("POST", `/${id}/invitations`, { account_id: fan.id })
+  yield* fan.groups("POST", `/${id}/join`)
+  yield* becomes("the fan's timeline", timelineOf(fan), history)
+})
+
+it.live(
+  "a group spans three datacenters, of which one keeps all rows",
+  () => story.pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  180_000
+)
