@@ -33,6 +33,8 @@ export const seedAdmin = async (url: string, { people: made, posts }: Seeded, ow
   await admin("POST", "announcements", { text: walk, content_type: "text/markdown" })
   for (const keyword of ["cheap seeds", "Gewinnspielbenachrichtigung"]) await admin("POST", "keywords", { keyword })
   await call("POST", "/api/v1/admin/email_domain_blocks", owner, { domain: "spam.example" })
+  const keys = `apps/${(await admin("POST", "apps", { name: "Bird counter" }))["id"]}/keys`
+  for (const kind of ["server", "signing"]) await admin("POST", keys, { kind, days: 365 })
 
   const report = (by: string, about: string, post: number, comment: string) =>
     call("POST", "/api/v1/reports", person(by).token, {

@@ -2,6 +2,10 @@
 import { assert, inject, it } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/TestCluster"
 import { Effect } from "effect"
+import { importPKCS8, SignJWT } from "jose"
+import { once } from "node:events"
+import { createServer } from "node:http"
+import type { AddressInfo } from "node:net"
 import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { startOne } from "../cluster/One.ts"
@@ -81,6 +85,59 @@ const assertClosed = async (site: Site, postPath: string): Promise<void> => {
     )
   }
   for (const path of ["/@sam.rss", "/tags/sale.rss"]) assert.strictEqual((await read(path)).status, 404)
+}
+
+/** Runs in a page of another origin. Posts while a stream is open, and leaves the stream's end in the title. */
+const postAndHear = async ([url, token]: ReadonlyArray<string>): Promise<string> => {
+  const socket = new WebSocket(`${url!.replace("http", "ws")}/api/v1/streaming?stream=user`, token)
+  socket.addEventListener("close", ({ code }) => document.title = `closed ${code}`)
+  const next = (type: string) => new Promise<Event>((resolve) => socket.addEventListener(type, resolve))
+  await next("open")
+  const heard = next("message")
+  await fetch(`${url}/api/v1/statuses`, {
+    method: "POST",
+    headers: { "authorization": `Bearer ${token}`, "content-type": "application/json" },
+    body: JSON.stringify({ status: "Soup" })
+  })
+  return JSON.parse(JSON.parse((await heard as MessageEvent).data).payload).account.username
+}
+
+/** The owner makes a key, with which another site lets its user into the closed server, and revokes it. */
+const lendKey = async (site: Site, owner: Page): Promise<void> => {
+  await owner.goto("/admin/apps")
+  await owner.getByLabel("Name of the app").fill("Recipes")
+  await button(owner, "Add app").click()
+  await button(owner, "Create key").click()
+  const dialog = owner.getByRole("dialog")
+  await dialog.getByRole("radio", { name: /^Signing key/ }).check()
+  await dialog.getByLabel("Days until it expires").fill("30")
+  await dialog.getByLabel("Scopes").fill("admin:read")
+  await button(owner, "Create key").click()
+  await dialog.getByText("A key cannot have").waitFor()
+  await dialog.getByLabel("Scopes").fill("read write")
+  await button(owner, "Create key").click()
+  await dialog.getByText("It will not be shown again").waitFor()
+  assert.deepStrictEqual(await seriousProblems(owner), [])
+  const [kid, secret] = await dialog.getByRole("definition").allInnerTexts()
+  await button(owner, "Done").click()
+  await owner.getByRole("region", { name: "Recipes" }).getByText(kid!).waitFor()
+  await soon(async () => assert.notInclude(await owner.content(), "PRIVATE KEY"))
+
+  const publicUrl = site.url.replace("localhost", "127.0.0.1")
+  const token = await new SignJWT({ preferred_username: "cook" }).setProtectedHeader({ alg: "ES256", kid: kid! })
+    .setSubject("17").setAudience(publicUrl).setIssuedAt().setExpirationTime("15m")
+    .sign(await importPKCS8(secret!, "ES256"))
+  const other = createServer((_, response) => response.setHeader("content-type", "text/html").end("<p>Recipes"))
+  await once(other.listen(0, "127.0.0.1").unref(), "listening")
+  const { close, page } = await visit(site, `http://127.0.0.1:${(other.address() as AddressInfo).port}/`)
+  other.close()
+  assert.strictEqual(await page.evaluate(postAndHear, [site.url, token]), "cook")
+
+  await button(owner, "Revoke").click()
+  await dialog.getByRole("button", { name: "Revoke" }).click()
+  await owner.getByText("No keys yet").waitFor()
+  await until(page, "document.title === 'closed 1008'")
+  await close()
 }
 
 const firstDay = async (site: Site, setupLink: string): Promise<void> => {
@@ -168,6 +225,8 @@ const firstDay = async (site: Site, setupLink: string): Promise<void> => {
   }
   await owner.goto("/settings/charts")
   await owner.getByRole("figure", { name: "Members" }).getByText("3", { exact: true }).waitFor()
+
+  await lendKey(site, owner)
 
   // people.test.ts checks the sections of members.
   await owner.goto("/admin")

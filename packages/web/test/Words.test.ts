@@ -106,7 +106,8 @@ const refused = {
 }
 
 test.each(languages)("$name keeps to its glossary", ({ code }) => {
-  const areas = readdirSync(new URL(`../src/words/${code}`, import.meta.url))
+  const areas = readdirSync(new URL(`../src/words/${code}`, import.meta.url), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".ts"))
   const files = [`../../domain/src/words/${code}.ts`, `../src/words/${code}.ts`]
   const found = [...files, ...areas.map((area) => `../src/words/${code}/${area}`)].flatMap((file) => {
     const text = readFileSync(new URL(file, import.meta.url), "utf8").toLowerCase()

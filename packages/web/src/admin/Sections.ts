@@ -184,6 +184,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../logIn/LogInSection.tsx"))
   },
   {
+    name: "apps",
+    group: "server",
+    may: isOwner,
+    texts: (words) => textsOf(words, "admin", admin).apps,
+    Content: lazy(() => import("../apps/AppsSection.tsx"))
+  },
+  {
     name: "analytics",
     group: "server",
     may: isAdmin,

@@ -1,5 +1,8 @@
 /** Texts of the administration area. */
+import { apps } from "./admin/apps.ts"
+
 export const admin = {
+  apps,
   overview: "نظرة عامة",
   overviewHint: "ما ينتظرك وما حدث",
   toOverview: "عرض ما ينتظر",

@@ -1,5 +1,8 @@
 /** Texts of the administration area. */
+import { apps } from "./admin/apps.ts"
+
 export const admin = {
+  apps,
   overview: "Übersicht",
   overviewHint: "Was auf dich wartet und was passiert ist",
   toOverview: "Sehen, was wartet",

@@ -1,5 +1,8 @@
 /** Texts of the administration area. */
+import { apps } from "./admin/apps.ts"
+
 export const admin = {
+  apps,
   overview: "Overview",
   overviewHint: "What waits for you, and what has happened",
   toOverview: "See what waits",

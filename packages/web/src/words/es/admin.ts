@@ -1,5 +1,8 @@
 /** Texts of the administration area. */
+import { apps } from "./admin/apps.ts"
+
 export const admin = {
+  apps,
   overview: "Resumen",
   overviewHint: "Lo que te espera y lo que ha pasado",
   toOverview: "Ver lo pendiente",

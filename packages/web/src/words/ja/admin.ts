@@ -1,5 +1,8 @@
 /** Texts of the administration area. */
+import { apps } from "./admin/apps.ts"
+
 export const admin = {
+  apps,
   overview: "概要",
   overviewHint: "対応待ちの項目と最近の動き",
   toOverview: "対応待ちを見る",

@@ -1,5 +1,8 @@
 /** Texts of the administration area. */
+import { apps } from "./admin/apps.ts"
+
 export const admin = {
+  apps,
   overview: "概览",
   overviewHint: "待处理的事项和最近的动态",
   toOverview: "查看待办事项",
