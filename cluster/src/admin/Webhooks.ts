@@ -80,6 +80,7 @@ export const add = Effect.fnUntraced(
 export const change = Effect.fnUntraced(function*(id: string, typed: Typed, reason: string) {
   const before = yield* hookOf(id)
   const choices = yield* choicesOf(typed, before.isPrivate)
+  if (Object.keys(choices).length === 0) return yield* refuse("give --url, --events, --description or --turn")
   return yield* listed(yield* found(id, yield* (yield* WebhookStore).change(before.id, choices, { by: null, reason })))
 })
 

@@ -8,8 +8,14 @@ import type { FrontLimits } from "@rookery/front/Settings"
 import { ConfigProvider, Effect } from "effect"
 import type { Datacenter } from "./Deployment.ts"
 
-/** All requests come from one address. */
-const env = { RATE_LIMITS: "off", RATE_LIMIT_EXEMPT: "127.0.0.1", REQUEST_WAIT_MILLIS_MAX: "0", LINK_PREVIEWS: "false" }
+/** All requests come from one address, and the receivers of webhooks are there too. */
+const env = {
+  WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1",
+  RATE_LIMITS: "off",
+  RATE_LIMIT_EXEMPT: "127.0.0.1",
+  REQUEST_WAIT_MILLIS_MAX: "0",
+  LINK_PREVIEWS: "false"
+}
 
 /** Returns the URL of a new front. It forwards no requests, and ends with the scope. */
 export const serve = (

@@ -56,7 +56,7 @@ END $function$;
 CREATE TRIGGER webhook_saved AFTER INSERT OR UPDATE OF events, enabled ON webhooks FOR EACH ROW WHEN (new.enabled) EXECUTE FUNCTION webhook_saved();
 
 -- Queues the events of a local account. One that is not pending is approved from its start. Argument: the event
--- if the account is a group.
+-- if the account is a group. Triggers run in the order of their names, so "withdrawn" deletes the sign-up only later.
 CREATE FUNCTION webhook_account()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -70,7 +70,8 @@ BEGIN
   ELSIF TG_OP = 'UPDATE' THEN
     PERFORM queue_webhooks('account.updated', false, NEW.id, NULL);
   ELSE
-    PERFORM queue_webhooks('account.deleted', false, OLD.id, NULL);
+    PERFORM queue_webhooks('account.deleted', EXISTS (SELECT FROM sign_ups WHERE account = OLD.id AND pending),
+      OLD.id, NULL);
   END IF;
   RETURN NULL;
 END $function$;

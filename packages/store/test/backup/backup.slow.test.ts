@@ -61,6 +61,9 @@ describe("a restored database", () => {
         "SELECT gossip_enable('{north,south}', 0::smallint, (array_fill(0, '{512}') || array_fill(1, '{512}'))::smallint[])"
       ])
       const [ada, bob] = [yield* account(), yield* account()]
+      // It adds triggers, and gets deliveries. The restore must queue no more of them.
+      yield* runAll([`INSERT INTO webhooks (url, description, events, private, secrets)
+        VALUES ('https://receiver.invalid', '', '{status.created,favourite.created,follow.created}', true, 'whsec_')`])
       yield* follow(bob, ada)
       const old = yield* post(ada, { parts: PartsBlob.ofJson({ later: '\\N "🐦"' })! })
       yield* post(bob, { parts: PartsBlob.ofJson({ quote: String(old.id) })! })
@@ -77,6 +80,7 @@ describe("a restored database", () => {
       ])
       const state = Effect.all([contents, structure, readPosts([old.id])])
       const original = yield* state
+      assert.lengthOf(yield* values("SELECT id FROM webhook_deliveries"), 6)
 
       // A process that starts meanwhile runs `migrate`, and must not wait for the backup.
       const saved = yield* save(Effect.all([post(bob), follow(ada, bob), account(), migrate]))

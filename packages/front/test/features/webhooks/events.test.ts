@@ -115,7 +115,7 @@ it.live("every event arrives, signed and with its subject", () =>
 it.live("what visitors cannot see goes only to a private hook", () =>
   withFront(
     Effect.fnUntraced(function*(client) {
-      const { ann, ben, by, during, owner } = yield* setUp(client)
+      const { ann, ben, by, during, owner, sql } = yield* setUp(client)
       const secretly = Effect.fnUntraced(function*(action, type) {
         const { result, toAll, toOpen } = yield* during(action)
         assert.deepStrictEqual(toOpen, {}, type)
@@ -130,16 +130,26 @@ it.live("what visitors cannot see goes only to a private hook", () =>
         const { id } = yield* secretly(client.post(ann, "a secret for @ben", more), "status.created")
         yield* secretly(by(ann, "PUT", `statuses/${id}`, { status: "another for @ben" }), "status.updated")
         yield* secretly(by(ben, "POST", `statuses/${id}/favourite`), "favourite.created")
+        yield* secretly(by(ben, "POST", `statuses/${id}/unfavourite`), "favourite.deleted")
         yield* secretly(by(ann, "DELETE", `statuses/${id}`), "status.deleted")
       }
       yield* secretly(group.ok(ben, "POST", "/leave"), "group.left")
+      yield* during(client.post(ann, "goes with the group", { group_id: group.id }))
+      yield* secretly(removeAccount(sql, BigInt(group.id)), "group.deleted")
       yield* during(by(ann, "PATCH", "accounts/update_credentials", { hide_collections: true }))
       yield* secretly(by(ben, "POST", `accounts/${ann.id}/unfollow`), "follow.deleted")
 
       const choose = (json) => client.ok("PATCH", "/api/x/admin/settings", { token: owner.token, json })
       yield* choose({ sign_up: "approval" })
-      yield* secretly((yield* makeApply(client))("dora"), "account.created")
-      const [dora] = yield* client.ok("GET", "/api/v1/admin/accounts?pending=true", owner)
+      const apply = yield* makeApply(client)
+      const applicant = Effect.fnUntraced(function*(name) {
+        yield* secretly(apply(name), "account.created")
+        return (yield* client.ok("GET", "/api/v1/admin/accounts?pending=true", owner))[0]
+      })
+      const eve = yield* applicant("eve")
+      const isGone = eventually(sql`SELECT FROM accounts WHERE id = ${BigInt(eve.id)}`, (rows) => rows.length === 0)
+      yield* secretly(Effect.andThen(by(owner, "POST", `admin/accounts/${eve.id}/reject`), isGone), "account.deleted")
+      const dora = yield* applicant("dora")
       const { toOpen } = yield* during(by(owner, "POST", `admin/accounts/${dora.id}/approve`))
       assert.strictEqual(toOpen["account.approved"].username, "dora")
 

@@ -69,7 +69,8 @@ const functions = [
   ELSIF TG_OP = 'UPDATE' THEN
     PERFORM queue_webhooks('account.updated', false, NEW.id, NULL);
   ELSE
-    PERFORM queue_webhooks('account.deleted', false, OLD.id, NULL);
+    PERFORM queue_webhooks('account.deleted', EXISTS (SELECT FROM sign_ups WHERE account = OLD.id AND pending),
+      OLD.id, NULL);
   END IF;`
   ),
   triggerFunction(
