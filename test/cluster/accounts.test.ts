@@ -151,6 +151,25 @@ describe("accounts", () => {
       yield* soon(status, (found) => found === 200)
     })), 120_000)
 
+  it.live(
+    "of an app are created with a key that an operator makes and revokes",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const { check, env, url } = yield* setUp
+        const rookery = commandOn(env.DATA_DIR)
+        yield* rookery(["apps", "add", "Recipes"], 0, /added the app "Recipes"/)
+        const made = yield* Program.run("rookery", ["apps", "keys", "create", "recipes", "--days", "1", "--json"], env)
+        const { id, secret } = JSON.parse(made.stdout)
+        yield* ask(`${url}/api/x/app/accounts`, secret, { external_id: "42" })
+        assert.strictEqual(yield* check(`${secret}:42`), 200)
+        yield* rookery(["apps", "list"], 0, new RegExp(`server key ${id}: read write, 6000 requests a minute, until`))
+        yield* rookery(["apps", "keys", "revoke", id], 0, /revoked the key/)
+        yield* soon(check(`${secret}:42`), (status) => status === 401)
+        yield* rookery(["apps", "remove", "Recipes"], 1, /has keys or accounts/)
+      })),
+    120_000
+  )
+
   it.live("lose their posts and tokens at once when deleted", () =>
     Effect.scoped(Effect.gen(function*() {
       const { accounts, check, env, signUp, url } = yield* setUp

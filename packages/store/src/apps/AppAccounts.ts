@@ -61,9 +61,13 @@ export const make = (sql: SqlClient.SqlClient) => ({
         return people.map((_, place) => byPlace.get(place))
       }
     ),
-  /** Leaves out accounts that belong to no app. */
-  externalIdsOf: (accounts: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AppAccount>> => sql<AppAccount>`
-      SELECT app, external_id AS "externalId", account FROM app_accounts WHERE account = ANY(${int8s(accounts)})`,
+  /** Returns the app's ids by account. Leaves out accounts that are not the app's. */
+  externalIdsOf: (app: bigint, accounts: ReadonlyArray<AccountId>): Sql<ReadonlyMap<AccountId, string>> =>
+    Effect.map(
+      sql<{ id: string; account: AccountId }>`
+        SELECT external_id AS id, account FROM app_accounts WHERE account = ANY(${int8s(accounts)}) AND app = ${app}`,
+      (rows) => new Map(rows.map(({ account, id }) => [account, id]))
+    ),
   /** Lets a new account have the id of a deleted one. */
   freeExternalId: (app: bigint, externalId: string): Sql<void> =>
     Effect.asVoid(sql`

@@ -1,6 +1,7 @@
 /** An app's server creates, finds and deletes its accounts by its own ids. */
 import * as Roles from "@rookery/domain/accounts/Roles"
 import * as Apps from "@rookery/domain/apps/Apps"
+import { AccountId } from "@rookery/domain/ids/Ids"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import type { App } from "@rookery/store/apps/AppStore"
 import type { ModerationStore } from "@rookery/store/moderation/ModerationStore"
@@ -53,8 +54,34 @@ const accountIn = Effect.fnUntraced(function*(deps: Needs, request: Request, app
   return yield* anyAccount(deps, yield* found(yield* idOf(deps, app, request.params[0]!)))
 })
 
-const answer = ({ settings }: Needs, externalId: string, row: AccountRow): Answer.Answer =>
-  Answer.json({ external_id: externalId, account: AccountJson.entity(row, settings) })
+const entityOf = ({ settings }: Needs, externalId: string, row: AccountRow) => ({
+  external_id: externalId,
+  account: AccountJson.entity(row, settings)
+})
+
+const answer = (...given: Parameters<typeof entityOf>): Answer.Answer => Answer.json(entityOf(...given))
+
+const idsMax = 100
+
+const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, idsMax)) }))
+
+const byAccountIds = (deps: Needs): Route =>
+  forServer(
+    "GET",
+    "",
+    {
+      summary: "Find the app's own ids of accounts. Those that do not belong to the app are left out",
+      input: decodeIds,
+      fields: { id: `Ids of at most ${idsMax} accounts` },
+      answer: Output.list(AppAccount)
+    },
+    Effect.fnUntraced(function*(request, app) {
+      const ids = Input.asList<bigint>((yield* decodeIds(request.fields)).id).map((id) => AccountId.make(id))
+      const own = yield* deps.apps.externalIdsOf(app.id, ids)
+      const rows = yield* deps.accounts.byIds([...own.keys()])
+      return Answer.json(rows.map((row) => entityOf(deps, own.get(row.id)!, row)))
+    })
+  )
 
 const decode = Input.decoder(Schema.Struct({
   external_id: Schema.String,
@@ -83,6 +110,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         return answer(deps, externalId, yield* anyAccount(deps, id))
       })
     ),
+    byAccountIds(deps),
     forServer(
       "GET",
       "/:external_id",

@@ -30,6 +30,12 @@ it.live("a server key creates accounts and acts for them, until it is revoked at
       const annPath = `${accountsPath}/${encodeURIComponent("auth0|1:a/b")}`
       const { account } = yield* other.ok("GET", annPath, { token: app.server.secret })
       assert.deepInclude(account, { id: ann.id, username: "ann", display_name: "Ann" })
+      const foreign = yield* (yield* Apps.add(client, owner, "Other")).person("1")
+      const ids = [owner, foreign, ann].map(({ id }) => `id[]=${id}`).join("&")
+      assert.deepStrictEqual(
+        yield* client.ok("GET", `${accountsPath}?${ids}`, { token: app.server.secret }),
+        [{ external_id: "auth0|1:a/b", account }]
+      )
       const post = yield* other.post(ann, "Soup")
       assert.deepStrictEqual([post.account.id, post.application.name], [ann.id, "Recipes"])
 
