@@ -4,6 +4,7 @@ import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as Cells from "../admin/datacenters/Cells.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
@@ -111,7 +112,32 @@ const move = Command.make(
   )
 )
 
+const showCells = (cells: ReadonlyArray<Cells.Cell>) =>
+  Console.log([
+    ...cells.map(({ found, name }) =>
+      `${name.padEnd(12)} ${found ? `${found.state.padEnd(8)} ${number(found.accounts)} accounts` : "no front answers"}`
+    ),
+    ...(cells.some(({ found }) => found?.state === "open") ? [] : ["no cell is open, so nobody can sign up"])
+  ].join("\n"))
+
+const cellCommand = (name: string, change: typeof Cells.list, description: string) =>
+  Command.make(name, {}, () => AdminLayer.withStores(Effect.scoped(Effect.flatMap(change, showCells)))).pipe(
+    Command.withDescription(description)
+  )
+
+const cellCommands = [
+  cellCommand(
+    "cells",
+    Cells.list,
+    "Show the cells of this site: whether they take new accounts, and how many they have"
+  ),
+  cellCommand("close", Cells.setOpen(false), "Place no more new accounts in this cell. Its members notice nothing"),
+  cellCommand("open", Cells.setOpen(true), "Place new accounts in this cell again")
+]
+
 export const command = Command.make("datacenters").pipe(
-  Command.withDescription("Inspect the links between datacenters, bring back a lost one, or move an account"),
-  Command.withSubcommands([status, rejoinCommand, move])
+  Command.withDescription(
+    "Inspect the links between datacenters, manage cells, bring back a lost one, or move an account"
+  ),
+  Command.withSubcommands([status, rejoinCommand, move, ...cellCommands])
 )

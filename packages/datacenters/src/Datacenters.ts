@@ -78,3 +78,5 @@ export const isAtSite = (datacenters: Datacenters, id: bigint): boolean =>
 /** The number of the datacenter that decides who gets a username. `usernameKey` is the name in its normalized form. */
 export const usernameOwnerOf = (datacenters: Datacenters, usernameKey: string): number =>
   datacenters.slotOwners[UsernameSlots.slotOf(usernameKey)]!
+
+export const hasSlots = ({ slotOwners }: Datacenters, datacenter: number): boolean => slotOwners.includes(datacenter)

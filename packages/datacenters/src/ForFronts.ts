@@ -13,6 +13,7 @@ import * as RemoteLogIns from "./identity/RemoteLogIns.ts"
 import * as RemoteCounts from "./insights/RemoteCounts.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
+import * as Site from "./site/Site.ts"
 import { remoteOwnerOf, type Topology } from "./Topology.ts"
 
 /**
@@ -35,6 +36,10 @@ export const connect = (
     yield* Registry.serve(topology)
     yield* RemoteLogIns.serve(topology)
     yield* Instances.serve(topology)
+    const registry = yield* Registry.make(topology)
+    const site = topology.datacenters.site === undefined
+      ? undefined
+      : yield* Site.make(topology, registry.createAccount)
     const others: OtherDatacenters = {
       forwarder: yield* Forwarder.make(topology, {
         limits: { ...limits, ...ForwardingLimits.defaults, ...more },
@@ -42,7 +47,7 @@ export const connect = (
         addressesMax: limits.loginFailuresPerAddress,
         addressesSeconds: limits.loginWindowSeconds
       }),
-      registry: { ...(yield* Registry.make(topology)), logIns: RemoteLogIns.make(topology) },
+      registry: { ...registry, site, logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
       remoteGroups: RemoteGroups.make(topology),

@@ -53,7 +53,7 @@ export const make = (
     blocksAndMutes: standIn,
     interactions: standIn,
     reader: standIn,
-    registry: standIn,
+    registry: new Proxy({}, { get: (_, key) => key === "site" ? undefined : member }) as never,
     remotePosts: standIn,
     remoteProfiles: standIn
   }

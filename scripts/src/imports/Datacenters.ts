@@ -14,6 +14,7 @@ const MAY_KNOW = [
   "cluster/src/admin/datacenters/OtherDatacenters.ts",
   "cluster/src/admin/graph/ImportReserved.ts",
   // Commands that exist only with several datacenters.
+  "cluster/src/admin/datacenters/Cells.ts",
   "cluster/src/admin/datacenters/MoveAccount.ts",
   "cluster/src/admin/datacenters/Rejoin.ts",
   "cluster/src/admin/datacenters/LinkStatus.ts",

@@ -29,6 +29,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
+import { askCells } from "../site/CellCalls.ts"
 import * as Topology from "../Topology.ts"
 import { type Destination, ofSecret, onlyRemote } from "./SecretOwner.ts"
 
@@ -91,6 +92,8 @@ interface NameDeps {
   readonly topology: Topology.Topology
   /** Fails if the client has caused too many questions. */
   readonly admit: Effect.Effect<void, ApiError>
+  /** Takes back what `admit` has counted. */
+  readonly refund?: Effect.Effect<void>
 }
 
 const maybeElsewhere = unavailable(
@@ -102,7 +105,10 @@ const maybeElsewhere = unavailable(
  * Asks all other datacenters at the same time who has an account with this e-mail address. Datacenters do not share
  * addresses in advance.
  */
-const ofAddress = ({ admit, topology }: NameDeps, email: string): Effect.Effect<Destination, ApiError> =>
+const ofAddress = (
+  { admit, refund = Effect.void, topology }: NameDeps,
+  email: string
+): Effect.Effect<Destination, ApiError> =>
   Effect.gen(function*() {
     yield* admit
     const answers = yield* Effect.forEach(
@@ -115,8 +121,21 @@ const ofAddress = ({ admit, topology }: NameDeps, email: string): Effect.Effect<
       { concurrency: "unbounded" }
     )
     const found = answers.find(({ known }) => known === true)
+    // At a site, most log-ins reach another cell than their own, and must not use up the limit.
+    if (found !== undefined && topology.datacenters.cells.includes(found.datacenter)) yield* refund
     if (found !== undefined) return found.datacenter
     return answers.some(({ known }) => known === undefined) ? yield* Effect.fail(maybeElsewhere) : undefined
+  })
+
+/** Finds an account that is so new that its profile has not arrived from its cell yet. */
+const ofNewName = ({ admit, refund = Effect.void, topology }: NameDeps, name: string) =>
+  Effect.gen(function*() {
+    if (topology.datacenters.site === undefined) return undefined
+    yield* admit
+    const answers = yield* askCells(topology, IdentityRequests.emailAddress, { email: name })
+    const found = answers.find(({ answer }) => answer?.known)
+    if (found !== undefined) yield* refund
+    return found?.cell
   })
 
 const loginMax = 320
@@ -128,7 +147,8 @@ export const ofLogin = (deps: NameDeps, login: unknown): Effect.Effect<Destinati
     if (name === "" || name.length > loginMax) return undefined
     const row = yield* deps.accounts.byUsername(name)
     if (row !== undefined) return onlyRemote(deps.topology, Datacenters.ownerOf(deps.topology.datacenters, row.id))
-    if (!name.includes("@") || (yield* deps.accounts.credentials(name)) !== undefined) return undefined
+    if (!name.includes("@")) return yield* ofNewName(deps, name)
+    if ((yield* deps.accounts.credentials(name)) !== undefined) return undefined
     return yield* ofAddress(deps, name)
   })
 

@@ -60,11 +60,13 @@ export interface ForwarderOptions {
 const makeAdmit = ({ addressesMax: limit, addressesSeconds: windowSeconds }: ForwarderOptions) =>
   Effect.map(RateLimits, (rateLimits) => {
     const limiter = rateLimits.limiter({ name: "e-mail addresses elsewhere", limit, windowSeconds })
-    return (address: string) =>
-      Effect.flatMap(
+    return (address: string) => ({
+      refund: Effect.suspend(() => limiter.refund(networkOf(address))),
+      admit: Effect.flatMap(
         limiter.take(networkOf(address)),
         (usage) => usage.isAllowed ? Effect.void : Effect.fail(tooMany(usage.limit, usage.resetAt))
       )
+    })
   })
 
 export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
@@ -99,7 +101,7 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
       forwardByFields: (route, request, fields, body) =>
         Effect.flatMap(
           Destination.ofFields(
-            { accounts, topology, admit: admit(addressOf(request)) },
+            { accounts, topology, ...admit(addressOf(request)) },
             route,
             request.headers,
             fields

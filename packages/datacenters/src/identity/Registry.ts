@@ -6,6 +6,8 @@ import { MailStore } from "@rookery/store/mail/MailStore"
 import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
 import { Effect } from "effect"
 import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
+import * as Addresses from "../site/Addresses.ts"
+import * as CellStore from "../site/CellStore.ts"
 import type { Linked } from "../Topology.ts"
 import * as AccountMails from "./AccountMails.ts"
 import * as InvitationUses from "./InvitationUses.ts"
@@ -18,9 +20,15 @@ export const make = (topology: Linked) =>
     const oauth = yield* OAuthStore
     const reservations = { topology, usernameReservations: yield* UsernameReservationStore.make }
     const { invitations } = yield* SignUpStore
+    const addresses = { topology, store: yield* CellStore.make }
     const registry: Registry = {
       setInvitationUse: (use) => InvitationUses.set(invitations, topology, use),
-      createAccount: (account) => UsernameReservations.createAccount(reservations, account),
+      createAccount: (account) => {
+        const create = UsernameReservations.createAccount(reservations, account)
+        return topology.datacenters.site === undefined || account.email === null
+          ? create
+          : Effect.map(Addresses.claim(addresses, account.email, create), (made) => made ?? "email")
+      },
       app: (clientId) => RemoteApps.find(oauth, topology, clientId),
       passMail: (mail) => AccountMails.pass(accounts, topology, mail)
     }

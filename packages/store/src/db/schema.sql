@@ -146,6 +146,14 @@ CREATE TABLE activity_weeks (
 );
 ALTER TABLE activity_weeks ADD CONSTRAINT activity_weeks_pkey PRIMARY KEY (week);
 
+CREATE TABLE address_claims (
+  key integer NOT NULL,
+  cell smallint NOT NULL,
+  locked_by text,
+  locked_until timestamp with time zone
+);
+ALTER TABLE address_claims ADD CONSTRAINT address_claims_pkey PRIMARY KEY (key, cell);
+
 CREATE TABLE announcement_dismissals (
   account bigint NOT NULL,
   announcement bigint NOT NULL
@@ -537,7 +545,8 @@ CREATE TABLE gossip_datacenters (
   answers_reads boolean,
   rows_from bigint,
   raised_at timestamp with time zone,
-  expired_to bigint DEFAULT 0 NOT NULL
+  expired_to bigint DEFAULT 0 NOT NULL,
+  takes_accounts boolean
 );
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_name_key UNIQUE (name);
 ALTER TABLE gossip_datacenters ADD CONSTRAINT gossip_datacenters_pkey PRIMARY KEY (number);
@@ -1734,6 +1743,13 @@ CREATE TABLE tags (
 ALTER TABLE tags ADD CONSTRAINT tags_pkey PRIMARY KEY (tag);
 CREATE INDEX tags_posts ON tags USING btree (posts DESC);
 CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION tag_counted();
+
+CREATE TABLE topology_readers (
+  process text NOT NULL,
+  datacenters smallint NOT NULL,
+  seen_at timestamp with time zone NOT NULL
+);
+ALTER TABLE topology_readers ADD CONSTRAINT topology_readers_pkey PRIMARY KEY (process);
 
 CREATE TABLE trend_progress (
   computed_at timestamp with time zone NOT NULL,

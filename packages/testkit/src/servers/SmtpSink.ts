@@ -52,7 +52,8 @@ const serve = (socket: Socket, receive: (mail: ReceivedMail) => void): void => {
         continue
       }
       isData = false
-      receive(mailOf(to, part))
+      // SMTP doubles a dot at the start of a line.
+      receive(mailOf(to, part.replaceAll("\r\n..", "\r\n.")))
       socket.write("250 taken\r\n")
     }
   })

@@ -6,7 +6,7 @@ import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStor
 import type { NewMail } from "@rookery/store/mail/MailStore"
 import type { InvitationUse } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Effect, Schema } from "effect"
+import { Effect, Schema, type Scope } from "effect"
 
 /** Another datacenter did not answer. It may still have done what it was asked to do. */
 export class DatacenterUnreachable extends Schema.TaggedError<DatacenterUnreachable>()("DatacenterUnreachable", {
@@ -23,7 +23,39 @@ export interface RemoteLogIns {
   readonly resetFactors: (reset: Reset) => Effect.Effect<ResetResult, DatacenterUnreachable>
 }
 
+/** Asks for the first secret of a new account. */
+export interface Welcome {
+  readonly account: AccountId
+  /** The client's. */
+  readonly address: string
+  readonly access:
+    | { readonly kind: "token"; readonly clientId: string; readonly scopes: string }
+    | { readonly kind: "log-in" | "status" }
+}
+
+/** Reaches the other cells of this site. Features use it through signUp/Cells.ts. */
+export interface Site {
+  readonly isHere: (account: AccountId) => boolean
+  /** Returns an id from the cell that should own a new account. Undefined if no open cell answers. */
+  readonly place: (inviter: AccountId | undefined) => Effect.Effect<AccountId | undefined, StoreError>
+  /** Creates an account with such an id in another cell. */
+  readonly create: (account: NewAccount) => Effect.Effect<"created" | TakenField, DatacenterUnreachable>
+  readonly welcome: (wanted: Welcome) => Effect.Effect<string, DatacenterUnreachable>
+  /** Answers `welcome` of the other cells until the scope closes. */
+  readonly onWelcome: (
+    handle: (wanted: Welcome) => Effect.Effect<string, unknown>
+  ) => Effect.Effect<void, never, Scope.Scope>
+  readonly hasAddressElsewhere: (email: string) => Effect.Effect<boolean, DatacenterUnreachable | StoreError>
+  /** Runs `write` while no other cell can take the address. Undefined if one has it. */
+  readonly claimAddress: <A, E>(
+    email: string,
+    write: Effect.Effect<A, E>
+  ) => Effect.Effect<A | undefined, DatacenterUnreachable | E | StoreError>
+}
+
 export interface Registry {
+  /** Only in a cell. */
+  readonly site?: Site | undefined
   /** Left out for a single datacenter. */
   readonly logIns?: RemoteLogIns
   /**

@@ -53,7 +53,7 @@ const decodeRevoke = Input.decoder(Schema.Struct({
   token: Schema.optionalKey(Input.Text)
 }))
 
-const tokenEntity = (token: string, scopes: string, createdAt: number) => ({
+export const tokenEntity = (token: string, scopes: string, createdAt: number) => ({
   access_token: token,
   token_type: "Bearer",
   scope: scopes,

@@ -94,22 +94,33 @@ export const readToken = Input.tokens(csrfField)
 export const hasCsrfToken = (browser: BrowserSession, request: Request): boolean =>
   Clients.sameHash(readToken(request.fields)[csrfField], csrfToken(browser))
 
+/** Stores a log-in for an account of this datacenter, and returns its secret. */
+export const createLogin = (deps: Needs, account: AccountId): Effect.Effect<string, StoreError> =>
+  Effect.gen(function*() {
+    const secret = Secrets.mint(deps.settings.secretPrefix)
+    const now = yield* Clock.currentTimeMillis
+    yield* deps.oauth.createLogin(Secrets.digest(secret), account, now + deps.settings.limits.browserLoginMillis)
+    return secret
+  })
+
+/** Ends the browser's log-in. Returns the headers that give it the one with this secret. */
+export const replaceLogin = (
+  deps: Needs,
+  before: BrowserSession,
+  secret: string
+): Effect.Effect<ReadonlyArray<string>, StoreError> =>
+  Effect.as(logOut(deps, before), [
+    ...setLogin(deps, secret),
+    ...setCookie(deps, cookiesFor(deps).device, before.device, knownPlaceDays * 86_400)
+  ])
+
 /** Logs a person in with a new secret, which nobody can know yet. Returns the headers that set the cookies. */
 export const logIn = (
   deps: Needs,
   before: BrowserSession,
   account: AccountId
 ): Effect.Effect<ReadonlyArray<string>, StoreError> =>
-  Effect.gen(function*() {
-    const secret = Secrets.mint(deps.settings.secretPrefix)
-    yield* logOut(deps, before)
-    const now = yield* Clock.currentTimeMillis
-    yield* deps.oauth.createLogin(Secrets.digest(secret), account, now + deps.settings.limits.browserLoginMillis)
-    return [
-      ...setLogin(deps, secret),
-      ...setCookie(deps, cookiesFor(deps).device, before.device, knownPlaceDays * 86_400)
-    ]
-  })
+  Effect.flatMap(createLogin(deps, account), (secret) => replaceLogin(deps, before, secret))
 
 /** Also ends the log-in of somebody who is locked out. It would work again when their sanction ends. */
 export const logOut = (deps: Needs, browser: BrowserSession): Effect.Effect<void, StoreError> =>

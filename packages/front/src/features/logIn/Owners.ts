@@ -5,19 +5,13 @@ import type { Pending, Reset, ResetResult } from "@rookery/store/logIn/LogInStor
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, unavailable } from "../../http/Errors.ts"
-import type { DatacenterUnreachable } from "../auth/Registry.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { orUnavailable } from "../signUp/Cells.ts"
 import * as Steps from "./Steps.ts"
 
 interface Needs extends Pick<Deps, "registry" | "settings"> {
   readonly oauth: OAuthStore["Service"]
 }
-
-const orUnavailable = <A>(call: Effect.Effect<A, DatacenterUnreachable>): Effect.Effect<A, ApiError> =>
-  Effect.mapError(
-    call,
-    ({ datacenter }) => unavailable(`The datacenter ${datacenter} cannot be reached: try again later`, 5)
-  )
 
 export interface Owner {
   readonly account: AccountId

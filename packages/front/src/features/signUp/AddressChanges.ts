@@ -11,11 +11,12 @@ import type { Request } from "../../http/Route.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import type { Detail } from "../logIn/passwords/NewPassword.ts"
+import * as Cells from "./Cells.ts"
 import * as EmailForms from "./EmailForms.ts"
 import * as Joining from "./Joining.ts"
 import { emailDetails } from "./SignUpRoutes.ts"
 
-export interface Needs extends Pick<Deps, "bus" | "hydration" | "settings" | "tokens"> {
+export interface Needs extends Pick<Deps, "bus" | "hydration" | "registry" | "settings" | "tokens"> {
   readonly joining: Joining.Joining
   readonly rateLimits: RateLimits["Service"]
 }
@@ -57,14 +58,14 @@ export const make = (deps: Needs): ChangeAddress => {
       }
       yield* take(String(account.id))
       yield* take(EmailForms.canonicalHashOf(email))
-      const result = yield* joining.store.addresses.change({
+      const write = joining.store.addresses.change({
         account: account.id,
         email,
         language: wordsFor(request).language.code,
         needsConfirmation: Joining.needsConfirmation(settings),
         tellsOldAddress: isMember && settings.mail !== undefined && email !== account.unconfirmed
       })
-      if (result === "Taken") return yield* refuse(emailDetails.taken)
+      if ((yield* Cells.withAddress(deps, email, write)) === "Taken") return yield* refuse(emailDetails.taken)
       joining.proceed()
       if (!isMember) yield* AccountChanges.access(deps, account)
     })

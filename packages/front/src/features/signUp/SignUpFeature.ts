@@ -9,6 +9,7 @@ import * as AddressChanges from "./AddressChanges.ts"
 import * as AddressRoutes from "./AddressRoutes.ts"
 import * as ApprovalRoutes from "./ApprovalRoutes.ts"
 import * as BlockRoutes from "./BlockRoutes.ts"
+import * as Cells from "./Cells.ts"
 import * as InvitationRoutes from "./InvitationRoutes.ts"
 import * as NetworkAccess from "./NetworkAccess.ts"
 import * as StatusRoutes from "./StatusRoutes.ts"
@@ -23,6 +24,7 @@ export const make = (
 > =>
   Effect.gen(function*() {
     const needs = { ...deps, rateLimits: yield* RateLimits, staff: yield* StaffStore }
+    yield* Cells.serve(deps)
     const change = AddressChanges.make(needs)
     return {
       routes: [

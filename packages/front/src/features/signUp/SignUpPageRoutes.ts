@@ -17,11 +17,11 @@ import * as Rules from "../community/Rules.ts"
 import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import { html, type Markup } from "../pages/Html.ts"
+import * as Cells from "./Cells.ts"
 import { problemsOf } from "./FieldProblems.ts"
 import * as InviterFields from "./InviterFields.ts"
 import * as Joining from "./Joining.ts"
 import { makeJoin, type Needs } from "./SignUpRoutes.ts"
-import * as StatusLink from "./StatusLink.ts"
 import { notice } from "./StatusPages.ts"
 
 /** How the log-in pages lead on. */
@@ -128,14 +128,15 @@ const visit =
     )
 
 export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
-  const join = makeJoin(deps)
+  const join = makeJoin(deps, "site")
   const submit = ({ browser, form, request, words }: Visit) =>
     Effect.gen(function*() {
       if (!BrowserSession.hasCsrfToken(browser, request)) return form({ status: 403, problem: words.outdated })
       const { id, waitsFor } = yield* join(request, inputOf(request))
-      const { joining, settings } = deps
-      if (waitsFor !== undefined && joining) return goTo(yield* StatusLink.make({ joining, settings }, id))
-      return onward.welcome(onward.nextOf(request), yield* BrowserSession.logIn(deps, browser, id))
+      const kind = waitsFor !== undefined && deps.joining ? "status" : "log-in"
+      const secret = yield* Cells.welcome(deps, { account: id, address: request.address(), access: { kind } })
+      if (kind === "status") return goTo(secret)
+      return onward.welcome(onward.nextOf(request), yield* BrowserSession.replaceLogin(deps, browser, secret))
     }).pipe(
       Effect.catchTag(
         "ApiError",

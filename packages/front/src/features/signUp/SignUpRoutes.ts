@@ -1,29 +1,29 @@
 /** Sign-up: an app creates an account for a person and gets a token for it. */
 import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
 import * as Usernames from "@rookery/domain/accounts/Usernames"
-import { AccountId } from "@rookery/domain/ids/Ids"
+import type { AccountId } from "@rookery/domain/ids/Ids"
 import { reasonMax, type WaitsFor } from "@rookery/domain/signUp/SignUp"
 import * as TextLength from "@rookery/domain/text/TextLength"
 import type { AccountRow, NewAccount, SignUpFacts, TakenField } from "@rookery/store/accounts/AccountStore"
 import type { OAuthStore } from "@rookery/store/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Effect, Schema } from "effect"
+import { Clock, Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
-import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
+import { type ApiError, invalid } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, type Request, type Route, route, token, withRateClass } from "../../http/Route.ts"
 import * as AuthSchemas from "../auth/AuthSchemas.ts"
-import { giveToken } from "../auth/TokenRoutes.ts"
-import { rememberNetwork } from "../logIn/passwords/LogIn.ts"
+import { giveToken, tokenEntity } from "../auth/TokenRoutes.ts"
 import { blank, type Detail, passwordProblem } from "../logIn/passwords/NewPassword.ts"
 import * as PasswordRules from "../logIn/passwords/PasswordRules.ts"
 import * as Passwords from "../logIn/passwords/Passwords.ts"
+import * as Cells from "./Cells.ts"
 import * as Joining from "./Joining.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "directory" | "registry" | "settings"> {
@@ -120,7 +120,8 @@ const addTaken = (deps: Needs, details: Details, username: string, email: string
     if (details["username"] === undefined && (yield* deps.accounts.byUsername(username)) !== undefined) {
       details["username"] = [taken]
     }
-    if (details["email"] === undefined && (yield* deps.accounts.credentials(email)) !== undefined) {
+    if (details["email"] !== undefined) return
+    if ((yield* deps.accounts.credentials(email)) !== undefined || (yield* Cells.hasAddressElsewhere(deps, email))) {
       details["email"] = [taken]
     }
   })
@@ -144,17 +145,7 @@ export const makeAccount = (
   { registry }: Pick<Needs, "registry">,
   account: NewAccount
 ): Effect.Effect<AccountRow | TakenField, ApiError | StoreError> =>
-  Effect.catchTag(
-    registry.createAccount(account),
-    "DatacenterUnreachable",
-    ({ datacenter }) =>
-      Effect.fail(
-        unavailable(
-          `The datacenter ${datacenter}, which gives out this name, cannot be reached: try again later, or choose another name`,
-          5
-        )
-      )
-  )
+  Cells.orNameUnavailable(registry.createAccount(account))
 
 /** Checks the fields, and adds what the blocks of addresses demand to the terms. */
 const check = (deps: Needs, isReserved: IsReserved, request: Request, input: SignUp) =>
@@ -197,8 +188,10 @@ type Create<A> = (request: Request, input: SignUp) => Effect.Effect<A, ApiError 
 /**
  * Returns the function that creates accounts. It fails with 422 if a field is wrong, blocked or taken; the error's
  * `details` name the fields. It fails with 403 if this person may not sign up.
+ *
+ * With `where` = `site`, another cell may get the account. The caller must then go on with `Cells.welcome`.
  */
-export const makeJoin = (deps: Needs): Create<Joined> => {
+export const makeJoin = (deps: Needs, where: "here" | "site" = "here"): Create<Joined> => {
   const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
   const { joining, registry } = deps
   return (request, input) =>
@@ -208,10 +201,12 @@ export const makeJoin = (deps: Needs): Create<Joined> => {
       const passwordHash = password === null
         ? null
         : yield* deps.signUpHashes(networkOf(request.address()), Passwords.hashPassword(password), request.isGone)
-      const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
+      const id = yield* where === "here"
+        ? Cells.ownAccountId(deps)
+        : Cells.newAccountId(deps, terms.invitation?.account)
       const shard = deps.directory.shardOf(String(id))
       const signUp = factsOf(deps, request, input, terms)
-      const create = makeAccount(deps, {
+      const create = Cells.createAccount(deps, {
         id,
         shard,
         username,
@@ -221,14 +216,13 @@ export const makeJoin = (deps: Needs): Create<Joined> => {
         signUp
       })
       const created = yield* terms.invitation && joining
-        ? Joining.withInvitation<AccountRow, TakenField>({ joining, registry }, terms.invitation, id, create)
+        ? Joining.withInvitation<object, TakenField>({ joining, registry }, terms.invitation, id, create)
         : create
       if (typeof created === "string") {
         // Another sign-up took the name or address after the check above.
         return yield* Effect.fail(refusal({ [created]: [taken] }))
       }
-      joining?.proceed()
-      yield* rememberNetwork(deps, id, request.address())
+      if (Cells.isHere(deps, id)) yield* Cells.settleIn(deps, id, request.address())
       if (!signUp.isConfirmed) return { id, waitsFor: "confirmation" }
       return { id, waitsFor: signUp.isApproved ? undefined : "approval" }
     })
@@ -240,9 +234,20 @@ export const makeSignUp = (deps: Needs): Create<AccountId> => {
   return (request, input) => Effect.map(join(request, input), ({ id }) => id)
 }
 
+/** Gives the new account a token of the app that has signed it up. */
+const firstToken = Effect.fnUntraced(function*(deps: Needs, request: Request, account: AccountId) {
+  const { appId } = request.identity!
+  const scopes = [...request.identity!.scopes].join(" ")
+  if (Cells.isHere(deps, account)) return yield* giveToken(deps, appId, account, scopes)
+  const { clientId } = (yield* deps.oauth.appById(appId))!
+  const access = { kind: "token", clientId, scopes } as const
+  const secret = yield* Cells.welcome(deps, { account, address: request.address(), access })
+  return tokenEntity(secret, scopes, yield* Clock.currentTimeMillis)
+})
+
 /** The token of a pending account begins to work when the account is opened. */
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
-  const signUp = makeSignUp(deps)
+  const join = makeJoin(deps, "site")
   return [
     documented(
       withRateClass(
@@ -258,9 +263,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
               locale: more.locale ?? "",
               followsInviter: more.follow_inviter
             }
-            const id = yield* signUp(request, { username, email, password, agreement, ...optional })
-            const { appId, scopes } = request.identity!
-            return Answer.json(yield* giveToken(deps, appId, id, [...scopes].join(" ")))
+            const { id } = yield* join(request, { username, email, password, agreement, ...optional })
+            return Answer.json(yield* firstToken(deps, request, id))
           }))
       ),
       {

@@ -3,6 +3,7 @@ import type { AddressState } from "@rookery/store/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Answer } from "../../http/Answer.ts"
+import type { ApiError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
@@ -11,6 +12,7 @@ import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
 import type { ChangeAddress, Needs } from "./AddressChanges.ts"
+import * as Cells from "./Cells.ts"
 import * as StatusLink from "./StatusLink.ts"
 import * as StatusPages from "./StatusPages.ts"
 
@@ -23,7 +25,7 @@ interface Opened {
   readonly state: AddressState
 }
 
-type Step = (opened: Opened) => Effect.Effect<Answer, StoreError>
+type Step = (opened: Opened) => Effect.Effect<Answer, ApiError | StoreError>
 
 const show: Step = ({ key, state, view }) =>
   Effect.succeed(
@@ -47,7 +49,11 @@ const ask: Step = ({ key, state, view }) => Effect.succeed(StatusPages.question(
 
 const confirm = (deps: Needs): Step => ({ key, state, view }) =>
   Effect.gen(function*() {
-    const after = yield* deps.joining.store.addresses.confirm(Secrets.digest(key))
+    const after = yield* Cells.withAddress(
+      deps,
+      state.unconfirmed!,
+      deps.joining.store.addresses.confirm(Secrets.digest(key))
+    )
     if (after === "Invalid") return StatusPages.expired(view)
     if (after === "Taken") return StatusPages.taken(view)
     yield* AccountChanges.access(deps, after)

@@ -12,6 +12,7 @@ import * as Output from "../../../http/Output.ts"
 import { documented, type Route } from "../../../http/Route.ts"
 import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
+import * as Cells from "../../signUp/Cells.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as InviterFields from "../../signUp/InviterFields.ts"
 import { inviterOf } from "../../signUp/Joining.ts"
@@ -87,10 +88,16 @@ export const begin = (
     email,
     isEmailVerified: String(isEmailVerified)
   }
-  return Effect.map(
-    Steps.save(deps, Steps.make("username", browser, null, data)),
-    (key) => goTo(Paths.withQuery(Paths.ssoSignUp, { key }))
-  )
+  return Effect.gen(function*() {
+    const step = Steps.make("username", browser, null, data)
+    // The step's key leads the browser to the cell that stores it, and that cell creates the account.
+    const placed = deps.registry.site &&
+      (yield* Cells.newAccountId(deps, (yield* invitationOf(deps, data))?.account))
+    const key = yield* placed === undefined
+      ? Steps.save(deps, step)
+      : Owners.saveStep(deps, { account: placed, isRemote: !Cells.isHere(deps, placed) }, step)
+    return goTo(Paths.withQuery(Paths.ssoSignUp, { key }))
+  })
 }
 
 type Take = (visit: Finish.Visit, step: Steps.Step<"username">, provider: Provider) => Finish.Answering
@@ -174,9 +181,10 @@ const show = (deps: Needs): Take =>
   Effect.fnUntraced(function*(visit, { data, key }, { name }) {
     const { words } = visit
     const { email, username } = data
-    const member = email === "" ? undefined : yield* deps.accounts.credentials(email)
+    const isTaken = email !== "" &&
+      ((yield* deps.accounts.credentials(email)) !== undefined || (yield* Cells.hasAddressElsewhere(deps, email)))
     const invited = yield* inviterFields(deps, visit, yield* invitationOf(deps, data))
-    const refusal = member === undefined ? {} : { problem: words.steps.addressTaken(email, name) }
+    const refusal = isTaken ? { problem: words.steps.addressTaken(email, name) } : {}
     return StepPages.username(deps.settings, words, { key, provider: name, username, ...invited }, refusal)
   })
 

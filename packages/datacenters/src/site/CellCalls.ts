@@ -1,0 +1,37 @@
+/** Questions that only the cells of one site may ask each other. */
+import { Effect } from "effect"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import type { RequestKind } from "../messages/JsonMessage.ts"
+import * as Topology from "../Topology.ts"
+
+/** Cells are near each other, and one that hangs must not delay every sign-up for long. */
+const askMillis = 2_000
+
+/** Asks all other cells at once. `answer` is undefined for a cell that did not answer. */
+export const askCells = <Q, A>(topology: Topology.Linked, kind: RequestKind<Q, A>, question: Q) =>
+  Effect.suspend(() =>
+    Effect.forEach(
+      Topology.otherCells(topology),
+      (cell) =>
+        Effect.match(ask(topology, cell, kind, question, askMillis), {
+          onSuccess: (answer): { cell: number; answer: A | undefined } => ({ cell, answer }),
+          onFailure: () => ({ cell, answer: undefined })
+        }),
+      { concurrency: "unbounded" }
+    )
+  )
+
+/** Like `answer`, but refuses the datacenters of other sites. */
+export const answerCells = <Q, A, E>(
+  topology: Topology.Linked,
+  kind: RequestKind<Q, A>,
+  handle: (question: Q, from: number) => Effect.Effect<A, E | string>
+) =>
+  answer(
+    topology,
+    kind,
+    (question, from) =>
+      topology.datacenters.cells.includes(from)
+        ? handle(question, from)
+        : Effect.fail("the datacenter that asks is not a cell of this site")
+  )
