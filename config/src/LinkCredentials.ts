@@ -30,11 +30,18 @@ const FORM = '{"own": {"user", "password"}, "others": {NAME: {"user", "password"
  * Reads the file. `others` are the datacenters that need a user. Fails with a readable reason, which contains no
  * secrets.
  */
-export const load = (file: string, others: ReadonlyArray<string>): Effect.Effect<LinkCredentials, string> =>
+export const read = (file: string, others: ReadonlyArray<string>): Effect.Effect<LinkCredentials, string> =>
   Effect.gen(function*() {
     const decoding = JsonFile.decode(format, yield* JsonFile.readText(file))
     const credentials = yield* Effect.mapError(decoding, (reason) => `it is not of the form ${FORM}: ${reason}`)
     const missing = others.filter((name) => !Object.hasOwn(credentials.others, name))
     if (missing.length > 0) return yield* Effect.fail(`it has no user for ${missing.join(", ")}`)
+    return credentials
+  })
+
+/** Like `read`, and checks the files for TLS. */
+export const load = (file: string, others: ReadonlyArray<string>): Effect.Effect<LinkCredentials, string> =>
+  Effect.gen(function*() {
+    const credentials = yield* read(file, others)
     return credentials.tls === undefined ? credentials : { ...credentials, tls: yield* TlsFiles.check(credentials.tls) }
   })

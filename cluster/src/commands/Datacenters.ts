@@ -1,13 +1,16 @@
 /** `rookery datacenters …` */
 import { load } from "@rookery/config/Load"
+import type { Topology } from "@rookery/config/Topology"
 import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
-import { Console, Effect, Option } from "effect"
+import { Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"
+import * as AddDatacenters from "../admin/datacenters/AddDatacenters.ts"
 import * as Cells from "../admin/datacenters/Cells.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
+import { pathArgument } from "../admin/PathArgument.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 
@@ -135,9 +138,54 @@ const cellCommands = [
   cellCommand("open", Cells.setOpen(true), "Place new accounts in this cell again")
 ]
 
+const text = (name: string, description: string) => Flag.String(name).pipe(Flag.withDescription(description))
+const optionalText = (name: string, description: string) =>
+  text(name, description).pipe(Flag.optional, Flag.map(Option.getOrUndefined))
+
+const describeAdded = ({ folder, names }: AddDatacenters.Wanted, { datacenters }: Topology): string =>
+  [
+    ...datacenters.slice(-names.length).map(({ machines, name, site }) =>
+      `${name}: ${
+        site === undefined ? "no site" : `a cell of ${site}`
+      }, machine numbers ${machines.first} to ${machines.last}`
+    ),
+    `the files are in ${folder}. Next:`,
+    `1. start ${
+      names.join(", ")
+    }, with TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf`,
+    ...datacenters.length === names.length ? [] : [
+      "2. give the NATS servers of the others their nats-accounts.conf and nats-remotes.conf, and restart them one by one",
+      "3. give the others their links.json and topology.json. Their processes read them while they run",
+      'a new cell takes accounts when "rookery datacenters cells" shows it as open'
+    ]
+  ].join("\n")
+
+const add = Command.make(
+  "add",
+  {
+    folder: pathArgument(
+      "folder",
+      "has topology.json and NAME/links.json of all datacenters; empty for the first ones"
+    ),
+    names: Argument.String("name").pipe(Argument.withDescription("the new datacenters"), Argument.atLeast(1)),
+    nats: text("nats", "URL of its NATS server, for its own processes. In all URLs, {name} stands for its name"),
+    leaf: text("leaf", "URL of its NATS server, for those of the others"),
+    fronts: text("fronts", "URL of its fronts, for those of the others; may be repeated").pipe(Flag.atLeast(1)),
+    media: optionalText("media", "its MEDIA_BASE_URL"),
+    site: optionalText("site", "the site of which it is a cell; by default that of the last datacenter"),
+    tls: optionalText("tls", "the folder on its machines with ca.pem, cert.pem and key.pem for NATS"),
+    machines: Flag.Int("machines").pipe(
+      Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 4, maximum: 1_024 }))),
+      Flag.withDefault(64),
+      Flag.withDescription("how many of the 1,024 machine numbers it gets; each of its processes needs one")
+    )
+  },
+  (wanted) => Effect.flatMap(AddDatacenters.add(wanted), (topology) => Console.log(describeAdded(wanted, topology)))
+).pipe(Command.withDescription("Add cells or datacenters: write the topology, credentials and NATS configuration"))
+
 export const command = Command.make("datacenters").pipe(
   Command.withDescription(
     "Inspect the links between datacenters, manage cells, bring back a lost one, or move an account"
   ),
-  Command.withSubcommands([status, rejoinCommand, move, ...cellCommands])
+  Command.withSubcommands([status, rejoinCommand, move, add, ...cellCommands])
 )

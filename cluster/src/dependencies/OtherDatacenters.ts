@@ -7,7 +7,6 @@ import * as Datacenters from "@rookery/datacenters/Datacenters"
 import * as GossipContext from "@rookery/datacenters/gossip/GossipContext"
 import * as GossipStore from "@rookery/datacenters/gossip/GossipStore"
 import * as SecretOwner from "@rookery/datacenters/http/SecretOwner"
-import { Links } from "@rookery/datacenters/links/Links"
 import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
 import * as Copies from "@rookery/datacenters/posts/RemotePostCache"
 import * as Restored from "@rookery/datacenters/rejoin/Restored"
@@ -19,6 +18,7 @@ import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { Context, Effect, Layer, Redacted, Scope } from "effect"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
 import { PREFIX } from "./Prefix.ts"
+import * as TopologyWatch from "./TopologyWatch.ts"
 
 const dayMillis = 86_400_000
 
@@ -37,7 +37,7 @@ export const link = (configuration: Configuration, processName: string, retryPol
     const datacenters = datacentersOf(configuration)
     const { names, own } = datacenters
     const LinksNats = yield* Effect.promise(() => import("@rookery/datacenters/nats/LinksNats"))
-    const layer = LinksNats.layer({
+    const connect = LinksNats.make({
       url: links.natsUrl,
       name: processName,
       own: names[own]!,
@@ -46,15 +46,14 @@ export const link = (configuration: Configuration, processName: string, retryPol
       tls: links.credentials.tls,
       stream: { replicas: configuration.natsStreamReplicas }
     })
-    const probe = Effect.scoped(Layer.build(Layer.fresh(layer)))
     yield* awaitDependency({
       name: "NATS (links)",
       setting: "LINK_CREDENTIALS and nats.url of TOPOLOGY",
       url: links.natsUrl,
-      probe,
+      probe: Effect.scoped(connect),
       retryPolicy
     })
-    const linked: Linked = { datacenters, links: Context.get(yield* Layer.build(layer), Links) }
+    const linked: TopologyWatch.Growing = { datacenters, ...yield* connect }
     return linked
   })
 
@@ -97,8 +96,9 @@ export const gossipContext = Effect.fnUntraced(
   }
 )
 
-const connected = (configuration: Configuration, linked: Linked) =>
+const connected = (configuration: Configuration, linked: TopologyWatch.Growing) =>
   Effect.gen(function*() {
+    const addresses = yield* TopologyWatch.start(configuration, linked)
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/ForFronts"))
     const Trends = yield* Effect.promise(() => import("@rookery/datacenters/discovery/TrendsElsewhere"))
@@ -111,14 +111,10 @@ const connected = (configuration: Configuration, linked: Linked) =>
       }),
       refreshTrends: Trends.refresh(linked),
       connectFront: (settings: FrontSettings) =>
-        Effect.flatMap(Effect.andThen(Restored.requireRejoined, copies), (cache) =>
-          forFronts.connect(settings, {
-            ...linked,
-            copies: cache,
-            searchAgeMillis: configuration.remoteSearchDays * dayMillis,
-            fronts: configuration.datacenters.map(({ fronts }) => fronts ?? []),
-            media: configuration.datacenters.map(({ media }) => media?.replace(/\/$/, ""))
-          }))
+        Effect.flatMap(
+          Effect.andThen(Restored.requireRejoined, copies),
+          (cache) => forFronts.connect(settings, { ...linked, ...addresses, copies: cache })
+        )
     }
   })
 

@@ -8,12 +8,15 @@ import { readFile, rename, rm, writeFile } from "node:fs/promises"
 import { dirname } from "node:path"
 import { isAlive } from "../servers/ProcessIdentity.ts"
 
-export const write = async (file: string, content: object): Promise<void> => {
+export const writeText = async (file: string, text: string): Promise<void> => {
   await makeFolder(dirname(file))
   const draft = `${file}.new-${process.pid}`
-  await writeFile(draft, `${JSON.stringify(content, undefined, 2)}\n`, { mode: 0o600 })
+  await writeFile(draft, text, { mode: 0o600 })
   await rename(draft, file)
 }
+
+export const write = (file: string, content: object): Promise<void> =>
+  writeText(file, `${JSON.stringify(content, undefined, 2)}\n`)
 
 export const remove = (file: string): Promise<void> => rm(file, { force: true })
 

@@ -3,8 +3,9 @@ import type { Configuration } from "@rookery/config/Load"
 import type * as Dependencies from "@rookery/observe/Dependencies"
 import * as Logs from "@rookery/observe/Logs"
 import { checkSharedSettings } from "@rookery/store/db/Migrate"
-import { Effect, Latch, Layer, type Scope } from "effect"
+import { Context, Effect, Latch, Layer, type Scope } from "effect"
 import { RunnerAddress } from "effect/cluster"
+import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
@@ -95,7 +96,9 @@ export const run = <E>(
       orElse: () =>
         Effect.fail(new AdminError({ message: `the cluster could not be joined within ${REGISTER_LIMIT_S} s` }))
     }))
-    const others = yield* OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy)
+    const others = yield* OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy).pipe(
+      Effect.provideService(SqlClient.SqlClient, Context.get(infrastructure, SqlClient.SqlClient))
+    )
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
     yield* ScalingSignals.start(configuration, [kind])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))

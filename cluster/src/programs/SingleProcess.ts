@@ -11,7 +11,7 @@ import { IdSource } from "@rookery/store/ids/IdSource"
 import type { SearchStore } from "@rookery/store/search/SearchStore"
 import type { TrendStore } from "@rookery/store/trends/TrendStore"
 import { Context, Effect, Layer, Stream } from "effect"
-import type { SqlClient } from "effect/sql"
+import { SqlClient } from "effect/sql"
 import { join } from "node:path"
 import type { AdminError } from "../admin/AdminError.ts"
 import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
@@ -107,6 +107,9 @@ export const serve = (
     const built = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
     const infrastructure = variant ? Context.add(built, IdSource, variant.ids(Context.get(built, IdSource))) : built
     const others = yield* OtherDatacenters.make(configuration, nameOf(configuration), derive.retryPolicy(configuration))
+      .pipe(
+        Effect.provideService(SqlClient.SqlClient, Context.get(infrastructure, SqlClient.SqlClient))
+      )
     const replication = yield* Effect.provideContext(others.replication, infrastructure)
     const actors = yield* Layer.build(
       Layer.mergeAll(

@@ -52,6 +52,18 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
   }
 }
 
+/**
+ * Whether `next` differs only by datacenters at the end that take no machine number and no username slot from another.
+ * Only such a change is safe while processes run.
+ */
+export const isExtendedBy = (known: Datacenters, next: Datacenters): boolean =>
+  known.names.every((name, i) => next.names[i] === name) &&
+  known.site === next.site &&
+  known.slotOwners.every((owner, slot) => next.slotOwners[slot] === owner) &&
+  next.machineOwners.every((owner, machine) =>
+    known.machineOwners[machine] === (owner < known.names.length ? owner : -1)
+  )
+
 /** Adds a datacenter without username slots at the end, in place. Its link must be open. */
 export const add = (datacenters: Datacenters, { machines, name, site }: Datacenter): Effect.Effect<void> =>
   Effect.suspend(() => {

@@ -11,9 +11,11 @@ const MAY_KNOW = [
   "config/",
   // Decides which ports programs and commands get.
   "cluster/src/dependencies/OtherDatacenters.ts",
+  "cluster/src/dependencies/TopologyWatch.ts",
   "cluster/src/admin/datacenters/OtherDatacenters.ts",
   "cluster/src/admin/graph/ImportReserved.ts",
   // Commands that exist only with several datacenters.
+  "cluster/src/admin/datacenters/AddDatacenters.ts",
   "cluster/src/admin/datacenters/Cells.ts",
   "cluster/src/admin/datacenters/MoveAccount.ts",
   "cluster/src/admin/datacenters/Rejoin.ts",

@@ -111,6 +111,13 @@ const awaitAbilities = (context: GossipContext, origin: number) =>
     }
   })
 
+/** Compares all records with `origin` once, however many requests that takes. */
+export const catchUp = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, origin: number) {
+  yield* awaitAbilities(context, origin)
+  const { everything } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+  yield* Repair.compare({ ...Repair.pass(context, listener, origin), asksMax: Infinity }, everything())
+})
+
 const recent = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
   const name = nameOf(context, origin)
   let rounds = 0

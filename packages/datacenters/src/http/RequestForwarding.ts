@@ -135,15 +135,14 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
     bodyMillis: limits.uploadMillisMax,
     connectionsMax: limits.requestsMax
   })
-  const targets = topology.fronts.map((urls) => ({
-    upstreams: Upstreams.make(urls, limits.connectMillis),
-    inFlight: 0
-  }))
+  const targets: Array<{ readonly upstreams: Upstreams.Upstreams; inFlight: number }> = []
+  const targetOf = (owner: number) =>
+    targets[owner] ??= { upstreams: Upstreams.make(topology.fronts[owner]!, limits.connectMillis), inFlight: 0 }
   const streams = new Set<ServerResponse>()
 
   /** Returns a 503 if the datacenter has too many active requests, or this front too many streams. */
   const refusalFor = (owner: number, isStream: boolean): ApiError | undefined => {
-    const isFull = isStream ? streams.size >= limits.socketsMax : targets[owner]!.inFlight >= limits.requestsMax
+    const isFull = isStream ? streams.size >= limits.socketsMax : targetOf(owner).inFlight >= limits.requestsMax
     return isFull ? unavailable() : undefined
   }
   const upstreamRequestOf = (
@@ -180,7 +179,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
       Body.discard(request)
       done(failure.status)
     }
-    const target = targets[owner]!
+    const target = targetOf(owner)
     const refusal = request.headers[ForwardedHeaders.forwardedBy] !== undefined
       ? forwardingLoop
       : refusalFor(owner, isStream)
@@ -207,7 +206,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
 
   const forwardBuffered: RequestForwarding["forwardBuffered"] = (owner, request, body) =>
     Effect.suspend(() => {
-      const target = targets[owner]!
+      const target = targetOf(owner)
       const refusal = request.headers[ForwardedHeaders.forwardedBy] !== undefined
         ? forwardingLoop
         : refusalFor(owner, false)
@@ -228,7 +227,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
   return {
     forward,
     forwardBuffered,
-    upstreams: (owner) => targets[owner]!.upstreams,
+    upstreams: (owner) => targetOf(owner).upstreams,
     closeStreams: () => streams.forEach((response) => response.headersSent ? response.end() : response.destroy()),
     close: () => {
       removeReader()

@@ -3,7 +3,7 @@
  * including our own. Leaf connections join the servers, so this code does not know the addresses of other datacenters.
  */
 import * as Connection from "@rookery/bus/nats/Connection"
-import { Effect, Layer, Queue, type Scope, Stream } from "effect"
+import { Effect, Layer, Queue, Scope, Stream } from "effect"
 import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
 import { type IncomingMessage, LinkError, Links } from "../links/Links.ts"
 import * as Asking from "./Asking.ts"
@@ -48,9 +48,9 @@ const openAs = (options: LinksNatsOptions, user: User | undefined) =>
   )
 
 /** Creates the connection to the account of one other datacenter. */
-const makePeer = (options: LinksNatsOptions, origin: string) =>
+const makePeer = (options: LinksNatsOptions, origin: string, user: User | undefined) =>
   Effect.gen(function*() {
-    const connection = yield* openAs(options, options.users.others[origin])
+    const connection = yield* openAs(options, user)
     const state = yield* LinkProbe.run(connection, origin, options.own)
     const receive = Stream.unwrap(Effect.gen(function*() {
       const incoming = yield* Queue.unbounded<IncomingMessage>()
@@ -62,25 +62,35 @@ const makePeer = (options: LinksNatsOptions, origin: string) =>
     return { state, receive, ask: Asking.asker(connection, origin, state) }
   })
 
-const make = (options: LinksNatsOptions): Effect.Effect<Links["Service"], LinkError, Scope.Scope> =>
+export interface LinksNats {
+  readonly links: Links["Service"]
+  /** Connects to the account of one more datacenter. It can be repeated, and changes nothing until `admit`. */
+  readonly open: (datacenter: string, user: User) => Effect.Effect<void, LinkError>
+  /** Begins to use a link that is open. */
+  readonly admit: (datacenter: string) => void
+}
+
+/** Like `layer`, for a process that takes in new datacenters. */
+export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkError, Scope.Scope> =>
   Effect.gen(function*() {
-    const { others, own } = options
+    const { own } = options
+    const others = [...options.others]
+    const scope = yield* Effect.scope
     const owner = yield* openAs(options, options.users.own)
     const stream = yield* OwnStream.make(owner, others, {
       ackMillis: ackMillisDefault,
       ...OwnStream.streamDefaults,
       ...options.stream
     })
-    const peers = new Map(
-      yield* Effect.forEach(
-        others,
-        (origin) => Effect.map(makePeer(options, origin), (peer) => [origin, peer] as const),
-        {
-          concurrency: "unbounded"
-        }
+    const peers = new Map<string, Effect.Success<ReturnType<typeof makePeer>>>()
+    const open = (origin: string, user: User | undefined) =>
+      Effect.suspend(() =>
+        peers.has(origin)
+          ? Effect.void
+          : Effect.map(Scope.provide(makePeer(options, origin, user), scope), (peer) => void peers.set(origin, peer))
       )
-    )
-    return {
+    yield* Effect.forEach(others, (origin) => open(origin, options.users.others[origin]), { concurrency: "unbounded" })
+    const links: Links["Service"] = {
       own,
       datacenters: others,
       send: (messages) => Effect.andThen(checkMessages(messages, others), stream.send(messages)),
@@ -97,7 +107,9 @@ const make = (options: LinksNatsOptions): Effect.Effect<Links["Service"], LinkEr
         return peer.state()
       }
     }
+    return { links, open, admit: (datacenter) => void others.push(datacenter) }
   })
 
 /** Fails if the local server is unreachable or does not know the users. Later faults recover by themselves. */
-export const layer = (options: LinksNatsOptions): Layer.Layer<Links, LinkError> => Layer.effect(Links, make(options))
+export const layer = (options: LinksNatsOptions): Layer.Layer<Links, LinkError> =>
+  Layer.effect(Links, Effect.map(make(options), ({ links }) => links))

@@ -97,8 +97,28 @@ const clusterLines = ({ cluster, own, tls }: NatsLinks): ReadonlyArray<string> =
     "}"
   ]
 
-/** Returns the text of the configuration file. It contains passwords. `storeFolder` is JetStream's data folder. */
-export const make = (links: NatsLinks, storeFolder: string): string => {
+const accountLines = (links: NatsLinks) => links.datacenters.map((origin) => accountBlock(links, origin))
+
+const remoteLines = (links: NatsLinks) => [
+  "  remotes: [",
+  ...Object.entries(links.leafRemotes).map(([origin, address]) => remoteLine(links, origin, address)),
+  "  ]"
+]
+
+const accountsFile = "nats-accounts.conf"
+const remotesFile = "nats-remotes.conf"
+
+/** Returns the parts of the configuration that change with each new datacenter, by the names of their files. */
+export const parts = (links: NatsLinks): Readonly<Record<string, string>> => ({
+  [accountsFile]: `${accountLines(links).join("\n")}\n`,
+  [remotesFile]: `${remoteLines(links).join("\n")}\n`
+})
+
+/**
+ * Returns the text of the configuration file. It contains passwords. `storeFolder` is JetStream's data folder. With
+ * `includesParts`, it needs the files of `parts` beside it.
+ */
+export const make = (links: NatsLinks, storeFolder: string, includesParts = false): string => {
   const { busUser, tls } = links
   const bus = busUser === undefined
     ? []
@@ -109,7 +129,7 @@ export const make = (links: NatsLinks, storeFolder: string): string => {
     `jetstream { domain: ${links.own}, store_dir: ${quote(storeFolder)} }`,
     "accounts {",
     ...bus,
-    ...links.datacenters.map((origin) => accountBlock(links, origin)),
+    ...(includesParts ? [`  include ${quote(accountsFile)}`] : accountLines(links)),
     "}",
     ...(busUser === undefined ? [] : [`no_auth_user: ${quote(busUser.user)}`]),
     // A silent connection counts as lost after two pings.
@@ -123,9 +143,7 @@ export const make = (links: NatsLinks, storeFolder: string): string => {
     // reconnect would bypass the proxy or load balancer that the others have configured.
     `  advertise: ${quote(links.leafAdvertise)}`,
     ...(tls === undefined ? [] : [`  ${tlsBlock(tls)}`]),
-    "  remotes: [",
-    ...Object.entries(links.leafRemotes).map(([origin, address]) => remoteLine(links, origin, address)),
-    "  ]",
+    ...(includesParts ? [`  include ${quote(remotesFile)}`] : remoteLines(links)),
     "}",
     ""
   ].join("\n")

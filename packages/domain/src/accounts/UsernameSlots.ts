@@ -24,7 +24,8 @@ const split = (count: number): Array<Range> =>
     last: Math.floor(((i + 1) * slotCount) / count) - 1
   }))
 
-const rangesOf = (given: ReadonlyArray<ReadonlyArray<Range> | undefined>): ReadonlyArray<ReadonlyArray<Range>> =>
+/** Returns the slots of each datacenter: those given, or an even split if none has any. */
+export const rangesOf = (given: ReadonlyArray<ReadonlyArray<Range> | undefined>): ReadonlyArray<ReadonlyArray<Range>> =>
   given.every((ranges) => ranges === undefined)
     ? split(given.length).map((range) => [range])
     : given.map((ranges) => ranges ?? [])

@@ -55,3 +55,6 @@ const Claim = { key: Schema.Int, lock: Schema.String }
 export const lockAddress = kind("address-lock", Claim, { cells: Schema.NullOr(Schema.Array(Schema.Int)) })
 
 export const unlockAddress = kind("address-unlock", Claim, {})
+
+/** A cell that was added asks every datacenter whether all its processes know it. */
+export const isKnown = kind("cell-known", {}, { byAll: Schema.Boolean })

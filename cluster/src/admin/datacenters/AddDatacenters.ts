@@ -1,0 +1,177 @@
+/**
+ * `rookery datacenters add`: adds datacenters to a folder with the files of the whole service. It has `topology.json`,
+ * and for each datacenter a folder with its credentials and the configuration of its NATS server.
+ */
+import * as LinkCredentials from "@rookery/config/LinkCredentials"
+import * as Topology from "@rookery/config/Topology"
+import * as LinkNames from "@rookery/datacenters/nats/LinkNames"
+import * as ServerConfiguration from "@rookery/datacenters/nats/ServerConfiguration"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
+import { machineMax } from "@rookery/domain/ids/Snowflake"
+import { reasonOf } from "@rookery/observe/ReasonOf"
+import { Effect } from "effect"
+import { randomBytes } from "node:crypto"
+import { existsSync } from "node:fs"
+import { join, posix, resolve } from "node:path"
+import * as StateFile from "../../local/StateFile.ts"
+import { AdminError } from "../AdminError.ts"
+
+/** In the addresses, `{name}` stands for the name of each new datacenter. */
+export interface Wanted {
+  readonly folder: string
+  readonly names: ReadonlyArray<string>
+  /** By default that of the last datacenter. */
+  readonly site: string | undefined
+  /** How many machine numbers each one gets. */
+  readonly machines: number
+  readonly nats: string
+  readonly leaf: string
+  readonly fronts: ReadonlyArray<string>
+  readonly media: string | undefined
+  /** The folder on their machines that has `ca.pem`, `cert.pem` and `key.pem` for NATS. */
+  readonly tls: string | undefined
+}
+
+type Datacenters = ReadonlyArray<Topology.Datacenter>
+type Credentials = LinkCredentials.LinkCredentials
+
+const refuse = (message: string) => new AdminError({ message })
+
+/** Returns the lowest block of `count` machine numbers that no datacenter has. */
+const freeMachines = (datacenters: Datacenters, count: number): UsernameSlots.Range | undefined =>
+  [0, ...datacenters.map(({ machines }) => machines.last + 1)]
+    .toSorted((a, b) => a - b)
+    .map((first) => ({ first, last: first + count - 1 }))
+    .find(({ first, last }) =>
+      last <= machineMax && datacenters.every(({ machines }) => machines.last < first || machines.first > last)
+    )
+
+/** The first datacenters share the username slots. Later ones get none, since the names in a slot are given away. */
+const extend = Effect.fnUntraced(function*(known: Datacenters, wanted: Wanted) {
+  const slots = UsernameSlots.rangesOf(
+    known.length > 0 ? known.map((one) => one.slots) : wanted.names.map(() => undefined)
+  )
+  const site = wanted.site ?? known.at(-1)?.site
+  const all = [...known]
+  for (const name of wanted.names) {
+    if (all.some((one) => one.name === name)) return yield* refuse(`the topology has a datacenter ${name} already`)
+    const machines = freeMachines(all, wanted.machines)
+    if (machines === undefined) {
+      return yield* refuse(
+        `no ${wanted.machines} machine numbers in a row are free for ${name}: ask for fewer with --machines, or take ` +
+          "numbers that were never used out of another datacenter's range"
+      )
+    }
+    const own = (address: string) => address.replaceAll("{name}", name)
+    all.push({
+      name,
+      ...site === undefined ? {} : { site },
+      machines,
+      nats: { url: own(wanted.nats), leafUrl: own(wanted.leaf) },
+      fronts: wanted.fronts.map(own),
+      ...wanted.media === undefined ? {} : { media: own(wanted.media) }
+    })
+  }
+  const text = JSON.stringify({ datacenters: all.map((one, i) => ({ ...one, slots: slots[i] ?? [] })) })
+  return yield* Effect.mapError(Topology.parse(text), ({ reason }) => refuse(`the topology would be wrong: ${reason}`))
+})
+
+const secret = (): string => randomBytes(24).toString("hex")
+
+/** Keeps the passwords that a datacenter has, and makes those that it lacks. */
+const credentialsOf = (own: string, all: Datacenters, known: Partial<Credentials>): Credentials => {
+  const userIn = (origin: string) => ({ user: LinkNames.user(origin, own), password: secret() })
+  const others = all.filter(({ name }) => name !== own).map(({ name }) => [name, userIn(name)] as const)
+  return { own: userIn(own), ...known, others: { ...Object.fromEntries(others), ...known.others } }
+}
+
+const hostsOf = (urls: string): Array<string> => urls.split(",").map((url) => url.replace(/^[a-z-]+:\/\//, ""))
+const portOf = (host: string, fallback: number): string => /:(\d+)$/.exec(host)?.[1] ?? String(fallback)
+
+const natsLinksOf = Effect.fnUntraced(
+  function*({ name, nats }: Topology.Datacenter, all: Datacenters, credentials: ReadonlyMap<string, Credentials>) {
+    const passwordsIn = (origin: string) =>
+      Object.fromEntries(
+        [...credentials].map((
+          [reader, { others, own }]
+        ) => [reader, (reader === origin ? own : others[origin]!).password])
+      )
+    const { ca, cert, key } = credentials.get(name)!.tls ?? {}
+    const tls = ca === undefined || cert === undefined || key === undefined ? undefined : { ca, cert, key }
+    if (tls === undefined && all.some((one) => one.nats!.leafUrl.startsWith("tls:"))) {
+      return yield* refuse(
+        `the links use TLS, so ${name} needs --tls, or "tls" with ca, cert and key in its links.json`
+      )
+    }
+    const leaf = hostsOf(nats!.leafUrl)[0]!
+    const links: ServerConfiguration.NatsLinks = {
+      own: name,
+      datacenters: all.map((one) => one.name),
+      passwords: Object.fromEntries(all.map((one) => [one.name, passwordsIn(one.name)])),
+      leafListen: `0.0.0.0:${portOf(leaf, 7_422)}`,
+      leafAdvertise: leaf,
+      leafRemotes: Object.fromEntries(
+        all.filter((one) => one.name !== name).map((one) => [one.name, hostsOf(one.nats!.leafUrl).join(",")])
+      ),
+      busUser: { user: "bus", password: secret() },
+      ...tls === undefined ? {} : { tls }
+    }
+    return links
+  }
+)
+
+const tlsIn = (folder: string) => ({
+  ca: posix.join(folder, "ca.pem"),
+  cert: posix.join(folder, "cert.pem"),
+  key: posix.join(folder, "key.pem")
+})
+
+const jsonOf = (value: object): string => `${JSON.stringify(value, undefined, 2)}\n`
+
+/** Writes nothing unless all is right. Returns the new topology. */
+export const add = Effect.fnUntraced(function*(wanted: Wanted) {
+  const inFolder = (...path: ReadonlyArray<string>) => resolve(wanted.folder, ...path)
+  const topologyFile = inFolder("topology.json")
+  const known = existsSync(topologyFile)
+    ? (yield* Effect.mapError(Topology.load(topologyFile), ({ reason }) => refuse(`${topologyFile}: ${reason}`)))
+      .datacenters
+    : []
+  const topology = yield* extend(known, wanted)
+  const all = topology.datacenters
+
+  const credentials = new Map<string, Credentials>()
+  for (const [i, { name }] of all.entries()) {
+    const file = inFolder(name, "links.json")
+    // A datacenter that was alone has no credentials yet.
+    const kept = i < known.length && (known.length > 1 || existsSync(file))
+      ? yield* LinkCredentials.read(file, known.map((one) => one.name).filter((other) => other !== name)).pipe(
+        Effect.mapError((reason) => refuse(`${file} must be the LINK_CREDENTIALS of ${name}: ${reason}`))
+      )
+      : wanted.tls === undefined
+      ? {}
+      : { tls: tlsIn(wanted.tls) }
+    credentials.set(name, credentialsOf(name, all, kept))
+  }
+
+  const files = new Map<string, string>()
+  for (const [i, datacenter] of all.entries()) {
+    const { name, nats } = datacenter
+    const links = yield* natsLinksOf(datacenter, all, credentials)
+    files.set(join(name, "links.json"), jsonOf(credentials.get(name)!))
+    for (const [file, text] of Object.entries(ServerConfiguration.parts(links))) files.set(join(name, file), text)
+    // From now on this file is the operator's.
+    if (i >= known.length || !existsSync(inFolder(name, "nats.conf"))) {
+      const port = `port: ${portOf(hostsOf(nats!.url)[0]!, 4_222)}\n`
+      files.set(join(name, "nats.conf"), port + ServerConfiguration.make(links, "/var/lib/nats", true))
+    }
+  }
+  // The topology comes last, so the command can be repeated after a failure.
+  files.set("topology.json", jsonOf(topology))
+  for (const [file, text] of files) {
+    yield* Effect.tryPromise({
+      try: () => StateFile.writeText(inFolder(file), text),
+      catch: (cause) => refuse(`cannot write ${inFolder(file)}: ${reasonOf(cause)}`)
+    })
+  }
+  return topology
+})

@@ -1,0 +1,68 @@
+/**
+ * Opens a cell that was added to a running site (docs/decisions/0207). It gets its first account only when every
+ * process of the service can find that account, and when it has the profiles, rules and sanctions of all others.
+ */
+import * as Jobs from "@rookery/observe/Jobs"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import * as Datacenters from "../Datacenters.ts"
+import type { ApplyListener } from "../gossip/ApplyListener.ts"
+import type { GossipContext } from "../gossip/GossipContext.ts"
+import * as RepairLoop from "../gossip/RepairLoop.ts"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import * as SiteRequests from "../messages/requests/SiteRequests.ts"
+import * as TableReplication from "../tables/TableReplication.ts"
+import * as Topology from "../Topology.ts"
+import * as CellStore from "./CellStore.ts"
+import * as Placement from "./Placement.ts"
+
+const job: Jobs.Job = { name: "cell-joining", everyMillis: 1_000, failure: "this cell could not catch up; retrying" }
+
+/** Returns the names of the datacenters that do not answer, or have a process that does not know this one. */
+const unaware = (context: GossipContext) =>
+  Effect.map(
+    Effect.filter(
+      Topology.others(context),
+      (other) =>
+        Effect.match(ask(context, other, SiteRequests.isKnown, {}), {
+          onSuccess: ({ byAll }) => !byAll,
+          onFailure: () => true
+        }),
+      { concurrency: "unbounded" }
+    ),
+    (numbers) => numbers.map((number) => Topology.nameOf(context, number))
+  )
+
+const join = (context: GossipContext, listener: ApplyListener, store: CellStore.CellStore) => {
+  let logged = ""
+  return Effect.gen(function*() {
+    if ((yield* Placement.stateOf(context, store)) !== "joining") return Jobs.after(Infinity)
+    const waitsFor = (yield* unaware(context)).join(", ")
+    if (waitsFor !== "") {
+      if (waitsFor !== logged) yield* Effect.logInfo(`this cell waits until all processes of ${waitsFor} know it`)
+      logged = waitsFor
+      return undefined
+    }
+    for (const other of Topology.others(context)) {
+      if (!(yield* TableReplication.catchUp(context, other, () => true))) return undefined
+      yield* Jobs.idle(RepairLoop.catchUp(context, listener, other))
+    }
+    yield* store.finishJoining()
+    yield* Effect.logInfo("this cell has caught up with the others")
+    return Jobs.after(Infinity)
+  })
+}
+
+/** Answers the cells that join, and lets this one join, until the scope closes. */
+export const start = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener) {
+  const { datacenters } = context
+  const store = yield* CellStore.make
+  yield* answer(
+    context,
+    SiteRequests.isKnown,
+    (_, from) => Effect.map(store.isKnownByAll(from), (byAll) => ({ byAll }))
+  )
+  if (datacenters.site === undefined || Datacenters.hasSlots(datacenters, datacenters.own)) return
+  const services = yield* Effect.context<SqlClient.SqlClient>()
+  yield* Jobs.singleton(job, Effect.provideContext(join(context, listener, store), services))
+})
