@@ -4,6 +4,7 @@ import { Author } from "@rookery/protocol/Author"
 import { type AuthorRow, AuthorStore } from "@rookery/store/author/AuthorStore"
 import { Effect, Schedule } from "effect"
 import { Sharding } from "effect/cluster"
+import { SqlClient } from "effect/sql"
 import * as Accounts from "./Accounts.ts"
 import { AdminError } from "./AdminError.ts"
 
@@ -48,3 +49,15 @@ const changeOf = (row: AuthorRow, override: FanoutMode.Override, threshold: Fano
   const heading = FanoutMode.target(row.mode, row.heading, override, row.followers, threshold)
   return { mode: row.mode === heading ? row.mode : "both" as const, heading, override }
 }
+
+/**
+ * Promotes authors with many followers. Usually the author's actor does that on a follow, but an import bypasses it.
+ * Servers find the change in the outbox.
+ */
+export const promoteCrowded = Effect.fnUntraced(function*(threshold: FanoutMode.Threshold) {
+  const sql = yield* SqlClient.SqlClient
+  const rows = yield* sql<{ username: string }>`
+    SELECT username FROM authors JOIN accounts ON id = account
+    WHERE followers >= ${threshold.promoteAt} AND mode = 0 AND override = 0`
+  yield* Effect.forEach(rows, ({ username }) => throughStore(username, "auto", threshold), { discard: true })
+})

@@ -14,6 +14,7 @@ const loaders = {
   "webhooks": async () => (await import("./integrations/Webhooks.ts")).command,
   "author": async () => (await import("./Author.ts")).command,
   "timeline": async () => (await import("./Timeline.ts")).command,
+  "import": async () => (await import("./integrations/Import.ts")).command,
   "import-graph": async () => (await import("./ImportGraph.ts")).command,
   "graph": async () => (await import("./Graph.ts")).command,
   "status": async () => (await import("./Status.ts")).command,

@@ -81,7 +81,7 @@ export const importGraph = Effect.fnUntraced(function*(
   const accounts = yield* resolveAccounts(yield* ImportPeople.make(importAccounts), source)
   const run: Run = { sql: yield* SqlClient.SqlClient, ids: yield* IdSource, options, source, accounts }
   const newEdges = yield* importEdges(run)
-  yield* promoteCrowded(run)
+  yield* AuthorMode.promoteCrowded(options.threshold)
   const posts = yield* importPosts(run)
   return {
     accounts: accounts.size,
@@ -136,17 +136,6 @@ const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) 
   bar.at(lines)
   bar.end()
   return changed
-})
-
-/**
- * Promotes authors with many followers. Usually the author's actor does that on a follow, but an import bypasses it.
- * Servers find the change in the outbox.
- */
-const promoteCrowded = Effect.fnUntraced(function*({ options: { threshold }, sql }: Run) {
-  const rows = yield* sql<{ username: string }>`
-    SELECT username FROM authors JOIN accounts ON id = account
-    WHERE followers >= ${threshold.promoteAt} AND mode = 0 AND override = 0`
-  yield* Effect.forEach(rows, ({ username }) => AuthorMode.throughStore(username, "auto", threshold), { discard: true })
 })
 
 const importPosts = Effect.fnUntraced(function*(run: Run) {

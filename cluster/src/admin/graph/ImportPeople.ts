@@ -4,14 +4,24 @@ import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
-import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import { Effect, identity } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
 
-/** Creates accounts for new usernames, at most 10,000. Returns all accounts with these names, in any order. */
+type Creation = Effect.Effect<
+  ReadonlyArray<BulkImport.ImportedAccount>,
+  AdminError | StoreError | SqlError.SqlError,
+  SqlClient.SqlClient
+>
+
+/**
+ * Creates accounts for new usernames, at most 10,000. Returns all accounts with these names, in any order. `around` can
+ * add writes to the statement that creates them.
+ */
 export type ImportAccounts = (
-  accounts: ReadonlyArray<BulkImport.ImportAccount>
-) => Effect.Effect<ReadonlyArray<BulkImport.ImportedAccount>, AdminError | StoreError, SqlClient.SqlClient>
+  accounts: ReadonlyArray<BulkImport.ImportAccount>,
+  around?: (create: Creation) => Creation
+) => Creation
 
 export interface People {
   readonly ids: IdSource["Service"]
@@ -59,9 +69,9 @@ export const requireUsable = Effect.fnUntraced(function*(usernames: ReadonlyArra
 })
 
 /** Creates accounts of a single datacenter. */
-export const importHere: ImportAccounts = (accounts) =>
+export const importHere: ImportAccounts = (accounts, around = identity) =>
   Effect.gen(function*() {
-    const made = yield* BulkImport.importAccounts(accounts)
+    const made = yield* around(BulkImport.importAccounts(accounts))
     if (made.length === accounts.length) return made
     const named = new Set(made.map(({ username }) => username.toLowerCase()))
     const names = accounts.map(({ username }) => username).filter((username) => !named.has(username.toLowerCase()))

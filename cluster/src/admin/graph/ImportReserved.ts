@@ -6,7 +6,7 @@ import * as UsernameReservations from "@rookery/datacenters/identity/UsernameRes
 import * as UsernameReservationStore from "@rookery/datacenters/identity/UsernameReservationStore"
 import type { Linked } from "@rookery/datacenters/Topology"
 import * as BulkImport from "@rookery/store/graph/BulkImport"
-import { Effect } from "effect"
+import { Effect, identity } from "effect"
 import { AdminError } from "../AdminError.ts"
 import { type ImportAccounts, some, STAYS } from "./ImportPeople.ts"
 
@@ -31,12 +31,12 @@ export const make = (topology: Linked) =>
   Effect.gen(function*() {
     const reservations = { topology, usernameReservations: yield* UsernameReservationStore.make }
     yield* UsernameReservations.serve(reservations)
-    const importAccounts: ImportAccounts = (accounts) =>
+    const importAccounts: ImportAccounts = (accounts, around = identity) =>
       Effect.gen(function*() {
         const creating = UsernameReservations.createAccounts(
           reservations,
           accounts,
-          BulkImport.importReservedAccounts(accounts)
+          around(BulkImport.importReservedAccounts(accounts))
         )
         const made = yield* Effect.catchTag(creating, "DatacenterUnreachable", unreachable)
         if ("_tag" in made) return yield* areTaken(made.usernames)

@@ -68,6 +68,8 @@ export interface ReplicatedPost {
   readonly group?: AccountId
   /** Only with `group`: the people whom a post in a private group mentions. */
   readonly groupMentions?: ReadonlyArray<AccountId>
+  /** An import wrote it, so it is no news. Earlier versions leave it out. */
+  readonly imported?: true
 }
 
 /** The account whose followers get a post. */

@@ -347,10 +347,11 @@ export const posts = (
     const isOwn = (id: bigint | null): boolean => id !== null && Datacenters.isOwn(settings.datacenters, id)
     const reposting = fresh.filter((change) => isOwn(change.repostOf)).map((change) => change.id)
     const fannedIds = new Set(fanned.map(({ id }) => id))
+    const imported = new Set(set.Post.filter((change) => change.imported).map(({ id }) => id))
     const authors = yield* ApplyTags.taggedAuthors(sql, [...fresh, ...edited, ...passing])
     const withEvents = new Set(goneFrom.map(({ id }) => id))
     const liveEvents = [
-      ...[...fresh, ...passing.filter(({ version }) => version === 1)].flatMap(
+      ...[...fresh, ...passing.filter(({ version }) => version === 1)].filter(({ id }) => !imported.has(id)).flatMap(
         ApplyTags.eventsOf("update", isOwn, authors)
       ),
       ...[...edited, ...passing.filter(({ version }) => version > 1)].flatMap(
@@ -366,7 +367,9 @@ export const posts = (
       unknownOldPosts: unknownOld,
       changedPosts: [...edited, ...ended, ...withoutRows].map((change) => change.id),
       liveEvents,
-      notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting, ...inGroups])],
+      notifiable: [...new Set([...fannedIds, ...mentioning, ...reposting, ...inGroups])].filter((id) =>
+        !imported.has(id)
+      ),
       hasOutboxRows: edited.length + ended.length + expired.length + (isClaimed ? 0 : fanned.length) > 0,
       ...(isClaimed
         ? { fanout: { outboxId: fanned[0]!.outboxId, posts: fresh.filter(({ id }) => fannedIds.has(id)) } }

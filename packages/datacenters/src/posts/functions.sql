@@ -187,7 +187,8 @@ AS $function$
 BEGIN
   RETURN coalesce((SELECT jsonb_build_object('quoted', quoted::text) FROM quotes WHERE post_id = post), '{}') || coalesce(
     (SELECT jsonb_build_object('link', jsonb_build_object('id', link::text, 'host', host)) FROM post_links WHERE post_id = post),
-    CASE WHEN version > 1 AND visibility = 0 THEN '{"link": null}' ELSE '{}' END::jsonb);
+    CASE WHEN version > 1 AND visibility = 0 THEN '{"link": null}' ELSE '{}' END::jsonb) || coalesce(
+    (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
 END $function$;
 
 -- Whether announcements may have references. A datacenter of cfd37728 would refuse them.

@@ -15,7 +15,7 @@ import * as PartsBlob from "./PartsBlob.ts"
 const fields = {
   /** The preview of a link. The server sets it after publishing. */
   card: Card,
-  /** The original time of an imported post, in milliseconds since 1970, if its id cannot hold it. */
+  /** The original time of an imported post, in milliseconds since 1970. Its id may hold it only roughly (ids/PastIds.ts). */
   createdAt: Schema.Int,
   /** An app's own fields, as the text of a JSON object (CustomFields.ts). */
   custom: Schema.String,

@@ -9,7 +9,7 @@ import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
-import { int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
+import { float8s, int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
 import type { StoreError } from "../StoreError.ts"
 
 type Import<A> = Effect.Effect<A, StoreError, SqlClient.SqlClient>
@@ -32,6 +32,8 @@ export interface ImportedAccount {
 export interface ImportEdge {
   readonly follower: AccountId
   readonly followee: AccountId
+  /** When the follow began, in milliseconds since 1970. Default: now. */
+  readonly at?: number
 }
 
 export interface ImportPost {
@@ -135,19 +137,20 @@ export const importEdges = (edges: ReadonlyArray<ImportEdge>): Import<number> =>
       Effect.map(
         sql<{ changed: bigint }>`
         WITH input AS MATERIALIZED (
-          SELECT DISTINCT a.id AS follower, b.id AS followee, a.no AS follower_no, b.no AS followee_no, a.shard
-          FROM unnest(${int8s(edges.map((edge) => edge.follower))}, ${int8s(edges.map((edge) => edge.followee))})
-            AS i (follower, followee)
+          SELECT DISTINCT ON (a.id, b.id) a.id AS follower, b.id AS followee, a.no AS follower_no, b.no AS followee_no, a.shard,
+            coalesce(to_timestamp(nullif(i.at, 0) / 1000), now()) AS at
+          FROM unnest(${int8s(edges.map((edge) => edge.follower))}, ${int8s(edges.map((edge) => edge.followee))},
+            ${float8s(edges.map((edge) => edge.at ?? 0))}) AS i (follower, followee, at)
           JOIN accounts a ON a.id = i.follower JOIN readers r ON r.account = a.id JOIN accounts b ON b.id = i.followee
           WHERE a.id <> b.id
         ), locked AS MATERIALIZED (
           SELECT r.account FROM readers r
           WHERE r.account IN (SELECT follower FROM input) ORDER BY r.account FOR UPDATE
         ), edge AS MATERIALIZED (
-          INSERT INTO follows AS f (follower, followee, follower_no, followee_no, follower_shard, active)
-          SELECT follower, followee, follower_no, followee_no, shard, true
+          INSERT INTO follows AS f (follower, followee, follower_no, followee_no, follower_shard, active, created_at)
+          SELECT follower, followee, follower_no, followee_no, shard, true, at
           -- This runs after all locks. A join with them would compare each edge with each lock: Postgres expects few rows.
-          FROM input WHERE (SELECT count(*) FROM locked) > 0 ORDER BY follower, followee
+          FROM input WHERE (SELECT count(*) FROM locked) > 0 ORDER BY at, follower, followee
           ON CONFLICT (follower, followee) DO UPDATE SET active = true, version = f.version + 1, id = excluded.id,
             created_at = excluded.created_at WHERE NOT f.active
           RETURNING f.follower, f.followee

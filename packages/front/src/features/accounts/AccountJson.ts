@@ -1,6 +1,6 @@
 /** Renders accounts as JSON entities of the client API. */
 import * as Roles from "@rookery/domain/accounts/Roles"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as PastIds from "@rookery/domain/ids/PastIds"
 import { stillKeyOf } from "@rookery/domain/media/Media"
 import type { AccountRow } from "@rookery/store/accounts/AccountStore"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
@@ -127,7 +127,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     group: row.isGroup === true,
     ...settingsOf(row),
     noindex: !row.indexable,
-    created_at: new Date(Snowflake.millisOf(row.id)).toISOString(),
+    created_at: new Date(PastIds.millisOf(row.id)).toISOString(),
     note: TextHtml.toHtml(row.note, names),
     url: profileUrl(publicUrl, row.username),
     uri: actorUri(publicUrl, row.username),

@@ -75,6 +75,8 @@ export const conversationMuted = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me
   RelationChanges.viewerContext(deps, me)
 
 export const listener = ({ hydration, interactions }: Needs): Invalidations.Listener => ({
+  // An import may have added replies.
+  Imported: () => hydration.revalidatePosts(),
   PostChanged: ({ by, postIds }) => {
     for (const id of postIds) hydration.dropPost(BigInt(id))
     if (by === undefined) interactions.clear()

@@ -1,0 +1,218 @@
+/**
+ * Imports an app's people, follows and posts. Each batch is one transaction, and what the app has already is skipped.
+ * So an interrupted import can simply be run again. Running servers watch the progress, and reload what changed.
+ */
+import { AccountId, AppId } from "@rookery/domain/ids/Ids"
+import * as PastIds from "@rookery/domain/ids/PastIds"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Parts from "@rookery/domain/posts/Parts"
+import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
+import { languageOf } from "@rookery/front/http/input/Input"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import * as BulkImport from "@rookery/store/graph/BulkImport"
+import * as ImportPosts from "@rookery/store/imports/ImportPosts"
+import * as ImportWrites from "@rookery/store/imports/ImportWrites"
+import * as Staging from "@rookery/store/imports/Staging"
+import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
+import { Array, Console, Effect, Result, Stream } from "effect"
+import { SqlClient } from "effect/sql"
+import { randomInt } from "node:crypto"
+import { AdminError } from "../AdminError.ts"
+import * as AuthorMode from "../AuthorMode.ts"
+import * as ImportPeople from "../graph/ImportPeople.ts"
+import * as ProgressBar from "../ProgressBar.ts"
+import { forEachBatch, type TableFile } from "../tables/TableFile.ts"
+import * as JsonLines from "./JsonLines.ts"
+import * as Records from "./Records.ts"
+
+export interface Options {
+  readonly file: TableFile
+  /** Its name or id. */
+  readonly app: string
+  readonly skipBadLines: boolean
+  readonly postCharactersMax: number
+  /** The server's host, as in `@name@host`. */
+  readonly host: string
+  readonly threshold: Threshold
+}
+
+/** The good lines of one kind, and how many of them were written. */
+export interface Tally {
+  readonly lines: number
+  readonly written: number
+}
+
+/** Lines in one transaction. New posts of their authors wait for it. */
+const BATCH = 1_000
+const LINES_SHOWN = 10
+
+interface Run {
+  readonly sql: SqlClient.SqlClient
+  readonly options: Options
+  readonly app: ImportWrites.ImportingApp
+  readonly people: ImportPeople.People
+  readonly propose: (millis: number) => bigint
+}
+
+const findApp = Effect.fnUntraced(function*(name: string) {
+  const app = yield* (yield* AppStore).find(name)
+  if (app === undefined) return yield* new AdminError({ message: `there is no app "${name}"; see "rookery apps"` })
+  if (app.isOwn && app.client !== null) return { id: app.id, client: AppId.make(app.client) }
+  return yield* new AdminError({ message: `another datacenter owns the accounts of "${name}"; import them there` })
+})
+
+/** Reads and checks the whole file. Fails unless its good lines may be imported. */
+const stage = Effect.fnUntraced(function*(staging: Staging.Staging, options: Options, now: number) {
+  const { file, postCharactersMax, skipBadLines } = options
+  yield* forEachBatch(file.path, JsonLines.batchesOf(file, BATCH), (batch) => {
+    const results = batch.map(({ line, value }) =>
+      Result.flatMap(value, (json) => Records.stage(line, json, { now, postCharactersMax })).pipe(
+        Result.mapError((reason) => ({ line, reason }))
+      )
+    )
+    return staging.add(Array.getSuccesses(results), Array.getFailures(results))
+  })
+  const counts = yield* staging.check
+  const isEmpty = counts.person + counts.follow + counts.post === 0
+  const describe = (lines: ReadonlyArray<Staging.BadLine>) =>
+    lines.map(({ line, reason }) => `  line ${line}: ${reason}`)
+  if (!isEmpty && (counts.bad === 0 || skipBadLines)) {
+    yield* Stream.runForEach(staging.badLines(null), (lines) => Console.error(describe(lines).join("\n")))
+    return counts
+  }
+  const head = isEmpty
+    ? `${file.path} has no good line`
+    : `${file.path} has ${counts.bad} bad ${
+      counts.bad === 1 ? "line" : "lines"
+    }; nothing was imported (--skip-bad-lines lists all, and leaves them out)`
+  const first = describe((yield* Stream.runCollect(staging.badLines(LINES_SHOWN))).flat())
+  const more = counts.bad > first.length ? [`  and ${counts.bad - first.length} more`] : []
+  return yield* new AdminError({ message: [head, ...first, ...more].join("\n") })
+})
+
+/** Runs writes in a transaction, together with the progress that servers watch. */
+const commit = <E, R>({ app, sql }: Run, writes: Effect.Effect<number, E, R>) => {
+  const key = `app ${app.id}`
+  const advance = Effect.flatMap(
+    BulkImport.importProgress(key),
+    (done) => BulkImport.saveImportProgress(key, { nextLine: (done?.nextLine ?? 0) + 1, finished: false })
+  )
+  return withoutWebhooks(sql, Effect.tap(writes, (written) => written > 0 ? advance : Effect.void))
+}
+
+const writePeople = Effect.fnUntraced(function*(run: Run, batch: ReadonlyArray<Staging.Staged>) {
+  const { app, people, propose, sql } = run
+  const known = yield* (yield* AppStore).accountsOf(app.id, batch.map(({ id }) => id!))
+  const fresh = batch.filter(({ id }) => !known.has(id!))
+  if (fresh.length === 0) return 0
+  const ids = yield* ImportWrites.freeIds(sql, propose, fresh.map(({ at }) => at))
+  const accounts = fresh.map(({ data, id: externalId }, i) => {
+    const { display_name, locked, note, username } = JSON.parse(data) as Records.Person
+    const id = AccountId.make(ids[i]!)
+    const profile = { displayName: display_name ?? "", note: note ?? "", locked: locked ?? false }
+    return { id, account: id, externalId: externalId!, shard: people.directory.shardOf(`${id}`), username, ...profile }
+  })
+  const adopt = (made: ReadonlyArray<BulkImport.ImportedAccount>) => {
+    const ours = new Set(made.map(({ id }) => id))
+    const lost = accounts.filter(({ id }) => !ours.has(id)).map(({ username }) => username)
+    return Effect.gen(function*() {
+      if (lost.length === 0) return yield* ImportWrites.adopt(sql, app, accounts)
+      const message = `${ImportPeople.some(lost)}: these usernames were taken meanwhile; ${ImportPeople.STAYS}`
+      return yield* new AdminError({ message })
+    })
+  }
+  yield* people.importAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
+  return accounts.length
+})
+
+const writeFollows = (run: Run, batch: ReadonlyArray<Staging.Resolved>) => {
+  const edges = batch.flatMap(({ account, at, otherAccount }) =>
+    account === null || otherAccount === null ? [] : [{ follower: account, followee: otherAccount, at }]
+  )
+  return commit(run, Effect.flatMap(ImportWrites.undecided(run.sql, edges), BulkImport.importEdges))
+}
+
+const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: AccountId): ImportPosts.EarlierPost => {
+  const { at, data, id, other, otherAccount } = staged
+  const post = JSON.parse(data) as Records.Post
+  const [text, spoiler] = [post.text.toWellFormed(), post.spoiler_text?.toWellFormed() ?? ""]
+  const parts = Records.customOf(post).pipe(
+    Result.flatMap((custom) => Parts.patchOf({ createdAt: at, custom, externalId: id! })),
+    Result.flatMap((patch) => PartsBlob.patched(undefined, patch)),
+    Result.getOrThrow
+  )
+  const draft = {
+    text,
+    spoiler,
+    sensitive: post.sensitive ?? spoiler !== "",
+    visibility: post.visibility ?? "public",
+    language: languageOf(post.language ?? "") ?? null,
+    mentions: TextTokens.namesOf(text, options.host),
+    replyTo: null,
+    repostOf: null,
+    app: app.client
+  }
+  const parent = other === null ? undefined : { externalId: other, author: otherAccount }
+  return { externalId: id!, author, at, parent, draft: PartsBlob.attach(draft, parts) }
+}
+
+const writePosts = (run: Run, batch: ReadonlyArray<Staging.Resolved>) => {
+  const posts = batch.flatMap((staged) => staged.account === null ? [] : [postOf(run, staged, staged.account)])
+  return commit(run, ImportPosts.write(run.sql, run.app, run.propose, posts))
+}
+
+const writeAll = Effect.fnUntraced(function*<A, E, E2, R>(
+  what: string,
+  lines: number,
+  batches: Stream.Stream<ReadonlyArray<A>, E>,
+  write: (batch: ReadonlyArray<A>) => Effect.Effect<number, E2, R>
+) {
+  let [done, written] = [0, 0]
+  if (lines === 0) return { lines, written }
+  const bar = ProgressBar.start(what, lines, 0)
+  yield* Stream.runForEach(batches, (batch) =>
+    Effect.map(write(batch), (count) => {
+      written += count
+      bar.at(done += batch.length)
+    }))
+  bar.end()
+  return { lines, written } satisfies Tally
+})
+
+export const importData = Effect.fnUntraced(
+  function*(options: Options, importAccounts: ImportPeople.ImportAccounts) {
+    const [sql, app, people] = [
+      yield* SqlClient.SqlClient,
+      yield* findApp(options.app),
+      yield* ImportPeople.make(importAccounts)
+    ]
+    const staging = yield* Staging.make(app, BATCH)
+    if (staging === undefined) return yield* new AdminError({ message: "another import is running; wait for its end" })
+    // The id has the database's time, and a machine number of this datacenter. Servers begin at sequence 0, and other
+    // imports at other numbers, so few of the proposed ids are taken.
+    const start = yield* people.ids.mint
+    const propose = PastIds.make(Snowflake.machineOf(start), randomInt(1_024, 3_072))
+    const run: Run = { sql, options, app, people, propose }
+    const counts = yield* stage(staging, options, Snowflake.millisOf(start))
+
+    const persons = yield* writeAll("people", counts.person, staging.people, (batch) => writePeople(run, batch))
+    const follows = yield* writeAll("follows", counts.follow, staging.follows, (batch) => writeFollows(run, batch))
+    yield* AuthorMode.promoteCrowded(options.threshold)
+    const posts = yield* writeAll(
+      "posts",
+      counts.post,
+      staging.posts,
+      (batch) => writePosts(run, batch)
+    )
+    // Also if no post was new, since an earlier run may have ended before this step.
+    yield* Stream.runForEach(
+      staging.authors,
+      (authors) =>
+        commit(run, Effect.as(BulkImport.invalidateWindows(authors.map(({ account }) => account)), authors.length))
+    )
+    return { people: persons, follows, posts, badLines: counts.bad }
+  },
+  Effect.scoped
+)

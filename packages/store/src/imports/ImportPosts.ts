@@ -1,0 +1,121 @@
+/**
+ * Writes an app's earlier posts: all that publishing and the search index store, but nothing that tells anybody. So
+ * there is no outbox row, no notification, no transaction id for streams, and no link preview, which would be an update.
+ */
+import { type AccountId, PostId } from "@rookery/domain/ids/Ids"
+import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
+import type { PostDraft } from "@rookery/domain/posts/Post"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { float8s, int8s, texts } from "../db/Statement.ts"
+import type { PublishRow } from "../posts/PostTypes.ts"
+import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
+import { columnsOf } from "../posts/PublishRows.ts"
+import * as SearchRows from "../search/SearchRows.ts"
+import { freeIds, type ImportingApp, namesOfApp } from "./ImportWrites.ts"
+
+export interface EarlierPost {
+  readonly externalId: string
+  readonly author: AccountId
+  /** In milliseconds since 1970. */
+  readonly at: number
+  /** The app's id of the post that it replies to, with that post's author if it is known. */
+  readonly parent: { readonly externalId: string; readonly author: AccountId | null } | undefined
+  /** Not a direct post. */
+  readonly draft: PostDraft
+}
+
+interface Keyed {
+  readonly key: string
+  readonly author: AccountId
+  readonly id: PostId
+  readonly conversation: PostId | null
+}
+
+interface Row extends PublishRow {
+  readonly at: number
+  readonly parent: Keyed | undefined
+}
+
+const keyedPosts = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) => sql<Keyed>`
+  SELECT k.key, k.account AS author, k.post_id AS id, (SELECT conversation FROM posts WHERE id = k.post_id)
+  FROM unnest(${texts([...new Set(keys)])}) AS wanted (key)
+  CROSS JOIN LATERAL (SELECT * FROM write_keys WHERE key = wanted.key AND key LIKE 'x:%' OFFSET 0) k`
+
+const threadOf = (parent: Keyed | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
+
+/** Counts every post, as publishing does. A trigger subtracts private ones. */
+const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
+  const columns = columnsOf(rows)
+  return sql`
+    WITH accepted AS MATERIALIZED (
+      SELECT i.*, a.no FROM unnest(${columns.ids}, ${columns.authors}, ${columns.keys}, ${columns.texts},
+        ${columns.spoilers}, ${columns.sensitive}, ${columns.visibility}, ${columns.languages}, ${columns.apps},
+        ${columns.parts}, ${int8s(rows.map(({ parent }) => parent?.id ?? null))},
+        ${int8s(rows.map(({ parent }) => parent?.author ?? null))}, ${
+          int8s(rows.map(({ parent }) => threadOf(parent)))
+        },
+        ${float8s(rows.map(({ at }) => at))})
+      WITH ORDINALITY AS i (id, author, key, text, spoiler, sensitive, visibility, language, app, parts, reply_to,
+        reply_to_author, thread, at, ord)
+      JOIN authors a ON a.account = i.author
+    ), ${insertMentionsAndTags(sql, rows)}, posted AS (
+      INSERT INTO posts (id, author, author_no, visibility, sensitive, reply_to, reply_to_author, text, spoiler, language,
+        mentions, conversation, app, parts, arrived)
+      SELECT id, author, no, visibility, sensitive, reply_to, reply_to_author, text, spoiler, language, n.mentions,
+        thread, app, parts::jsonb, NULL
+      FROM accepted LEFT JOIN named_of n ON n.post_id = accepted.id
+    ), keyed AS (
+      INSERT INTO write_keys (account, key, post_id) SELECT author, key, id FROM accepted
+    ), counted AS (
+      INSERT INTO post_counts AS n (post_id, replies)
+      SELECT reply_to, count(*) FROM accepted WHERE reply_to IS NOT NULL GROUP BY 1 ORDER BY 1
+      ON CONFLICT (post_id) DO UPDATE SET replies = n.replies + excluded.replies
+    )
+    UPDATE authors SET statuses = statuses + made.posts, last_status_at = greatest(last_status_at, to_timestamp(made.last / 1000))
+    FROM (SELECT author, count(*) AS posts, max(at) FILTER (WHERE visibility <= 1) AS last FROM accepted GROUP BY author) made
+    WHERE account = made.author`
+}
+
+/** The indexer only looks at recent ids. */
+const index = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) {
+  const rows = yield* SearchRows.rowsOf(sql, ids)
+  yield* sql`SELECT FROM search_progress FOR UPDATE`
+  yield* SearchRows.replace(sql, rows)
+})
+
+/**
+ * Writes the posts that the app does not have yet, and returns their number. Call it in a transaction. A reply must
+ * come after its post; if that is gone with its account, it stands alone. Only the app's own people are mentioned:
+ * a name in an old text does not mean whoever has it on this server.
+ */
+export const write = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  app: ImportingApp,
+  propose: (millis: number) => bigint,
+  posts: ReadonlyArray<EarlierPost>
+) {
+  const keyOf = ({ externalId }: { readonly externalId: string }) => ExternalIds.requestKey(app.client, externalId)
+  // Publishing takes the same locks first, so these authors cannot use a key meanwhile.
+  const authors = int8s(posts.map(({ author }) => author))
+  yield* sql`SELECT FROM authors WHERE account = ANY(${authors}) ORDER BY account FOR UPDATE`
+  const keys = posts.flatMap((post) => post.parent === undefined ? [keyOf(post)] : [keyOf(post), keyOf(post.parent)])
+  const known = Map.groupBy(yield* keyedPosts(sql, keys), ({ key }) => key)
+  const find = (post: NonNullable<EarlierPost["parent"]>) =>
+    known.get(keyOf(post))?.find(({ author }) => author === (post.author ?? author))
+  const fresh = posts.filter((post) => find(post) === undefined)
+  if (fresh.length === 0) return 0
+
+  const ids = (yield* freeIds(sql, propose, fresh.map(({ at }) => at))).map((id) => PostId.make(id))
+  const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
+  const rows = fresh.map((post, i): Row => {
+    const [id, key, { author }, parent] = [ids[i]!, keyOf(post), post, post.parent && find(post.parent)]
+    known.set(key, [{ key, author, id, conversation: threadOf(parent) }])
+    const draft = { ...post.draft, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
+    return { id, author, at: post.at, parent, draft, requestKey: key, version: undefined, claimMillis: 0 }
+  })
+  yield* insert(sql, rows)
+  yield* sql`DELETE FROM link_jobs WHERE post_id = ANY(${int8s(ids)})`
+  yield* index(sql, ids)
+  return rows.length
+})

@@ -1,0 +1,83 @@
+/** What the writes of an app's import share, and those for people and follows. They bypass the actors, as BulkImport.ts does. */
+import type { AccountId, AppId } from "@rookery/domain/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import * as AppAccounts from "../apps/AppAccounts.ts"
+import { bools, int8s, type Sql, storable, texts } from "../db/Statement.ts"
+import type * as BulkImport from "../graph/BulkImport.ts"
+import { blockedText } from "../relations/RelationRules.ts"
+
+export interface ImportingApp {
+  readonly id: bigint
+  /** What its posts name as their application. */
+  readonly client: AppId
+}
+
+export interface NewPerson {
+  readonly account: AccountId
+  readonly externalId: string
+  readonly displayName: string
+  readonly note: string
+  readonly locked: boolean
+}
+
+/** Returns an id for each time that no account or post has, or had. `propose` is from `PastIds.make`. */
+export const freeIds = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  propose: (millis: number) => bigint,
+  times: ReadonlyArray<number>
+): Effect.fn.Return<ReadonlyArray<bigint>, SqlError.SqlError> {
+  const ids: Array<bigint> = []
+  const seen = new Set<bigint>()
+  for (let open = [...times.keys()]; open.length > 0;) {
+    for (const i of open) {
+      do ids[i] = propose(times[i]!)
+      while (seen.has(ids[i]))
+      seen.add(ids[i])
+    }
+    const proposed = int8s(open.map((i) => ids[i]!))
+    const rows = yield* sql<{ id: bigint }>`
+      SELECT id FROM posts WHERE id = ANY(${proposed}) UNION ALL SELECT id FROM accounts WHERE id = ANY(${proposed})
+      UNION ALL SELECT id FROM accounts_gone WHERE id = ANY(${proposed})`
+    const taken = new Set(rows.map(({ id }) => id))
+    open = open.filter((i) => taken.has(ids[i]!))
+  }
+  return ids
+})
+
+/** Gives accounts their profiles and their app. Call it in the transaction that creates them. */
+export const adopt = (sql: SqlClient.SqlClient, app: ImportingApp, people: ReadonlyArray<NewPerson>): Sql<void> =>
+  Effect.andThen(
+    sql`
+      UPDATE accounts a SET display_name = p.name, note = p.note, locked = p.locked
+      FROM unnest(${int8s(people.map(({ account }) => account))},
+        ${texts(people.map(({ displayName }) => storable(displayName)))},
+        ${texts(people.map(({ note }) => storable(note)))}, ${bools(people.map(({ locked }) => locked))})
+        AS p (id, name, note, locked)
+      WHERE a.id = p.id AND (p.name <> '' OR p.note <> '' OR p.locked)`,
+    AppAccounts.link(sql, app.id, people)
+  )
+
+/** Leaves out follows that exist or were ended, and those between people of whom one has blocked or asked the other. */
+export const undecided = (
+  sql: SqlClient.SqlClient,
+  edges: ReadonlyArray<BulkImport.ImportEdge>
+): Sql<ReadonlyArray<BulkImport.ImportEdge>> =>
+  Effect.map(
+    sql<{ ord: bigint }>`
+      SELECT ord FROM unnest(${int8s(edges.map(({ follower }) => follower))},
+        ${int8s(edges.map(({ followee }) => followee))}) WITH ORDINALITY AS e (follower, followee, ord)
+      WHERE NOT EXISTS (SELECT FROM follows f WHERE f.follower = e.follower AND f.followee = e.followee OFFSET 0)
+        AND NOT EXISTS (SELECT FROM follow_requests r WHERE r.account = e.follower AND r.target = e.followee)
+        AND NOT ${sql.literal(blockedText("e.follower", "e.followee"))}`,
+    (rows) => rows.map(({ ord }) => edges[Number(ord) - 1]!)
+  )
+
+/** Returns those of the usernames' keys that belong to the app's people. */
+export const namesOfApp = (sql: SqlClient.SqlClient, app: ImportingApp, keys: ReadonlyArray<string>) =>
+  Effect.map(
+    sql<{ key: string }>`
+      SELECT username_key AS key FROM accounts a WHERE username_key = ANY(${texts(keys)}) AND NOT remote
+        AND EXISTS (SELECT FROM app_accounts m WHERE m.account = a.id AND m.app = ${app.id})`,
+    (rows) => new Set(rows.map(({ key }) => key))
+  )

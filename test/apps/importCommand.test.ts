@@ -1,0 +1,64 @@
+/** Tests `rookery import` as a process that is killed. */
+import { assert, inject, it } from "@effect/vitest"
+import { AppStore } from "@rookery/store/apps/AppStore"
+import * as Client from "@rookery/store/db/Client"
+import * as TestCluster from "@rookery/testkit/TestCluster"
+import { Effect, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
+import { writeFile } from "node:fs/promises"
+import { join } from "node:path"
+import * as Program from "../cluster/Program.ts"
+import { until } from "../datacenters/People.ts"
+
+/** More than one millisecond has ids. */
+const posts = 4_500
+
+/** One thread, newest first, whose posts all have the same time. */
+const lines = [
+  ...Array.from({ length: posts }, (_, n) => ({
+    type: "post",
+    id: n,
+    author: 1,
+    text: `Post ${n}`,
+    created_at: "2021-06-01T00:00:00Z",
+    in_reply_to: n === 0 ? null : n - 1
+  })).toReversed(),
+  { type: "person", id: 1, username: "ann" }
+]
+
+it.live("an import that is killed continues where it was, and writes each post once", () =>
+  Effect.gen(function*() {
+    const url = yield* TestCluster.database(inject("postgresUrl"))
+    const path = join(yield* Program.folder, "data.jsonl")
+    yield* Effect.promise(() => writeFile(path, lines.map((line) => JSON.stringify(line)).join("\n")))
+    const args = ["import", path, "--app", "recipes"]
+    yield* Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      yield* (yield* AppStore.make).add("recipes", { by: null, reason: "" })
+      // The second batch waits at its end, until the command is killed.
+      yield* sql`
+        CREATE FUNCTION held() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END'`
+      yield* sql`CREATE TRIGGER held AFTER UPDATE ON imports FOR EACH ROW WHEN (NEW.next_line = 2) EXECUTE FUNCTION held()`
+      const locks = (which: string) => sql`
+        SELECT FROM pg_locks WHERE locktype = 'advisory' AND ${sql.literal(which)}
+          AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`
+      yield* sql.withTransaction(Effect.gen(function*() {
+        yield* sql`SELECT pg_advisory_xact_lock(1)`
+        const first = yield* Program.start("rookery", args, { DATABASE_URL: url })
+        yield* until("the second batch waits", locks("NOT granted"), (rows) => rows.length > 0, 120)
+        first.kill("SIGKILL")
+        yield* first.ended
+      }))
+      yield* until("its sessions have ended", locks("true"), (rows) => rows.length === 0)
+
+      const { code, output } = yield* Program.run("rookery", args, { DATABASE_URL: url })
+      assert.include(output, "posts: 3,500 imported, 1,000 were here already")
+      assert.strictEqual(code, 0)
+      const found = yield* sql`
+        SELECT count(*)::int AS posts, count(*) FILTER (WHERE reply_to = before AND text = 'Post ' || n)::int AS chained,
+          count(DISTINCT conversation)::int AS threads, (SELECT statuses FROM authors), (SELECT count(*)::int FROM post_search) AS indexed
+        FROM (SELECT *, lag(id) OVER given AS before, parts ->> 'externalId' AS n FROM posts
+          WINDOW given AS (ORDER BY (parts ->> 'externalId')::int)) p`
+      assert.deepStrictEqual(found, [{ posts, chained: posts - 1, threads: 1, statuses: posts, indexed: posts }])
+    }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" })))
+  }), 240_000)
