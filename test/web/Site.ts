@@ -16,8 +16,14 @@ export interface Site {
   readonly browser: Browser
 }
 
-/** Settings for tests: no limits, since all people share one address, and trends at once. */
-const settings = { RATE_LIMITS: "off", TRENDS_MILLIS: "1000", TRENDS_ACCOUNTS_MIN: "2", INSTANCE_TITLE: "Testville" }
+/** Settings for tests: no limits, since all people share one address, trends at once, and webhooks to loopback. */
+const settings = {
+  WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1",
+  RATE_LIMITS: "off",
+  TRENDS_MILLIS: "1000",
+  TRENDS_ACCOUNTS_MIN: "2",
+  INSTANCE_TITLE: "Testville"
+}
 
 const nobody: Seeded = { people: new Map(), posts: [] }
 

@@ -2,13 +2,15 @@
  * Tests how people find out about each other, keep each other away, and get help from moderators, in a real browser.
  */
 import { assert, beforeAll, describe, it } from "@effect/vitest"
+import * as WebhookReceiver from "@rookery/testkit/servers/WebhookReceiver"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page, Request } from "playwright-core"
 import * as Program from "../cluster/Program.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { password } from "./Seed.ts"
-import { callAs, hasTitle, postWith, soon, useSite, type Visit, visit, visitAs } from "./Site.ts"
+import { callAs, hasTitle, postWith, runSql, soon, useSite, type Visit, visit, visitAs } from "./Site.ts"
+import * as Webhooks from "./Webhooks.ts"
 
 const site = useSite()
 
@@ -337,4 +339,19 @@ describe("axe finds nothing serious in either theme", () => {
     }
     await close()
   })
+})
+
+describe("webhooks", () => {
+  it.live(
+    "are made, tried and removed by the owner",
+    () =>
+      Effect.scoped(Effect.flatMap(WebhookReceiver.start, (receiver) =>
+        Effect.promise(async () => {
+          await runSql(site(), (sql) => sql`UPDATE accounts SET role = 'owner' WHERE username = 'mona'`)
+          const { close, page } = await visitAs(site(), "mona", "/admin/webhooks")
+          await Webhooks.manage(page, receiver)
+          await close()
+        }))),
+    180_000
+  )
 })

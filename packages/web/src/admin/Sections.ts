@@ -191,6 +191,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../apps/AppsSection.tsx"))
   },
   {
+    name: "webhooks",
+    group: "server",
+    may: isOwner,
+    texts: (words) => textsOf(words, "admin", admin).webhooks,
+    Content: lazy(() => import("../webhooks/WebhooksSection.tsx"))
+  },
+  {
     name: "analytics",
     group: "server",
     may: isAdmin,

@@ -1,8 +1,10 @@
 /** Texts of the administration area. */
 import { apps } from "./admin/apps.ts"
+import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  webhooks,
   overview: "نظرة عامة",
   overviewHint: "ما ينتظرك وما حدث",
   toOverview: "عرض ما ينتظر",

@@ -1,8 +1,10 @@
 /** Texts of the administration area. */
 import { apps } from "./admin/apps.ts"
+import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  webhooks,
   overview: "Übersicht",
   overviewHint: "Was auf dich wartet und was passiert ist",
   toOverview: "Sehen, was wartet",

@@ -1,8 +1,10 @@
 /** Texts of the administration area. */
 import { apps } from "./admin/apps.ts"
+import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  webhooks,
   overview: "Overview",
   overviewHint: "What waits for you, and what has happened",
   toOverview: "See what waits",

@@ -1,8 +1,10 @@
 /** Texts of the administration area. */
 import { apps } from "./admin/apps.ts"
+import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  webhooks,
   overview: "Resumen",
   overviewHint: "Lo que te espera y lo que ha pasado",
   toOverview: "Ver lo pendiente",

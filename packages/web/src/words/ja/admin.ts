@@ -1,8 +1,10 @@
 /** Texts of the administration area. */
 import { apps } from "./admin/apps.ts"
+import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  webhooks,
   overview: "概要",
   overviewHint: "対応待ちの項目と最近の動き",
   toOverview: "対応待ちを見る",

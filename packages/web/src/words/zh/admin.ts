@@ -1,8 +1,10 @@
 /** Texts of the administration area. */
 import { apps } from "./admin/apps.ts"
+import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  webhooks,
   overview: "概览",
   overviewHint: "待处理的事项和最近的动态",
   toOverview: "查看待办事项",

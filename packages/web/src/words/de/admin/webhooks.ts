@@ -1,0 +1,40 @@
+/** Texts about webhooks and their deliveries. */
+export const webhooks = {
+  title: "Webhooks",
+  hint: "Teile anderen Programmen mit, was hier passiert",
+  intro: "Der Server sendet jedes Ereignis als signierte Anfrage und versucht es einen Tag lang erneut.",
+  add: "Webhook hinzufügen",
+  edit: "Webhook bearbeiten",
+  empty: "Noch keine Webhooks",
+  confirmRemove: "Diesen Webhook löschen? Wartende Zustellungen werden nicht mehr gesendet.",
+  url: "URL des Empfängers",
+  description: "Notiz (optional)",
+  events: "Ereignisse",
+  isPrivate: "Mit privaten Inhalten",
+  isPrivateHint:
+    "Er bekommt auch Nachrichten, Beiträge für Follower, private Gruppen, Meldungen und E-Mail-Adressen. Ein Server nur für Mitglieder braucht das. Es lässt sich später nicht ändern.",
+  isOn: "An",
+  isOnHint: "Was passiert, während er aus ist, wird nie gesendet.",
+  isOff: "Aus",
+  rotate: "Neues Geheimnis",
+  confirmRotate: (hours: string) => `Ein neues Geheimnis erstellen? Das bisherige gilt noch ${hours} Stunden.`,
+  deliveries: "Zustellungen",
+  noDeliveries: "Keine Zustellungen",
+  all: "Alle",
+  states: {
+    pending: "Wartet",
+    delivered: "Zugestellt",
+    failed: "Fehlgeschlagen",
+    skipped: "Übersprungen"
+  },
+  event: "Ereignis",
+  state: "Zustand",
+  answer: "Antwort",
+  action: "Aktion",
+  attempts: (count: string) => `Versuche: ${count}`,
+  nextAttempt: (time: string) => `Nächster Versuch: ${time}`,
+  ping: "Test senden",
+  repeat: "Erneut senden",
+  repeatFailed: "Fehlgeschlagene erneut senden",
+  queued: "Wird gleich gesendet"
+}

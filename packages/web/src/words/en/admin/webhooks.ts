@@ -1,0 +1,40 @@
+/** Texts about webhooks and their deliveries. */
+export const webhooks = {
+  title: "Webhooks",
+  hint: "Tell other programs what happens here",
+  intro: "The server sends each event as a signed request, and tries again for a day.",
+  add: "Add webhook",
+  edit: "Edit webhook",
+  empty: "No webhooks yet",
+  confirmRemove: "Delete this webhook? Deliveries that wait will not be sent.",
+  url: "URL of the receiver",
+  description: "Note (optional)",
+  events: "Events",
+  isPrivate: "With private content",
+  isPrivateHint:
+    "It also gets messages, posts for followers, private groups, reports and email addresses. A server for members only needs this. It cannot be changed later.",
+  isOn: "On",
+  isOnHint: "Events that happen while it is off are never sent.",
+  isOff: "Off",
+  rotate: "New secret",
+  confirmRotate: (hours: string) => `Make a new secret? The previous one keeps working for ${hours} hours.`,
+  deliveries: "Deliveries",
+  noDeliveries: "No deliveries",
+  all: "All",
+  states: {
+    pending: "Waiting",
+    delivered: "Delivered",
+    failed: "Failed",
+    skipped: "Skipped"
+  },
+  event: "Event",
+  state: "State",
+  answer: "Response",
+  action: "Action",
+  attempts: (count: string) => `Attempts: ${count}`,
+  nextAttempt: (time: string) => `Next attempt: ${time}`,
+  ping: "Send a test",
+  repeat: "Send again",
+  repeatFailed: "Send all failed again",
+  queued: "Queued for sending"
+}

@@ -1,0 +1,40 @@
+/** Texts about webhooks and their deliveries. */
+export const webhooks = {
+  title: "Webhooks",
+  hint: "Avisa a otros programas de lo que pasa aquí",
+  intro: "El servidor envía cada evento como una petición firmada y lo reintenta durante un día.",
+  add: "Añadir webhook",
+  edit: "Editar webhook",
+  empty: "Aún no hay webhooks",
+  confirmRemove: "¿Eliminar este webhook? Las entregas pendientes no se enviarán.",
+  url: "URL del receptor",
+  description: "Nota (opcional)",
+  events: "Eventos",
+  isPrivate: "Con contenido privado",
+  isPrivateHint:
+    "También recibe mensajes, publicaciones para seguidores, grupos privados, denuncias y direcciones de correo. Un servidor solo para miembros lo necesita. No se puede cambiar después.",
+  isOn: "Activado",
+  isOnHint: "Los eventos que ocurren mientras está desactivado no se envían nunca.",
+  isOff: "Desactivado",
+  rotate: "Nuevo secreto",
+  confirmRotate: (hours: string) => `¿Crear un secreto nuevo? El anterior seguirá funcionando ${hours} horas.`,
+  deliveries: "Entregas",
+  noDeliveries: "No hay entregas",
+  all: "Todas",
+  states: {
+    pending: "Pendiente",
+    delivered: "Entregada",
+    failed: "Fallida",
+    skipped: "Omitida"
+  },
+  event: "Evento",
+  state: "Estado",
+  answer: "Respuesta",
+  action: "Acción",
+  attempts: (count: string) => `Intentos: ${count}`,
+  nextAttempt: (time: string) => `Próximo intento: ${time}`,
+  ping: "Enviar una prueba",
+  repeat: "Reenviar",
+  repeatFailed: "Reenviar las fallidas",
+  queued: "En cola para enviar"
+}

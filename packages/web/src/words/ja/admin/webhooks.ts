@@ -1,0 +1,40 @@
+/** Texts about webhooks and their deliveries. */
+export const webhooks = {
+  title: "Webhook",
+  hint: "ここでの出来事を他のプログラムに知らせる",
+  intro: "サーバーは各イベントを署名付きリクエストで送り、失敗すると1日間再試行します。",
+  add: "Webhookを追加",
+  edit: "Webhookを編集",
+  empty: "Webhookはまだありません",
+  confirmRemove: "このWebhookを削除しますか？待機中の配信は送信されません。",
+  url: "送信先のURL",
+  description: "メモ（任意）",
+  events: "イベント",
+  isPrivate: "非公開の内容を含む",
+  isPrivateHint:
+    "メッセージ、フォロワー限定の投稿、非公開グループ、通報、メールアドレスも送られます。メンバー限定のサーバーでは必須です。後から変更できません。",
+  isOn: "オン",
+  isOnHint: "オフの間に起きたイベントは送信されません。",
+  isOff: "オフ",
+  rotate: "新しいシークレット",
+  confirmRotate: (hours: string) => `新しいシークレットを作成しますか？以前のものはあと${hours}時間使えます。`,
+  deliveries: "配信",
+  noDeliveries: "配信はありません",
+  all: "すべて",
+  states: {
+    pending: "待機中",
+    delivered: "配信済み",
+    failed: "失敗",
+    skipped: "スキップ"
+  },
+  event: "イベント",
+  state: "状態",
+  answer: "応答",
+  action: "操作",
+  attempts: (count: string) => `試行回数：${count}`,
+  nextAttempt: (time: string) => `次の試行：${time}`,
+  ping: "テストを送信",
+  repeat: "再送信",
+  repeatFailed: "失敗した配信をすべて再送信",
+  queued: "送信キューに追加しました"
+}
