@@ -56,6 +56,37 @@ describe("a thread", () => {
   })
 })
 
+describe("an answer that lacks a datacenter", () => {
+  it("gets one note on its page, and a whole one gets none", async () => {
+    const { close, page } = await visitAs(site(), "sam", "/about")
+    const pages = [
+      ["/", "v1/timelines/home"],
+      ["/tags/rooks", "v1/timelines/tag"],
+      ["/search?q=e", "v2/search"],
+      ["/explore", "v1/(trends|timelines/public)"],
+      [`/@ada/${site().seeded.posts[1]}`, "v1/statuses/\\d+/context"],
+      ["/for-you", "x/timelines/for-you\\?"]
+    ] as const
+    await page.route(new RegExp(`/api/(${pages.map(([, read]) => read).join("|")})`), async (route) => {
+      const response = await route.fetch()
+      await route.fulfill({ response, headers: { ...response.headers(), "x-rookery-partial": "true" } })
+    })
+    const notes = page.getByText("Some posts may be missing").filter({ visible: true })
+    for (const [path] of pages) {
+      await page.goto(new URL(path, page.url()).href)
+      await page.locator("main .post, main .state").first().waitFor()
+      await soon(async () => assert.strictEqual(await notes.count(), 1, path))
+    }
+    assert.deepStrictEqual(await seriousProblems(page), [])
+
+    await page.unrouteAll({ behavior: "ignoreErrors" })
+    await page.getByRole("link", { name: "Explore" }).click()
+    await page.locator("main .post:visible").first().waitFor()
+    await soon(async () => assert.strictEqual(await notes.count(), 0))
+    await close()
+  })
+})
+
 describe("an opened post", () => {
   it("takes a reply with an emoji, by keyboard and from right to left, and lists who reacted", async () => {
     const { close, page, problems } = await visitAs(site(), "omar", `/@ada/${site().seeded.posts[1]}`)

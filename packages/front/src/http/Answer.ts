@@ -31,9 +31,13 @@ export const page = (body: Uint8Array, link?: string): Answer => ({ status: 200,
 
 export const text = (body: string, type = "text/plain; charset=utf-8"): Answer => ({ status: 200, body, type })
 
+const partialHeader = "x-rookery-partial"
+
 /** Says that the answer may lack something, because another datacenter did not answer. No cache may store it then. */
-export const partial = (answer: Answer, isPartial: boolean | undefined): Answer => {
-  if (isPartial !== true) return answer
+export const partial = (answer: Answer, lacksSome: boolean | undefined): Answer => {
+  if (lacksSome !== true) return answer
   const { cache: _cache, ...rest } = answer
-  return { ...rest, headers: [...answer.headers ?? [], "x-rookery-partial", "true"] }
+  return { ...rest, headers: [...answer.headers ?? [], partialHeader, "true"] }
 }
+
+export const isPartial = ({ headers }: Answer): boolean => headers?.includes(partialHeader) === true

@@ -93,6 +93,13 @@ export const linked = (shape: Shape): Outcome => ({
 /** One page of a list. */
 export const paged = (item: Shape): Outcome => linked(list(item))
 
+/** Adds the header of `Answer.partial`. */
+export const partial = (answer: Shape | Outcome): Outcome => {
+  const outcome = Schema.isSchema(answer) ? json(answer) : answer
+  const description = "`true` if something may be missing, because a datacenter did not answer. Ask again later"
+  return { ...outcome, headers: { ...outcome.headers, "X-Rookery-Partial": description } }
+}
+
 /** Something other than JSON. `type` may end with `/*`. */
 export const file = (type: string, description = "The file"): Outcome => ({ status: 200, description, type })
 

@@ -3,7 +3,7 @@ import type { StoreError } from "@rookery/store/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { Identity } from "../features/auth/Identity.ts"
 import type { PublicAnswer, ReadPublic } from "../features/pages/WebApp.ts"
-import type { Answer } from "./Answer.ts"
+import { type Answer, isPartial } from "./Answer.ts"
 import { type ApiError, bodyOf, notFound, overloaded } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
 import * as Fields from "./input/Fields.ts"
@@ -12,10 +12,14 @@ import type { Router } from "./Router.ts"
 
 const noFiles: ReadonlyMap<string, Buffer> = new Map()
 
-const answerOf = ({ body, link, status }: Answer): PublicAnswer => ({
-  status,
-  body: typeof body === "string" ? body : Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString("utf8"),
-  link
+const textOf = (body: Answer["body"]): string =>
+  typeof body === "string" ? body : Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString("utf8")
+
+const answerOf = (answer: Answer): PublicAnswer => ({
+  status: answer.status,
+  body: textOf(answer.body),
+  link: answer.link,
+  isPartial: isPartial(answer)
 })
 
 const failureOf = (failure: ApiError): PublicAnswer => ({

@@ -45,7 +45,7 @@ const changedHolder = (holder: Holder, matches: Matches, change: Change): Holder
   }
   if ("ancestors" in holder) {
     return has(holder.ancestors) || has(holder.descendants)
-      ? { ancestors: list(holder.ancestors), descendants: list(holder.descendants) }
+      ? { ...holder, ancestors: list(holder.ancestors), descendants: list(holder.descendants) }
       : undefined
   }
   if ("statuses" in holder) return has(holder.statuses) ? { ...holder, statuses: list(holder.statuses) } : undefined

@@ -8,7 +8,24 @@ type ReadList<T> = (
 /** Parameters that select a page, such as `max_id`. They come from the page before. */
 export type Cursor = Readonly<Record<string, string>>
 
-export interface Page<T> {
+export interface MayBePartial {
+  /** Something may be missing, because a datacenter did not answer. */
+  readonly isPartial?: true
+}
+
+export const partialHeader = "x-rookery-partial"
+
+const partialOf = (headers: Headers): MayBePartial => headers.has(partialHeader) ? { isPartial: true } : {}
+
+/** Reads an object with the `$raw` form of a method, and notes whether it is partial. */
+export const readObject = async <T>(
+  answer: PromiseLike<{ readonly headers: Headers; readonly data: T }>
+): Promise<T & MayBePartial> => {
+  const { data, headers } = await answer
+  return { ...data, ...partialOf(headers) }
+}
+
+export interface Page<T> extends MayBePartial {
   readonly items: Array<T>
   /** The next, older page. Undefined at the end. */
   readonly next: Cursor | undefined
@@ -29,7 +46,11 @@ export const readPage = async <T>(list: ReadList<T>, cursor: Cursor | undefined,
   const { data, headers } = await list({ limit, ...cursor })
   const next = nextOf(headers.get("link"))
   // A page can be empty because the viewer may see nobody on it. The list goes on if its cursor does.
-  return { items: data, next: JSON.stringify(next) === JSON.stringify(cursor) ? undefined : next }
+  return {
+    items: data,
+    next: JSON.stringify(next) === JSON.stringify(cursor) ? undefined : next,
+    ...partialOf(headers)
+  }
 }
 
 /** Hashtags may have only a name. */

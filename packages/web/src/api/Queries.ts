@@ -5,7 +5,7 @@
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import type { Api, Post } from "./Api.ts"
-import { type Cursor, type Page, readPage } from "./Pages.ts"
+import { type Cursor, type Page, readObject, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
 
 type Source =
@@ -81,7 +81,10 @@ export const postQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["posts", "one", id], queryFn: () => api.v1.statuses.$select(id).fetch() })
 
 export const threadQuery = (api: Api, id: string) =>
-  queryOptions({ queryKey: ["posts", "thread", id], queryFn: () => api.v1.statuses.$select(id).context.fetch() })
+  queryOptions({
+    queryKey: ["posts", "thread", id],
+    queryFn: () => readObject(api.v1.statuses.$select(id).context.fetch.$raw())
+  })
 
 export const pinnedQuery = (api: Api, id: string) =>
   queryOptions({
@@ -109,6 +112,6 @@ export const relationshipQuery = (api: Api, id: string) =>
 export const searchQuery = (api: Api, text: string) =>
   queryOptions({
     queryKey: ["posts", "search", text],
-    queryFn: async () => await api.v2.search.list({ q: text, limit: pageSizeOf({ kind: "search" }) }),
+    queryFn: () => readObject(api.v2.search.list.$raw({ q: text, limit: pageSizeOf({ kind: "search" }) })),
     enabled: text !== ""
   })

@@ -9,7 +9,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { ListEnd, LongList } from "../parts/LongList.tsx"
 import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { PostView } from "../posts/PostView.tsx"
 import { KindContext } from "../timelines/Kind.ts"
 import { useTexts } from "../words/Areas.ts"
@@ -55,6 +55,7 @@ const Ranked = (): ReactNode => {
   )
   return (
     <KindContext value="forYou">
+      <PartialNote of={query.data.pages} />
       {posts.length > 0 && (
         <LongList items={posts}>
           {(post) => (

@@ -1,5 +1,6 @@
-/** What a page shows while it has nothing else: loading, empty, or failed. */
+/** What a page shows while it has nothing else: loading, empty, or failed. And what it says while it has only a part. */
 import { type ReactNode, useEffect, useState } from "react"
+import type { MayBePartial } from "../api/Pages.ts"
 import { useWords } from "../words/Words.ts"
 
 /** Nothing appears for fast answers, since a flash distracts more than a short wait. */
@@ -51,3 +52,9 @@ export const Empty = ({ children, title }: { readonly title: string; readonly ch
     {children}
   </div>
 )
+
+/** Says that something may be missing, if one of the answers on the page was partial. */
+export const PartialNote = ({ of }: { readonly of: ReadonlyArray<MayBePartial | undefined> }): ReactNode => {
+  const words = useWords()
+  return of.some((answer) => answer?.isPartial) && <output className="partial-note">{words.partial}</output>
+}

@@ -10,7 +10,7 @@ import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
 import { nameOf } from "./Addresses.ts"
 import { PostView } from "./PostView.tsx"
@@ -79,6 +79,7 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   const column = columnsOf(post, descendants)
   return (
     <>
+      <PartialNote of={[data]} />
       {lacksEarlier && <p className="thread-gap">{words.earlierMissing}</p>}
       <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
       <MainPost post={post} isJoined={column.posts.length > 1} />
@@ -87,7 +88,7 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
         <Branches column={column} above={post.id} />
       </div>
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
-      {data?.descendants.length === 0 && <Empty title={words.noReplies} />}
+      {data?.descendants.length === 0 && !data.isPartial && <Empty title={words.noReplies} />}
     </>
   )
 }

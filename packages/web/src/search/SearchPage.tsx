@@ -10,7 +10,7 @@ import { navigate } from "../navigation/History.ts"
 import type { PageProps } from "../navigation/Page.ts"
 import { NextStep } from "../parts/NextStep.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty, Failed, Loading } from "../parts/States.tsx"
+import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { logInPath } from "../posts/Addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { Popular } from "../timelines/Popular.tsx"
@@ -26,13 +26,17 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
   const { accounts, hashtags, statuses } = data
   if (accounts.length + hashtags.length + statuses.length === 0) {
     return (
-      <Empty title={words.nothingFound(text)}>
-        <NextStep to="explore" />
-      </Empty>
+      <>
+        <PartialNote of={[data]} />
+        <Empty title={words.nothingFound(text)}>
+          <NextStep to="explore" />
+        </Empty>
+      </>
     )
   }
   return (
     <>
+      <PartialNote of={[data]} />
       {accounts.length > 0 && (
         <section>
           <h2 className="section-title">{words.people}</h2>
@@ -58,7 +62,11 @@ const Results = ({ text }: { readonly text: string }): ReactNode => {
         </section>
       )}
       {statuses.length === pageSizeOf({ kind: "search" }) && (
-        <Timeline name={{ kind: "search", text, below: statuses.at(-1)!.id }} empty={null} />
+        <Timeline
+          name={{ kind: "search", text, below: statuses.at(-1)!.id }}
+          hasPartialNote={!data.isPartial}
+          empty={null}
+        />
       )}
     </>
   )

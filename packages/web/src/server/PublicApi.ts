@@ -6,6 +6,7 @@ import { BaseHttp } from "masto/adapters/http/index.js"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import type { HttpRequestParams, HttpResponse } from "masto/interfaces/index.js"
 import type { Api } from "../api/Api.ts"
+import { partialHeader } from "../api/Pages.ts"
 import type { ReadPublic } from "./Renderer.ts"
 
 class LocalHttp extends BaseHttp {
@@ -19,10 +20,12 @@ class LocalHttp extends BaseHttp {
 
   async request<T>({ path, search = "" }: HttpRequestParams): Promise<HttpResponse<T>> {
     const query = typeof search === "string" ? search : this.#serializer.serialize("querystring", search)
-    const { body, link, status } = await this.#read(query === "" ? path : `${path}?${query}`)
+    const { body, isPartial, link, status } = await this.#read(query === "" ? path : `${path}?${query}`)
     const data = this.#serializer.deserialize("json", body)
     if (status !== 200) throw new MastoHttpError({ statusCode: status, message: (data as { error: string }).error })
-    return { headers: new Headers(link === undefined ? {} : { link }), data: data as T }
+    const headers = new Headers(link === undefined ? {} : { link })
+    if (isPartial === true) headers.set(partialHeader, "true")
+    return { headers, data: data as T }
   }
 }
 

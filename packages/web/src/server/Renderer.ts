@@ -23,7 +23,9 @@ export interface ServerFacts {
 /** Reads the public API. `address` is a path with its query. */
 export type ReadPublic = (
   address: string
-) => Promise<{ readonly status: number; readonly body: string; readonly link: string | undefined }>
+) => Promise<
+  { readonly status: number; readonly body: string; readonly link: string | undefined; readonly isPartial?: boolean }
+>
 
 export interface WebPage {
   readonly status: number

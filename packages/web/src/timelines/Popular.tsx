@@ -5,7 +5,7 @@
 import type { ReactNode } from "react"
 import { useMe } from "../auth/Accounts.ts"
 import { NextStep } from "../parts/NextStep.tsx"
-import { Empty, Loading } from "../parts/States.tsx"
+import { Empty, Loading, PartialNote } from "../parts/States.tsx"
 import { PostView } from "../posts/PostView.tsx"
 import { useWords } from "../words/Words.ts"
 import { KindContext } from "./Kind.ts"
@@ -25,9 +25,12 @@ export const Popular = ({ isExtra = false }: { readonly isExtra?: boolean }): Re
   const preview = community.posts.slice(0, previewMax)
   const isOther = ({ id }: { readonly id: string }): boolean => !preview.some((post) => post.id === id)
   const isQuiet = !popular.posts.some(isOther)
+  // All trends are computed together, so this also speaks for the hashtags and links on the page.
+  const trends = popular.query.data?.pages ?? []
   if (isExtra && isQuiet && preview.length + newest.posts.length === 0) return null
   return (
     <>
+      <PartialNote of={trends} />
       {preview.length > 0 && (
         <section aria-label={words.community}>
           <h2 className="section-title">{words.community}</h2>
@@ -42,6 +45,7 @@ export const Popular = ({ isExtra = false }: { readonly isExtra?: boolean }): Re
         name={{ kind: isQuiet ? "public" : "popular" }}
         filter={isOther}
         isSection
+        hasPartialNote={!trends.some((page) => page.isPartial)}
         empty={preview.length === 0 && (
           <Empty title={words.publicEmpty}>
             <NextStep to="write" />

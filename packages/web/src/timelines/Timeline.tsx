@@ -6,7 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
 import { VisitContext } from "../navigation/Visit.ts"
 import { ListEnd } from "../parts/LongList.tsx"
-import { Failed, Loading } from "../parts/States.tsx"
+import { Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { KindContext } from "./Kind.ts"
 import { NewPosts } from "./NewPosts.tsx"
 import { loadParents, useParents } from "./Parents.ts"
@@ -74,13 +74,15 @@ interface TimelineProps {
   readonly filter?: (post: Post) => boolean
   /** Whether it is only a part of its page. It then has no button for new posts. */
   readonly isSection?: boolean
+  /** False if the page already says that something may be missing. */
+  readonly hasPartialNote?: boolean
   readonly onTopPost?: (id: string) => void
   /** The newest post that the reader saw at an earlier visit. */
   readonly newestRead?: string | undefined
 }
 
 export const Timeline = (
-  { empty, filter, isSection = false, name: wanted, newestRead, onTopPost }: TimelineProps
+  { empty, filter, hasPartialNote = true, isSection = false, name: wanted, newestRead, onTopPost }: TimelineProps
 ): ReactNode => {
   const { name, pages, posts, query } = useTimeline(wanted)
   const parents = useParents()
@@ -103,6 +105,7 @@ export const Timeline = (
         hasButton={!isSection}
         newestRead={newestRead}
       />
+      {hasPartialNote && <PartialNote of={query.data.pages} />}
       {rows.length > 0 && <PostList rows={rows} onTopPost={onTopPost} newestRead={newestRead} />}
       {rows.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : empty}
     </KindContext>

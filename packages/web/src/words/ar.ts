@@ -78,6 +78,7 @@ export const ar: Required<Words> = {
   notLoaded: "تعذّر التحميل.",
   tryAgain: "إعادة المحاولة",
   offline: "لا يوجد اتصال. يظهر ما تم تحميله سابقًا.",
+  partial: "يتعذر الوصول إلى جزء من الخدمة الآن. قد لا تظهر بعض المنشورات.",
   allCaughtUp: "اطّلعت على كل جديد",
   readUntil: (when) => `توقفت قراءتك السابقة عند ${when}`,
   whileAway: "أثناء غيابك",

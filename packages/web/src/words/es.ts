@@ -60,6 +60,7 @@ export const es: Required<Words> = {
   notLoaded: "No se pudo cargar.",
   tryAgain: "Reintentar",
   offline: "Sin conexión. Ves lo que ya se había cargado.",
+  partial: "Una parte del servicio no está disponible ahora. Pueden faltar publicaciones.",
   allCaughtUp: "Estás al día",
   readUntil: (when: string) => `Habías leído hasta el ${when}`,
   whileAway: "Mientras no estabas",

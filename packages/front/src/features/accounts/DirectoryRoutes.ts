@@ -32,7 +32,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       summary: "Accounts that want to be found",
       input: decode,
       fields: { order: "By their last post (the default), or by their age", local: "Only accounts of this site" },
-      answer: Output.list(AccountSchemas.Account)
+      answer: Output.partial(Output.list(AccountSchemas.Account))
     }
   )
 ]

@@ -138,7 +138,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       earlier: "If true, the best posts that you have seen or missed follow the new ones, with `earlier` in `for_you`",
       mark_seen: "If false, the page's posts do not count as seen until you report them"
     },
-    answer: Output.paged(ForYouSchemas.RankedStatus),
+    answer: Output.partial(Output.paged(ForYouSchemas.RankedStatus)),
     errors: { 404: "The owner has turned it off" }
   }),
   documented(ifOn(deps, markSeen(deps)), {

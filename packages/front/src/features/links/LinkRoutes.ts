@@ -111,13 +111,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(extra(trending(deps)), {
     summary: "Trending links",
     input: decodePage,
-    answer: [Output.list(LinkSchemas.TrendingLink), Output.notModified]
+    answer: [Output.partial(Output.list(LinkSchemas.TrendingLink)), Output.notModified]
   }),
   documented(timeline(deps), {
     summary: "Public posts that share a link",
     input: decodeTimeline,
     required: ["url"],
-    answer: Output.paged(PostSchemas.Status),
+    answer: Output.partial(Output.paged(PostSchemas.Status)),
     errors: { 404: "Nobody has shared it" }
   }),
   ...reviewRoutes(deps, reviewedLinks(deps)),

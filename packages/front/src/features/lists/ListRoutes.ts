@@ -219,6 +219,6 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(timeline(deps), {
     summary: "The timeline of a list",
     input: decodePage,
-    answer: Output.paged(PostSchemas.Status)
+    answer: Output.partial(Output.paged(PostSchemas.Status))
   })
 ]

@@ -10,6 +10,8 @@ export interface PublicAnswer {
   readonly body: string
   /** The `Link` header. */
   readonly link: string | undefined
+  /** Whether it has the header `X-Rookery-Partial`. */
+  readonly isPartial?: boolean
 }
 
 /**

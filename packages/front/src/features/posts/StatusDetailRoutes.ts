@@ -146,7 +146,7 @@ const people = (deps: Needs, name: string, which: "likedBy" | "repostedBy") =>
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(context(deps), {
     summary: "The thread of a post",
-    answer: Output.object(Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status)))
+    answer: Output.partial(Output.object(Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status))))
   }),
   documented(history(deps), {
     summary: "The versions of a post, oldest first",
@@ -159,11 +159,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(people(deps, "favourited_by", "likedBy"), {
     summary: "Who likes a post",
     input: decodePage,
-    answer: Output.paged(AccountSchemas.Account)
+    answer: Output.partial(Output.paged(AccountSchemas.Account))
   }),
   documented(people(deps, "reblogged_by", "repostedBy"), {
     summary: "Who has reposted a post",
     input: decodePage,
-    answer: Output.paged(AccountSchemas.Account)
+    answer: Output.partial(Output.paged(AccountSchemas.Account))
   })
 ]

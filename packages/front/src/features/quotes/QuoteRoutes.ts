@@ -113,7 +113,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
     summary: "The posts that quote a post",
     input: decodePage,
-    answer: Output.paged(PostSchemas.Status)
+    answer: Output.partial(Output.paged(PostSchemas.Status))
   }),
   documented(revoke(deps), {
     summary: "Remove my post from a post that quotes it. The answer is the quoting post",

@@ -200,13 +200,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         },
         required: ["q"],
         ignored: ["exclude_unreviewed"],
-        answer: Output.linked(
+        answer: Output.partial(Output.linked(
           Output.object({
             accounts: Output.list(AccountSchemas.Account),
             hashtags: Output.list(HashtagSchemas.Tag),
             statuses: Output.list(PostSchemas.Status)
           })
-        )
+        ))
       }
     )
   ]

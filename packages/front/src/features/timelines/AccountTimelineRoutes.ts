@@ -111,7 +111,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       summary: "The posts of an account, newest first",
       input: decodeQuery,
       fields: { pinned: "Only the pinned posts", tagged: "Only posts with this hashtag" },
-      answer: [Output.paged(PostSchemas.Status), Output.notModified]
+      answer: [Output.partial(Output.paged(PostSchemas.Status)), Output.notModified]
     }
   )
 ]

@@ -69,7 +69,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(core(home(deps)), {
     summary: "My home timeline. Only the last page is short",
     input: decodePage,
-    answer: Output.paged(PostSchemas.Status)
+    answer: Output.partial(Output.paged(PostSchemas.Status))
   }),
   documented(explain(deps), {
     summary: "Why a post is in your home timeline, or why it is not",

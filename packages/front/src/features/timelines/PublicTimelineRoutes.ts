@@ -160,7 +160,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "All public posts, newest first",
     input: decodePublic,
     fields,
-    answer: Output.paged(PostSchemas.Status)
+    answer: Output.partial(Output.paged(PostSchemas.Status))
   }),
   documented(hashtagTimeline(deps), {
     summary: "Public posts with a hashtag",
@@ -171,7 +171,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       all: "Only posts that also have all of these",
       none: "No posts with one of these"
     },
-    answer: Output.paged(PostSchemas.Status)
+    answer: Output.partial(Output.paged(PostSchemas.Status))
   }),
-  documented(one(deps), { summary: "One hashtag", answer: HashtagSchemas.Tag })
+  documented(one(deps), { summary: "One hashtag", answer: Output.partial(HashtagSchemas.Tag) })
 ]

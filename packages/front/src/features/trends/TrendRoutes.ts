@@ -75,10 +75,10 @@ const community = (deps: Needs) =>
     {
       summary: "Trending posts by people in your community: a group of people who follow each other a lot",
       input: decodePage,
-      answer: Output.json(
+      answer: Output.partial(Output.json(
         Output.list(PostSchemas.Status),
         "At most 20 in all. Empty until the server has found your community, which it does once a day"
-      )
+      ))
     }
   )
 
@@ -87,17 +87,17 @@ export const routes = (deps: Needs): ReadonlyArray<Route> =>
     documented(tags(deps, "/api/v1/trends/tags"), {
       summary: "Trending hashtags",
       input: decodePage,
-      answer: [Output.list(HashtagSchemas.Tag), Output.notModified]
+      answer: [Output.partial(Output.list(HashtagSchemas.Tag)), Output.notModified]
     }),
     documented(tags(deps, "/api/v1/trends"), {
       summary: "Trending hashtags, for older clients",
       input: decodePage,
-      answer: [Output.list(HashtagSchemas.Tag), Output.notModified]
+      answer: [Output.partial(Output.list(HashtagSchemas.Tag)), Output.notModified]
     }),
     documented(statuses(deps), {
       summary: "Trending posts",
       input: decodePage,
-      answer: [Output.list(PostSchemas.Status), Output.notModified]
+      answer: [Output.partial(Output.list(PostSchemas.Status)), Output.notModified]
     }),
     community(deps)
   ].map(extra)

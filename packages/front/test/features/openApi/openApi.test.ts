@@ -117,6 +117,10 @@ it.live("a server has a valid document of all its routes, and a page of it", () 
         "GET /archive/{key}",
         "GET /api/v1/streaming/user"
       ])
+      assert.includeMembers(
+        operations.filter(({ responses }) => responses[200]?.headers?.["X-Rookery-Partial"]).map(({ path }) => path),
+        ["/api/v2/search", "/api/v1/timelines/public", "/api/v1/trends/tags", "/api/v1/statuses/{id}/context"]
+      )
       // OpenAPI demands these two, but its schema cannot say so.
       assert.strictEqual(new Set(operations.map(({ operationId }) => operationId)).size, operations.length)
       const paths = Object.keys(document.paths)
