@@ -150,6 +150,16 @@ describe("sparse datacenters", () => {
       assert.include((yield* bob.api<People.Status>(`/statuses/${third.id}`)).content, "edited")
       assert.deepStrictEqual(yield* kept, [[reply.id], [first.id], []])
 
+      // A list needs no follow. Its first member brings recent posts, and later ones get rows.
+      const strangers = yield* ann.api<{ id: string }>("/lists", { body: { title: "strangers" } })
+      const recent = yield* cat.post("before the list")
+      yield* becomes("cat's profile", ann.list(`/accounts/${cat.id}/statuses`), idsOf([recent, own]))
+      yield* ann.api(`/lists/${strangers.id}/accounts`, { body: { account_ids: [cat.id] } })
+      yield* becomes("the rows in the east", remoteIds(east), idsOf([reply, recent]))
+      const later = yield* cat.post("after the list")
+      yield* becomes("the rows in the east", remoteIds(east), idsOf([reply, recent, later]))
+      yield* becomes("ann's list", ann.list(`/timelines/list/${strangers.id}`), idsOf([later, recent, own]))
+
       for (const at of all) {
         const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
         assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)

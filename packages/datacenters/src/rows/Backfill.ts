@@ -1,7 +1,7 @@
 /**
- * Fetches the recent posts of an author, a group or a hashtag that has got its first follower here. Triggers queue the work in
- * `backfills`. The posts get rows without fan-out or notifications (Needs.ts); the followers' home timelines load again
- * instead.
+ * Fetches the recent posts of an author, a group or a hashtag that has got its first follower or list here. Triggers
+ * queue the work in `backfills`. The posts get rows without fan-out or notifications (Needs.ts); the followers' home
+ * timelines load again instead.
  */
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as Jobs from "@rookery/observe/Jobs"

@@ -51,13 +51,17 @@ interface Followed<Key> {
 const byKey = <Key>(rows: ReadonlyArray<Followed<Key>>): ReadonlyMap<Key, bigint> =>
   new Map(rows.map(({ backfilledTo, key }) => [key, backfilledTo]))
 
-/** Only a fan-out adds posts to the feed caches of pulled authors, so their backfills are delivered. */
+/**
+ * A list counts like a follow. Only a fan-out adds posts to the feed caches of pulled authors, so their backfills are
+ * delivered.
+ */
 const followedAuthors = (sql: SqlClient.SqlClient, { Post, Tombstone }: ChangeSet) =>
   Effect.map(
     sql<Followed<AccountId>>`
       SELECT account AS key,
         (SELECT coalesce(max(followed_at), 0) FROM backfills WHERE author = a.account AND a.mode = 0) AS "backfilledTo"
-      FROM authors a WHERE account = ANY(${int8s([...Post, ...Tombstone].map(sourceOf))}) AND followers > 0`,
+      FROM authors a WHERE account = ANY(${int8s([...Post, ...Tombstone].map(sourceOf))})
+        AND (followers > 0 OR EXISTS (SELECT FROM list_members m WHERE m.account = a.account OFFSET 0))`,
     byKey
   )
 

@@ -37,3 +37,19 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER backfill_tag AFTER INSERT ON followed_tags FOR EACH ROW EXECUTE FUNCTION backfill_tag();
+
+-- Queues a backfill when a remote author without followers here is first put on a list.
+CREATE FUNCTION backfill_listed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT is_remote(NEW.account) THEN RETURN NULL; END IF;
+  INSERT INTO backfills (datacenter, author) SELECT number, NEW.account FROM gossip_datacenters
+  WHERE (number = home_of(NEW.account) OR EXISTS (SELECT FROM groups WHERE account = NEW.account))
+    AND answers_reads AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL)
+    AND NOT EXISTS (SELECT FROM authors WHERE account = NEW.account AND followers > 0)
+    AND NOT EXISTS (SELECT FROM list_members m WHERE m.account = NEW.account AND m.id < NEW.id);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER backfill_listed AFTER INSERT ON list_members FOR EACH ROW EXECUTE FUNCTION backfill_listed();

@@ -63,6 +63,7 @@ import activityMail from "./migrations/0079_activity_mail.ts"
 import forYouTuning from "./migrations/0080_for_you_tuning.ts"
 import sparseRows from "./migrations/0081_sparse_rows.ts"
 import partialTrends from "./migrations/0086_partial_trends.ts"
+import listedBackfills from "./migrations/0087_listed_backfills.ts"
 import cells from "./migrations/0088_cells.ts"
 import groups from "./migrations/0090_groups.ts"
 import groupsAcrossDatacenters from "./migrations/0091_groups_across_datacenters.ts"
@@ -134,6 +135,7 @@ const migrations = {
   "0080_for_you_tuning": forYouTuning,
   "0081_sparse_rows": sparseRows,
   "0086_partial_trends": partialTrends,
+  "0087_listed_backfills": listedBackfills,
   "0088_cells": cells,
   "0090_groups": groups,
   "0091_groups_across_datacenters": groupsAcrossDatacenters,

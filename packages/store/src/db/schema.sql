@@ -820,6 +820,7 @@ ALTER TABLE list_members ADD CONSTRAINT list_members_list_fkey FOREIGN KEY (list
 ALTER TABLE list_members ADD CONSTRAINT list_members_pkey PRIMARY KEY (list, account);
 CREATE INDEX list_members_exclusive ON list_members USING btree (owner, account) INCLUDE (account_no) WHERE exclusive;
 CREATE INDEX list_members_of_account ON list_members USING btree (account, owner);
+CREATE TRIGGER backfill_listed AFTER INSERT ON list_members FOR EACH ROW EXECUTE FUNCTION backfill_listed();
 
 CREATE TABLE lists (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
