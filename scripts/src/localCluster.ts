@@ -1,11 +1,12 @@
 /**
- * `npm run cluster -- --runners 2 --fronts 1`: runs a real cluster on this machine. It has its own Postgres, Redis and
- * NATS, and every runner and front is a separate process. With `--datacenters 3` it runs several linked clusters. It
+ * `npm run cluster`: runs three cells on this machine, behind one address. Each has its own Postgres, Redis and NATS,
+ * and every runner and front is a separate process. `--runners 2 --fronts 1` runs a single cluster instead. It
  * accepts operator commands on its terminal and, for `npm run rookery -- cluster …`, on a loopback port. It restarts
  * crashed servers and members, and stops everything when it ends.
  */
 import "@rookery/cluster/programs/NodeVersion"
 import * as NodeServices from "@effect/platform-node/NodeServices"
+import { AdminError } from "@rookery/cluster/admin/AdminError"
 import { clusterFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
@@ -19,26 +20,35 @@ import { ensureServers } from "@rookery/cluster/servers/Debian"
 import * as PostgresBuild from "@rookery/cluster/servers/PostgresBuild"
 import type { ServerError } from "@rookery/cluster/servers/ServerProcess"
 import * as Paths from "@rookery/config/Paths"
-import { Deferred, Effect, Schema } from "effect"
+import { Deferred, Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
+import { existsSync } from "node:fs"
 import { join, resolve } from "node:path"
 import * as Datacenters from "./local/Datacenters.ts"
 import { memberEntry, say, startConsole } from "./local/OperatorConsole.ts"
 
-const count = (name: string, initial: number, what: string) =>
+const count = (name: string, minimum: number, maximum: number, description: string) =>
   Flag.Int(name).pipe(
-    Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 32 }))),
-    Flag.withDefault(initial),
-    Flag.withDescription(`${what} to start, 0 to 32`)
+    Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum, maximum }))),
+    Flag.optional,
+    Flag.map(Option.getOrUndefined),
+    Flag.withDescription(description)
   )
 
 const flags = {
-  runners: count("runners", 2, "runners"),
-  fronts: count("fronts", 1, "fronts"),
-  datacenters: Flag.Int("datacenters").pipe(
-    Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: datacentersMax }))),
-    Flag.withDefault(1),
-    Flag.withDescription(`complete datacenters, 1 to ${datacentersMax}, each with these numbers of runners and fronts`)
+  cells: count(
+    "cells",
+    2,
+    datacentersMax,
+    `cells behind one address, 2 to ${datacentersMax}; 3 if no other number is given`
+  ),
+  runners: count("runners", 0, 32, "runners to start, 0 to 32; 2 by default, and 1 in each cell"),
+  fronts: count("fronts", 0, 32, "fronts to start, 0 to 32; 1 by default"),
+  datacenters: count(
+    "datacenters",
+    1,
+    datacentersMax,
+    `complete datacenters, 1 to ${datacentersMax}, each with these numbers of runners and fronts`
   ),
   latencyMillis: Flag.Int("latency-ms").pipe(
     Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 10_000 }))),
@@ -58,8 +68,27 @@ const flags = {
   )
 }
 
-const run = Effect.fnUntraced(function*(options: Datacenters.Options) {
-  const folder = resolve(Paths.expand(options.folder))
+type Given = Command.Command.Config.Infer<typeof flags>
+
+/** A folder that has the data of a single cluster goes on with it. */
+const optionsOf = ({ cells, datacenters, fronts, runners, ...rest }: Given, folder: string): Datacenters.Options => {
+  const isPlain = [datacenters, fronts, runners].every((one) => one === undefined) && !existsSync(clusterFolder(folder))
+  const areCells = cells !== undefined || isPlain
+  return {
+    ...rest,
+    areCells,
+    datacenters: areCells ? cells ?? 3 : datacenters ?? 1,
+    runners: runners ?? (areCells ? 1 : 2),
+    fronts: fronts ?? 1
+  }
+}
+
+const run = Effect.fnUntraced(function*(given: Given) {
+  if (given.cells !== undefined && given.datacenters !== undefined) {
+    return yield* new AdminError({ message: "give either --cells or --datacenters" })
+  }
+  const folder = resolve(Paths.expand(given.folder))
+  const options = optionsOf(given, folder)
   yield* DataFolder.lock(folder)
   yield* ensureServers(["redis-server", "nats-server"], say)
   const lost = yield* Deferred.make<never, ServerError>()

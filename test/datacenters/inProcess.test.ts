@@ -3,6 +3,7 @@
  * stop, and clocks are wrong.
  */
 import { describe, it } from "@effect/vitest"
+import * as CellStore from "@rookery/datacenters/site/CellStore"
 import * as Replay from "@rookery/testkit/Replay"
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, References } from "effect"
@@ -11,6 +12,7 @@ import * as Deployment from "./inProcess/Deployment.ts"
 import { drive } from "./inProcess/Drive.ts"
 import * as Faults from "./inProcess/Faults.ts"
 import * as Scenario from "./inProcess/Scenario.ts"
+import { until } from "./People.ts"
 
 const firstSeed = inject("oracleSeed")
 const millis = inject("oracleSeconds") * 1_000
@@ -19,13 +21,15 @@ const rounds = millis === 0 ? 1 : Math.ceil(millis / (2 * roundMillis))
 const quietly = Effect.provideService(References.MinimumLogLevel, "Error")
 const tenMinutes = 600_000
 
-const round = (rowMillis: number) => (seed: number) =>
+const round = (rowMillis: number, site?: string) => (seed: number) =>
   Effect.gen(function*() {
     const random = Seeded.make(seed)
+    const newcomers = site === undefined ? 0 : 3
     const deployment = yield* Deployment.make({
       postgresUrl: inject("postgresUrl"),
       seed,
       datacenters: 3,
+      ...site === undefined ? {} : { site },
       clocks: [0, tenMinutes, -tenMinutes],
       duplicateShare: 0.15,
       delayMillisMax: 60,
@@ -33,13 +37,18 @@ const round = (rowMillis: number) => (seed: number) =>
       gossip: { rowMillis },
       settings: { threshold: { promoteAt: 3 + random.int(3), demoteShare: 0.7 } }
     })
-    const scenario = yield* Scenario.make(deployment, 12)
+    const scenario = yield* Scenario.make(deployment, 12 - newcomers)
     const report = yield* drive(scenario, {
       replay: Replay.fromSeed(seed),
       millis: roundMillis,
       disturb: Faults.injectRandom,
-      agreeMillis: 60_000
+      agreeMillis: 60_000,
+      newcomers
     })
+    if (site !== undefined) {
+      const takesAccounts = deployment.all[3]!.run(Effect.flatMap(CellStore.make, (store) => store.takesAccounts()))
+      yield* until("the added cell opens", takesAccounts, (takes) => takes === true)
+    }
     console.log(`union: seed ${seed}`, JSON.stringify(report), JSON.stringify(scenario.done))
   }).pipe(Effect.scoped, quietly)
 
@@ -53,8 +62,8 @@ describe("datacenters compared with the oracle", () => {
   )
 
   it.live(
-    "agree through the same faults if rows of remote posts expire after a second",
-    () => Effect.forEach(seeds, round(1_000), { discard: true }),
+    "agree through the same faults if rows of remote posts expire after a second, and a cell is added",
+    () => Effect.forEach(seeds, round(1_000, "main"), { discard: true }),
     millis * 3 + 240_000
   )
 })

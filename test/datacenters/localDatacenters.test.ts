@@ -1,5 +1,5 @@
 /**
- * Tests `npm run cluster -- --datacenters 2` without npm: complete, linked datacenters whose links an operator can cut.
+ * Tests `npm run cluster` without npm: three cells that look like one server, and whose links an operator can cut.
  */
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
@@ -7,8 +7,12 @@ import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"
+import { preparePostgres } from "../cluster/Templates.ts"
+import { startTestBrowser } from "../web/Browser.ts"
+import { meetAcrossCells } from "./AcrossCells.ts"
 
 interface ClusterFile {
+  readonly siteUrl: string
   readonly datacenters: ReadonlyArray<
     { readonly name: string; readonly frontsUrl: string; readonly envFile: string; readonly servers?: object }
   >
@@ -17,7 +21,7 @@ interface ClusterFile {
   >
 }
 
-const startLimitMillis = 150_000
+const startLimitMillis = 220_000
 
 const readCluster = (dataDir: string) =>
   Effect.promise(async () => JSON.parse(await readFile(join(dataDir, "cluster.json"), "utf8")) as ClusterFile)
@@ -47,9 +51,9 @@ const tokenOf = (env: Readonly<Record<string, string>>, dataDir: string, name: s
     return token ?? assert.fail(`no token of datacenter 0 in: ${output}`)
   })
 
-describe("the local datacenters", () => {
+describe("the local cells", () => {
   it.live(
-    "connect, survive cut links and restarts, and create different ids",
+    "serve a browser at one address, survive cut links and restarts, and create different ids",
     () =>
       Effect.scoped(Effect.gen(function*() {
         const dataDir = yield* Program.folder
@@ -58,13 +62,22 @@ describe("the local datacenters", () => {
             Program.run("rookery", args, { DATA_DIR: dataDir, ...env }),
             ({ code, output }) => Effect.sync(() => assert.strictEqual(code, 0, output))
           )
-        const args = ["--datacenters", "2", "--runners", "1", "--fronts", "1", "--latency-ms", "20"]
-        const cluster = yield* Program.start("cluster", args, { DATA_DIR: dataDir })
-        yield* cluster.says(/The datacenters run\./, startLimitMillis)
-        const { datacenters, members } = yield* readCluster(dataDir)
-        assert.deepStrictEqual(datacenters.map(({ name }) => name), ["east", "west"])
-        assert.strictEqual(members.length, 4)
-        for (const { datacenter, opsUrl } of members) yield* linkIs(opsUrl, datacenter === "east" ? "west" : "east", 1)
+        const names = ["east", "west", "south"]
+        for (const name of names) yield* preparePostgres(join(dataDir, "cells", name, "postgres"))
+        const cluster = yield* Program.start("cluster", ["--latency-ms", "20"], { DATA_DIR: dataDir })
+        yield* cluster.says(/The cells run\./, startLimitMillis)
+        const { datacenters, members, siteUrl } = yield* readCluster(dataDir)
+        assert.deepStrictEqual(datacenters.map(({ name }) => name), names)
+        assert.strictEqual(members.length, 6)
+        for (const { datacenter, opsUrl } of members) {
+          for (const other of names.filter((name) => name !== datacenter)) yield* linkIs(opsUrl, other, 1)
+        }
+        yield* Effect.scoped(
+          Effect.flatMap(
+            startTestBrowser,
+            (browser) => Effect.promise(() => meetAcrossCells({ browser, url: siteUrl }))
+          )
+        )
 
         const [east, west] = [datacenters[0]!, datacenters[1]!]
         yield* cli({}, "cluster", "cut", "east", "west", "--one-way")
@@ -93,7 +106,7 @@ describe("the local datacenters", () => {
             (await fetch(`${frontsUrl}/api/v1/accounts/lookup?acct=${name}`)).json()
           )
           const machine = Snowflake.machineOf(BigInt((account as { readonly id: string }).id))
-          assert.strictEqual(machine < 512 ? "east" : "west", name)
+          assert.strictEqual(names[Math.floor(machine / 128)], name)
         }
 
         const eastEnv = yield* readEnv(east.envFile)
@@ -108,6 +121,9 @@ describe("the local datacenters", () => {
         const again = ["accounts", "create", "West", "--email", "other@example.org", "--password", "correct-horse"]
         const refused = yield* Program.run("rookery", again, { DATA_DIR: dataDir, ...eastEnv })
         assert.match(refused.output, /the name is taken/, "only one datacenter decides about a name")
+
+        const cells = yield* cli(eastEnv, "datacenters", "close")
+        assert.match(cells.output, /east +closed +\d accounts\nwest +open +\d accounts\nsouth +open/)
 
         // The command waits at most 2 s for metrics, so a busy machine may need a second attempt.
         const status = Effect.map(cli(eastEnv, "datacenters", "status"), ({ output }) => output)
@@ -129,6 +145,6 @@ describe("the local datacenters", () => {
         cluster.kill("SIGINT")
         assert.strictEqual((yield* cluster.ended).code, 0)
       })),
-    300_000
+    400_000
   )
 })

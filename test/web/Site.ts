@@ -85,7 +85,7 @@ export const withWorker = { serviceWorkers: "allow" } as const
 
 /** Opens a page in a new browser profile. */
 export const visit = async (
-  { browser, url }: Site,
+  { browser, url }: Pick<Site, "browser" | "url">,
   path: string,
   options: BrowserContextOptions = {}
 ): Promise<Visit> => {

@@ -30,6 +30,7 @@ export const embeddedFolder = (dataDir: string): string => join(dataDir, "postgr
 /** Folder of a local cluster with one datacenter. */
 export const clusterFolder = (dataDir: string): string => join(dataDir, "cluster")
 export const datacentersFolder = (dataDir: string): string => join(dataDir, "datacenters")
+export const cellsFolder = (dataDir: string): string => join(dataDir, "cells")
 
 /** Starts nothing. Undefined if the database is the embedded one, and no server runs it. */
 export const findRunning = Effect.fnUntraced(function*(configuration: Configuration) {
@@ -99,7 +100,8 @@ const stateOf = <A>(read: () => Promise<A>): Effect.Effect<A, AdminError> =>
 /** Data folders of clusters that are not running. A new database beside them would be mistaken for theirs. */
 const sleeping = [
   { folder: clusterFolder, start: "npm run cluster" },
-  { folder: datacentersFolder, start: "npm run cluster -- --datacenters N" }
+  { folder: datacentersFolder, start: "npm run cluster -- --datacenters N" },
+  { folder: cellsFolder, start: "npm run cluster -- --cells 3" }
 ] as const
 
 const sleepingMessage = (folder: string, start: string): string =>

@@ -89,6 +89,7 @@ export const command = Command.make("cluster").pipe(
     heal,
     whole("stop-datacenter", "Stop a datacenter's members and servers"),
     whole("start-datacenter", "Start a datacenter again, with its data"),
+    plain("add-cell", "add-cell", "Add a cell to the site while the others run"),
     plain("quit", "quit", "Stop everything")
   ])
 )

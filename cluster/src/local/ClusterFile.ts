@@ -36,6 +36,8 @@ const ClusterEntry = Schema.Struct({
   redisUrl: Schema.optionalKey(Schema.String),
   natsUrl: Schema.optionalKey(Schema.String),
   datacenters: Schema.optionalKey(Schema.Array(DatacenterEntry)),
+  /** With cells: the address of all their fronts. */
+  siteUrl: Schema.optionalKey(Schema.String),
   /** Accepts operator commands. The token goes into the `Authorization: Bearer` header. */
   control: Schema.Struct({ url: Schema.String, token: Schema.String }),
   members: Schema.Array(MemberEntry)

@@ -11,6 +11,7 @@ const HELP = `cut A B [--one-way]        cut the link between A and B, or only f
 heal A B                   restore the link; delayed data continues
 stop-datacenter NAME       stop its members and servers
 start-datacenter NAME      start it again, with the same addresses and data
+add-cell                   add a cell to the site while the others run
 NAME COMMAND               run one of these commands in that datacenter:
 ${Operator.HELP.split("\n").slice(0, 5).map((line) => `  ${line}`).join("\n")}
 status                     show the datacenters, members and addresses
@@ -29,6 +30,7 @@ export const execute = (local: LocalDatacenters, line: string): Effect.Effect<Op
   if (verb === "status" && rest.length === 0) return Effect.sync(() => ({ ok: true, text: describe(local) }))
   if (verb === "cut" || verb === "heal") return changeLink(local, verb, rest)
   if (verb === "stop-datacenter" || verb === "start-datacenter") return changeDatacenter(local, verb, rest)
+  if (verb === "add-cell" && rest.length === 0) return addCell(local)
   const datacenter = find(local, verb)
   return datacenter === undefined
     ? answer(false, `not understood: ${line.trim()}\n${HELP}`)
@@ -38,18 +40,32 @@ export const execute = (local: LocalDatacenters, line: string): Effect.Effect<Op
 const find = (local: LocalDatacenters, name: string | undefined): LocalDatacenter | undefined =>
   local.datacenters.find((datacenter) => datacenter.name === name)
 
+const namesOf = ({ datacenters }: LocalDatacenters): ReadonlyArray<string> => datacenters.map(({ name }) => name)
+
+const started = (start: Effect.Effect<LocalDatacenter, Error>): Effect.Effect<Operator.Answer> =>
+  Effect.match(start, {
+    onSuccess: (datacenter) => ({ ok: true, text: describeDatacenter(datacenter) }),
+    onFailure: (error) => ({ ok: false, text: error.message })
+  })
+
+const addCell = ({ site }: LocalDatacenters): Effect.Effect<Operator.Answer> =>
+  site === undefined
+    ? answer(false, "these datacenters are not cells: start some with npm run cluster -- --cells 3")
+    : started(site.add({ runners: 1, fronts: 1 }))
+
 const changeLink = (
-  { network }: LocalDatacenters,
+  local: LocalDatacenters,
   verb: "cut" | "heal",
   words: ReadonlyArray<string>
 ): Effect.Effect<Operator.Answer> => {
   const [from = "", to = "", option, ...rest] = words
   const isOneWay = verb === "cut" && option === "--one-way"
-  const known = network.datacenters.includes(from) && network.datacenters.includes(to) && from !== to
+  const { network } = local
+  const known = namesOf(local).includes(from) && namesOf(local).includes(to) && from !== to
   if (!known || rest.length > 0 || option !== undefined && !isOneWay) {
     return answer(
       false,
-      `"${verb}" needs two of ${network.datacenters.join(", ")}${verb === "cut" ? ", and optionally --one-way" : ""}`
+      `"${verb}" needs two of ${namesOf(local).join(", ")}${verb === "cut" ? ", and optionally --one-way" : ""}`
     )
   }
   return Effect.sync(() => {
@@ -66,13 +82,10 @@ const changeDatacenter = (
 ): Effect.Effect<Operator.Answer> => {
   const datacenter = find(local, name)
   if (datacenter === undefined || rest.length > 0) {
-    return answer(false, `"${verb}" needs one of ${local.network.datacenters.join(", ")}`)
+    return answer(false, `"${verb}" needs one of ${namesOf(local).join(", ")}`)
   }
   if (verb === "stop-datacenter") return Effect.as(datacenter.stop, { ok: true, text: `${datacenter.name} stopped` })
-  return Effect.match(datacenter.start(), {
-    onSuccess: () => ({ ok: true, text: describeDatacenter(datacenter) }),
-    onFailure: (error) => ({ ok: false, text: error.message })
-  })
+  return started(Effect.as(datacenter.start(), datacenter))
 }
 
 /** `quit` and `help` are excluded, since they concern all datacenters. */
@@ -106,7 +119,7 @@ export const describeDatacenter = (datacenter: LocalDatacenter): string => {
 }
 
 export const describe = (local: LocalDatacenters): string => {
-  const { datacenters } = local.network
+  const datacenters = namesOf(local)
   const pairs = datacenters.flatMap((one, i) => datacenters.slice(i + 1).map((other) => [one, other] as const))
   return [
     ...local.datacenters.map(describeDatacenter),

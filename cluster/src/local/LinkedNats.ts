@@ -23,6 +23,7 @@ export interface LinkedNats {
   readonly url: string
   /** URL for the servers of other datacenters. On this machine they connect through proxies instead. */
   readonly leafUrl: string
+  /** For the datacenters that are linked at the moment. */
   readonly credentials: LinkCredentials
   /** Starts the server until the scope ends. It uses the same ports every time. */
   readonly start: Effect.Effect<NatsServer.NatsServer, ServerError, Scope.Scope>
@@ -38,9 +39,17 @@ const refusing = "127.0.0.1:1"
 
 const secret = (): string => randomBytes(24).toString("hex")
 
-/** Prepares the servers without starting them. The proxies between them run until the scope ends. */
+/**
+ * Prepares the servers without starting them. The proxies between them run until the scope ends. A server knows the
+ * datacenters that are in `linked` when it starts.
+ */
 export const make = Effect.fnUntraced(
-  function*(folderOf: (datacenter: string) => string, network: LinkNetwork, supervision?: Supervision) {
+  function*(
+    folderOf: (datacenter: string) => string,
+    network: LinkNetwork,
+    supervision?: Supervision,
+    linked: ReadonlyArray<string> = network.datacenters
+  ) {
     const { datacenters } = network
     const passwords = Object.fromEntries(datacenters.map((origin) => [
       origin,
@@ -48,7 +57,7 @@ export const make = Effect.fnUntraced(
     ]))
     const ports = new Map<string, { readonly port: number; readonly leafPort: number }>()
     for (const name of datacenters) ports.set(name, { port: yield* findFreePort, leafPort: yield* findFreePort })
-    const plan = { datacenters, passwords, ports, folderOf, network, supervision }
+    const plan = { linked, passwords, ports, folderOf, network, supervision }
     return new Map(
       yield* Effect.forEach(datacenters, (name) => Effect.map(makeOne(plan, name), (one) => [name, one] as const))
     )
@@ -56,7 +65,7 @@ export const make = Effect.fnUntraced(
 )
 
 interface Plan {
-  readonly datacenters: ReadonlyArray<string>
+  readonly linked: ReadonlyArray<string>
   readonly passwords: ServerConfiguration.NatsLinks["passwords"]
   readonly ports: ReadonlyMap<string, { readonly port: number; readonly leafPort: number }>
   readonly folderOf: (datacenter: string) => string
@@ -67,19 +76,19 @@ interface Plan {
 const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
   const { leafPort, port } = plan.ports.get(own)!
   const leafRemotes: Record<string, string> = {}
-  for (const origin of plan.datacenters.filter((name) => name !== own)) {
+  for (const origin of plan.network.datacenters.filter((name) => name !== own)) {
     const target = () => ({ host: "127.0.0.1", port: plan.ports.get(origin)!.leafPort })
     leafRemotes[origin] = `127.0.0.1:${(yield* plan.network.proxy(own, origin, target)).port}`
   }
-  const links: ServerConfiguration.NatsLinks = {
+  const links = (): ServerConfiguration.NatsLinks => ({
     own,
-    datacenters: plan.datacenters,
+    datacenters: plan.linked,
     passwords: plan.passwords,
     leafListen: `127.0.0.1:${leafPort}`,
     leafAdvertise: refusing,
-    leafRemotes,
+    leafRemotes: Object.fromEntries(Object.entries(leafRemotes).filter(([origin]) => plan.linked.includes(origin))),
     busUser: { user: "bus", password: secret() }
-  }
+  })
   const folder = plan.folderOf(own)
   const one: LinkedNats = {
     name: own,
@@ -87,15 +96,19 @@ const makeOne = Effect.fnUntraced(function*(plan: Plan, own: string) {
     leafPort,
     url: `nats://127.0.0.1:${port}`,
     leafUrl: `nats-leaf://127.0.0.1:${leafPort}`,
-    credentials: credentialsOf(plan, own),
-    start: NatsServer.start({ folder, port, configuration: ServerConfiguration.make(links, ".") }, plan.supervision),
+    get credentials() {
+      return credentialsOf(plan, own)
+    },
+    start: Effect.suspend(() =>
+      NatsServer.start({ folder, port, configuration: ServerConfiguration.make(links(), ".") }, plan.supervision)
+    ),
     wipe: Effect.promise(() => rm(join(folder, "jetstream"), { recursive: true, force: true }))
   }
   return one
 })
 
-const credentialsOf = ({ datacenters, passwords }: Plan, own: string): LinkCredentials => {
+const credentialsOf = ({ linked, passwords }: Plan, own: string): LinkCredentials => {
   const userIn = (origin: string) => ({ user: LinkNames.user(origin, own), password: passwords[origin]![own]! })
-  const others = datacenters.filter((name) => name !== own)
+  const others = linked.filter((name) => name !== own)
   return { own: userIn(own), others: Object.fromEntries(others.map((origin) => [origin, userIn(origin)])) }
 }

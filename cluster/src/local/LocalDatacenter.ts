@@ -53,10 +53,10 @@ export interface LocalDatacenter {
 }
 
 export interface SharedParts {
-  readonly names: ReadonlyArray<string>
+  /** The entries of the topology, without addresses. The list grows when a cell is added. */
+  readonly entries: ReadonlyArray<Datacenter>
   readonly network: LinkNetwork
   readonly nats: ReadonlyMap<string, LinkedNats>
-  readonly machines: ReadonlyMap<string, Datacenter["machines"]>
   readonly all: Map<string, LocalDatacenter & { readonly prepare: Effect.Effect<void> }>
 }
 
@@ -115,7 +115,7 @@ export const make = Effect.fnUntraced(function*(shared: SharedParts, name: strin
  */
 const startFrontProxies = Effect.fnUntraced(function*({ name, shared }: State) {
   const frontUrls = new Map<string, string>()
-  for (const to of shared.names) {
+  for (const to of shared.network.datacenters) {
     const target = () => anyFront(shared, to)
     const inside = { target, conditions: { forth: LinkFlow.makeDirection(0, 0), back: LinkFlow.makeDirection(0, 0) } }
     const proxy = to === name ? LinkProxy.start(inside) : shared.network.proxy(name, to, target)
@@ -124,7 +124,8 @@ const startFrontProxies = Effect.fnUntraced(function*({ name, shared }: State) {
   return frontUrls
 })
 
-const anyFront = (shared: SharedParts, name: string) => {
+/** The address of one of its fronts, chosen at random. */
+export const anyFront = (shared: SharedParts, name: string) => {
   const fronts = shared.all.get(name)?.cluster()?.members().filter(({ kind }) => kind === "front") ?? []
   const front = fronts[Math.floor(Math.random() * fronts.length)]
   return front === undefined ? undefined : { host: "127.0.0.1", port: Number(new URL(front.url).port) }
@@ -140,18 +141,13 @@ const credentialsFile = ({ options }: State): string => join(options.folder, "li
 const writeFiles = async (state: State, frontUrls: ReadonlyMap<string, string>): Promise<void> => {
   const { name, shared } = state
   const topology: Topology = {
-    datacenters: shared.names.map((other) => {
-      const { leafUrl, url } = shared.nats.get(other)!
-      return {
-        name: other,
-        machines: shared.machines.get(other)!,
-        nats: { url, leafUrl },
-        fronts: [frontUrls.get(other)!]
-      }
+    datacenters: shared.entries.map((entry) => {
+      const { leafUrl, url } = shared.nats.get(entry.name)!
+      return { ...entry, nats: { url, leafUrl }, fronts: [frontUrls.get(entry.name)!] }
     })
   }
-  await StateFile.write(topologyFile(state), topology)
   await StateFile.write(credentialsFile(state), shared.nats.get(name)!.credentials)
+  await StateFile.write(topologyFile(state), topology)
 }
 
 const start = (state: State, members: Members): Effect.Effect<void, StartError> =>

@@ -9,10 +9,13 @@ import * as LinkedNats from "./LinkedNats.ts"
 import * as LinkNetwork from "./LinkNetwork.ts"
 import type * as LocalCluster from "./LocalCluster.ts"
 import * as LocalDatacenter from "./LocalDatacenter.ts"
+import * as LocalSite from "./LocalSite.ts"
 
 export interface Options extends Pick<LocalCluster.Options, "folder" | "postgresSettings" | "env" | "supervision"> {
   /** In the order of the topology. See {@link namesOf}. */
   readonly datacenters: ReadonlyArray<string>
+  /** Makes them the cells of this site, to which more can be added. */
+  readonly site?: string | undefined
   /** Between any two datacenters, one way, in milliseconds. Default: 0. */
   readonly latencyMillis?: number | undefined
   /** Share of lost packets between any two datacenters, 0…1. Default: 0. */
@@ -27,7 +30,10 @@ export interface Options extends Pick<LocalCluster.Options, "folder" | "postgres
 }
 
 export interface LocalDatacenters {
+  /** The list grows when a cell is linked. */
   readonly datacenters: ReadonlyArray<LocalDatacenter.LocalDatacenter>
+  /** Only with a site. */
+  readonly site: LocalSite.LocalSite | undefined
   /** Throws `RangeError` if there is no datacenter with this name. */
   readonly datacenter: (name: string) => LocalDatacenter.LocalDatacenter
   /** Cuts and restores the links between datacenters. */
@@ -49,16 +55,28 @@ const machinesOf = (index: number, count: number) => ({
 
 /** Prepares all datacenters without starting them. */
 export const make = Effect.fnUntraced(function*(options: Options) {
-  const { datacenters: names, envOf, folder, onLine } = options
+  const { envOf, folder, onLine, site } = options
+  const wanted = options.datacenters
+  // The cells that can be added get their ports and proxies from the start.
+  const names = site === undefined
+    ? wanted
+    : [...new Set([...wanted, ...namesOf(datacentersMax)])].slice(0, datacentersMax)
   const network = LinkNetwork.make({
     datacenters: names,
     latencyMillis: options.latencyMillis,
     loss: options.loss,
     random: options.random
   })
-  const nats = yield* LinkedNats.make((name) => join(folder, name, "nats"), network, options.supervision)
-  const machines = new Map(names.map((name, i) => [name, machinesOf(i, names.length)]))
-  const shared: LocalDatacenter.SharedParts = { names, network, nats, machines, all: new Map() }
+  const plain = names.map((name, i) => ({ name, machines: machinesOf(i, names.length) }))
+  const { count, planned } = site === undefined
+    ? { count: names.length, planned: plain }
+    : yield* LocalSite.plan(join(folder, names[0]!, "topology.json"), site, plain, wanted.length)
+  const entries = planned.slice(0, count)
+  const linked = names.slice(0, count)
+  const nats = yield* LinkedNats.make((name) => join(folder, name, "nats"), network, options.supervision, linked)
+  const shared: LocalDatacenter.SharedParts = { entries, network, nats, all: new Map() }
+  const cells = site === undefined ? undefined : yield* LocalSite.make({ shared, planned, entries, linked })
+  const siteEnv = cells === undefined ? {} : { PUBLIC_URL: cells.url }
   for (const name of names) {
     shared.all.set(
       name,
@@ -67,14 +85,17 @@ export const make = Effect.fnUntraced(function*(options: Options) {
         checkout: options.checkoutOf?.(name),
         postgresSettings: options.postgresSettings,
         supervision: options.supervision,
-        env: { ...options.env, ...envOf?.(name) },
+        env: { ...siteEnv, ...options.env, ...envOf?.(name) },
         onLine: (member, line) => onLine?.(name, member, line)
       })
     )
   }
-  yield* Effect.forEach(shared.all.values(), ({ prepare }) => prepare, { discard: true })
+  yield* Effect.forEach(linked, (name) => shared.all.get(name)!.prepare, { discard: true })
   const result: LocalDatacenters = {
-    datacenters: [...shared.all.values()],
+    get datacenters() {
+      return linked.map((name) => shared.all.get(name)!)
+    },
+    site: cells,
     datacenter: (name) => {
       const found = shared.all.get(name)
       if (found === undefined) throw new RangeError(`there is no datacenter ${name}`)

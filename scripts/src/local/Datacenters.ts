@@ -1,8 +1,8 @@
 /**
- * `npm run cluster -- --datacenters 3`: runs several complete datacenters on this machine, optionally with a slow or
- * lossy network between them.
+ * `npm run cluster` with `--cells` or `--datacenters`: runs several complete datacenters on this machine, optionally
+ * with a slow or lossy network between them.
  */
-import { datacentersFolder } from "@rookery/cluster/admin/Database"
+import { cellsFolder, datacentersFolder } from "@rookery/cluster/admin/Database"
 import type * as ClusterFile from "@rookery/cluster/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/local/ControlServer"
 import * as DatacentersOperator from "@rookery/cluster/local/DatacentersOperator"
@@ -16,6 +16,8 @@ export interface Options {
   readonly runners: number
   readonly fronts: number
   readonly datacenters: number
+  /** Whether they are the cells of one site. */
+  readonly areCells: boolean
   readonly latencyMillis: number
   readonly loss: number
   readonly folder: string
@@ -28,16 +30,16 @@ export interface Supervised extends Options {
 /** Runs until an operator stops it. */
 export const run = Effect.fnUntraced(function*(options: Supervised) {
   const { folder } = options
-  const names = LocalDatacenters.namesOf(options.datacenters)
-  say(`Starting ${names.join(", ")}: PostgreSQL, Redis and NATS for each, then runners and fronts …`)
   const local = yield* LocalDatacenters.make({
-    folder: datacentersFolder(folder),
-    datacenters: names,
+    ...options.areCells ? { folder: cellsFolder(folder), site: "local" } : { folder: datacentersFolder(folder) },
+    datacenters: LocalDatacenters.namesOf(options.datacenters),
     latencyMillis: options.latencyMillis,
     loss: options.loss,
     supervision: options.supervision,
     onLine: (datacenter, member, line) => say(`[${datacenter} ${member}] ${line}`)
   })
+  const names = local.datacenters.map(({ name }) => name)
+  say(`Starting ${names.join(", ")}: PostgreSQL, Redis and NATS for each, then runners and fronts …`)
   const operatorConsole = yield* startConsole({
     folder,
     execute: (line) => DatacentersOperator.execute(local, line),
@@ -63,6 +65,7 @@ const entryOf = (
 ): ClusterFile.ClusterEntry => ({
   pid: process.pid,
   control,
+  ...local.site && { siteUrl: local.site.url },
   datacenters: local.datacenters.map((datacenter) => {
     const { envFile, frontsUrl, name } = datacenter
     const cluster = datacenter.cluster()
@@ -77,10 +80,11 @@ const describe = (local: LocalDatacenters.LocalDatacenters, { latencyMillis, los
   const [first] = local.datacenters
   return [
     "",
-    "The datacenters run.",
+    local.site ? "The cells run." : "The datacenters run.",
     DatacentersOperator.describe(local),
     `Between them: ${latencyMillis} ms one way, ${loss * 100} % of the packets lost. All addresses are in ${file}`,
     "",
+    ...local.site ? [`Open ${local.site.url}, the address of all cells.`] : [],
     `To administer ${first!.name}: env $(cat ${first!.envFile}) npm run rookery -- status`,
     'Type "help" for a list of commands. Ctrl-C stops everything.',
     ""

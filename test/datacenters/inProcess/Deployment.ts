@@ -10,6 +10,7 @@ import { Links } from "@rookery/datacenters/links/Links"
 import * as RemotePostCacheMemory from "@rookery/datacenters/memory/RemotePostCacheMemory"
 import * as RemotePostCache from "@rookery/datacenters/posts/RemotePostCache"
 import * as RemotePosts from "@rookery/datacenters/posts/RemotePosts"
+import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
 import type { Settings } from "@rookery/entities/Settings"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as SnapshotStoreMemory from "@rookery/store/timelines/SnapshotStoreMemory"
@@ -25,6 +26,8 @@ export interface Options {
   readonly postgresUrl: string
   readonly seed: number
   readonly datacenters: number
+  /** Makes them the cells of a site, with room for one more: see `addCell`. */
+  readonly site?: string
   readonly settings?: Partial<Settings>
   /** Milliseconds by which each datacenter's clock is ahead. Default: 0. */
   readonly clocks?: ReadonlyArray<number>
@@ -81,23 +84,29 @@ export interface Deployment {
   readonly isSparse: boolean
   readonly all: Array<Datacenter>
   readonly network: Network.Network
+  /** With a site, and only once. Running datacenters learn of the cell in place, and stopped ones when they start. */
+  readonly addCell: Effect.Effect<Datacenter, unknown>
 }
 
 interface Plan {
   readonly options: Options
+  /** With that of the cell that may be added. */
   readonly names: ReadonlyArray<string>
+  /** How many of them the topology has. */
+  count: number
   readonly network: Network.Network
   readonly random: Seeded.Seeded
 }
 
-const topology = (names: ReadonlyArray<string>, own: string) =>
-  Datacenters.make(
-    names.map((name, i) => ({
-      name,
-      machines: { first: machinesEach(names) * i, last: machinesEach(names) * (i + 1) - 1 }
-    })),
-    own
-  )
+const topology = ({ count, names, options }: Plan): ReadonlyArray<Datacenters.Datacenter> => {
+  const slots = UsernameSlots.rangesOf(Array.from({ length: options.datacenters }))
+  return names.slice(0, count).map((name, i) => ({
+    name,
+    site: options.site,
+    machines: { first: machinesEach(names) * i, last: machinesEach(names) * (i + 1) - 1 },
+    slots: slots[i] ?? []
+  }))
+}
 
 /** A clock with a wrong time of day. Its delays are correct. */
 const shifted = (clock: Clock.Clock, millis: number): Clock.Clock =>
@@ -126,7 +135,7 @@ type Known = Pick<Datacenter, "number" | "name" | "linkFaults" | "sent">
 /** Makes the parts that gossip needs. */
 const contextOf = (plan: Plan, { linkFaults, name, sent }: Known) =>
   Effect.gen(function*() {
-    const datacenters = topology(plan.names, name)
+    const datacenters = Datacenters.make(topology(plan), name)
     const { shardOf } = yield* ShardDirectory.make
     const stores = Layer.merge(
       GossipStore.layer({ datacenters, shardOf, tombstoneMillis }),
@@ -235,9 +244,25 @@ const makeOne = (plan: Plan, name: string, number: number) =>
 /** Starts all datacenters. */
 export const make = (options: Options) =>
   Effect.gen(function*() {
-    const names = Array.from({ length: options.datacenters }, (_, i) => wellKnown[i] ?? `dc${i + 1}`)
+    const names = Array.from(
+      { length: options.datacenters + (options.site === undefined ? 0 : 1) },
+      (_, i) => wellKnown[i] ?? `dc${i + 1}`
+    )
     const network = yield* options.network?.(names) ?? Effect.succeed(Network.inMemory(names))
-    const plan: Plan = { options, names, network, random: Seeded.make(options.seed).fork() }
-    const all: Array<Datacenter> = yield* Effect.forEach(names, (name, i) => makeOne(plan, name, i))
-    return { all, network, isSparse: isSparse(options) } satisfies Deployment
+    const plan: Plan = { options, names, count: options.datacenters, network, random: Seeded.make(options.seed).fork() }
+    const all: Array<Datacenter> = yield* Effect.forEach(
+      names.slice(0, plan.count),
+      (name, i) => makeOne(plan, name, i)
+    )
+    const addCell = Effect.gen(function*() {
+      const number = plan.count++
+      const entries = topology(plan)
+      for (const { name, run, running } of all.filter((one) => one.running() !== undefined)) {
+        yield* run(GossipStore.enable(Datacenters.make(entries, name)))
+        yield* Datacenters.add(running()!.replication.datacenters, entries[number]!)
+      }
+      all.push(yield* makeOne(plan, names[number]!, number))
+      return all[number]!
+    }).pipe(Scope.provide(yield* Effect.scope))
+    return { all, network, addCell, isSparse: isSparse(options) } satisfies Deployment
   })

@@ -8,7 +8,7 @@ import { Effect } from "effect"
 import * as Plan from "../../oracle/Plan.ts"
 import type { Deployment } from "./Deployment.ts"
 import { healAll } from "./Faults.ts"
-import { changeFollowers, perform, type Scenario } from "./Scenario.ts"
+import { addCell, changeFollowers, perform, type Scenario } from "./Scenario.ts"
 import { agreement, verify } from "./Verify.ts"
 
 export interface Drive {
@@ -20,6 +20,8 @@ export interface Drive {
   readonly disturb: (deployment: Deployment, random: Seeded.Seeded) => Effect.Effect<string, unknown>
   /** Time limit for agreement after a repair. */
   readonly agreeMillis: number
+  /** Adds a cell with this many people after a third of the operations, whatever faults there are. */
+  readonly newcomers?: number
 }
 
 export interface Report {
@@ -39,7 +41,8 @@ const checkShare = 0.04
 /** Fails with the seed and the violated promise. */
 export const drive = (scenario: Scenario, options: Drive): Effect.Effect<Report> => {
   const random = Seeded.make(options.replay.seed)
-  const plan = Plan.make(random.fork(), scenario.people.length)
+  let { newcomers = 0 } = options
+  const plan = Plan.make(random.fork(), scenario.people.length + newcomers)
   const [checks, disturbances, answers] = [random.fork(), random.fork(), random.fork()]
   const report: Report = { batches: 0, operations: 0, checks: 0, agreedMillis: 0, disturbances: {} }
   const check = Effect.gen(function*() {
@@ -53,6 +56,10 @@ export const drive = (scenario: Scenario, options: Drive): Effect.Effect<Report>
     if (disturbances.chance(disturbShare)) {
       const kind = yield* options.disturb(scenario.deployment, disturbances)
       report.disturbances[kind] = (report.disturbances[kind] ?? 0) + 1
+    }
+    if (newcomers > 0 && report.operations > operationsMin / 3) {
+      yield* addCell(scenario, newcomers)
+      newcomers = 0
     }
     const operations = Plan.nextBatch(plan)
     report.operations += operations.length

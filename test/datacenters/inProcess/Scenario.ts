@@ -27,7 +27,7 @@ export interface Person {
 export interface Scenario {
   readonly deployment: Deployment
   readonly oracle: Oracle.Oracle
-  readonly people: ReadonlyArray<Person>
+  readonly people: Array<Person>
   /** Id of each planned post. Undefined if it was not created. */
   readonly posts: Array<PostId | undefined>
   /**
@@ -83,6 +83,15 @@ export const make = (deployment: Deployment, people: number) =>
     }
     return scenario
   })
+
+/** Adds a cell, and people in it. */
+export const addCell = Effect.fnUntraced(function*({ deployment, oracle, people }: Scenario, count: number) {
+  const cell = yield* deployment.addCell
+  for (let n = 0; n < count; n++) {
+    people.push(yield* createPerson(cell, `person_${people.length}`))
+    Oracle.addAccount(oracle, people.at(-1)!.id)
+  }
+})
 
 type Of<Tag extends Operation["_tag"]> = Extract<Operation, { readonly _tag: Tag }>
 
@@ -245,7 +254,10 @@ const isNothing = (error: unknown): boolean =>
 /** An operation does nothing if the datacenter does not know the post or refuses the action, or if it is stopped. */
 export const perform = (scenario: Scenario, operation: Operation): Effect.Effect<void, unknown> =>
   Effect.suspend(() => {
-    if (scenario.people[operation.by]!.datacenter.running() === undefined) return Effect.void
+    const other = "followee" in operation ? operation.followee : "other" in operation ? operation.other : operation.by
+    // The plan also has the people of a cell that is added later.
+    if (scenario.people[other] === undefined) return Effect.void
+    if (scenario.people[operation.by]?.datacenter.running() === undefined) return Effect.void
     scenario.done[operation._tag] = (scenario.done[operation._tag] ?? 0) + 1
     return performTagged(scenario, operation).pipe(
       Effect.asVoid,

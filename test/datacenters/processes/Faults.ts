@@ -1,6 +1,7 @@
 /** Random faults of whole datacenters, drawn from the seed, and their repair. */
 import type { Seeded } from "@rookery/testkit/Seeded"
 import { Effect } from "effect"
+import { addCell } from "./AddCell.ts"
 import { disrupting, type Fixture, replace } from "./Fixture.ts"
 
 export const kinds = [
@@ -14,7 +15,8 @@ export const kinds = [
   "restartNats",
   "wipeNats"
 ] as const
-export type Kind = (typeof kinds)[number]
+/** `addCell` happens once, so it is not among the random ones. */
+export type Kind = (typeof kinds)[number] | "addCell"
 
 const flaps = 8
 const flapMillis = 150
@@ -68,6 +70,8 @@ export const inject = (fixture: Fixture, kind: Kind, random: Seeded): Effect.Eff
       case "cut":
       case "oneWay":
         return Effect.sync(() => fixture.network.cut(here, there, kind === "oneWay"))
+      case "addCell":
+        return addCell(fixture)
       case "flap":
         return flap(fixture, here, there)
       case "slow":

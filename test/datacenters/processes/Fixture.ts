@@ -3,7 +3,7 @@
  * requests unanswered then.
  */
 import type { Kind, Member } from "@rookery/cluster/local/LocalCluster"
-import type { LocalDatacenter } from "@rookery/cluster/local/LocalDatacenter"
+import type { LocalDatacenter, Members } from "@rookery/cluster/local/LocalDatacenter"
 import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
 import type { Seeded } from "@rookery/testkit/Seeded"
@@ -11,8 +11,10 @@ import { Effect } from "effect"
 import { join } from "node:path"
 import { preparePostgres } from "../../cluster/Templates.ts"
 
-export interface Fixture extends LocalDatacenters.LocalDatacenters {
-  readonly names: ReadonlyArray<string>
+export interface Fixture extends Omit<LocalDatacenters.LocalDatacenters, "datacenters"> {
+  /** The cells that serve. */
+  readonly names: Array<string>
+  readonly members: Members
   /** The usual delay of links, one way. */
   readonly latencyMillis: number
   /**
@@ -55,16 +57,18 @@ const linesKept = 200
 const lineCharactersMax = 300
 const latencyMillisMax = 40
 
-/** Starts all datacenters. */
+/** Starts the cells of a site, except the last one: the fault `addCell` adds it. At least two are started. */
 export const make = (folder: string, size: Size, random: Seeded) =>
   Effect.gen(function*() {
-    const names = LocalDatacenters.namesOf(size.datacenters)
+    const all = LocalDatacenters.namesOf(size.datacenters)
+    const names = all.slice(0, Math.max(2, all.length - 1))
     const lines: Array<string> = []
     const latencyMillis = random.int(latencyMillisMax)
-    for (const name of names) yield* preparePostgres(join(folder, name, "postgres"))
+    for (const name of all) yield* preparePostgres(join(folder, name, "postgres"))
     const datacenters = yield* LocalDatacenters.make({
       folder,
-      datacenters: names,
+      datacenters: [...names],
+      site: "main",
       postgresSettings: UNSAFE_BUT_FAST,
       latencyMillis,
       loss: random.pick([0, 0, 0.005]),
@@ -84,6 +88,7 @@ export const make = (folder: string, size: Size, random: Seeded) =>
     const fixture: Fixture = {
       ...datacenters,
       names,
+      members,
       latencyMillis,
       disruptedAt: new Map(),
       recentLogs: () => lines.join("\n")

@@ -109,8 +109,9 @@ const agreement = ({ contest, listeners, scenario }: Playing, random: Seeded.See
     }
   })
 
-const play = (fixture: Fixture, tokens: ReadonlyMap<string, string>, round: Round) =>
+const play = (fixture: Fixture, round: Round) =>
   Effect.gen(function*() {
+    const tokens = yield* Scenario.programs(fixture)
     const random = Seeded.make(round.replay.seed)
     const scenario = yield* Scenario.make(fixture, tokens, round.run, people)
     const contest: UsernameContest.Contest = { fixture, tokens, run: round.run, asked: [], held: 0 }
@@ -144,10 +145,10 @@ const play = (fixture: Fixture, tokens: ReadonlyMap<string, string>, round: Roun
   })
 
 /** Fails with the seed, the violated promise, and the members' output. */
-export const run = (fixture: Fixture, tokens: ReadonlyMap<string, string>, round: Round): Effect.Effect<Report> =>
+export const run = (fixture: Fixture, round: Round): Effect.Effect<Report> =>
   Replay.nameSeedOnFailure(
     round.replay,
-    Effect.scoped(play(fixture, tokens, round)),
+    Effect.scoped(play(fixture, round)),
     () => round.faults.join(" "),
     () => `\n${fixture.recentLogs()}`
   )

@@ -79,23 +79,25 @@ export const programs = (fixture: Fixture) =>
     (tokens) => new Map(tokens)
   )
 
+/** A token begins with the number of the cell that has its account. */
+export const cellOf = ({ names }: Fixture, token: string): string => names[Number.parseInt(token)]!
+
 const join = (fixture: Fixture, tokens: ReadonlyMap<string, string>, datacenter: string, name: string) =>
   Effect.map(
     People.createAccount(fixture.datacenter(datacenter).frontsUrl, name, tokens.get(datacenter)!),
-    ({ id, token }): Person => ({ id: AccountId.make(BigInt(id)), name, token, datacenter })
+    ({ id, token }): Person => ({ id: AccountId.make(BigInt(id)), name, token, datacenter: cellOf(fixture, token) })
   )
 
-/** Creates people, spread evenly over the datacenters. `run` is the prefix of their names. */
+/** Creates people, whom the site spreads over its cells. `run` is the prefix of their names. */
 export const make = (fixture: Fixture, tokens: ReadonlyMap<string, string>, run: string, people: number) =>
   Effect.gen(function*() {
     const { names } = fixture
     const joining = (datacenter: string, name: string) => join(fixture, tokens, datacenter, name)
     const everyone = yield* Effect.forEach(
       Array.from({ length: people }, (_, n) => n),
-      (n) => joining(names[n % names.length]!, `${run}_${n}`),
-      { concurrency: 3 }
+      (n) => joining(names[n % names.length]!, `${run}_${n}`)
     )
-    const watchers = yield* Effect.forEach(names, (name) => joining(name, `${run}_in_${name}`), { concurrency: 3 })
+    const watchers = yield* Effect.forEach(names, (name) => joining(name, `${run}_via_${name}`))
     const oracle = Oracle.make()
     for (const { id, name } of [...everyone, ...watchers]) Oracle.addAccount(oracle, id, name.toLowerCase())
     const scenario: Scenario = {

@@ -1,10 +1,9 @@
-/** Runs rounds on the same datacenters until the time is over. Each round has new people. */
+/** Runs rounds on the same datacenters until the time is over. Each round has new people. The first adds a cell. */
 import * as Seeded from "@rookery/testkit/Seeded"
 import { Effect, type Scope } from "effect"
 import * as Faults from "./Faults.ts"
 import * as Fixture from "./Fixture.ts"
 import * as Round from "./Round.ts"
-import * as Scenario from "./Scenario.ts"
 
 export interface Soak {
   /** Folder for all data. */
@@ -32,11 +31,11 @@ export const soak = (
   Effect.gen(function*() {
     const until = Date.now() + millis
     const fixture = yield* Fixture.make(folder, { datacenters, runners: 2, fronts: 2 }, Seeded.make(seed))
-    const tokens = yield* Scenario.programs(fixture)
     let n = 0
     for (; Date.now() < until; n++) {
-      const faults = faultsFrom(Seeded.make(seed + n))
-      const report = yield* Round.run(fixture, tokens, {
+      const added: ReadonlyArray<Faults.Kind> = fixture.names.length < datacenters ? ["addCell"] : []
+      const faults = [...added, ...faultsFrom(Seeded.make(seed + n))]
+      const report = yield* Round.run(fixture, {
         run: runOf(n),
         replay: { seed: seed + n, again: commandOf(seed + n) },
         faults,

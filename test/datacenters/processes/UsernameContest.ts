@@ -36,7 +36,7 @@ export const hold = (contest: Contest, random: Seeded) =>
   Effect.suspend(() => {
     const { asked, fixture, run, tokens } = contest
     const name = `${run}_name_${contest.held++}`
-    const ways = fixture.names.map((datacenter) => ({
+    const ways = [...tokens.keys()].map((datacenter) => ({
       datacenter,
       via: random.chance(0.7) ? datacenter : random.pick(fixture.names)
     }))
