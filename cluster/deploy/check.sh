@@ -78,7 +78,11 @@ check_compose() {
 
 check_kubernetes() {
   cp -r kubernetes "$work"
-  cd "$work/kubernetes/example"
+  cd "$work/kubernetes/cells"
+  echo '{}' | tee topology.json a/links.json b/links.json > /dev/null
+  tee a/secrets.env b/secrets.env < ../example/secrets.env.example > /dev/null
+  kubectl kustomize > /dev/null
+  cd ../example
   cp secrets.env.example secrets.env
   kubectl kustomize > /dev/null
   # A dry run creates no namespace, so this uses one that exists.

@@ -16,10 +16,12 @@ import { NetworkPolicy } from "kubernetes-models/networking.k8s.io/v1/NetworkPol
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1/PodDisruptionBudget"
 import { Namespace } from "kubernetes-models/v1/Namespace"
 import { Service } from "kubernetes-models/v1/Service"
-import { existsSync, globSync, readFileSync } from "node:fs"
-import { join } from "node:path"
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { basename, dirname, join } from "node:path"
 import { parseEnv } from "node:util"
 import { parse, parseAllDocuments } from "yaml"
+import { add } from "../src/admin/datacenters/AddDatacenters.ts"
 
 const folder = join(import.meta.dirname, "../deploy")
 const read = (path: string): string => readFileSync(join(folder, path), "utf8")
@@ -32,7 +34,7 @@ const matches = (text: string, pattern: RegExp): Array<string> => {
   return found
 }
 
-const manifests = find("kubernetes/{base,autoscaling,monitoring,postgres-ca,example}/*.yaml")
+const manifests = find("kubernetes/{base,autoscaling,monitoring,postgres-ca,example,cell,cells,cells/*}/*.yaml")
 const allFiles = [
   ...manifests,
   ...find("systemd/**/*.{service,conf}", "systemd/{rookery,await-ready}", "*{file,.yaml,.conf}")
@@ -82,6 +84,34 @@ describe("settings and metrics", () => {
         )
       })
   )
+
+  it.effect("the programs accept the settings of both cells, with the files that the manual has written", () =>
+    Effect.gen(function*() {
+      const written = mkdtempSync(join(tmpdir(), "rookery-cells-"))
+      yield* Effect.addFinalizer(() => Effect.sync(() => rmSync(written, { recursive: true })))
+      const names = ["a", "b"]
+      assert.includeMembers(parse(read("kubernetes/cells/kustomization.yaml")).resources, names)
+      const addresses = {
+        nats: "nats://nats-{name}",
+        leaf: "nats-leaf://nats-{name}",
+        fronts: ["http://rookery-{name}"]
+      }
+      yield* add({ folder: written, names, site: "main", machines: 64, media: undefined, tls: undefined, ...addresses })
+      const mounts = matches(read("kubernetes/cell/kustomization.yaml"), /mountPath: ([^,]+)/g)
+      for (const name of names) {
+        const { configMapGenerator, labels, nameSuffix } = parse(read(`kubernetes/cells/${name}/kustomization.yaml`))
+        assert.deepStrictEqual([nameSuffix, labels[0].pairs], [`-${name}`, { "rookery/cell": name }])
+        const env = { ...environments["pod"], ...parseEnv(configMapGenerator[0].literals.join("\n")) }
+        assert.includeMembers(mounts, [dirname(env["TOPOLOGY"]!), dirname(env["LINK_CREDENTIALS"]!)])
+        const files = {
+          TOPOLOGY: join(written, basename(env["TOPOLOGY"]!)),
+          LINK_CREDENTIALS: join(written, name, basename(env["LINK_CREDENTIALS"]!))
+        }
+        const provider = ConfigProvider.fromUnknown({ ...env, ...files })
+        const { links } = yield* Effect.provideService(load, ConfigProvider.ConfigProvider, provider)
+        assert.strictEqual(links?.credentials.own.user, `${name}.${name}`)
+      }
+    }))
 
   it("every setting that a file names exists", () => {
     const ofOtherPrograms = /^(AF_|POSTGRES_|HTTPS?_PORT$|NODE_|(REDIS|NATS)_PASSWORD$)/

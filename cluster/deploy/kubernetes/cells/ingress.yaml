@@ -1,0 +1,16 @@
+# The controller must allow WebSockets, and bodies of VIDEO_MAX_BYTES. The Secret rookery-tls has the certificate.
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: rookery
+spec:
+  tls:
+    - { hosts: [social.example], secretName: rookery-tls }
+  rules:
+    - host: social.example
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service: { name: rookery, port: { name: http } }
