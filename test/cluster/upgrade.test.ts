@@ -13,8 +13,10 @@ import { Effect } from "effect"
 import { join } from "node:path"
 import { until } from "../bench/cluster/Metrics.ts"
 import { tokenOf } from "../bench/load/Tokens.ts"
+import * as People from "../datacenters/People.ts"
 import * as Balancer from "../faults/Balancer.ts"
 import * as Traffic from "../faults/Traffic.ts"
+import * as PrivateGroups from "../releases/PrivateGroups.ts"
 import * as QuotesAndLinks from "../releases/QuotesAndLinks.ts"
 import * as PreviousVersion from "./PreviousVersion.ts"
 import * as Program from "./Program.ts"
@@ -130,11 +132,10 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
           concurrency: 2
         })
       const site = yield* QuotesAndLinks.site
+      const at = ({ url }: LocalCluster.Member, n: number) => ({ frontsUrl: url, token: tokenOf(plan.streams + n) })
       /** Each of two people uses another front. */
-      const exchange = (one: LocalCluster.Member, other: LocalCluster.Member) => {
-        const at = ({ url }: LocalCluster.Member, n: number) => ({ frontsUrl: url, token: tokenOf(plan.streams + n) })
-        return commit === "cfd37728" ? Effect.void : QuotesAndLinks.exchange(site, at(one, 4), at(other, 5))
-      }
+      const exchange = (one: LocalCluster.Member, other: LocalCluster.Member) =>
+        commit === "cfd37728" ? Effect.void : QuotesAndLinks.exchange(site, at(one, 4), at(other, 5))
       // The old processes prepare their statements before the schema changes.
       yield* use(oldFront)
 
@@ -146,6 +147,10 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
       const newFront = yield* next.startFront({ port })
       yield* use(oldFront, newFront)
       yield* exchange(newFront, oldFront)
+      const group = yield* PrivateGroups.make(at(newFront, 6), "class", at(newFront, 7))
+      const writers = [{ ...at(newFront, 6), editsAt: oldFront.url }, at(oldFront, 7)]
+      const postToGroup = PrivateGroups.staysPrivate(group, writers, at(oldFront, 8))
+      yield* postToGroup
       // Runners of this release cannot rank.
       if (commit === "cfd37728") assert.strictEqual(yield* forYou(newFront), "200 popular")
       yield* next.startRunner({ env: { HANDOVER_MILLIS: "1000" } })
@@ -155,6 +160,10 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
       yield* oldRunner.stop
       yield* use(oldFront, newFront)
       yield* exchange(oldFront, newFront)
+      yield* People.at(at(newFront, 7)).follow(group.id)
+      const posts = yield* postToGroup
+      const inGroup = People.at(at(newFront, 6)).api<ReadonlyArray<People.Status>>(`/accounts/${group.id}/statuses`)
+      yield* People.until("the posts", inGroup, (all) => posts.every((id) => all.some((one) => one.id === id)))
       const isPersonal = (answer: string) => answer === "200 personal"
       assert.strictEqual(yield* Effect.repeat(forYou(newFront), { until: isPersonal, times: 50 }), "200 personal")
       // Secrets are encrypted only when no process is left that could not read them.

@@ -1,4 +1,5 @@
 /** Reads server-sent events. */
+import { Effect } from "effect"
 
 export interface Received {
   readonly event: string | undefined
@@ -51,3 +52,18 @@ export const read = async (frontsUrl: string, options: Options): Promise<number>
   await consume(response.body!, take)
   return response.status
 }
+
+/** Opens a stream until the scope closes. Returns an effect that gives its events so far. */
+export const listen = Effect.fnUntraced(
+  function*({ frontsUrl, token }: { readonly frontsUrl: string; readonly token: string }, path: string) {
+    const events: Array<Received> = []
+    const signal = yield* Effect.abortSignal
+    const take = (received: Received) => void (received.event && events.push(received))
+    yield* Effect.callback<void>((resume) => {
+      const onOpen = () => resume(Effect.void)
+      const fail = (why: unknown) => resume(Effect.die(why))
+      read(frontsUrl, { token, path, signal, take, onOpen, cursor: undefined }).then(fail, fail)
+    })
+    return Effect.sync((): ReadonlyArray<Received> => events)
+  }
+)

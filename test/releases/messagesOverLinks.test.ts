@@ -7,6 +7,7 @@ import { Effect } from "effect"
 import * as PreviousVersion from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"
 import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/People.ts"
+import * as PrivateGroups from "./PrivateGroups.ts"
 import * as QuotesAndLinks from "./QuotesAndLinks.ts"
 
 const env = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", POST_TEXT_MAX: "2000" }
@@ -56,6 +57,20 @@ const readsLongTexts = Effect.fnUntraced(function*(reader: Person, author: Perso
   assert.match(page, /class="name">[^<]+…</)
 })
 
+/** Somebody in a datacenter without groups cannot join a private one, since their posts to it would be public. */
+const staysOutside = Effect.fnUntraced(function*(outsider: Person, owner: Person) {
+  const group = yield* PrivateGroups.make(owner, "class", outsider)
+  yield* soon("the group is known", at(outsider).follow(group.id))
+  yield* until(
+    "the follow is refused",
+    at(outsider).api<ReadonlyArray<{ following: boolean; requested: boolean }>>(
+      `/accounts/relationships?id[]=${group.id}`
+    ),
+    ([relation]) => !relation!.following && !relation!.requested
+  )
+  yield* PrivateGroups.staysPrivate(group, [owner], outsider)
+})
+
 describe.each(PreviousVersion.runningBeside)("a datacenter of %s", (commit) => {
   it.live("and a current one work together", ({ skip }) =>
     Effect.gen(function*() {
@@ -80,6 +95,7 @@ describe.each(PreviousVersion.runningBeside)("a datacenter of %s", (commit) => {
 
       yield* Effect.all([follows(ann, bob), follows(bob, ann)], { concurrency: 2 })
       yield* readsLongTexts(bob, ann)
+      yield* staysOutside(bob, ann)
       const site = yield* QuotesAndLinks.site
       if (commit === "cfd37728") {
         // It knows neither quotes nor cards, and must get such posts all the same.

@@ -46,13 +46,14 @@ AS $function$
 DECLARE
   target bigint;
 BEGIN
-  IF TG_OP = 'INSERT' THEN
+  IF NEW.parts -> 'group' IS NULL THEN
     SELECT g.account INTO target
     FROM jsonb_array_elements(NEW.mentions) m JOIN groups g ON g.account = (m ->> 'id')::bigint AND g.private
     WHERE lower(m ->> 'username') = lower(substring(NEW.text FROM '^\s*.([A-Za-z0-9_]+)'));
     IF NOT FOUND THEN RETURN NEW; END IF;
     NEW.visibility := 3;
-    IF NEW.reply_to IS NULL AND EXISTS (SELECT FROM follows WHERE follower = NEW.author AND followee = target AND active) THEN
+    IF TG_OP = 'INSERT' AND NEW.reply_to IS NULL
+      AND EXISTS (SELECT FROM follows WHERE follower = NEW.author AND followee = target AND active) THEN
       NEW.parts := coalesce(NEW.parts, '{}') || jsonb_build_object('group', target::text);
     END IF;
   END IF;
@@ -60,4 +61,4 @@ BEGIN
   RETURN NEW;
 END $function$;
 CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.text ~ '^\s*[@\uff20]'::text AND (new.parts -> 'group'::text) IS NULL) EXECUTE FUNCTION group_post_kept_private();
-CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.visibility = 3 AND (new.parts -> 'group'::text) IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
+CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.visibility = 3 AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();

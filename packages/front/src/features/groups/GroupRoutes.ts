@@ -115,6 +115,10 @@ const create = (deps: Needs) => {
       yield* store.silence(id)
       yield* deps.groups.created
       yield* deps.calls.setFollow(me.id, id, true)
+      // A runner of an earlier version ignores the owner's invitation, and makes a request of the follow.
+      if ((yield* GroupAccess.membershipOf(deps, me, id)).state === "requested") {
+        yield* Effect.andThen(deps.calls.answerFollow(id, me.id, true), store.setInvited(id, me.id, false))
+      }
       RelationChanges.between(deps, me, id)
       return yield* GroupJson.answer(deps, me, group)
     }))

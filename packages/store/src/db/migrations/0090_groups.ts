@@ -75,19 +75,23 @@ BEGIN
   RETURN NULL;
 END $$`
 
-/** A front of an earlier version takes "@group text" for a public post with a mention. */
+/**
+ * A front of an earlier version takes "@group text" for a public post with a mention. If such a post cannot go into the
+ * group, as a reply or from an outsider, only its author sees it. No edit gives either kind of post its mentions back.
+ */
 const keptPrivate = `
 CREATE FUNCTION group_post_kept_private() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
   target bigint;
 BEGIN
-  IF TG_OP = 'INSERT' THEN
+  IF NEW.parts -> 'group' IS NULL THEN
     SELECT g.account INTO target
     FROM jsonb_array_elements(NEW.mentions) m JOIN groups g ON g.account = (m ->> 'id')::bigint AND g.private
     WHERE lower(m ->> 'username') = lower(substring(NEW.text FROM '^\\s*.([A-Za-z0-9_]+)'));
     IF NOT FOUND THEN RETURN NEW; END IF;
     NEW.visibility := 3;
-    IF NEW.reply_to IS NULL AND EXISTS (SELECT FROM follows WHERE follower = NEW.author AND followee = target AND active) THEN
+    IF TG_OP = 'INSERT' AND NEW.reply_to IS NULL
+      AND EXISTS (SELECT FROM follows WHERE follower = NEW.author AND followee = target AND active) THEN
       NEW.parts := coalesce(NEW.parts, '{}') || jsonb_build_object('group', target::text);
     END IF;
   END IF;
@@ -114,7 +118,10 @@ BEGIN
   RETURN NULL;
 END $$`
 
-/** An invitation admits a remote person once. */
+/**
+ * An invitation admits a remote person once. A private group refuses people whose datacenter knows no groups, since it
+ * would publish what they post to the group. Groups came with the same version as `answers_reads`.
+ */
 const decide = `
 CREATE OR REPLACE FUNCTION gossip_decide(f bigint, e bigint) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
@@ -122,6 +129,11 @@ DECLARE
   invited boolean;
 BEGIN
   IF NOT EXISTS (SELECT FROM remote_follows WHERE follower = f AND followee = e AND active AND answer_version < version) THEN
+    RETURN;
+  END IF;
+  IF EXISTS (SELECT FROM groups WHERE account = e AND private)
+    AND NOT EXISTS (SELECT FROM gossip_datacenters WHERE number = home_of(f) AND answers_reads) THEN
+    PERFORM gossip_answered(f, e, 3::smallint);
     RETURN;
   END IF;
   DELETE FROM group_invitations WHERE group_id = e AND account = f;
@@ -149,7 +161,8 @@ const triggers = [
    WHEN (NEW.mentions IS NOT NULL AND NEW.text ~ '^\\s*[@\\uff20]' AND NEW.parts -> 'group' IS NULL)
    EXECUTE FUNCTION group_post_kept_private()`,
   `CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW
-   WHEN (NEW.mentions IS NOT NULL AND NEW.visibility = 3 AND ${inGroup}) EXECUTE FUNCTION group_post_kept_private()`,
+   WHEN (NEW.mentions IS NOT NULL AND NEW.visibility = 3 AND (${inGroup} OR OLD.mentions IS NULL))
+   EXECUTE FUNCTION group_post_kept_private()`,
   `CREATE OR REPLACE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW
    WHEN (strpos(NEW.text, '://') > 0 AND ${mayHaveCard}) EXECUTE FUNCTION link_queued()`,
   `CREATE OR REPLACE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW
