@@ -1,7 +1,9 @@
 /** Groups whose members, moderators and authors are in other datacenters than the group. */
 import { assert, it } from "@effect/vitest"
+import * as TrendsElsewhere from "@rookery/datacenters/discovery/TrendsElsewhere"
 import * as Expiry from "@rookery/datacenters/rows/Expiry"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
+import { SearchStore } from "@rookery/store/search/SearchStore"
 import { Effect, References, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
@@ -9,6 +11,16 @@ import * as EventStream from "./EventStream.ts"
 import * as Deployment from "./inProcess/Deployment.ts"
 import * as Fronts from "./inProcess/Fronts.ts"
 import * as People from "./People.ts"
+
+const limits = { searchCacheMillis: 0, tagDaysMillis: 0, trendsCacheMillis: 0 }
+
+/** Two likes are enough for a trend. */
+const indexAndRank = (at: Deployment.Datacenter) =>
+  at.run(Effect.gen(function*() {
+    yield* (yield* SearchStore).index
+    const refresh = yield* TrendsElsewhere.refresh(at.running()!.replication)
+    yield* refresh(Date.now(), { halfLifeMillis: 3_600_000, accountsMin: 1, everyMillis: 0 })
+  }))
 
 const rows = (at: Deployment.Datacenter, query: string) =>
   at.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql.unsafe(query)))
@@ -33,21 +45,13 @@ const signUp = Effect.fnUntraced(function*(url: string, name: string) {
     client.api("/notifications"),
     (all) => all.flatMap(({ status, type }) => status ? [`${type} ${status.id}`] : [])
   )
-  return { ...client, ...person, groups, list, notified, homeIds: list("/timelines/home") }
+  const search = (q: string) => client.api(`/../v2/search?q=${q}`)
+  return { ...client, ...person, search, groups, list, notified, homeIds: list("/timelines/home") }
 })
 
 /** Opens a stream. Returns an effect that gives the names of its events so far. */
-const listen = Effect.fnUntraced(function*({ frontsUrl, token }: People.Person, stream: string) {
-  const events = []
-  const [signal, path] = [yield* Effect.abortSignal, `/api/v1/streaming/${stream}`]
-  const take = ({ event }) => void (event && events.push(event))
-  yield* Effect.callback((resume) => {
-    const onOpen = () => resume(Effect.void)
-    const fail = (why) => resume(Effect.die(why))
-    EventStream.read(frontsUrl, { token, path, signal, take, onOpen, cursor: undefined }).then(fail, fail)
-  })
-  return Effect.sync(() => events)
-})
+const listen = (who: People.Person, stream: string) =>
+  Effect.map(EventStream.listen(who, `/api/v1/streaming/${stream}`), Effect.map((all) => all.map(({ event }) => event)))
 
 const story = Effect.gen(function*() {
   const { all, network } = yield* Deployment.make({
@@ -60,7 +64,7 @@ const story = Effect.gen(function*() {
   const expire = (millis: number) =>
     Effect.forEach([east, south], (at) => at.run(SqlClient.SqlClient.use((sql) => Expiry.expireNow(sql, millis))))
   yield* expire(7 * 86_400_000)
-  const urls = yield* Effect.forEach(all, Fronts.serve)
+  const urls = yield* Effect.forEach(all, (at) => Fronts.serve(at, { limits }))
   const [teacher, ann, fan, ben, outsider] = yield* Effect.forEach(
     [[0, "teacher"], [1, "ann"], [1, "fan"], [2, "ben"], [2, "outsider"]],
     ([at, name]) => signUp(urls[at], name),
@@ -90,13 +94,25 @@ const story = Effect.gen(function*() {
   yield* becomes("the teacher's notifications", teacher.notified, [`quote ${quote.id}`, `mention ${question.id}`])
   assert.strictEqual((yield* ann.api(`/polls/${welcome.poll.id}/votes`, { body: { choices: [1] } })).votes_count, 1)
 
+  // Members find each other's posts. Outsiders ask the same datacenters for searches, trends and "For you".
+  yield* Effect.all([teacher.like(question.id), ann.like(welcome.id)])
+  for (const [one, word, post] of [[teacher, "secret", question], [ann, "welcome", welcome]]) {
+    const found = Effect.map(one.search(word), ({ statuses }) => idsOf(statuses))
+    yield* becomes("the search", Effect.andThen(Effect.forEach(all, indexAndRank), found), [post.id])
+  }
+
   const isShownNothing = Effect.fnUntraced(function*(one: typeof ann) {
     for (const post of history) assert.strictEqual((yield* one.status(post)).status, 404)
-    for (
-      const path of ["/timelines/home", "/timelines/public", "/timelines/tag/secret", `/accounts/${ann.id}/statuses`]
-    ) {
-      assert.deepStrictEqual(yield* one.list(path), [], path)
+    const paths = [
+      ...["home", "public", "public?local=true", "tag/secret"].map((name) => `/timelines/${name}`),
+      ...["/trends/statuses", "/trends/tags", "/../x/timelines/for-you", `/accounts/${ann.id}/statuses`]
+    ]
+    for (const path of paths) assert.deepStrictEqual(yield* one.list(path), [], path)
+    for (const q of ["secret", "%23secr", "welcome", "from:ann"]) {
+      const { hashtags, statuses } = yield* one.search(q)
+      assert.deepStrictEqual([statuses, hashtags.filter(({ name }) => name === "secret" && q !== name)], [[], []], q)
     }
+    assert.isTrue((yield* one.api("/tags/secret")).history.every(({ uses }) => uses === "0"))
     assert.deepStrictEqual([yield* timelineOf(one), yield* one.notified], [[], []])
   })
   const live = "SELECT id::text FROM posts WHERE deleted_at IS NULL AND parts ? 'group' ORDER BY posts.id DESC"
@@ -110,7 +126,11 @@ const story = Effect.gen(function*() {
   yield* becomes("ben's timeline", timelineOf(ben), history)
   yield* becomes("ben's home", ben.homeIds, idsOf([quote, question, welcome]))
   assert.deepStrictEqual(idsOf((yield* ben.api(`/statuses/${welcome.id}/context`)).descendants), [reply.id])
-  yield* isShownNothing(outsider)
+  yield* ben.like(question.id)
+  const likes = Effect.map(ann.api(`/statuses/${question.id}`), (status) => status.favourites_count)
+  yield* becomes("the likes", likes, 2)
+  yield* Effect.forEach(all, indexAndRank)
+  yield* Effect.forEach([fan, outsider], isShownNothing)
 
   // Members go on without the group's datacenter.
   const [stream, outside] = [yield* listen(ben, `group?group=${id}`), yield* listen(outsider, "user")]
@@ -143,6 +163,12 @@ const story = Effect.gen(function*() {
   yield* becomes("ben's home", ben.homeIds, [move.id])
   yield* becomes("the outsider's home", outsider.homeIds, [own.id])
   yield* becomes("the outsider's stream", outside, ["update"])
+  // The same lists have the posts of a public group.
+  for (const one of [ben, teacher]) yield* People.soon("the like", one.like(move.id))
+  const trending = Effect.andThen(Effect.forEach(all, indexAndRank), outsider.list("/trends/statuses"))
+  yield* becomes("the trends", trending, [move.id])
+  assert.deepStrictEqual(idsOf((yield* outsider.search("e4")).statuses), [move.id])
+  yield* becomes("the public timeline", outsider.list("/timelines/public"), [own.id, move.id])
   yield* expire(1)
   for (const one of [teacher, outsider]) {
     yield* becomes("the group", one.list(`/accounts/${chess.id}/statuses`), [move.id])

@@ -10,9 +10,8 @@ import * as Limits from "@rookery/domain/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as OpenTransactions from "../db/OpenTransactions.ts"
-import * as Share from "../posts/Share.ts"
 import { hasBacklog, reindexStep } from "./SearchReindex.ts"
-import { replace, type Row, rowsOf } from "./SearchRows.ts"
+import { isIndexedHere, replace, type Row, rowsOf } from "./SearchRows.ts"
 import type { IndexProgress } from "./SearchStore.ts"
 
 export { replace, type Row, rowsOf }
@@ -58,8 +57,8 @@ const newPosts = (sql: SqlClient.SqlClient, from: bigint) =>
         WHERE is_live AND NOT EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id)
       ) AS missing
       FROM (
-        SELECT id, deleted_at IS NULL AND repost_of IS NULL AND ${sql.literal(Share.isIn("unasked", "id"))} AS is_live
-        FROM posts WHERE id > ${from} ORDER BY id LIMIT ${stepMax}
+        SELECT id, deleted_at IS NULL AND repost_of IS NULL AND ${sql.literal(isIndexedHere)} AS is_live
+        FROM posts p WHERE id > ${from} ORDER BY id LIMIT ${stepMax}
       ) p`
     const rows = yield* rowsOf(sql, look!.missing ?? [])
     return { rows, isFull: look!.posts === BigInt(stepMax), last: look!.last ?? from }

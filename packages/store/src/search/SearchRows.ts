@@ -53,11 +53,17 @@ const isFindable = `(p.visibility = 0 OR EXISTS (
     SELECT FROM authors a WHERE a.account = coalesce(${groupOf("p")}, p.author) AND a.followers > 0)
   OR EXISTS (SELECT FROM post_mentions m WHERE m.post_id = p.id))`
 
+/**
+ * Condition: the post `p` belongs in this datacenter's index. Its owner cannot search a private group for others, since it
+ * does not know their members.
+ */
+export const isIndexedHere = `(${Share.isIn("unasked", "p.id")} OR p.visibility = 3 AND ${groupOf("p")} IS NOT NULL)`
+
 const selectRows = `
   SELECT p.id, p.author, p.visibility, p.version, p.text, p.spoiler, p.sensitive, p.language, p.mentions, p.media,
     ${pollOptionsOf("p")} AS "pollOptions",
     p.reply_to IS NOT NULL AS "isReply", p.media IS NOT NULL AS "hasMedia", p.content, ${chunkColumn},
-    p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone", NOT ${Share.isIn("unasked", "p.id")} AS "isAsked",
+    p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone", NOT ${isIndexedHere} AS "isAsked",
     EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed",
     (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS "storedTags",
     CASE WHEN p.content = ${textLocations.remote} THEN (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) END AS "announcedTags",
