@@ -298,12 +298,18 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
   )
 
   it.effect(
-    "does not begin if a name or address is taken, or a datacenter is away",
+    "does not begin if a name or address is taken, a group would suffer, or a datacenter is away",
     Effect.fnUntraced(function*() {
       const { deployment, east, west } = yield* Story
       yield* Effect.all([signUp(east, "twin"), signUp(west, "other_twin", "twin@example.org")])
       assert.include(String(yield* Effect.flip(move(east, "twin", west))), "has the e-mail address")
       assert.include(String(yield* Effect.flip(move(east, "friend_east", west, "twin"))), "twin is taken")
+      const [club, chair] = yield* Effect.all([signUp(east, "club"), signUp(east, "chair")])
+      yield* chair.follow(club)
+      yield* query(east, `INSERT INTO groups VALUES (${club.id}, false, 'open')`)
+      yield* query(east, `INSERT INTO group_roles VALUES (${club.id}, ${chair.id}, 'owner')`)
+      assert.include(String(yield* Effect.flip(move(east, "club", west))), "club is a group")
+      assert.include(String(yield* Effect.flip(move(east, "chair", west))), "owns the group club")
       deployment.network.cut("east", "south")
       const whileCut = yield* Effect.flip(move(east, "friend_east", west))
       deployment.network.heal("east", "south")

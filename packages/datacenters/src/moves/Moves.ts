@@ -8,6 +8,7 @@ import { AccountId } from "@rookery/domain/ids/Ids"
 import * as Invalidations from "@rookery/entities/Invalidations"
 import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import { type AccountRow, AccountStore, usernameKey } from "@rookery/store/accounts/AccountStore"
+import { isMember } from "@rookery/store/groups/GroupSql"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -71,6 +72,15 @@ const prepare = Effect.fnUntraced(
     }
     if ((yield* sql`SELECT FROM app_accounts WHERE account = ${id}`).length > 0) {
       return yield* refuse(`${username} belongs to an app, and all accounts of an app stay in its datacenter`)
+    }
+    if ((yield* sql`SELECT FROM groups WHERE account = ${id}`).length > 0) {
+      return yield* refuse(`${username} is a group, and a group stays in its datacenter`)
+    }
+    const [owned] = yield* sql<{ name: string }>`
+      SELECT a.username AS name FROM group_roles r JOIN accounts a ON a.id = r.group_id AND NOT a.gone
+      WHERE r.account = ${id} AND r.role = 'owner' AND ${sql.literal(isMember("r.account", "r.group_id"))} LIMIT 1`
+    if (owned !== undefined) {
+      return yield* refuse(`${username} owns the group ${owned.name}, and roles cannot move: hand the group over first`)
     }
     if ((yield* sql`SELECT FROM scheduled_posts WHERE account = ${id} AND attempt_at IS NOT NULL LIMIT 1`).length > 0) {
       return yield* refuse(

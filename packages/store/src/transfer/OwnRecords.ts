@@ -6,6 +6,7 @@ export type RecordKind =
   | "announcement_reactions"
   | "reports"
   | "follow_requests"
+  | "groups"
   | "muted_conversations"
   | "dismissed_suggestions"
   | "notification_senders"

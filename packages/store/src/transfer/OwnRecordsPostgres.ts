@@ -33,6 +33,13 @@ const selections: Readonly<Record<RecordKind, string>> = {
     SELECT r.target AS cursor, a.username AS account, r.reblogs, r.notify, r.languages,
       ${iso("r.created_at")} AS created_at
     FROM follow_requests r JOIN accounts a ON a.id = r.target WHERE r.account = $1`,
+  groups: `
+    SELECT g.account AS cursor, a.username AS account, coalesce(r.role, 'member') AS role, f.reblogs AS home, f.notify,
+      m.last_read_id::text AS last_read_id
+    FROM follows f JOIN groups g ON g.account = f.followee JOIN accounts a ON a.id = g.account
+    LEFT JOIN group_roles r ON r.group_id = g.account AND r.account = $1
+    LEFT JOIN group_markers m ON m.group_id = g.account AND m.account = $1
+    WHERE f.follower = $1 AND f.active`,
   muted_conversations: `
     SELECT thread AS cursor, thread::text AS post_id, ${iso("created_at")} AS created_at
     FROM conversation_mutes WHERE account = $1`,

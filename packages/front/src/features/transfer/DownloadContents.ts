@@ -36,6 +36,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     records("unposted_pictures", "pictures that you uploaded and have not posted yet"),
     ["following_accounts.csv", "people you follow", DownloadTables.following(sources)],
     records("follow_requests", "people you asked to follow"),
+    records("groups", "your groups, with your role and your choices in each"),
     [
       "followers.csv",
       "people who follow you",

@@ -230,4 +230,13 @@ it.live("moderators have rights in their group only, and the log shows what the 
       client.ok("GET", `${Groups.path}/mine`, { token: body.access_token }),
       ([one]) => one?.membership.state === "member"
     )
+
+    // The group outlives its last owner, and the staff appoints the next.
+    const [parting, staying] = [yield* client.post(owner, "@guild Farewell"), yield* client.post(ann, "@guild Bye")]
+    const timeline = Effect.map(group.ok(mod, "GET", "/timeline"), idsOf)
+    yield* eventually(timeline, (ids) => ids.includes(parting.id) && ids.includes(staying.id))
+    yield* client.ok("POST", "/api/x/account/delete", { token: owner.token, json: { password: "correct horse" } })
+    yield* eventually(timeline, (ids) => ids.join() === staying.id)
+    yield* group.ok(staff, "PUT", `/members/${mod.id}`, { role: "owner" })
+    assert.strictEqual((yield* group.ok(mod, "GET")).membership.role, "owner")
   })))

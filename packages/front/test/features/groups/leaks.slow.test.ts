@@ -32,7 +32,7 @@ const downloadOf = Effect.fnUntraced(function*(client: Client, { token }: Someon
   const { url } = yield* client.ok("POST", "/api/x/account/archive", { token })
   const zip = yield* Effect.promise(async () => await (await fetch(client.base + new URL(url).pathname)).arrayBuffer())
   const files = unzip(Buffer.from(zip))
-  return { names: [...files.keys()], text: [...files.values()].join("\n") }
+  return { files, names: [...files.keys()], text: [...files.values()].join("\n") }
 })
 
 const streamsOf = Effect.fnUntraced(function*(client: Client, who: Someone, list: string) {
@@ -167,7 +167,11 @@ const story = Effect.fnUntraced(function*(client: Client, mails: ReadonlyArray<u
   assert.include(downloaded, "My answer")
   // They know which posts they answered and voted in.
   check("the former member's download", downloaded, [secret, picture.id, reply.id, quote.id])
-  assert.isTrue((yield* downloadOf(client, ann)).names.some((name) => name.includes(picture.id)))
+  const { files, names } = yield* downloadOf(client, ann)
+  assert.isTrue(names.some((name) => name.includes(picture.id)))
+  assert.deepStrictEqual(JSON.parse(String(files.get("groups.json"))), [
+    { account: "class@rookery.example", role: "member", home: true, notify: false, last_read_id: null }
+  ])
 
   yield* SearchAndTrends.index
   yield* SearchAndTrends.computeTrends
