@@ -251,8 +251,8 @@ const story = Effect.fnUntraced(function*(client: Client, mails: ReadonlyArray<u
   }
   assert.deepStrictEqual(leaks, [])
   const after = yield* as(teacher, "GET", `/api/v1/statuses/${first.id}`)
-  // The former member could take back their like, and nobody could add anything.
-  assert.deepInclude(after, { favourites_count: 1, reblogs_count: 0, replies_count: 1 })
+  // The former member could take back their like and their reply, and nobody could add anything.
+  assert.deepInclude(after, { favourites_count: 1, reblogs_count: 0, replies_count: 0 })
 })
 
 it.live(
