@@ -8,7 +8,7 @@ import * as Program from "../cluster/Program.ts"
 import { preparePostgres } from "../cluster/Templates.ts"
 
 /** Starts both with one runner and one front each, and waits until their links are up. */
-export const twoDatacenters = Effect.gen(function*() {
+export const twoDatacenters = Effect.fnUntraced(function*(env: Readonly<Record<string, string>> = {}) {
   const folder = yield* Program.folder
   const names = LocalDatacenters.namesOf(2)
   for (const name of names) yield* preparePostgres(join(folder, name, "postgres"))
@@ -24,7 +24,8 @@ export const twoDatacenters = Effect.gen(function*() {
       REQUEST_WAIT_MILLIS_MAX: "0",
       RATE_LIMIT_EXEMPT: "127.0.0.1",
       REPAIR_INTERVAL_MILLIS: "2000",
-      REMOTE_PREFETCH_FOLLOWERS: "2"
+      REMOTE_PREFETCH_FOLLOWERS: "2",
+      ...env
     },
     onLine: (datacenter, member, line) => {
       if (process.env["ROOKERY_LINES"] !== undefined) console.log(`${datacenter} ${member}: ${line}`)

@@ -45,9 +45,9 @@ const known = (viewer: People.Person, other: People.Person) =>
     at(viewer).api<{ readonly id: string }>(`/accounts/lookup?acct=${other.name}`)
   )
 
-class Both extends Context.Service<Both, Effect.Success<typeof twoDatacenters>>()("test/TwoDatacenters") {}
+class Both extends Context.Service<Both, Effect.Success<ReturnType<typeof twoDatacenters>>>()("test/TwoDatacenters") {}
 
-layer(Layer.effect(Both, twoDatacenters), { excludeTestServices: true, timeout: startMillis })(
+layer(Layer.effect(Both, twoDatacenters()), { excludeTestServices: true, timeout: startMillis })(
   "two datacenters",
   (it) => {
     it.effect(
@@ -123,6 +123,8 @@ layer(Layer.effect(Both, twoDatacenters), { excludeTestServices: true, timeout: 
           yield* at(ann).like(reply.id)
           const westPost = yield* at(bob).post("nobody in the east hears this yet")
           assert.notInclude(ids(yield* at(bob).home), third.id)
+          const rendered = Effect.tryPromise(async () => (await fetch(`${west.frontsUrl}/tags/crow`)).text())
+          yield* until("the web app says so", rendered, (html) => html.includes("Some posts may be missing"))
           yield* heal(datacenters)
           assert.include((yield* seen(bob, third.id)).content, "while cut off")
           assert.include((yield* seen(bob, unread.id)).content, "announced, not read")
@@ -161,8 +163,7 @@ layer(Layer.effect(Both, twoDatacenters), { excludeTestServices: true, timeout: 
           const before = yield* sentChanges
           const lost = yield* at(ann).post("lost on the way")
           yield* at(ann).remove(third.id)
-          // The announcement, the deletion, and the counters that both change.
-          yield* until("the east's stream has it", sentChanges, (facts) => facts >= before + 3)
+          yield* until("the east's stream has both", sentChanges, (facts) => facts >= before + 2)
           yield* east.stopNats
           yield* east.wipeNats
           yield* east.startNats

@@ -23,6 +23,14 @@ const follows = Effect.fnUntraced(function*(reader: Person, author: Person) {
     body: { status: "Tea? #茶", ...draft }
   })
   yield* seesAtHome(reader, id)
+  // The current datacenter is new, and so sparse. The release cannot answer its searches, and sends none.
+  const search = call(`${reader.frontsUrl}/api/v2/search?q=tea`, { token: reader.token })
+  const { isPartial } = yield* until(
+    "search finds it",
+    search,
+    ({ json }) => (json as { statuses: Array<Status> }).statuses.some((post) => post.id === id)
+  )
+  assert.isFalse(isPartial)
   yield* soon("the vote counts", at(reader).api(`/polls/${poll.id}/votes`, { body: { choices: [0] } }))
   yield* at(reader).like(id)
   yield* until("the like arrives", at(author).notifications, (all) => all.some(({ type }) => type === "favourite"))

@@ -80,7 +80,7 @@ const gossipSettings = (configuration: Configuration): GossipContext.GossipSetti
   copyAgeMillis: configuration.remoteContentCacheDays * dayMillis,
   prefetchFollowers: configuration.remotePrefetchFollowers,
   searchAgeMillis: configuration.remoteSearchDays * dayMillis,
-  rowMillis: configuration.remotePostDays === undefined ? 0 : configuration.remotePostDays * dayMillis,
+  rowMillis: configuration.remotePostDays === undefined ? undefined : configuration.remotePostDays * dayMillis,
   tombstoneMillis: configuration.tombstoneDays * dayMillis
 })
 
