@@ -18,6 +18,7 @@ import { feed } from "./feed/Feed.ts"
 import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { graphJobs } from "./graphJobs/GraphJobs.ts"
+import { groups } from "./groups/Groups.ts"
 import type { Bench } from "./harness/Bench.ts"
 import * as Machine from "./harness/Machine.ts"
 import { help, parse, UsageError } from "./harness/Options.ts"
@@ -53,6 +54,7 @@ const benches: ReadonlyArray<Bench> = [
   memory,
   redis,
   lists,
+  groups,
   forYou,
   graphJobs,
   notify,
