@@ -88,17 +88,25 @@ const eventually = <A>(ask: Effect.Effect<A>, isThere: (answer: A) => boolean) =
   })
 
 describe("import-graph", () => {
-  it.live("reads any white space, comments, and plain or gzipped files", () =>
-    Effect.scoped(Effect.gen(function*() {
-      const text = "# who follows whom\n1 2\r\n3\t2\n\n  1   3 \n1 2\n% ".slice(0, -2)
-      const { counts, run } = yield* setUp("graph.gz", gzipSync(text))
-      const { code, output } = yield* run("--posts-per-account", "2", "--post-text-bytes", "50")
-      assert.strictEqual(code, 0, output)
-      assert.deepStrictEqual(yield* counts, { accounts: 3, edges: 3, posts: 6, followers: 3, statuses: 6 })
-      const again = yield* run("--posts-per-account", "2", "--post-text-bytes", "50")
-      assert.strictEqual(again.code, 0, again.output)
-      assert.strictEqual((yield* counts)["posts"], 6)
-    })), 60_000)
+  it.live(
+    "reads any white space, comments, and plain or gzipped files, and tells no webhook",
+    () =>
+      Effect.scoped(Effect.gen(function*() {
+        const text = "# who follows whom\n1 2\r\n3\t2\n\n  1   3 \n1 2\n% ".slice(0, -2)
+        const { counts, run, url } = yield* setUp("graph.gz", gzipSync(text))
+        const rows = (query: string) => Effect.provide(PgClient.PgClient.use((sql) => sql.unsafe(query)), client(url))
+        yield* rows(`INSERT INTO webhooks (url, description, events, private, secrets)
+        VALUES ('https://receiver.invalid', '', '{account.created,follow.created,status.created}', true, 'whsec_')`)
+        const { code, output } = yield* run("--posts-per-account", "2", "--post-text-bytes", "50")
+        assert.strictEqual(code, 0, output)
+        assert.deepStrictEqual(yield* counts, { accounts: 3, edges: 3, posts: 6, followers: 3, statuses: 6 })
+        assert.isEmpty(yield* rows("SELECT event FROM webhook_deliveries"))
+        const again = yield* run("--posts-per-account", "2", "--post-text-bytes", "50")
+        assert.strictEqual(again.code, 0, again.output)
+        assert.strictEqual((yield* counts)["posts"], 6)
+      })),
+    60_000
+  )
 
   it.live(
     "updates a running server: timelines in memory, and authors with loaded followers",

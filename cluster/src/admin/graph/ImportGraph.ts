@@ -10,6 +10,7 @@ import { type AccountId, type LocalNo, PostId } from "@rookery/domain/ids/Ids"
 import type { Threshold } from "@rookery/domain/timelines/FanoutMode"
 import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
+import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
@@ -128,7 +129,7 @@ const importEdges = Effect.fnUntraced(function*({ accounts, source, sql }: Run) 
         BulkImport.importEdges(edges),
         () => BulkImport.saveImportProgress(hash, { nextLine, finished: false })
       )
-      changed += yield* sql.withTransaction(write)
+      changed += yield* withoutWebhooks(sql, write)
       bar.at(nextLine - 1)
     })
   )
@@ -157,7 +158,8 @@ const importPosts = Effect.fnUntraced(function*(run: Run) {
       return { id: PostId.make(id), author, authorNo, text: makeText(seed, round, options.postTextBytes, username) }
     })
     const progress = { nextLine: at + count, finished: false }
-    yield* sql.withTransaction(
+    yield* withoutWebhooks(
+      sql,
       Effect.andThen(BulkImport.importPosts(posts), BulkImport.saveImportProgress(key, progress))
     )
     bar.at(at + count)

@@ -4,8 +4,9 @@ import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
 import * as BulkImport from "@rookery/store/graph/BulkImport"
 import { IdSource } from "@rookery/store/ids/IdSource"
 import type { StoreError } from "@rookery/store/StoreError"
+import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
 import { Effect, identity } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import { SqlClient, type SqlError } from "effect/sql"
 import { AdminError } from "../AdminError.ts"
 
 type Creation = Effect.Effect<
@@ -22,6 +23,8 @@ export type ImportAccounts = (
   accounts: ReadonlyArray<BulkImport.ImportAccount>,
   around?: (create: Creation) => Creation
 ) => Creation
+
+const unannounced = (create: Creation): Creation => SqlClient.SqlClient.use((sql) => withoutWebhooks(sql, create))
 
 export interface People {
   readonly ids: IdSource["Service"]
@@ -92,7 +95,7 @@ export const resolve = (people: People, usernames: ReadonlyArray<string>) =>
     const known = yield* BulkImport.accountsNamed(usernames)
     const standing = new Set(known.map(({ username }) => username.toLowerCase()))
     const fresh = usernames.filter((username) => !standing.has(username.toLowerCase()))
-    const made = fresh.length === 0 ? [] : yield* people.importAccounts(yield* mint(people, fresh))
+    const made = fresh.length === 0 ? [] : yield* people.importAccounts(yield* mint(people, fresh), unannounced)
     // This comes last, since somebody may sign up with one of the names until the account exists.
     yield* requireUsable(usernames, STAYS)
     return [...known, ...made]
