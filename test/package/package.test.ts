@@ -30,6 +30,7 @@ import { inject } from "vitest"
 import { ask } from "../cluster/One.ts"
 import { typeAt, upload } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
+import { followTheGuide } from "./Guide.ts"
 import { checkout, install, makeRepository, pack, plainPath } from "./Install.ts"
 
 const NOBODY = 65_534
@@ -215,6 +216,8 @@ describe("the tarball", () => {
       yield* Effect.retry(ready, { schedule: Schedule.spaced(100), times: 600 })
       yield* firstVisit(url)
     })), USE_MS)
+
+  it.live("has an example that works as its guide says", () => followTheGuide(folder), INSTALL_MS)
 
   it.live("runs the demo", () =>
     Effect.scoped(Effect.gen(function*() {
