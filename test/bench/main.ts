@@ -24,6 +24,7 @@ import * as Machine from "./harness/Machine.ts"
 import { help, parse, UsageError } from "./harness/Options.ts"
 import { publish } from "./harness/Output.ts"
 import { hotPost } from "./hotPost/HotPost.ts"
+import { importData } from "./import/Import.ts"
 import { largeAuthor } from "./largeAuthor/LargeAuthor.ts"
 import { lists } from "./lists/Lists.ts"
 import { loadChild, runLoadChild } from "./load/Child.ts"
@@ -68,6 +69,7 @@ const benches: ReadonlyArray<Bench> = [
   video,
   pictures,
   backup,
+  importData,
   relations,
   surge,
   failover,

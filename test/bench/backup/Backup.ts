@@ -5,16 +5,15 @@ import { states } from "@rookery/store/media/MediaRows"
 import { MediaStore } from "@rookery/store/media/MediaStore"
 import * as MediaStoreFolder from "@rookery/store/media/MediaStoreFolder"
 import * as GraphGenerator from "@rookery/testkit/GraphGenerator"
-import { Effect, Redacted, Schedule } from "effect"
+import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomBytes } from "node:crypto"
 import { writeFile } from "node:fs/promises"
 import { join, resolve } from "node:path"
-import * as Program from "../../cluster/Program.ts"
-import { say } from "../cluster/BenchCluster.ts"
 import * as Embedded from "../Embedded.ts"
 import { type Bench, type BenchOptions, whole } from "../harness/Bench.ts"
-import { peakMegabytes, requirePeakMemory } from "../harness/PeakMemory.ts"
+import { measure } from "../harness/MeasuredCommand.ts"
+import { requirePeakMemory } from "../harness/PeakMemory.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 
 const pictureBytes = 250_000
@@ -52,24 +51,6 @@ const emptyServer = Effect.gen(function*() {
   const env: Environment = { DATABASE_URL: (yield* Embedded.postgres).url, MEDIA_FOLDER: yield* temporaryFolder }
   return env
 })
-
-const measure = Effect.fnUntraced(function*(env: Environment, command: string, ...args: ReadonlyArray<string>) {
-  yield* say(`rookery ${command}`)
-  const begun = performance.now()
-  const program = yield* Program.startCommand(
-    process.execPath,
-    ["scripts/bootstrap.mjs", "rookery", command, ...args],
-    env
-  )
-  let megabytes = 0
-  const look = Effect.sync(() => void (megabytes = peakMegabytes(program.pid) ?? megabytes))
-  yield* Effect.forkScoped(Effect.repeat(look, Schedule.spaced("50 millis")))
-  const { code, output, stdout } = yield* program.ended
-  if (code !== 0) return yield* Effect.fail(new Error(`rookery ${command} failed:\n${output}`))
-  const seconds = (performance.now() - begun) / 1_000
-  yield* say(stdout.trim())
-  return { command, seconds, megabytes }
-}, Effect.scoped)
 
 export const backup: Bench = {
   name: "backup",
