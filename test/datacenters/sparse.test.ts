@@ -5,6 +5,7 @@ import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Effect, References, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
+import * as EventStream from "./EventStream.ts"
 import * as Deployment from "./inProcess/Deployment.ts"
 import * as Fronts from "./inProcess/Fronts.ts"
 import * as People from "./People.ts"
@@ -36,7 +37,7 @@ const join = Effect.fnUntraced(function*(at: Deployment.Datacenter, name: string
   const client = People.at(person)
   const get = (path: string) => People.call(`${url}/api/v1${path}`, { token: person.token })
   const list = (path: string) => Effect.map(client.api<Statuses>(path), idsOf)
-  return { ...client, id: person.id, get, list }
+  return { ...client, id: person.id, get, list, listen: EventStream.listen(person, "/api/x/stream") }
 })
 
 const setUp = Effect.gen(function*() {
@@ -142,11 +143,11 @@ describe("sparse datacenters", () => {
       yield* becomes("cat's home", cat.list("/timelines/home"), idsOf([third, own, second, first]))
 
       // Streams hear of changes of posts whose rows have expired, and repair does not bring the rows back.
+      const heard = yield* bob.listen
       yield* ann.edit(third.id, "edited")
       yield* ann.remove(second.id)
-      const changes =
-        `SELECT kind FROM post_changes WHERE post_id IN (${third.id}, ${second.id}) AND kind > 1 ORDER BY 1`
-      yield* becomes("the changes", rows(west, changes), [{ kind: 2 }, { kind: 3 }])
+      const changes = Effect.map(heard, (events) => events.map(({ event }) => event).filter((one) => one !== "update"))
+      yield* becomes("bob's stream", Effect.map(changes, (events) => events.toSorted()), ["delete", "status.update"])
       assert.include((yield* bob.api<People.Status>(`/statuses/${third.id}`)).content, "edited")
       assert.deepStrictEqual(yield* kept, [[reply.id], [first.id], []])
 

@@ -69,7 +69,7 @@ const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelo
 
 /**
  * Returns the version of each existing post, or 0 for a tombstone. No other transaction writes posts of this origin at
- * the same time.
+ * the same time. The lock keeps the rows from expiring: a deletion would then leave no tombstone.
  */
 export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<ReadonlyMap<PostId, number>> => {
   const ids = [...set.Post, ...set.Tombstone].map((change) => change.id)
@@ -77,7 +77,8 @@ export const standingOf = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<Readon
     sql<{ id: PostId; version: number }>`
       SELECT id, CASE WHEN deleted_at IS NULL THEN version ELSE 0 END AS version FROM posts WHERE id = ANY(${
         int8s(ids)
-      })`,
+      })
+      FOR KEY SHARE`,
     (rows) => new Map(rows.map((row) => [row.id, row.version]))
   )
 }

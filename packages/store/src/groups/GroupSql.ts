@@ -12,9 +12,12 @@ export const isMember = (account: string, group: string): string =>
 /** Condition: the followers of its author get the post. */
 export const reachesFollowers = (post: string): string => `(${post}.visibility < 3 AND ${groupOf(post)} IS NULL)`
 
-/** Condition: a change of the post `id` is none of the business of those who follow `source`, its author. */
+/**
+ * Condition: a change of the post `id` is none of the business of those who follow `source`, its author. The tombstone
+ * of a post without a row has version 0, and does not tell who could see the post.
+ */
 export const isKeptFromFollowers = (id: string, source: string): string =>
-  `EXISTS (SELECT FROM posts kept WHERE kept.id = ${id} AND kept.author = ${source} AND NOT ${
+  `EXISTS (SELECT FROM posts kept WHERE kept.id = ${id} AND kept.author = ${source} AND kept.version > 0 AND NOT ${
     reachesFollowers("kept")
   })`
 
