@@ -19,21 +19,20 @@ interface Row extends StoredChange {
   readonly createdAt: Date
 }
 
-/** A batch that the stream has not acknowledged yet, with the ids of its rows. */
+/** A batch that the stream has not acknowledged yet, with its rows. */
 interface Unsent extends GossipBatch {
-  readonly rows: ReadonlyArray<bigint>
+  readonly rows: ReadonlyArray<Row>
 }
 
-/**
- * The stream drops a message whose id it has seen, so an id must stand for these rows alone. Their times count too,
- * since a restored database repeats the ids of rows.
- */
+/** The time counts too, since a restored database repeats the ids of rows. */
+const keyOf = ({ createdAt, id }: Row): string => `${id} ${createdAt.getTime()}`
+
+/** The stream drops a message whose id it has seen, so an id must stand for these rows alone. */
 const batchOf = (rows: ReadonlyArray<Row>): Unsent => ({
-  id: createHash("sha256").update(rows.map(({ createdAt, id }) => `${id} ${createdAt.getTime()}`).join())
-    .digest().readBigUInt64BE(),
+  id: createHash("sha256").update(rows.map(keyOf).join()).digest().readBigUInt64BE(),
   destination: rows[0]!.destination,
   changes: rows.map(changeOf),
-  rows: rows.map(({ id }) => id)
+  rows
 })
 
 /**
@@ -60,9 +59,9 @@ export const nextBatches = (
       WHERE kind <= ${lastKind}::int ORDER BY id LIMIT ${limit}`,
     (rows) => {
       const unsent = unsentOf(sql)
-      const waiting = new Set(rows.map(({ id }) => id))
-      const earlier = [...unsent.values()].filter((batch) => batch.rows.every((id) => waiting.has(id)))
-      const taken = new Set(earlier.flatMap((batch) => batch.rows))
+      const waiting = new Set(rows.map(keyOf))
+      const earlier = [...unsent.values()].filter((batch) => batch.rows.every((row) => waiting.has(keyOf(row))))
+      const taken = new Set(earlier.flatMap((batch) => batch.rows).map(({ id }) => id))
       const fresh = [...Map.groupBy(rows.filter(({ id }) => !taken.has(id)), (row) => row.destination)]
         .sort(([one], [other]) => one - other)
         .flatMap(([, own]) => Arrays.chunksOf(own, batchChangesMax).map(batchOf))
@@ -75,7 +74,7 @@ export const nextBatches = (
 
 export const acknowledgeBatches = (sql: SqlClient.SqlClient, batches: ReadonlyArray<bigint>): Sql<void> =>
   Effect.suspend(() => {
-    const rows = batches.flatMap((id) => unsentOf(sql).get(id)?.rows ?? [])
+    const rows = batches.flatMap((id) => unsentOf(sql).get(id)?.rows ?? []).map(({ id }) => id)
     return rows.length === 0
       ? Effect.void
       : Effect.asVoid(sql`DELETE FROM gossip_outbox WHERE id = ANY(${int8s(rows)})`)

@@ -31,6 +31,21 @@ const differing = (origin: GossipFixture.Datacenter, asker: GossipFixture.Datace
     }))
 
 describe("outgoing replication", () => {
+  it.live("sends a new row that has the id of an earlier one, as after a restore", () =>
+    Effect.gen(function*() {
+      const north = yield* GossipFixture.datacenter(0)
+      const ann = yield* account(north, "ann")
+      yield* takeOutgoing(north)
+      const renumber = north.run(Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
+        ALTER TABLE gossip_outbox ALTER id RESTART WITH 1000`))
+      for (let i = 0; i < 2; i++) {
+        yield* renumber
+        const { id } = yield* post(north, ann)
+        const posts = (yield* takeOutgoing(north)).filter(({ change }) => change._tag === "Post")
+        assert.deepStrictEqual(posts.map(({ change }) => change.id), [id])
+      }
+    }))
+
   it.live(
     "keeps the same batches until they are acknowledged, each for one destination and in order",
     () =>
