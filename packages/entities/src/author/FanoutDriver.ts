@@ -198,8 +198,8 @@ const deliverPost = (runner: Needs, state: AuthorState.AuthorState, row: Task, p
     // Members get an edit from their group, and the author is one of them.
     const isForOwnWindow = isOwn && (change === undefined || Groups.of(post) === null)
     return runAll([
-      ...isDeliveredBy(post, state.account) ? [deliverToFollowers(runner, state, row.progress, postId, change)] : [],
       ...isForOwnWindow ? [toOwnWindow(runner, state, kinds[change ?? "push"], postId)] : [],
+      ...isDeliveredBy(post, state.account) ? [deliverToFollowers(runner, state, row.progress, postId, change)] : [],
       ...isOwn ? [toPublicTimelines(runner, row, post)] : []
     ])
   })

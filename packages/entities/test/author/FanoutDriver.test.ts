@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { Post } from "@rookery/domain/posts/Post"
+import { type Post, visibilities } from "@rookery/domain/posts/Post"
 import type { Mode } from "@rookery/domain/timelines/FanoutMode"
 import type { DeliveryQueues } from "@rookery/fanout/DeliveryQueues"
 import * as FollowerSet from "@rookery/fanout/FollowerSet"
@@ -22,8 +22,11 @@ const ownShard = 8
 
 type Reached = readonly [kind: number, shard: number, readers: ReadonlyArray<number>]
 
-/** A runner that loses all messages to one shard, and records what happens to outbox rows. */
-const makeRunner = (lost: () => number) => {
+/**
+ * A runner that loses all messages to one shard, and records what happens to outbox rows. Without a visibility, the post
+ * has no row.
+ */
+const makeRunner = (lost: () => number, visibility: number | null = null) => {
   const released: Array<{ readonly id: bigint; readonly progress: Uint8Array }> = []
   const finished: Array<bigint> = []
   const offered: Array<number> = []
@@ -42,7 +45,10 @@ const makeRunner = (lost: () => number) => {
     shards: new Map(),
     deliveryQueues: { offer, prefetch: () => {} },
     now: () => 0,
-    readPost: () => Effect.succeed(undefined),
+    readPost: (id) =>
+      Effect.succeed(
+        visibility === null ? undefined : { id, author: ann, visibility: visibilities[visibility], absent: true }
+      ),
     postsChanged: (ids: ReadonlyArray<bigint>) => Effect.sync(() => void invalidated.push(...ids)),
     interacted: (ids: ReadonlyArray<bigint>) => Effect.sync(() => void invalidated.push(...ids)),
     postEvent: (_: string, post: NewPost, parents: ReadonlyArray<bigint> = []) =>
@@ -108,7 +114,7 @@ describe("an edit or a deletion", () => {
     const own: Reached = [kind, ownShard, [7]]
     const reachedBy = (visibility: number | null, mode: Mode) =>
       Effect.gen(function*() {
-        const { reached, runner } = makeRunner(() => 0)
+        const { reached, runner } = makeRunner(() => 0, visibility)
         yield* drive(runner, new Uint8Array(0), { ...task, visibility }, sourceOf(mode))
         return reached
       })
@@ -119,7 +125,8 @@ describe("an edit or a deletion", () => {
         for (const mode of ["push", "both"] as const) assert.deepStrictEqual(yield* reachedBy(0, mode), all)
         assert.deepStrictEqual(
           yield* reachedBy(null, "push"),
-          all,
+          // An edited post without a row is remote, and so is its author's window.
+          change === "edit" ? all.slice(1) : all,
           "without a visibility, the post may be for followers"
         )
       }))
@@ -156,7 +163,7 @@ describe("a post whose row comes from the outbox", () => {
   it.effect("is announced to the fronts again, and stays in the outbox until it is in its author's window", () =>
     Effect.gen(function*() {
       let lost = ownShard
-      const { finished, posted, reached, released, runner } = makeRunner(() => lost)
+      const { finished, posted, reached, released, runner } = makeRunner(() => lost, task.visibility)
       yield* Effect.exit(drive(runner, new Uint8Array(0), task))
       assert.deepStrictEqual([reached, finished, released.map(({ id }) => id)], [[ownDelivery], [], [5n]])
       assert.deepStrictEqual(posted, [{ id: task.postId, author: ann }])

@@ -11,6 +11,7 @@ import * as Keyring from "../../src/secrets/Keyring.ts"
 import * as Rotation from "../../src/secrets/Rotation.ts"
 import * as Secrets from "../../src/secrets/Secrets.ts"
 import { SignUpStore } from "../../src/signUp/SignUpStore.ts"
+import { WebhookStore } from "../../src/webhooks/WebhookStore.ts"
 import { account, makeLayer } from "../Database.ts"
 
 const [first, second] = [Redacted.make("first"), Redacted.make("second")]
@@ -38,12 +39,16 @@ const fill = Effect.fnUntraced(function*(name: string) {
   yield* invitations.create({ account: id, code: secret, maxUses: null, note: "", expirySeconds: null })
   const device = { p256dh: "p", standard: true, serverKey: "k", language: "en", sealedToken: null, alerts: [] }
   yield* push.subscribe({ ...device, tokenHash: name, endpoint: secret, auth: secret, policy: "all" })
+  const hooks = yield* WebhookStore
+  const hook = { url: "https://hook.example", description: name, events: [], isEnabled: false, isPrivate: false }
+  yield* hooks.create(hook, "hush", { by: null, reason: "" })
   const reads = [
     Effect.map(oauth.methods(id), ([method]) => method?.secret),
     Effect.map(oauth.pending(name), (pending) => pending?.data["secret"]),
     Effect.map(oauth.provider, (found) => found?.clientSecret.replace("hush", secret)),
     Effect.map(instance.secrets(name, () => "new"), (all) => all.join()),
     Effect.map(invitations.list(id, { limit: 1 }), ([invitation]) => invitation?.code),
+    Effect.map(hooks.receivers, (all) => all[0]?.secrets.join().replace("hush", secret)),
     Effect.map(push.ofToken(name), (found) => found?.endpoint),
     Effect.map(push.ofToken(name), (found) => found?.auth)
   ]
@@ -130,8 +135,9 @@ it.live(
       yield* sql.withTransaction(Rotation.forget(firstId))
       assert.isEmpty(yield* Rotation.neededKeys)
       assert.deepStrictEqual(yield* sql`SELECT has_second_factor(${id}) AS has`, [{ has: true }])
-      const [app, pending, , serverKey, code, endpoint] = yield* Effect.all(reads)
+      const [app, pending, , serverKey, code, hookSecret, endpoint] = yield* Effect.all(reads)
       assert.match(`${app} ${code}`, /^[A-Z2-7]{32} [0-9a-f]{24}$/)
+      assert.match(hookSecret, /^whsec_/)
       assert.deepStrictEqual([pending, serverKey, endpoint], [undefined, "new", undefined])
     }).pipe(Effect.provide(makeLayer())),
   120_000

@@ -37,9 +37,9 @@ it("knows every module that makes a token, a code or a browser's log-in", () => 
   assert.sameMembers(makers.map((path) => basename(path, ".ts")), [
     "AuthorizeRoutes",
     "BrowserSession",
+    "Cells",
     "Finish",
     "SetupRoutes",
-    "SignUpPageRoutes",
     "SignUpRoutes",
     "TokenRoutes",
     "WebLogInRoutes"
