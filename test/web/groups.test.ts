@@ -164,7 +164,7 @@ describe("a group", () => {
     await textBox(omar.page).fill("Buy my saddles")
     await send(omar.page).click()
     await sees(omar.page, "Posted")
-    const [spam] = await callX("lena", "GET", `groups/${id}/timeline`) as any
+    const [spam] = await callX("lena", "GET", `groups/${id}/timeline`)
     await callAs(site(), "noor", "POST", "reports", {
       account_id: spam.account.id,
       status_ids: [spam.id],
@@ -228,7 +228,7 @@ describe("a group", () => {
     await page.locator("form.form").getByRole("button").click()
     await sees(page, "Copy link")
     await isAccessible(page)
-    const [invitation] = await callX("kenji", "GET", "invitations") as any
+    const [invitation] = await callX("kenji", "GET", "invitations")
     assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
     assert.deepStrictEqual(problems, [])
     await close()

@@ -18,7 +18,7 @@ test.each([
   ["a quote of a public group's post", { quoted: inClub }, undefined],
   ["an edit that names a group", { isPublished: true, named: "1" }, undefined],
   ["the rest of a thread", { draft: { group: "2", published: { count: 1, last: "9" } } }, "2"]
-])("the group of %s", (_, facts: any, expected) => {
+])("the group of %s", (_, facts, expected) => {
   expect(placeOf({ isPublished: false, ...facts, draft: { ...empty, ...facts.draft } }).id).toBe(expected)
 })
 
@@ -30,6 +30,6 @@ test("a draft gets a visibility that its group allows", () => {
 })
 
 test("a reply does not begin with the name of its group", () => {
-  const parent: any = { ...inClass, account: { acct: "ada" }, mentions: [{ acct: "class" }, { acct: "sam" }] }
+  const parent = { ...inClass, account: { acct: "ada" }, mentions: [{ acct: "class" }, { acct: "sam" }] }
   expect(mentionsOf(parent, "ada")).toBe("@sam ")
 })

@@ -92,7 +92,10 @@ export const start = (scenario: Scenario, person: Person, random: Seeded) =>
   })
 
 /** Checks that each existing post arrived once, and that a deletion arrived for each received post that was deleted. */
-export const verify = (scenario: Scenario, { deletes, notifications, person, refusedAfter, startedAt, updates }: Listener) =>
+export const verify = (
+  scenario: Scenario,
+  { deletes, notifications, person, refusedAfter, startedAt, updates }: Listener
+) =>
   Effect.gen(function*() {
     const details = { person: person.name, datacenter: person.datacenter }
     if (refusedAfter.some((millis) => millis < rowMillis)) {

@@ -7,63 +7,40 @@ import type { FilterContext } from "@rookery/domain/filters/Filters"
 import type { AccountId } from "@rookery/domain/ids/Ids"
 import * as VisibilityRules from "@rookery/domain/posts/VisibilityRules"
 import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
-import type { FollowStore } from "@rookery/store/relations/FollowStore"
 import { relationBits } from "@rookery/store/relations/RelationStore"
 import type { StoreError } from "@rookery/store/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"
 import type { Hydrated } from "./Hydration.ts"
+import {
+  type Follows,
+  nobody,
+  type ReadsRepliesTo,
+  type Relations,
+  relationshipTo,
+  type Viewpoint
+} from "./Relationships.ts"
 import * as ViewerContext from "./ViewerContext.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
 
-/** The sources of relations between people. */
-export interface Relations {
-  readonly follows: FollowStore["Service"]
-  readonly blocksAndMutes: ViewerContext.ViewerContext
-}
+/** @public */
+export {
+  type Follows,
+  isFound,
+  isListed,
+  peopleFor,
+  type PeopleRule,
+  type ReadsRepliesTo,
+  type Relations,
+  relationshipTo,
+  type Viewpoint
+} from "./Relationships.ts"
 
-/** The accounts that the viewer follows, limited to those that matter for the decision. */
-export type Follows = ReadonlySet<AccountId>
-
-/** A viewer with the relations that the rules need. */
-export interface Viewpoint {
-  readonly viewer: Account | undefined
-  readonly follows: Follows
-  readonly blocksAndMutes: ViewerContext.Bits
-  readonly readsRepliesTo: ReadsRepliesTo
-  /** Whether `follows` has all groups that the viewer is in, of those that matter. */
-  readonly loadsMemberships?: boolean
-}
-
-/** Whether the viewer reads replies to this person. In the home timeline these are the people whom they follow. */
-export type ReadsRepliesTo = (account: AccountId) => boolean
-
-const nobody: Follows = new Set()
 const followsNobody = Effect.succeed(nobody)
 const never = (): boolean => false
 const readsNoReplies = Effect.succeed(never)
 const anonymous: Viewpoint = { viewer: undefined, follows: nobody, blocksAndMutes: new Map(), readsRepliesTo: never }
-
-/** The viewer's relationship to a person. */
-export const relationshipTo = (
-  { follows, blocksAndMutes, viewer }: Omit<Viewpoint, "readsRepliesTo">,
-  person: { readonly id: AccountId; readonly no: number }
-): VisibilityRules.Relationship => {
-  if (viewer === undefined) return VisibilityRules.stranger
-  if (viewer.no === person.no) return VisibilityRules.self
-  const bits = blocksAndMutes.get(person.no)
-  if (bits === undefined) return follows.has(person.id) ? VisibilityRules.follower : VisibilityRules.stranger
-  return {
-    self: false,
-    follows: follows.has(person.id),
-    blocked: ViewerContext.isBlocked(bits),
-    mutes: ViewerContext.isMuted(bits),
-    withoutReposts: ViewerContext.hidesReposts(bits),
-    languages: blocksAndMutes.languages?.get(person.no),
-    inExclusiveList: ViewerContext.isInExclusiveList(bits)
-  }
-}
 
 /** A suspension hides a person from everybody, but not from the download of their own data. */
 export const isSuspendedFor = (
@@ -373,32 +350,3 @@ export const mayReceive = (
         }, item)
       })
   )
-
-/** Decides whether a list shows a person to the viewer. */
-export type PeopleRule = (viewpoint: Omit<Viewpoint, "readsRepliesTo">, person: Person) => boolean
-
-interface Person {
-  readonly id: AccountId
-  readonly no: number
-}
-
-/** For lists of people, such as followers or the people who liked a post. */
-export const isListed: PeopleRule = (viewpoint, person) => VisibilityRules.isListed(relationshipTo(viewpoint, person))
-
-/** For searches. They also find people whom the viewer blocks or mutes, so that the viewer can undo this. */
-export const isFound: PeopleRule = ({ blocksAndMutes }, { no }) =>
-  !ViewerContext.isOnlyBlockedBy(blocksAndMutes.get(no) ?? 0)
-
-/** Returns the people that the viewer may see by this rule. */
-export const peopleFor = <P extends Person>(
-  { blocksAndMutes }: Pick<Relations, "blocksAndMutes">,
-  viewer: Account | undefined,
-  people: ReadonlyArray<P>,
-  rule: PeopleRule
-): Effect.Effect<ReadonlyArray<P>, StoreError> =>
-  viewer === undefined
-    ? Effect.succeed(people)
-    : Effect.map(
-      blocksAndMutes.of(viewer, () => people.map((person) => person.no)),
-      (bits) => people.filter((person) => rule({ viewer, follows: nobody, blocksAndMutes: bits }, person))
-    )
