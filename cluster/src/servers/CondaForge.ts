@@ -4,7 +4,7 @@
  */
 import { execFile } from "node:child_process"
 import { existsSync } from "node:fs"
-import { rm, writeFile } from "node:fs/promises"
+import { readdir, rm, writeFile } from "node:fs/promises"
 import { join } from "node:path"
 import { promisify } from "node:util"
 import { findBinary } from "./Binaries.ts"
@@ -59,6 +59,11 @@ const install = async (micromamba: string, wanted: Package): Promise<void> => {
       timeout: DOWNLOAD_LIMIT_MS,
       env
     })
+    // micromamba also ends with status 0 when it is interrupted. It records each package once that is in place.
+    const records = await readdir(join(prefix, "conda-meta"))
+    if (!records.some((name) => name.startsWith(`${wanted.name}-${wanted.version}`))) {
+      throw new Error(`micromamba ended before it had installed ${wanted.name}`)
+    }
     await writeFile(markerOf(wanted), "")
   } finally {
     await rm(downloads, { recursive: true, force: true })
