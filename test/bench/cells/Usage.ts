@@ -19,6 +19,16 @@ const flushedPosition = ({ sql }: Cell) =>
     ([row]) => row!.at
   )
 
+/** A cell's sessions are set up for short statements that use indexes. */
+const asLongQuery = <A, E>({ sql }: Cell, query: Effect.Effect<A, E>) =>
+  sql.withTransaction(Effect.andThen(
+    Effect.forEach(
+      ["transaction_timeout = 0", "statement_timeout = 0", "enable_hashjoin = on"],
+      (setting) => sql.unsafe(`SET LOCAL ${setting}`)
+    ),
+    query
+  ))
+
 /** Databases may share a server and so a log. A record without a page belongs to the database of its transaction. */
 const writtenBetween = ({ sql }: Cell, from: string, to: string) =>
   Effect.map(
@@ -50,7 +60,7 @@ export const writtenBy = Effect.fnUntraced(function*<E>(cells: ReadonlyArray<Cel
   const from = yield* Effect.forEach(cells, flushedPosition)
   yield* work
   const to = yield* Effect.forEach(cells, flushedPosition)
-  return yield* Effect.forEach(cells, (cell, i) => writtenBetween(cell, from[i]!, to[i]!), { concurrency: 2 })
+  return yield* Effect.forEach(cells, (cell, i) => asLongQuery(cell, writtenBetween(cell, from[i]!, to[i]!)), { concurrency: 2 })
 })
 
 /** Bytes of the live rows, without indexes. The sizes of files would count dead rows and whole pages. */
