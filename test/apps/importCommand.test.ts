@@ -50,6 +50,8 @@ it.live("an import that is killed continues where it was, and writes each post o
         yield* first.ended
       }))
       yield* until("its sessions have ended", locks("true"), (rows) => rows.length === 0)
+      // As if it had not indexed the first batch yet.
+      yield* sql`DELETE FROM post_search`
 
       const { code, output } = yield* Program.run("rookery", args, { DATABASE_URL: url })
       assert.include(output, "posts: 3,500 imported, 1,000 were here already")

@@ -60,7 +60,9 @@ export const writtenBy = Effect.fnUntraced(function*<E>(cells: ReadonlyArray<Cel
   const from = yield* Effect.forEach(cells, flushedPosition)
   yield* work
   const to = yield* Effect.forEach(cells, flushedPosition)
-  return yield* Effect.forEach(cells, (cell, i) => asLongQuery(cell, writtenBetween(cell, from[i]!, to[i]!)), { concurrency: 2 })
+  return yield* Effect.forEach(cells, (cell, i) => asLongQuery(cell, writtenBetween(cell, from[i]!, to[i]!)), {
+    concurrency: 2
+  })
 })
 
 /** Bytes of the live rows, without indexes. The sizes of files would count dead rows and whole pages. */

@@ -16,14 +16,14 @@ import * as ImportPosts from "@rookery/store/imports/ImportPosts"
 import * as ImportWrites from "@rookery/store/imports/ImportWrites"
 import * as Staging from "@rookery/store/imports/Staging"
 import { withoutWebhooks } from "@rookery/store/webhooks/Silence"
-import { Array, Console, Effect, Result, Stream } from "effect"
+import { Array, Console, Effect, identity, Result, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomInt } from "node:crypto"
 import { AdminError } from "../AdminError.ts"
 import * as AuthorMode from "../AuthorMode.ts"
 import * as ImportPeople from "../graph/ImportPeople.ts"
 import * as ProgressBar from "../ProgressBar.ts"
-import { forEachBatch, type TableFile } from "../tables/TableFile.ts"
+import { cannotRead, type TableFile } from "../tables/TableFile.ts"
 import * as JsonLines from "./JsonLines.ts"
 import * as Records from "./Records.ts"
 
@@ -56,6 +56,10 @@ interface Run {
   readonly propose: (millis: number) => bigint
 }
 
+/** Works on the next batch while the following step has the last one, so that this process and Postgres overlap. */
+const ahead = <A, E, R>(batches: Stream.Stream<A, E, R>): Stream.Stream<A, E, R> =>
+  Stream.buffer(batches, { capacity: 1 })
+
 const findApp = Effect.fnUntraced(function*(name: string) {
   const app = yield* (yield* AppStore).find(name)
   if (app === undefined) return yield* new AdminError({ message: `there is no app "${name}"; see "rookery apps"` })
@@ -66,14 +70,20 @@ const findApp = Effect.fnUntraced(function*(name: string) {
 /** Reads and checks the whole file. Fails unless its good lines may be imported. */
 const stage = Effect.fnUntraced(function*(staging: Staging.Staging, options: Options, now: number) {
   const { file, postCharactersMax, skipBadLines } = options
-  yield* forEachBatch(file.path, JsonLines.batchesOf(file, BATCH), (batch) => {
-    const results = batch.map(({ line, value }) =>
-      Result.flatMap(value, (json) => Records.stage(line, json, { now, postCharactersMax })).pipe(
-        Result.mapError((reason) => ({ line, reason }))
+  const lines = Stream.fromAsyncIterable(JsonLines.batchesOf(file, BATCH), (cause) => cannotRead(file.path, cause))
+  const checked = Stream.map(
+    lines,
+    (batch) =>
+      batch.map(({ line, value }) =>
+        Result.flatMap(value, (json) => Records.stage(line, json, { now, postCharactersMax })).pipe(
+          Result.mapError((reason) => ({ line, reason }))
+        )
       )
-    )
-    return staging.add(Array.getSuccesses(results), Array.getFailures(results))
-  })
+  )
+  yield* Stream.runForEach(
+    ahead(checked),
+    (results) => staging.add(Array.getSuccesses(results), Array.getFailures(results))
+  )
   const counts = yield* staging.check
   const isEmpty = counts.person + counts.follow + counts.post === 0
   const describe = (lines: ReadonlyArray<Staging.BadLine>) =>
@@ -93,13 +103,13 @@ const stage = Effect.fnUntraced(function*(staging: Staging.Staging, options: Opt
 })
 
 /** Runs writes in a transaction, together with the progress that servers watch. */
-const commit = <E, R>({ app, sql }: Run, writes: Effect.Effect<number, E, R>) => {
+const commit = <A, E, R>({ app, sql }: Run, writes: Effect.Effect<A, E, R>, countOf: (written: A) => number) => {
   const key = `app ${app.id}`
   const advance = Effect.flatMap(
     BulkImport.importProgress(key),
     (done) => BulkImport.saveImportProgress(key, { nextLine: (done?.nextLine ?? 0) + 1, finished: false })
   )
-  return withoutWebhooks(sql, Effect.tap(writes, (written) => written > 0 ? advance : Effect.void))
+  return withoutWebhooks(sql, Effect.tap(writes, (written) => countOf(written) > 0 ? advance : Effect.void))
 }
 
 const writePeople = Effect.fnUntraced(function*(run: Run, batch: ReadonlyArray<Staging.Staged>) {
@@ -131,7 +141,7 @@ const writeFollows = (run: Run, batch: ReadonlyArray<Staging.Resolved>) => {
   const edges = batch.flatMap(({ account, at, otherAccount }) =>
     account === null || otherAccount === null ? [] : [{ follower: account, followee: otherAccount, at }]
   )
-  return commit(run, Effect.flatMap(ImportWrites.undecided(run.sql, edges), BulkImport.importEdges))
+  return commit(run, Effect.flatMap(ImportWrites.undecided(run.sql, edges), BulkImport.importEdges), identity)
 }
 
 const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: AccountId): ImportPosts.EarlierPost => {
@@ -158,16 +168,22 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
   return { externalId: id!, author, at, parent, draft: PartsBlob.attach(draft, parts) }
 }
 
-const writePosts = (run: Run, batch: ReadonlyArray<Staging.Resolved>) => {
-  const posts = batch.flatMap((staged) => staged.account === null ? [] : [postOf(run, staged, staged.account)])
-  return commit(run, ImportPosts.write(run.sql, run.app, run.propose, posts))
-}
+/** Undefined for a post whose author is gone. */
+const postsOf = (run: Run, batch: ReadonlyArray<Staging.Resolved>) =>
+  batch.map((staged) => staged.account === null ? undefined : postOf(run, staged, staged.account))
 
-const writeAll = Effect.fnUntraced(function*<A, E, E2, R>(
+const writePosts = (run: Run, batch: ReturnType<typeof postsOf>) =>
+  commit(
+    run,
+    ImportPosts.write(run.sql, run.app, run.propose, batch.filter((post) => post !== undefined)),
+    ({ count }) => count
+  ).pipe(Effect.map((written) => ({ ...written, length: batch.length })))
+
+const writeAll = Effect.fnUntraced(function*<Batch extends { readonly length: number }, E, E2, R, R2>(
   what: string,
   lines: number,
-  batches: Stream.Stream<ReadonlyArray<A>, E>,
-  write: (batch: ReadonlyArray<A>) => Effect.Effect<number, E2, R>
+  batches: Stream.Stream<Batch, E, R2>,
+  write: (batch: Batch) => Effect.Effect<number, E2, R>
 ) {
   let [done, written] = [0, 0]
   if (lines === 0) return { lines, written }
@@ -200,17 +216,22 @@ export const importData = Effect.fnUntraced(
     const persons = yield* writeAll("people", counts.person, staging.people, (batch) => writePeople(run, batch))
     const follows = yield* writeAll("follows", counts.follow, staging.follows, (batch) => writeFollows(run, batch))
     yield* AuthorMode.promoteCrowded(options.threshold)
+    const prepared = ahead(Stream.map(staging.posts, (batch) => postsOf(run, batch)))
     const posts = yield* writeAll(
       "posts",
       counts.post,
-      staging.posts,
-      (batch) => writePosts(run, batch)
+      ahead(Stream.mapEffect(prepared, (batch) => writePosts(run, batch))),
+      ({ count, ids }) => Effect.as(ImportPosts.index(sql, ids), count)
     )
     // Also if no post was new, since an earlier run may have ended before this step.
     yield* Stream.runForEach(
       staging.authors,
       (authors) =>
-        commit(run, Effect.as(BulkImport.invalidateWindows(authors.map(({ account }) => account)), authors.length))
+        commit(
+          run,
+          Effect.as(BulkImport.invalidateWindows(authors.map(({ account }) => account)), authors.length),
+          identity
+        )
     )
     return { people: persons, follows, posts, badLines: counts.bad }
   },

@@ -7,7 +7,7 @@ import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import { float8s, int8s, texts } from "../db/Statement.ts"
+import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
 import { columnsOf } from "../posts/PublishRows.ts"
@@ -77,15 +77,23 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
     WHERE account = made.author`
 }
 
-/** The indexer only looks at recent ids. */
-const index = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) {
-  const rows = yield* SearchRows.rowsOf(sql, ids)
-  yield* sql`SELECT FROM search_progress FOR UPDATE`
-  yield* SearchRows.replace(sql, rows)
-})
+/** Adds those of the posts to the search index that it lacks. The indexer only looks at recent ids. */
+export const index = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>): Sql<void> =>
+  sql.withTransaction(Effect.gen(function*() {
+    yield* sql`SELECT FROM search_progress FOR UPDATE`
+    const rows = yield* SearchRows.rowsOf(sql, ids)
+    yield* SearchRows.replace(sql, rows.filter(({ isIndexed }) => !isIndexed))
+  }))
+
+export interface Written {
+  /** Of all the posts, also those that an earlier import wrote. It may have ended before it indexed them. */
+  readonly ids: ReadonlyArray<PostId>
+  /** The number of new ones. */
+  readonly count: number
+}
 
 /**
- * Writes the posts that the app does not have yet, and returns their number. Call it in a transaction. A reply must
+ * Writes the posts that the app does not have yet. Call it in a transaction, and `index` after that. A reply must
  * come after its post; if that is gone with its account, it stands alone. Only the app's own people are mentioned:
  * a name in an old text does not mean whoever has it on this server.
  */
@@ -104,7 +112,8 @@ export const write = Effect.fnUntraced(function*(
   const find = (post: NonNullable<EarlierPost["parent"]>) =>
     known.get(keyOf(post))?.find(({ author }) => author === (post.author ?? author))
   const fresh = posts.filter((post) => find(post) === undefined)
-  if (fresh.length === 0) return 0
+  const earlier = posts.flatMap((post) => find(post)?.id ?? [])
+  if (fresh.length === 0) return { ids: earlier, count: 0 } satisfies Written
 
   const ids = (yield* freeIds(sql, propose, fresh.map(({ at }) => at))).map((id) => PostId.make(id))
   const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
@@ -116,6 +125,5 @@ export const write = Effect.fnUntraced(function*(
   })
   yield* insert(sql, rows)
   yield* sql`DELETE FROM link_jobs WHERE post_id = ANY(${int8s(ids)})`
-  yield* index(sql, ids)
-  return rows.length
+  return { ids: [...earlier, ...ids], count: rows.length } satisfies Written
 })
