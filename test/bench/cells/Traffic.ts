@@ -10,6 +10,8 @@ import { likesPerPost, type Post } from "./Workload.ts"
  */
 const wave = 250
 
+const likeRetries = 5
+
 const send = ({ cell, token }: Person, method: string, path: string, json?: object) =>
   Effect.tryPromise(async (signal) => {
     const response = await fetch(`http://127.0.0.1:${cell.port}${path}`, {
@@ -43,7 +45,12 @@ export const play = Effect.fnUntraced(
       ({ author, text }) => send(people[author]!, "POST", "/api/v1/statuses", { status: text })
     )
     const likes = posts.flatMap(({ likers }, i) => likers.map((liker) => ({ liker, post: made[i]!.id })))
-    yield* inWaves(likes, ({ liker, post }) => send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`))
+    // A cell that shares a busy process may not answer the fetch of a post in time. Such a refusal writes nothing.
+    yield* inWaves(
+      likes,
+      ({ liker, post }) =>
+        Effect.retry(send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`), { times: likeRetries })
+    )
     const own = "WHERE NOT is_remote(post_id)"
     yield* awaitSum(cells, "likes", likesPerPost * posts.length, `SELECT sum(likes) AS n FROM post_counts ${own}`)
     yield* awaitSum(cells, "indexed posts", posts.length, `SELECT count(*) AS n FROM post_search ${own}`)
