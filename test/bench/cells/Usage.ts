@@ -23,7 +23,7 @@ const flushedPosition = ({ sql }: Cell) =>
 const asLongQuery = <A, E>({ sql }: Cell, query: Effect.Effect<A, E>) =>
   sql.withTransaction(Effect.andThen(
     Effect.forEach(
-      ["transaction_timeout = 0", "statement_timeout = 0", "enable_hashjoin = on"],
+      ["transaction_timeout = 0", "statement_timeout = 0", "enable_hashjoin = on", "enable_nestloop = off"],
       (setting) => sql.unsafe(`SET LOCAL ${setting}`)
     ),
     query
