@@ -23,7 +23,7 @@ export const awaitSum = (cells: ReadonlyArray<Cell>, what: string, expected: num
 const looks = 3
 
 /** Waits until no cell has work that follows from a write. */
-export const awaitQuiet = (cells: ReadonlyArray<Cell>) =>
+export const awaitQuiet = (cells: ReadonlyArray<Cell>, pauseMillis = 200) =>
   Effect.replicateEffect(
     Effect.delay(
       awaitSum(
@@ -32,7 +32,7 @@ export const awaitQuiet = (cells: ReadonlyArray<Cell>) =>
         0,
         "SELECT (SELECT count(*) FROM outbox) + (SELECT count(*) FROM gossip_outbox) AS n"
       ),
-      "200 millis"
+      pauseMillis
     ),
     looks,
     { discard: true }

@@ -46,13 +46,15 @@ const alone = Effect.fnUntraced(function*(postgresUrl: string) {
   return [yield* Effect.provideContext(serve(), context)]
 })
 
+/** These loops find nothing to write here, and those of all pairs of cells would keep this one process busy. */
+const rarely = { repairMillis: 600_000, fullScanMillis: 600_000, searchTextMillis: 600_000 }
+
 const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
   const { all } = yield* Deployment.make({
     postgresUrl,
     seed: 1,
     datacenters: count,
-    // Comparisons write nothing here, and those of all pairs of cells would keep this one process busy.
-    gossip: { ...GossipContext.defaults, rowMillis: 7 * 86_400_000, repairMillis: 600_000, fullScanMillis: 600_000 }
+    gossip: { ...GossipContext.defaults, ...rarely, rowMillis: 7 * 86_400_000 }
   })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!

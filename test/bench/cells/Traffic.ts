@@ -5,12 +5,13 @@ import type { Person } from "./Population.ts"
 import { likesPerPost, type Post } from "./Workload.ts"
 
 /**
- * Requests that are sent at once, to all cells together. The next ones wait until the cells have done all that follows:
- * a machine that falls behind makes posts arrive late, and that costs further rows.
+ * Requests for all cells together. Each cell gets its share at once, but the cells take turns, and the next waits until
+ * all have done what follows. They share one machine: if it falls behind, posts arrive late and claims expire, which
+ * costs rows that cells with machines of their own would not write.
  */
 const wave = 250
 
-const likeRetries = 5
+const turnMillis = 30
 
 const send = ({ cell, token }: Person, method: string, path: string, json?: object) =>
   Effect.tryPromise(async (signal) => {
@@ -32,24 +33,35 @@ export const greet = (people: ReadonlyArray<Person>) =>
 /** Publishes and likes posts, in cells that have none. Fails unless owners count every like and index every post. */
 export const play = Effect.fnUntraced(
   function*(cells: ReadonlyArray<Cell>, people: ReadonlyArray<Person>, posts: ReadonlyArray<Post>) {
-    const inWaves = <A, B, E>(items: ReadonlyArray<A>, request: (item: A) => Effect.Effect<B, E>) =>
-      Effect.map(
-        Effect.forEach(
-          Arrays.chunksOf(items, wave),
-          (some) => Effect.tap(Effect.forEach(some, request, { concurrency: wave }), awaitQuiet(cells))
-        ),
-        (answers) => answers.flat()
-      )
-    const made = yield* inWaves(
-      posts,
-      ({ author, text }) => send(people[author]!, "POST", "/api/v1/statuses", { status: text })
+    const inWaves = Effect.fnUntraced(
+      function*<A, E>(
+        items: ReadonlyArray<A>,
+        by: (item: A) => number,
+        request: (item: A) => Effect.Effect<unknown, E>
+      ) {
+        for (const all of Arrays.chunksOf(items, wave)) {
+          for (const some of Map.groupBy(all, (item) => people[by(item)]!.cell).values()) {
+            yield* Effect.forEach(some, request, { concurrency: wave, discard: true })
+            yield* awaitQuiet(cells, turnMillis)
+          }
+        }
+      }
     )
-    const likes = posts.flatMap(({ likers }, i) => likers.map((liker) => ({ liker, post: made[i]!.id })))
-    // A cell that shares a busy process may not answer the fetch of a post in time. Such a refusal writes nothing.
+    const made = new Map<Post, string>()
+    yield* inWaves(
+      posts,
+      ({ author }) => author,
+      (post) =>
+        Effect.map(
+          send(people[post.author]!, "POST", "/api/v1/statuses", { status: post.text }),
+          ({ id }) => made.set(post, id)
+        )
+    )
+    const likes = posts.flatMap((post) => post.likers.map((liker) => ({ liker, post: made.get(post)! })))
     yield* inWaves(
       likes,
-      ({ liker, post }) =>
-        Effect.retry(send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`), { times: likeRetries })
+      ({ liker }) => liker,
+      ({ liker, post }) => send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`)
     )
     const own = "WHERE NOT is_remote(post_id)"
     yield* awaitSum(cells, "likes", likesPerPost * posts.length, `SELECT sum(likes) AS n FROM post_counts ${own}`)
