@@ -30,7 +30,7 @@ export class ConfigurationError extends Schema.TaggedError<ConfigurationError>()
 
 /** All settings, and the data of this datacenter from the topology. */
 export interface Configuration extends Settings {
-  readonly machines: Topology.Datacenter["machines"]
+  readonly machines: Topology.Datacenter["machines"] & { readonly isShared?: boolean }
   readonly datacenters: ReadonlyArray<Topology.Datacenter>
   /** Undefined when there is only one datacenter. */
   readonly links: Links | undefined
@@ -183,7 +183,8 @@ const withTopology = (values: Settings) =>
     const others = datacenters.filter((datacenter) => datacenter !== own).map(({ name }) => name)
     const links = yield* readLinks(values, own, others, problems)
     if (problems.length > 0) return yield* new ConfigurationError({ problems })
-    return { ...values, ...keys, machines: own.machines, datacenters, links, given: yield* readGiven }
+    const machines = own.site === undefined ? own.machines : { ...own.machines, isShared: true }
+    return { ...values, ...keys, machines, datacenters, links, given: yield* readGiven }
   })
 
 /** Reads the configuration from the `ConfigProvider`, which is the environment by default. */

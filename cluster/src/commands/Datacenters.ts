@@ -176,8 +176,8 @@ const add = Command.make(
     tls: optionalText("tls", "the folder on its machines with ca.pem, cert.pem and key.pem for NATS"),
     machines: Flag.Int("machines").pipe(
       Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 4, maximum: 1_024 }))),
-      Flag.withDefault(64),
-      Flag.withDescription("how many of the 1,024 machine numbers it gets; each of its processes needs one")
+      Flag.withDefault(16),
+      Flag.withDescription("how many of the 1,024 machine numbers it gets; each serves one process, or 16 in a cell")
     )
   },
   (wanted) => Effect.flatMap(AddDatacenters.add(wanted), (topology) => Console.log(describeAdded(wanted, topology)))

@@ -5,6 +5,7 @@
 import * as Jobs from "@rookery/observe/Jobs"
 import { sessionOf } from "@rookery/store/db/connections/PooledClient"
 import { schemaOf, shardCountSetting } from "@rookery/store/db/Migrate"
+import { sharedHolder } from "@rookery/store/ids/LeaseStore"
 import * as Secrets from "@rookery/store/secrets/Secrets"
 import { Data, Deferred, Effect, Layer, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -142,7 +143,8 @@ export const memberSessions = Effect.map(holders("ShareLock"), (rows) => new Set
 export const awaitReturningServers = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   if ((yield* schemaOf) === undefined) return
-  const leases = yield* sql`SELECT FROM machine_leases WHERE holder NOT LIKE 'rookery cli/%' LIMIT 1`
+  const leases = yield* sql`
+    SELECT FROM machine_leases WHERE holder NOT LIKE 'rookery cli/%' AND holder <> ${sharedHolder} LIMIT 1`
   if (leases.length === 0) return
   yield* Effect.zipWith(holders("ExclusiveLock"), holders("ShareLock"), (one, many) => one.length + many.length).pipe(
     Effect.repeat({ until: (count) => count > 0, schedule: Schedule.spaced("100 millis") }),

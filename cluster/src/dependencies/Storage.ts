@@ -39,7 +39,7 @@ export interface Options {
   readonly processName: string
   readonly media: MediaStorage.MediaPlace
   /** Machine numbers of this datacenter, both ends inclusive. */
-  readonly machineBlock: { readonly first: number; readonly last: number }
+  readonly machineBlock: LeasedIds.LeasedIdsOptions["block"]
   readonly shardsPerGroup: number
   /** Policy for servers that do not answer at startup. */
   readonly retryPolicy: RetryPolicy

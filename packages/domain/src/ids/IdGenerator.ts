@@ -7,9 +7,15 @@
  */
 import * as Snowflake from "./Snowflake.ts"
 
+/** A shared machine has this many holders, each with its own range of sequences: 256 ids in a millisecond. */
+export const parts = 16
+const partLength = (Snowflake.sequenceMax + 1) / parts
+
 /** All times are in milliseconds since 1970, on the same clock as `now` of `next`. */
 export interface Lease {
   readonly machine: number
+  /** Which of the machine's `parts` it has. Without one, it has all sequences. */
+  readonly part?: number | undefined
   /** The previous holder's high water. All ids have a later time. */
   readonly startAbove: number
   /** The latest time that an id may have. */
@@ -56,7 +62,7 @@ export const make = (): IdGenerator => ({
 
 /** Sets a renewed or a new lease. After a change of machine, the next id has a later millisecond. */
 export const grant = (generator: IdGenerator, lease: Lease): void => {
-  const isRenewal = generator.lease !== undefined && generator.lease.machine === lease.machine
+  const isRenewal = generator.lease?.machine === lease.machine && generator.lease.part === lease.part
   generator.lease = lease
   if (isRenewal) return
   generator.lastMillis = Math.max(generator.lastMillis, lease.startAbove)
@@ -72,9 +78,10 @@ export const next = (generator: IdGenerator, now: number): bigint | Refusal => {
   const { lease } = generator
   if (lease === undefined || now >= lease.expiresAt) return leaseOver
   let millis = Math.max(Math.floor(now), generator.lastMillis)
-  let sequence = 0
+  let sequence = (lease.part ?? 0) * partLength
+  const last = lease.part === undefined ? Snowflake.sequenceMax : sequence + partLength - 1
   if (millis === generator.lastMillis) {
-    if (generator.sequence < Snowflake.sequenceMax) sequence = generator.sequence + 1
+    if (generator.sequence < last) sequence = generator.sequence + 1
     else {
       const wait = millis + 1 - now
       if (wait <= waitMillisMax) return { _tag: "Wait", millis: wait }

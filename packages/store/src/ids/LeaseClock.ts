@@ -41,6 +41,7 @@ export const synchronize = (self: LeaseClock, asked: ClockReading, lease: Machin
   self.lastAnswer = { ...now, database: lease.databaseNow }
   return {
     machine: lease.machine,
+    ...lease.part !== undefined && { part: lease.part },
     startAbove: lease.startAbove,
     highWater: lease.highWater,
     expiresAt: lease.expiresAt - (now.monotonic - asked.monotonic)

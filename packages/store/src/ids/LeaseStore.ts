@@ -1,11 +1,22 @@
 /** Leases of machine ids, which are part of minted ids. All times are by the database's clock. */
+import { parts } from "@rookery/domain/ids/IdGenerator"
+import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 
+/** The machine ids of a datacenter, both inclusive. */
+export interface Block {
+  readonly first: number
+  readonly last: number
+  /** Whether a process leases only a part of a machine id. Cells do, since each of them has few. */
+  readonly isShared?: boolean
+}
+
 /** All times are milliseconds since 1970 by the database's clock. */
 export interface MachineLease {
   readonly machine: number
+  readonly part?: number
   readonly holder: string
   readonly expiresAt: number
   /** This machine id may not mint ids above this time. */
@@ -24,9 +35,20 @@ interface Row {
   readonly databaseNow: bigint
 }
 
+/**
+ * The parts of a shared machine id have rows of their own, with numbers above those of machines. Its own row is then
+ * held for good by this name, so that no process takes it whole.
+ */
+export const sharedHolder = "shared"
+const machines = Snowflake.machineMax + 1
+const firstPartOf = (machine: number): number => machines + machine * parts
+
+const placeOf = (row: number): Pick<MachineLease, "machine" | "part"> =>
+  row < machines ? { machine: row } : { machine: Math.floor((row - machines) / parts), part: (row - machines) % parts }
+
 const leaseOf = (row: Row | undefined): MachineLease | undefined =>
   row && {
-    machine: row.machine,
+    ...placeOf(row.machine),
     holder: row.holder,
     expiresAt: Number(row.expiresAt),
     highWater: Number(row.highWater),
@@ -43,32 +65,67 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const clock = sql.literal(`(SELECT ${now} AS now) AS clock`)
   const returning = sql.literal(columns)
 
+  /** Locks the row that has been free for the longest time. Its high water has most likely passed. */
+  const free = (first: number, last: number) => sql`
+    free AS (
+      SELECT machine AS free FROM machine_leases, ${clock}
+      WHERE machine BETWEEN ${first} AND ${last} AND (holder IS NULL OR expires_at <= clock.now)
+      ORDER BY expires_at, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
+    )`
+
+  /** Gives a free machine id its parts. Returns false if none is free. */
+  const share = ({ first, last }: Block): Sql<boolean> =>
+    Effect.map(
+      sql`
+        WITH ${free(first, last)}, shared AS (
+          UPDATE machine_leases SET holder = ${sharedHolder}, marked_holder = ${sharedHolder},
+            expires_at = ${Number.MAX_SAFE_INTEGER}::bigint, high_water = greatest(high_water, 1)
+          FROM free WHERE machine = free RETURNING machine
+        )
+        INSERT INTO machine_leases (machine)
+        SELECT ${machines}::int + machine * ${parts}::int + part FROM shared, generate_series(0, ${parts}::int - 1) part
+        RETURNING machine`,
+      (rows) => rows.length > 0
+    )
+
   /**
-   * Leases a free or expired machine id between `first` and `last`. Returns undefined if all are in use. Takes the
-   * machine id that has been free for the longest time. Its high water has most likely passed. `marked_holder` tells
-   * this process from those of `86ea595e`, which do not set it.
+   * Leases a free or expired machine id of the block, or a part of one. Returns undefined if all are in use.
+   * `marked_holder` tells this process from those of `86ea595e`, which do not set it.
    */
   const acquire = (
-    block: { readonly first: number; readonly last: number },
+    block: Block,
     holder: string,
     leaseMillis: number,
     aheadMillis: number
-  ): Stored<MachineLease | undefined> =>
-    sql`INSERT INTO machine_leases (machine) SELECT generate_series(${block.first}::int, ${block.last}::int)
+  ): Stored<MachineLease | undefined> => {
+    // A part also stays above its machine's high water.
+    const take = (first: number, last: number) =>
+      Effect.map(
+        sql<Row>`
+          WITH ${free(first, last)}, above AS (
+            SELECT max(high_water) AS water FROM free, machine_leases
+            WHERE machine IN (free, CASE WHEN free >= ${machines} THEN (free - ${machines}::int) / ${parts}::int END)
+          )
+          UPDATE machine_leases SET holder = ${holder}, marked_holder = ${holder},
+            expires_at = clock.now + ${leaseMillis}::bigint, start_above = greatest(high_water, water),
+            high_water = greatest(clock.now, high_water, water) + ${aheadMillis}::bigint
+          FROM free, above, ${clock} WHERE machine = free RETURNING ${returning}`,
+        ([row]) => leaseOf(row)
+      )
+    const takePart: Sql<MachineLease | undefined> = Effect.gen(function*() {
+      const lease = yield* take(firstPartOf(block.first), firstPartOf(block.last + 1) - 1)
+      return lease === undefined && (yield* share(block)) ? yield* takePart : lease
+    })
+    return sql`INSERT INTO machine_leases (machine) SELECT generate_series(${block.first}::int, ${block.last}::int)
         ON CONFLICT DO NOTHING`.pipe(
-      Effect.andThen(sql<Row>`
-        WITH free AS (
-          SELECT machine AS free FROM machine_leases, ${clock}
-          WHERE machine BETWEEN ${block.first} AND ${block.last} AND (holder IS NULL OR expires_at <= clock.now)
-          ORDER BY expires_at, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
-        )
-        UPDATE machine_leases SET holder = ${holder}, marked_holder = ${holder},
-          expires_at = clock.now + ${leaseMillis}::bigint,
-          start_above = high_water, high_water = greatest(clock.now, high_water) + ${aheadMillis}::bigint
-        FROM free, ${clock} WHERE machine = free RETURNING ${returning}`),
-      Effect.map(([row]) => leaseOf(row)),
+      Effect.andThen(block.isShared === true ? takePart : take(block.first, block.last)),
       (effect) => operation("LeaseStore.acquire", effect)
     )
+  }
+
+  const isHeld = (machine: number, holder: string) => sql`
+    (machine = ${machine} OR machine BETWEEN ${firstPartOf(machine)} AND ${firstPartOf(machine + 1) - 1})
+    AND holder = ${holder}`
 
   /** Extends the lease and its high water. Returns undefined if another holder has the lease. */
   const renew = (
@@ -81,7 +138,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<Row>`
         UPDATE machine_leases SET expires_at = clock.now + ${leaseMillis}::bigint,
           high_water = greatest(high_water, clock.now + ${aheadMillis}::bigint)
-        FROM ${clock} WHERE machine = ${machine} AND holder = ${holder} RETURNING ${returning}`,
+        FROM ${clock} WHERE ${isHeld(machine, holder)} RETURNING ${returning}`,
       ([row]) => leaseOf(row)
     )
 
@@ -89,7 +146,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const release = (machine: number, holder: string) =>
     Effect.asVoid(sql`
       UPDATE machine_leases SET holder = NULL, expires_at = ${sql.literal(now)}
-      WHERE machine = ${machine} AND holder = ${holder}`)
+      WHERE ${isHeld(machine, holder)}`)
 
   return {
     ...operations("LeaseStore", { renew, release }),

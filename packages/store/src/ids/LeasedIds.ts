@@ -15,12 +15,11 @@ import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"
 import { IdSource, idsPerCallMax, IdsUnavailable } from "./IdSource.ts"
 import * as LeaseClock from "./LeaseClock.ts"
-import { LeaseStore, type MachineLease } from "./LeaseStore.ts"
+import { type Block, LeaseStore, type MachineLease } from "./LeaseStore.ts"
 
 /** All times in milliseconds. */
 export interface LeasedIdsOptions {
-  /** The machine ids of the datacenter, both inclusive. */
-  readonly block: { readonly first: number; readonly last: number }
+  readonly block: Block
   /** Name of this process in the lease row. A random part is added. */
   readonly process: string
   readonly leaseMillis: number

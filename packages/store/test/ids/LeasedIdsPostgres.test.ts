@@ -47,6 +47,40 @@ describe("Leased ids on Postgres", () => {
       assert.strictEqual(third.reason, "blockFull")
     }).pipe(Effect.scoped))
 
+  it.live("lets 40 processes share 4 machine ids, beside one that has a whole one, without a repeated id", () =>
+    Effect.gen(function*() {
+      const url = yield* database
+      const store = Layer.effect(LeaseStore, LeaseStore.make).pipe(Layer.provide(Client.layer(settings(url))))
+      const shared = yield* Layer.build(store)
+      const block = { first: 10, last: 13, isShared: true }
+      const whole = yield* open(url, { block: { first: 10, last: 13 } })
+      const join = Layer.build(Layer.fresh(LeasedIds.layer({ ...options, block }))).pipe(
+        Effect.map((context) => Context.get(context, IdSource)),
+        Effect.provideContext(shared)
+      )
+      const sources = [whole, ...yield* Effect.replicateEffect(join, 40, { concurrency: 8 })]
+      const minted = yield* Effect.forEach(sources, (source) => source.mintMany(1_000), { concurrency: "unbounded" })
+      assert.strictEqual(new Set(minted.flat()).size, 41_000)
+      assert.sameMembers([...machines(minted.slice(1).flat())], [11, 12, 13])
+      const partsOf = (ids) => new Set(ids.map((id) => `${Snowflake.machineOf(id)} ${Snowflake.sequenceOf(id) >> 8}`))
+      assert.strictEqual(partsOf(minted.slice(1).flat()).size, 40)
+
+      const refused = open(url, { block: { first: 11, last: 13 }, leaseMillis: 500, callMillisMax: 500 })
+      assert.strictEqual((yield* Effect.flip(Effect.scoped(refused))).reason, "blockFull")
+    }).pipe(Effect.scoped))
+
+  it.live("starts a part of a machine id above all ids of its earlier holders", () =>
+    Effect.gen(function*() {
+      const url = yield* database
+      let last = 0n
+      for (const isShared of [false, true]) {
+        const source = open(url, { block: { first: 10, last: 10, isShared }, aheadMillis: 60_000 })
+        const id = yield* Effect.scoped(Effect.flatMap(source, ({ mint }) => mint))
+        assert.isAtLeast(Snowflake.millisOf(id), Snowflake.millisOf(last) + 59_000)
+        last = id
+      }
+    }))
+
   it.live("starts the next holder of a machine id above all ids of the previous one", () =>
     Effect.gen(function*() {
       const url = yield* database
