@@ -57,7 +57,13 @@ const makePeople = Effect.fnUntraced(function*(url: string) {
   yield* write(reader, `${account}/follow`)
   const liked = yield* Visitors.post(author, url, "hello")
   yield* write(reader, `${url}/api/v1/statuses/${liked}/favourite`)
-  const picture = new URL((yield* upload(url, author.token)).url).pathname
+  // Fronts do not remember who may load a picture that is in no post yet.
+  const uploaded = yield* upload(url, author.token)
+  const posted = yield* Effect.promise(() =>
+    send(author, `${url}/api/v1/statuses`, new URLSearchParams({ "media_ids[]": uploaded.id }))
+  )
+  assert.strictEqual(posted.status, 200)
+  const picture = new URL(uploaded.url).pathname
   const requests = {
     home: () => send(reader, `${url}/api/v1/timelines/home`),
     profile: () => fetch(`${account}/statuses`),

@@ -17,7 +17,7 @@ export interface MediaAccess {
   /** Whether everybody who knows its URL may load the picture. */
   readonly isAllowed: (id: MediaId) => Effect.Effect<boolean, StoreError>
   /** Who may load it: everybody, nobody, or the members of this private group. */
-  readonly readersOf: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
+  readonly readersOf?: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
 }
 
 /** Size limit of the owner cache. An entry takes some 190 bytes. */
@@ -32,8 +32,18 @@ const noOwnerMillis = 5_000
 const batchMax = 200
 const loadsMax = 2
 
+type Store = AttachmentStore["Service"]
+
+/** A program that was written against a release may pass only `owners`. */
+const loaderOf = (store: Pick<Store, "access"> | Pick<Store, "owners">): Store["access"] =>
+  "access" in store ? store.access : (ids) =>
+    Effect.map(
+      store.owners(ids),
+      (owners) => new Map(Array.from(owners, ([id, no]) => [id, { no, group: null, isUnused: false }]))
+    )
+
 export const make = (
-  attachments: Pick<AttachmentStore["Service"], "access">,
+  attachments: Pick<Store, "access"> | Pick<Store, "owners">,
   { accounts }: Pick<Hydration, "accounts">,
   /**
    * Pictures of other datacenters have no row here. Their objects may still be here, in a bucket that all datacenters
@@ -49,14 +59,14 @@ export const make = (
       missingMillis: () => noOwnerMillis,
       batchMax,
       loadsMax,
-      load: attachments.access
+      load: loaderOf(attachments)
     }),
     (owners) => {
       const isOwnerActive = (no: LocalNo) =>
         no === noOwner
           ? Effect.succeed(true)
           : Effect.map(accounts([no]), ([owner]) => owner !== undefined && owner.row.disabledAt === null)
-      const readersOf: MediaAccess["readersOf"] = (id) =>
+      const readersOf: NonNullable<MediaAccess["readersOf"]> = (id) =>
         isRemote(id) ? Effect.succeed(true) : Effect.flatMap(owners.all([id]), ([access]) => {
           if (access === undefined) return Effect.succeed(false)
           // Its next post may be one of a private group.

@@ -16,7 +16,7 @@ import { path } from "./MediaJson.ts"
 import * as MediaSchemas from "./MediaSchemas.ts"
 
 interface Needs extends Pick<Deps, "groups" | "settings"> {
-  readonly mediaAccess: Pick<MediaAccess, "readersOf">
+  readonly mediaAccess: MediaAccess
   readonly objects: MediaStore["Service"]
 }
 
@@ -75,7 +75,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             const [folder, name] = request.params
             const key = `${folder}/${name}`
             if (!Media.isKey(key) || Media.isUnconverted(key)) return yield* Effect.fail(notFound())
-            const readers = yield* deps.mediaAccess.readersOf(Media.idOf(key))
+            const readers = yield* (deps.mediaAccess.readersOf ?? deps.mediaAccess.isAllowed)(Media.idOf(key))
             const isAllowed = typeof readers === "boolean"
               ? readers
               : yield* GroupMedia.opens(deps, readers, request.fields)
