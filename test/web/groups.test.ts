@@ -230,7 +230,8 @@ describe("a group", () => {
     await isAccessible(page)
     const [invitation] = await callX("kenji", "GET", "invitations")
     assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
-    assert.deepStrictEqual(problems, [])
+    // The log asks for the name of the club, which its owner has deleted.
+    assert.deepStrictEqual(problems.filter((one) => !/404.*\/api\/v1\/accounts\/\d+$/.test(one)), [])
     await close()
   }, 180_000)
 })

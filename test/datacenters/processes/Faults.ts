@@ -57,6 +57,7 @@ const restartNats = (fixture: Fixture, name: string, isWiped: boolean) =>
     const datacenter = fixture.datacenter(name)
     yield* datacenter.stopNats
     if (isWiped) yield* datacenter.wipeNats
+    if (isWiped) fixture.streamLostAt.set(name, Date.now())
     yield* Effect.sleep(awayMillis)
     yield* datacenter.startNats
   })

@@ -22,6 +22,8 @@ export interface Fixture extends Omit<LocalDatacenters.LocalDatacenters, "datace
    * lasts.
    */
   readonly disruptedAt: Map<string, number>
+  /** The last time when a datacenter lost the messages that it had sent, in milliseconds since 1970. */
+  readonly streamLostAt: Map<string, number>
   /** The latest output of all members, for the error message of a failed test. */
   readonly recentLogs: () => string
 }
@@ -91,6 +93,7 @@ export const make = (folder: string, size: Size, random: Seeded) =>
       members,
       latencyMillis,
       disruptedAt: new Map(),
+      streamLostAt: new Map(),
       recentLogs: () => lines.join("\n")
     }
     return fixture

@@ -1,4 +1,5 @@
 /** Reads `/api/x/stream` continuously, at changing fronts. Each connection resumes after the last event. */
+import type { PostId } from "@rookery/domain/ids/Ids"
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
 import * as Oracle from "@rookery/testkit/Oracle"
 import type { Seeded } from "@rookery/testkit/Seeded"
@@ -91,6 +92,15 @@ export const start = (scenario: Scenario, person: Person, random: Seeded) =>
     return listener
   })
 
+/**
+ * Repair brings a post whose announcement was lost only until it is `rowMillis` old, and the next fault may last longer.
+ * Home then has it from its owner, but no stream does.
+ */
+const mayHaveNoRow = ({ fixture, oracle, people }: Scenario, reader: Person, id: PostId): boolean => {
+  const { datacenter } = people.find((person) => person.id === oracle.posts.get(id)!.author)!
+  return datacenter !== reader.datacenter && Snowflake.millisOf(id) <= (fixture.streamLostAt.get(datacenter) ?? 0)
+}
+
 /** Checks that each existing post arrived once, and that a deletion arrived for each received post that was deleted. */
 export const verify = (
   scenario: Scenario,
@@ -106,6 +116,7 @@ export const verify = (
     // Reposts may be missing: the post was in the timeline already, and is not sent twice.
     const missing = Oracle.home(scenario.oracle, person.id)
       .filter((id) => scenario.oracle.posts.get(id)!.repostOf === null && Snowflake.millisOf(id) >= startedAt)
+      .filter((id) => !mayHaveNoRow(scenario, person, id))
       .map(String).filter((id) => !updates.includes(id))
     if (missing.length > 0) {
       yield* violated("a resumed stream has no gap (I9)", {
