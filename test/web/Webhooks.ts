@@ -24,7 +24,9 @@ export const manage = async (owner: Page, receiver: Receiver): Promise<void> => 
   await button(owner, "Add webhook").click()
   await takeSecret()
 
-  receiver.answer = (response) => response.writeHead(503, { "retry-after": "600" }).end()
+  // The answer comes after the page has shown the delivery, so the page must load it by itself.
+  const isShown = owner.getByRole("row", { name: /ping.*Waiting/ }).waitFor()
+  receiver.answer = (response) => isShown.then(() => response.writeHead(503, { "retry-after": "600" }).end())
   await owner.getByRole("link", { name: "Deliveries" }).click()
   await button(owner, "Send a test").click()
   await owner.getByRole("row", { name: /ping.*Waiting.*HTTP 503.*Next attempt/ }).waitFor()

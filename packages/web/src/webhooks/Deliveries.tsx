@@ -65,8 +65,8 @@ export const Deliveries = ({ hook }: { readonly hook: Hook }): ReactNode => {
     ...list,
     queryKey: [...queryKey, hook.id, state],
     staleTime: 0,
-    // Loading again reads all pages, so it stops once the reader has gone beyond the first.
-    refetchInterval: ({ state: { data } }) => data?.pages.length === 1 && refreshMillis
+    // Loading again reads all pages, so it stops once the reader has gone beyond the first. A short list ends with an empty one.
+    refetchInterval: ({ state: { data } }) => (data?.pages[1]?.items.length ?? 0) === 0 && refreshMillis
   })
   return (
     <>
