@@ -1,5 +1,6 @@
 import { wordsIn } from "@rookery/domain/words/Words"
 import { readdirSync, readFileSync } from "node:fs"
+import { basename } from "node:path"
 import { expect, test } from "vitest"
 import { withRegion } from "../src/words/Grammar.ts"
 import { english, languages } from "../src/words/Words.ts"
@@ -23,10 +24,20 @@ const fill = (path: string, text: Text, value: string | number, count: number): 
 const showsValue = (path: string, text: Text): boolean =>
   fill(path, text, "Ada", 2).includes("Ada") || fill(path, text, 5, 2) !== fill(path, text, 7, 2)
 
+/** The files of English texts by their names, also those in subfolders. */
+const englishFiles = new Map(
+  readdirSync(new URL("../src/words/en", import.meta.url), { recursive: true }).filter((file) => file.endsWith(".ts"))
+    .map((file) => [basename(file, ".ts"), file])
+)
+
 /** The English texts of areas load with the code that uses them. */
 const englishAreas = async (names: ReadonlyArray<string>): Promise<object> =>
   Object.fromEntries(
-    await Promise.all(names.map(async (name) => [name, (await import(`../src/words/en/${name}.ts`))[name]]))
+    await Promise.all(
+      names.map(async (
+        name
+      ) => [name, (await import(/* @vite-ignore */ `../src/words/en/${englishFiles.get(name)}`))[name]])
+    )
   )
 
 test.each(languages)("$name has a text for every number, and names whom English names", async ({ load }) => {
@@ -42,7 +53,8 @@ test.each(languages)("$name has a text for every number, and names whom English 
 const keysOf = (words) => textsOf(words).map(([path, text]) => `${path}: ${typeof text}`).sort()
 
 test.each(languages.slice(1))("$name has the keys of English, in the web app and on the server", async (language) => {
-  const areas = readdirSync(new URL("../src/words/en", import.meta.url)).map((file) => file.replace(".ts", ""))
+  // The files in admin/ are parts of admin.ts.
+  const areas = [...englishFiles].filter(([, file]) => !file.startsWith("admin/")).map(([name]) => name)
   const words = await language.load()
   const lazy = areas.filter((name) => !(name in english.words) || name in words.areas)
   expect(keysOf(words)).toEqual(keysOf({ ...english.words, areas: await englishAreas(lazy) }))

@@ -1,4 +1,4 @@
 import { useTexts } from "../words/Areas.ts"
-import { groups } from "../words/en/groups.ts"
+import { groups } from "../words/en/community/groups.ts"
 
 export const useGroupTexts = () => useTexts("groups", groups)

@@ -1,9 +1,9 @@
 /** The texts of the app in Arabic. Actions are nouns, so that they fit men and women. */
 import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
+import { groups } from "./ar/community/groups.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
-import { groups } from "./ar/groups.ts"
 import { insights } from "./ar/insights.ts"
 import { lists } from "./ar/lists.ts"
 import { log } from "./ar/log.ts"
@@ -23,6 +23,7 @@ import { signUp } from "./ar/signUp.ts"
 import { threads } from "./ar/threads.ts"
 import { transfer } from "./ar/transfer.ts"
 import { video } from "./ar/video.ts"
+import { viewer } from "./ar/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted, isolated } from "./Grammar.ts"
 
@@ -277,16 +278,7 @@ export const ar: Required<Words> = {
     why: (name) => `إنه في المجموعة ${isolated(name)}.`
   },
 
-  viewer: {
-    zoomIn: "تكبير",
-    zoomOut: "تصغير",
-    tall: "صورة طويلة",
-    wide: "صورة عريضة",
-    video: "فيديو",
-    audio: "مقطع صوتي",
-    sensitiveClip: "تسجيل حساس",
-    position: (at: number, count: number): string => `${at} من ${count}`
-  },
+  viewer,
 
   write: {
     open: "كتابة",

@@ -4,9 +4,9 @@
  */
 import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
+import { groups } from "./de/community/groups.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
-import { groups } from "./de/groups.ts"
 import { insights } from "./de/insights.ts"
 import { lists } from "./de/lists.ts"
 import { log } from "./de/log.ts"
@@ -26,6 +26,7 @@ import { signUp } from "./de/signUp.ts"
 import { threads } from "./de/threads.ts"
 import { transfer } from "./de/transfer.ts"
 import { video } from "./de/video.ts"
+import { viewer } from "./de/viewer.ts"
 import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 
@@ -200,16 +201,7 @@ export const de: Required<Words> = {
     why: (name) => `Der Beitrag ist in der Gruppe ${name}.`
   },
 
-  viewer: {
-    zoomIn: "Vergrößern",
-    zoomOut: "Verkleinern",
-    tall: "Langes Bild",
-    wide: "Breites Bild",
-    video: "Video",
-    audio: "Audio",
-    sensitiveClip: "Sensible Aufnahme",
-    position: (at: number, count: number): string => `${at} von ${count}`
-  },
+  viewer,
 
   write: {
     open: "Schreiben",

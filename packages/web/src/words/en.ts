@@ -1,9 +1,9 @@
 /** The texts of the app in English. Other languages have the same fields. */
 import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
+import type { groups } from "./en/community/groups.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
-import type { groups } from "./en/groups.ts"
 import type { insights } from "./en/insights.ts"
 import { lists } from "./en/lists.ts"
 import type { log } from "./en/log.ts"
@@ -23,6 +23,7 @@ import type { signUp } from "./en/signUp.ts"
 import { threads } from "./en/threads.ts"
 import { transfer } from "./en/transfer.ts"
 import type { video } from "./en/video.ts"
+import { viewer } from "./en/viewer.ts"
 import { counted, type WordsOf } from "./Grammar.ts"
 
 const posts = counted("en", { one: "# post", other: "# posts" })
@@ -188,16 +189,7 @@ export const en = {
     why: (name: string) => `It’s in the group ${name}.`
   },
 
-  viewer: {
-    zoomIn: "Zoom in",
-    zoomOut: "Zoom out",
-    tall: "Long picture",
-    wide: "Wide picture",
-    video: "Video",
-    audio: "Audio",
-    sensitiveClip: "Sensitive recording",
-    position: (at: number, count: number): string => `${at} of ${count}`
-  },
+  viewer,
 
   write: {
     open: "Write",

@@ -6,9 +6,9 @@
 import type { Words } from "./en.ts"
 import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
+import { groups } from "./es/community/groups.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
-import { groups } from "./es/groups.ts"
 import { insights } from "./es/insights.ts"
 import { lists } from "./es/lists.ts"
 import { log } from "./es/log.ts"
@@ -28,6 +28,7 @@ import { signUp } from "./es/signUp.ts"
 import { threads } from "./es/threads.ts"
 import { transfer } from "./es/transfer.ts"
 import { video } from "./es/video.ts"
+import { viewer } from "./es/viewer.ts"
 import { counted } from "./Grammar.ts"
 
 const posts = counted("es", { one: "# publicación", many: "# de publicaciones", other: "# publicaciones" })
@@ -201,16 +202,7 @@ export const es: Required<Words> = {
     why: (name) => `Está en el grupo ${name}.`
   },
 
-  viewer: {
-    zoomIn: "Ampliar",
-    zoomOut: "Reducir",
-    tall: "Imagen larga",
-    wide: "Imagen ancha",
-    video: "Vídeo",
-    audio: "Audio",
-    sensitiveClip: "Grabación sensible",
-    position: (at: number, count: number): string => `${at} de ${count}`
-  },
+  viewer,
 
   write: {
     open: "Escribir",

@@ -3,9 +3,9 @@ import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
+import { groups } from "./ja/community/groups.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
-import { groups } from "./ja/groups.ts"
 import { insights } from "./ja/insights.ts"
 import { lists } from "./ja/lists.ts"
 import { log } from "./ja/log.ts"
@@ -25,6 +25,7 @@ import { signUp } from "./ja/signUp.ts"
 import { threads } from "./ja/threads.ts"
 import { transfer } from "./ja/transfer.ts"
 import { video } from "./ja/video.ts"
+import { viewer } from "./ja/viewer.ts"
 
 const posts = counted("ja", { other: "#件の投稿" })
 const people = counted("ja", { other: "#人" })
@@ -194,16 +195,7 @@ export const ja: Required<Words> = {
     why: (name) => `グループ${name}の投稿です。`
   },
 
-  viewer: {
-    zoomIn: "拡大",
-    zoomOut: "縮小",
-    tall: "縦長の画像",
-    wide: "横長の画像",
-    video: "動画",
-    audio: "音声",
-    sensitiveClip: "閲覧注意の動画・音声",
-    position: (at: number, count: number): string => `${at} / ${count}`
-  },
+  viewer,
 
   write: {
     open: "投稿する",

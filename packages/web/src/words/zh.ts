@@ -3,9 +3,9 @@ import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
+import { groups } from "./zh/community/groups.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
-import { groups } from "./zh/groups.ts"
 import { insights } from "./zh/insights.ts"
 import { lists } from "./zh/lists.ts"
 import { log } from "./zh/log.ts"
@@ -25,6 +25,7 @@ import { signUp } from "./zh/signUp.ts"
 import { threads } from "./zh/threads.ts"
 import { transfer } from "./zh/transfer.ts"
 import { video } from "./zh/video.ts"
+import { viewer } from "./zh/viewer.ts"
 
 const posts = counted("zh", { other: "# 条帖子" })
 const people = counted("zh", { other: "# 人" })
@@ -189,16 +190,7 @@ export const zh: Required<Words> = {
     why: (name) => `它发布在群组${name}中。`
   },
 
-  viewer: {
-    zoomIn: "放大",
-    zoomOut: "缩小",
-    tall: "长图",
-    wide: "宽图",
-    video: "视频",
-    audio: "音频",
-    sensitiveClip: "敏感的视频或音频",
-    position: (at: number, count: number): string => `${at} / ${count}`
-  },
+  viewer,
 
   write: {
     open: "发帖",

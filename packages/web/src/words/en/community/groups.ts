@@ -1,5 +1,5 @@
 /** Texts about groups. */
-import { counted } from "../Grammar.ts"
+import { counted } from "../../Grammar.ts"
 
 export const groups = {
   mine: "My groups",

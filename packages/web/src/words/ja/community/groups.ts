@@ -1,6 +1,6 @@
 /** Texts about groups. */
-import type { AreaTexts } from "../en.ts"
-import { counted } from "../Grammar.ts"
+import type { AreaTexts } from "../../en.ts"
+import { counted } from "../../Grammar.ts"
 
 export const groups: AreaTexts["groups"] = {
   mine: "参加中のグループ",

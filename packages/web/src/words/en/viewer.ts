@@ -1,0 +1,11 @@
+/** Texts about pictures and their viewer. */
+export const viewer = {
+  zoomIn: "Zoom in",
+  zoomOut: "Zoom out",
+  tall: "Long picture",
+  wide: "Wide picture",
+  video: "Video",
+  audio: "Audio",
+  sensitiveClip: "Sensitive recording",
+  position: (at: number, count: number): string => `${at} of ${count}`
+}

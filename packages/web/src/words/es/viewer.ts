@@ -1,0 +1,11 @@
+/** Texts about pictures and their viewer. */
+export const viewer = {
+  zoomIn: "Ampliar",
+  zoomOut: "Reducir",
+  tall: "Imagen larga",
+  wide: "Imagen ancha",
+  video: "Vídeo",
+  audio: "Audio",
+  sensitiveClip: "Grabación sensible",
+  position: (at: number, count: number): string => `${at} de ${count}`
+}
