@@ -101,22 +101,19 @@ const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
  * A new sparse datacenter would copy all posts of an origin that has not said yet that it answers reads. That takes a
  * second or two after the link is up. Origins of earlier versions never say it, so the wait is limited.
  */
-const awaitAbilities = (context: GossipContext, origin: number) =>
-  Effect.gen(function*() {
-    for (let checks = 0; checks < abilityChecksMax;) {
-      const retention = yield* Effect.option(context.gossip.retention)
-      if (retention._tag === "Some" && (!retention.value.isSparse || retention.value.askedOwners.has(origin))) return
-      if (context.links.state(nameOf(context, origin)).connected) checks++
-      yield* Effect.sleep(abilityCheckMillis)
+const afterAbilities = <E>(context: GossipContext, origin: number, round: Effect.Effect<number, E>) => {
+  let checks = 0
+  return Effect.gen(function*() {
+    if (checks >= abilityChecksMax) return yield* round
+    const { askedOwners, isSparse } = yield* context.gossip.retention
+    if (!isSparse || askedOwners.has(origin)) {
+      checks = abilityChecksMax
+      return yield* round
     }
+    if (context.links.state(nameOf(context, origin)).connected) checks++
+    return abilityCheckMillis
   })
-
-/** Compares all records with `origin` once, however many requests that takes. */
-export const catchUp = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, origin: number) {
-  yield* awaitAbilities(context, origin)
-  const { everything } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
-  yield* Repair.compare({ ...Repair.pass(context, listener, origin), asksMax: Infinity }, everything())
-})
+}
 
 const recent = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
   const name = nameOf(context, origin)
@@ -136,7 +133,12 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     rounds++
     return context.settings.repairMillis
   })
-  return repeat(`repair-recent:${name}`, `comparing recent records with ${name}`, context.settings.repairMillis, round)
+  return repeat(
+    `repair-recent:${name}`,
+    `comparing recent records with ${name}`,
+    context.settings.repairMillis,
+    afterAbilities(context, origin, round)
+  )
 }
 
 /** With more origins, each scan takes longer pauses, so that together they cost what this many do. */
@@ -183,7 +185,12 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     const pause = fastSteps > 0 ? Math.max(fastFullScanMillis, took) : Math.max(fullScanMillis, 4 * took)
     return pause * Math.max(1, others(context).length / originsAtFullSpeed)
   })
-  return repeat(`repair-all:${name}`, `comparing all records with ${name}`, fullScanMillis, round)
+  return repeat(
+    `repair-all:${name}`,
+    `comparing all records with ${name}`,
+    fullScanMillis,
+    afterAbilities(context, origin, round)
+  )
 }
 
 export const start = (context: GossipContext, listener: ApplyListener) =>
@@ -196,8 +203,5 @@ export const start = (context: GossipContext, listener: ApplyListener) =>
         discard: true
       })
     })
-    return Jobs.onOneRunner(
-      `gossip-repair-${nameOf(context, origin)}`,
-      Effect.andThen(awaitAbilities(context, origin), loops)
-    )
+    return Jobs.onOneRunner(`gossip-repair-${nameOf(context, origin)}`, loops)
   })
