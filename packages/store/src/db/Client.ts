@@ -166,6 +166,7 @@ export const operatorLayer = (settings: Pick<Settings, "url" | "applicationName"
   PgClient.layerFrom(Effect.flatMap(optionsOf(settings, false), (options) =>
     makePool({
       open: openForOperator(options),
-      maxConnections: 2,
+      // They open on first use. An import reads, writes and indexes at once.
+      maxConnections: 3,
       isSynchronous: ({ server }) => server.isSynchronous
     })))
