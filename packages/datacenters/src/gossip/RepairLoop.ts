@@ -98,22 +98,32 @@ const inTurn = (turn: Semaphore.Semaphore): Compare => (pass, ranges) =>
   turn.withPermits(1)(Repair.compare(pass, ranges))
 
 /**
- * A new sparse datacenter would copy all posts of an origin that has not said yet that it answers reads. That takes a
- * second or two after the link is up. Origins of earlier versions never say it, so the wait is limited.
+ * Returns a check of whether comparisons with `origin` may begin. A new sparse datacenter would copy all posts of an
+ * origin that has not said yet that it answers reads. That takes a second or two after the link is up. Origins of
+ * earlier versions never say it, so the wait is limited.
  */
-const afterAbilities = <E>(context: GossipContext, origin: number, round: Effect.Effect<number, E>) => {
+const readiness = (context: GossipContext, origin: number) => {
   let checks = 0
   return Effect.gen(function*() {
-    if (checks >= abilityChecksMax) return yield* round
+    if (checks >= abilityChecksMax) return true
     const { askedOwners, isSparse } = yield* context.gossip.retention
-    if (!isSparse || askedOwners.has(origin)) {
-      checks = abilityChecksMax
-      return yield* round
-    }
-    if (context.links.state(nameOf(context, origin)).connected) checks++
-    return abilityCheckMillis
+    if (!isSparse || askedOwners.has(origin)) checks = abilityChecksMax
+    else if (context.links.state(nameOf(context, origin)).connected) checks++
+    return checks >= abilityChecksMax
   })
 }
+
+/** Skips `round` until `origin` is ready. The job runs meanwhile, so that monitoring knows it during a cut. */
+const whenReady = <E>(context: GossipContext, origin: number, round: Effect.Effect<number, E>) =>
+  Effect.flatMap(readiness(context, origin), (isReady) => isReady ? round : Effect.succeed(abilityCheckMillis))
+
+/** Compares all records with `origin` once, however many requests that takes. */
+export const catchUp = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, origin: number) {
+  const isReady = readiness(context, origin)
+  while (!(yield* isReady)) yield* Effect.sleep(abilityCheckMillis)
+  const { everything } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+  yield* Repair.compare({ ...Repair.pass(context, listener, origin), asksMax: Infinity }, everything())
+})
 
 const recent = (context: GossipContext, listener: ApplyListener, origin: number, compare: Compare) => {
   const name = nameOf(context, origin)
@@ -137,7 +147,7 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     `repair-recent:${name}`,
     `comparing recent records with ${name}`,
     context.settings.repairMillis,
-    afterAbilities(context, origin, round)
+    whenReady(context, origin, round)
   )
 }
 
@@ -189,7 +199,7 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     `repair-all:${name}`,
     `comparing all records with ${name}`,
     fullScanMillis,
-    afterAbilities(context, origin, round)
+    whenReady(context, origin, round)
   )
 }
 
