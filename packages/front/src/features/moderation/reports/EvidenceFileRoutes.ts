@@ -31,7 +31,7 @@ export const routes = ({ groups, moderation, objects, settings }: Needs): Readon
     groups,
     settings,
     objects,
-    mediaAccess: { readersOf: () => Effect.succeed(true) }
+    mediaAccess: { isAllowed: () => Effect.succeed(true) }
   })
   const read = route("GET", EvidenceLinks.path, open, (request) =>
     Effect.gen(function*() {
