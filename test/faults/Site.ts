@@ -41,7 +41,7 @@ const write = (visitor: Visitors.Visitor, url: string) =>
     assert.strictEqual(response.status, 200, await response.text())
   })
 
-/** The reader's home timeline has one post, which they liked. The writer posts all the time. */
+/** The reader liked the newest post of their home timeline. The writer posts all the time. */
 const makePeople = Effect.fnUntraced(function*(url: string) {
   const { people } = yield* Scenario.make(
     yield* Client.make({ attemptMillis: 5_000, patienceMillis: 40_000 }),
@@ -55,8 +55,6 @@ const makePeople = Effect.fnUntraced(function*(url: string) {
   ])
   const account = `${url}/api/v1/accounts/${people[0]!.id}`
   yield* write(reader, `${account}/follow`)
-  const liked = yield* Visitors.post(author, url, "hello")
-  yield* write(reader, `${url}/api/v1/statuses/${liked}/favourite`)
   // Fronts do not remember who may load a picture that is in no post yet.
   const uploaded = yield* upload(url, author.token)
   const posted = yield* Effect.promise(() =>
@@ -64,6 +62,8 @@ const makePeople = Effect.fnUntraced(function*(url: string) {
   )
   assert.strictEqual(posted.status, 200)
   const picture = new URL(uploaded.url).pathname
+  const liked = yield* Visitors.post(author, url, "hello")
+  yield* write(reader, `${url}/api/v1/statuses/${liked}/favourite`)
   const requests = {
     home: () => send(reader, `${url}/api/v1/timelines/home`),
     profile: () => fetch(`${account}/statuses`),
