@@ -166,4 +166,40 @@ describe("sparse datacenters", () => {
         assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
       }
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
+
+  it.live("get the posts of hashtags, lists and groups whose announcements were lost", () =>
+    Effect.gen(function*() {
+      const { ann, bob, cat, east, network, south, west } = yield* setUp
+      const group = yield* ann.api("/../x/groups", {
+        body: { username: "class", visibility: "private", joining: "invitation" }
+      })
+      for (const one of [bob, cat]) {
+        yield* ann.api(`/../x/groups/${group.id}/invitations`, { body: { account_id: one.id } })
+        yield* People.soon("joining", one.api(`/../x/groups/${group.id}/join`, { method: "POST" }))
+      }
+      const list = yield* cat.api("/lists", { body: { title: "strangers" } })
+      yield* cat.api(`/lists/${list.id}/accounts`, { body: { account_ids: [bob.id] } })
+      // More hashtags and more posts than one request carries.
+      const tags = Array.from({ length: 101 }, (_, i) => `tag${1_000 + i}`)
+      for (const tag of tags) yield* cat.api(`/tags/${tag}/follow`, { method: "POST" })
+      const first = yield* People.soon("bob is a member", bob.post("@class before the loss"))
+      yield* becomes("cat's home", cat.list("/timelines/home"), [first.id])
+      yield* becomes("the backfills", rows(south, "SELECT FROM backfills"), [])
+
+      network.cut("west", "south")
+      const many = yield* Effect.forEach(Array(201), (_, i) => bob.post(`post ${i}`))
+      const inGroup = yield* bob.post("@class lost")
+      network.cut("east", "south")
+      const tagged = yield* ann.post(`#${tags.at(-1)}`)
+      yield* ann.post("#unfollowed")
+      for (const at of [east, west]) {
+        yield* becomes("what waits to be sent", rows(at, "SELECT FROM gossip_outbox"), [])
+        yield* network.wipe(at.name)
+        network.heal(at.name, "south")
+      }
+
+      yield* becomes("the rows in the south", remoteIds(south), idsOf([first, ...many, inGroup, tagged]))
+      yield* becomes("cat's home", cat.list("/timelines/home"), idsOf([tagged, inGroup, first]))
+      yield* becomes("cat's list", cat.list(`/timelines/list/${list.id}?limit=1`), [many.at(-1).id])
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
 })

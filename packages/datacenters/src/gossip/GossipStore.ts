@@ -17,6 +17,7 @@ import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
 import { changeOf, pollKind, type Settings } from "../postgres/Settings.ts"
 import type { PostContent } from "../posts/PostContent.ts"
+import * as LocalNeeds from "../rows/LocalNeeds.ts"
 import * as Retention from "../rows/Retention.ts"
 import {
   type AppliedChanges,
@@ -156,6 +157,8 @@ const make = (settings: Settings) =>
             () => Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes))
           ),
         retention: Retention.read(sql),
+        localNeeds: (owner: number, author: bigint, tag: string) => LocalNeeds.page(sql, owner, author, tag),
+        withoutRow: (ids: ReadonlyArray<PostId>) => LocalNeeds.withoutRow(sql, ids),
         /** Whether no process of an earlier version runs here or in this datacenter, as `TableReplication` last heard. */
         readsReferences: (datacenter: number) =>
           Effect.map(

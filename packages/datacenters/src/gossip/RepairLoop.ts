@@ -7,6 +7,7 @@
  * records that one digest shows to be the same, so on a small server it ends after its first step.
  */
 import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
 import * as Jobs from "@rookery/observe/Jobs"
 import { Clock, Effect, Semaphore } from "effect"
 import { LinkDown } from "../links/Links.ts"
@@ -14,6 +15,7 @@ import { forEachOther, nameOf, others } from "../Topology.ts"
 import type { ApplyListener } from "./ApplyListener.ts"
 import type { GossipContext } from "./GossipContext.ts"
 import { buckets, type GossipKind, gossipKinds, type GossipRange } from "./GossipStore.ts"
+import * as MissedPosts from "./MissedPosts.ts"
 import * as Repair from "./Repair.ts"
 
 const hour = 3_600_000
@@ -64,6 +66,11 @@ const rangesAt = ({ datacenters: { own }, settings }: GossipContext, origin: num
       const width = buckets / bucketParts
       return [...between(ago + day, ago), ...ranges(byBucket, part * width, (part + 1n) * width)]
     },
+    /** The ids of that step's day. The newest day has no upper limit, since this check is not repeated soon. */
+    dayOf: (step: number): readonly [from: bigint, to: bigint] => {
+      const ago = (step % days) * day
+      return [Snowflake.floorAt(now - ago - day), ago === 0 ? Snowflake.idMax : Snowflake.floorAt(now - ago)]
+    },
     /** One range with all records, for each kind. */
     everything: () => [...between(days * day, 0), ...ranges(byBucket, 0n, buckets)]
   }
@@ -78,11 +85,13 @@ const isQuiet = ({ links }: GossipContext, name: string): boolean => {
   return connected && pending <= pendingMax
 }
 
+const isUnreachable = (error: unknown): boolean => error instanceof LinkDown || error instanceof DatacenterUnreachable
+
 /** Repeats `round`, which returns its next pause. An unreachable datacenter is no failure. */
 const repeat = <E>(name: string, what: string, everyMillis: number, round: Effect.Effect<number, E>) =>
   Jobs.run(
     { name, everyMillis, retryMillis: "backoff", failure: `${what} failed; retrying` },
-    Effect.catch(Effect.map(round, Jobs.after), (error) => error instanceof LinkDown ? Effect.void : Effect.fail(error))
+    Effect.catch(Effect.map(round, Jobs.after), (error) => isUnreachable(error) ? Effect.void : Effect.fail(error))
   )
 
 /** How often a pass waits for the end of a backlog before it runs anyway. */
@@ -135,11 +144,14 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     }
     waited = 0
     const pass = Repair.pass(context, listener, origin)
-    const { ahead, between } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+    const now = yield* Clock.currentTimeMillis
+    const { ahead, between } = rangesAt(context, origin, now)
     yield* compare(pass, [...between(hour / 6, 0), ...ahead()])
     if (rounds % 4 === 0) yield* compare(pass, between(2 * hour, hour / 6))
     if (rounds % 40 === 0) yield* compare(pass, between(26 * hour, 2 * hour))
     if (rounds % 4 === 0) yield* Repair.placeholders(pass)
+    // For a stream that was lost while its link seemed to be up. Otherwise the full scan is earlier.
+    if (rounds % 40 === 39) yield* MissedPosts.fetch(pass, Snowflake.floorAt(now - 2 * hour), Snowflake.idMax)
     rounds++
     return context.settings.repairMillis
   })
@@ -169,7 +181,7 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     const { connected, since } = context.links.state(name)
     if (!connected) return fullScanMillis
     const hasReferences = yield* context.gossip.readsReferences(origin)
-    const { days, everything, scanStep } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+    const { dayOf, days, everything, scanStep } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
     if (upSince !== since || hadReferences !== hasReferences) {
       upSince = since
       hadReferences = hasReferences
@@ -182,6 +194,7 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     const startedAt = performance.now()
     const pass = Repair.pass(context, listener, origin)
     yield* compare(pass, scanStep(step).filter(isDue))
+    yield* MissedPosts.fetch(pass, ...dayOf(step))
     step++
     fastSteps = Math.max(0, fastSteps - 1)
     // After the newest day, which has most differences, and again after each turn through the buckets.

@@ -42,6 +42,8 @@ interface State {
   /** Message ids that each origin has sent. They are remembered until the end of the test. */
   readonly sentIds: Map<string, Set<string>>
   readonly cuts: Set<string>
+  /** When each link was last cut or healed. Keyed by both directions. */
+  readonly changedAt: Map<string, number>
   /** Keyed by `datacenter/kind`. The first handler gets the next request, and then moves to the end. */
   readonly handlers: Map<string, Array<ReturnType<typeof Answering.bounded>>>
 }
@@ -144,7 +146,8 @@ const linksOf = (state: State, own: string): Links["Service"] => {
     state: (origin) => {
       const mailbox = others.includes(origin) ? state.mailboxes.get(pair(origin, own)) : undefined
       if (mailbox === undefined) throw noSuchOrigin(origin)
-      return { connected: !isDown(state, origin, own), pending: Mailbox.size(mailbox), since: 0 }
+      const since = state.changedAt.get(pair(origin, own)) ?? 0
+      return { connected: !isDown(state, origin, own), pending: Mailbox.size(mailbox), since }
     }
   }
 }
@@ -159,16 +162,21 @@ export const make = (datacenters: ReadonlyArray<string>, options: NetworkOptions
     mailboxes: new Map(pairs.map((name) => [name, Mailbox.make()])),
     sentIds: new Map(datacenters.map((name) => [name, new Set()])),
     cuts: new Set(),
+    changedAt: new Map(),
     handlers: new Map()
   }
-  const changed = () => state.mailboxes.forEach(Mailbox.wake)
+  const setCut = (from: string, to: string, isCut: boolean) => {
+    const wasDown = isDown(state, from, to)
+    if (isCut) state.cuts.add(pair(from, to))
+    else state.cuts.delete(pair(from, to))
+    if (isDown(state, from, to) === wasDown) return
+    for (const link of [pair(from, to), pair(to, from)]) state.changedAt.set(link, Date.now())
+    if (wasDown) state.mailboxes.forEach(Mailbox.wake)
+  }
   return {
     layer: (own) => Layer.sync(Links, () => linksOf(state, own)),
-    cut: (from, to) => void state.cuts.add(pair(from, to)),
-    heal: (from, to) => {
-      state.cuts.delete(pair(from, to))
-      changed()
-    },
+    cut: (from, to) => setCut(from, to, true),
+    heal: (from, to) => setCut(from, to, false),
     wipe: (origin) => {
       state.sentIds.get(origin)?.clear()
       for (const reader of datacenters) {
