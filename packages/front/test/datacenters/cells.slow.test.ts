@@ -96,7 +96,10 @@ const members = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: 
 
   const provider = yield* startProvider(publicUrl, { zoe: { email: "zoe@school.example", email_verified: true } })
   yield* east!.ok("PUT", "/api/x/admin/sso", { token: owner.token, json: provider.settings })
-  yield* eventually(inWest.visit("/log-in/sso"), ({ status }) => status === 303)
+  // The log-in begins in the west and ends in the south.
+  for (const { base } of [west!, south!]) {
+    yield* eventually(makeBrowser(base).visit("/log-in/sso"), ({ status }) => status === 303)
+  }
   const zoe = yield* signOn(west!, provider, "zoe")
   assert.include((yield* zoe.send(zoe.arrived, { username: "zoe", agreement: "1" })).text, "@zoe")
   assert.strictEqual(yield* cellOf(fixture, "zoe"), 2)
