@@ -147,7 +147,10 @@ describe("sparse datacenters", () => {
       yield* ann.edit(third.id, "edited")
       yield* ann.remove(second.id)
       const changes = Effect.map(heard, (events) => events.map(({ event }) => event).filter((one) => one !== "update"))
-      yield* becomes("bob's stream", Effect.map(changes, (events) => events.toSorted()), ["delete", "status.update"])
+      yield* becomes("bob's stream", Effect.map(changes, (events) => events.toSorted((a, b) => a.localeCompare(b))), [
+        "delete",
+        "status.update"
+      ])
       assert.include((yield* bob.api<People.Status>(`/statuses/${third.id}`)).content, "edited")
       assert.deepStrictEqual(yield* kept, [[reply.id], [first.id], []])
 

@@ -26,7 +26,9 @@ const showsValue = (path: string, text: Text): boolean =>
 
 /** The files of English texts by their names, also those in subfolders. */
 const englishFiles = new Map(
-  readdirSync(new URL("../src/words/en", import.meta.url), { recursive: true }).filter((file) => file.endsWith(".ts"))
+  readdirSync(new URL("../src/words/en", import.meta.url), { recursive: true, encoding: "utf8" }).filter((file) =>
+    file.endsWith(".ts")
+  )
     .map((file) => [basename(file, ".ts"), file])
 )
 
@@ -36,7 +38,7 @@ const englishAreas = async (names: ReadonlyArray<string>): Promise<object> =>
     await Promise.all(
       names.map(async (
         name
-      ) => [name, (await import(/* @vite-ignore */ `../src/words/en/${englishFiles.get(name)}`))[name]])
+      ) => [name, (await import(/* @vite-ignore */ `../src/words/en/${englishFiles.get(name)!}`))[name]])
     )
   )
 
