@@ -80,7 +80,8 @@ const schedulePosts = Effect.fnUntraced(function*(postgresUrl: string) {
       account: authors[n % people]!,
       draft: draft(String(scheduledAt)),
       scheduledAt,
-      leadMillis: 0,
+      // On a busy machine, the first posts are due before they are stored.
+      leadMillis: -60_000,
       requestKey: String(n)
     }
     return Effect.map(store.create(post), (made) => assert.isObject(made))
