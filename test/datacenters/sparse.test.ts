@@ -1,6 +1,7 @@
 /** Datacenters that keep only the rows that their people need, seen through their fronts. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Expiry from "@rookery/datacenters/rows/Expiry"
+import * as Limits from "@rookery/domain/Limits"
 import { checkCounters } from "@rookery/store/db/CounterRepair"
 import { Effect, References, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -37,7 +38,7 @@ const join = Effect.fnUntraced(function*(at: Deployment.Datacenter, name: string
   const client = People.at(person)
   const get = (path: string) => People.call(`${url}/api/v1${path}`, { token: person.token })
   const list = (path: string) => Effect.map(client.api<Statuses>(path), idsOf)
-  return { ...client, id: person.id, get, list, listen: EventStream.listen(person, "/api/x/stream") }
+  return { ...client, ...person, get, list, listen: EventStream.listen(person, "/api/x/stream") }
 })
 
 const setUp = Effect.gen(function*() {
@@ -204,5 +205,38 @@ describe("sparse datacenters", () => {
       yield* becomes("the rows in the south", remoteIds(south), idsOf([first, ...many, inGroup, tagged]))
       yield* becomes("cat's home", cat.list("/timelines/home"), idsOf([tagged, inGroup, first]))
       yield* becomes("cat's list", cat.list(`/timelines/list/${list.id}?limit=1`), [many.at(-1).id])
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
+
+  it.live("resume a stream with a post that came late, and whose row has expired since", () =>
+    Effect.gen(function*() {
+      const { ann, bob, network, west } = yield* setUp
+      yield* People.soon("bob follows", bob.follow(ann.id))
+      yield* becomes("the backfills", rows(west, "SELECT FROM backfills"), [])
+      network.cut("east", "west")
+      const late = yield* ann.post("late")
+      const postedAt = Date.now()
+      yield* Effect.sleep(Limits.clockSkewMillisMax + 500)
+
+      const firstAfter = (cursor, isWanted) =>
+        Effect.promise((signal) =>
+          new Promise((resolve, reject) => {
+            const done = new AbortController()
+            const take = (received) => {
+              if (!isWanted(received)) return
+              resolve(received)
+              done.abort()
+            }
+            const options = { token: bob.token, cursor, signal: AbortSignal.any([signal, done.signal]), take }
+            EventStream.read(bob.frontsUrl, { ...options, onOpen: () => {} }).then(reject, reject)
+          })
+        ).pipe(Effect.timeout("20 seconds"))
+      const { id: cursor } = yield* firstAfter(undefined, ({ id }) => id !== undefined)
+      network.heal("east", "west")
+      yield* becomes("the rows in the west", remoteIds(west), [late.id])
+      yield* west.run(SqlClient.SqlClient.use((sql) => Expiry.expireNow(sql, Date.now() - postedAt - 100)))
+      assert.deepStrictEqual(yield* remoteIds(west), [])
+
+      const { data } = yield* firstAfter(cursor, ({ event }) => event === "update")
+      assert.strictEqual(JSON.parse(data).id, late.id)
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
 })

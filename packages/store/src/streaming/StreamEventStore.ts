@@ -109,7 +109,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
         FROM s JOIN post_changes c ON ${range("c.arrived")} JOIN sources ON sources.author = c.author
         WHERE (c.author = ${account} OR NOT ${sql.literal(isKeptFromFollowers("c.post_id", "c.author"))})
-          AND (c.kind <> ${changeKinds.late} OR EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NULL))
+          -- The row of a late post may have expired.
+          AND (c.kind <> ${changeKinds.late} OR NOT EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NOT NULL))
         UNION ALL
         SELECT ${streamEventKinds.update}::int, p.id, p.arrived, 0
         FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND t.visibility = 0 AND t.post_id >= ${floor}
