@@ -49,12 +49,18 @@ const alone = Effect.fnUntraced(function*(postgresUrl: string) {
 /** These loops find nothing to write here, and those of all pairs of cells would keep this one process busy. */
 const rarely = { repairMillis: 600_000, fullScanMillis: 600_000, searchTextMillis: 600_000 }
 
+/**
+ * Every five minutes, a cell renews the counters of 1,000 remote accounts, however few posts there are. Only some runs
+ * last long enough for that.
+ */
+const withoutSweeps = { sweepMillis: 3_600_000 }
+
 const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
   const { all } = yield* Deployment.make({
     postgresUrl,
     seed: 1,
     datacenters: count,
-    gossip: { ...GossipContext.defaults, ...rarely, rowMillis: 7 * 86_400_000 }
+    gossip: { ...GossipContext.defaults, ...rarely, ...withoutSweeps, rowMillis: 7 * 86_400_000 }
   })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!
