@@ -7,7 +7,7 @@ import { datacenterProblems } from "./Datacenters.ts"
 import { readHistory, withExports } from "./Exports.ts"
 import { fileOf, folderProblems, targetProblem } from "./Layout.ts"
 import { rawFieldProblems } from "./RawFields.ts"
-import { importProblem, mayReadEnvironment, PACKAGES, type Place, relativeProblem } from "./Rules.ts"
+import { importProblem, mayReadEnvironment, PACKAGES, type Place, relativeProblem, releasedNameProblem } from "./Rules.ts"
 import { readFacts } from "./SourceFile.ts"
 
 const SOURCE = /\.[cm]?[jt]sx?$/
@@ -15,9 +15,14 @@ const SOURCE = /\.[cm]?[jt]sx?$/
 /** Returns the package of a file. `path` starts at the project's root and uses `/`. Undefined outside the packages. */
 const placeOf = (path: string): Place | undefined => {
   const [top, second, third] = path.split("/")
-  if (top === "packages" && second !== undefined) return { packageName: second, isTest: third === "test" }
-  if (top === "cluster" || top === "config" || top === "scripts") return { packageName: top, isTest: second === "test" }
-  return top === "test" ? { packageName: "test", isTest: true } : undefined
+  const within = (packageName: string, folder: string | undefined): Place => ({
+    packageName,
+    isTest: folder === "test",
+    isAdapter: folder === "released"
+  })
+  if (top === "packages" && second !== undefined) return within(second, third)
+  if (top === "cluster" || top === "config" || top === "scripts") return within(top, second)
+  return top === "test" ? within(top, top) : undefined
 }
 
 /**
@@ -34,9 +39,10 @@ export const checkSource = (
   if (place === undefined) return []
   const wrongImports = facts.imports.flatMap(({ line, text: specifier }) => {
     const file = fileOf(path, specifier)
-    if (file === undefined) return []
-    const problem =
-      (specifier.startsWith(".") ? relativeProblem(place, placeOf(file)) : importProblem(place, specifier)) ??
+    if (file === undefined && !specifier.startsWith("@rookery/")) return []
+    const problem = file === undefined
+      ? releasedNameProblem(path, place, specifier)
+      : (specifier.startsWith(".") ? relativeProblem(place, placeOf(file)) : importProblem(place, specifier)) ??
         (paths && targetProblem(specifier, file, paths))
     return problem === undefined ? [] : [`${path}:${line}: ${problem} (${specifier})`]
   })
@@ -67,25 +73,21 @@ interface ProjectFile {
   readonly text: string
 }
 
-/** Also finds imports in the text of programs that tests write. */
-const BY_NAME = /(?:from |import\(|resolve\()"(@rookery\/[\w/]+)"/g
+const isManifestOfPackage = (path: string): boolean =>
+  posix.basename(path) === "package.json" && placeOf(path)?.isTest === false
 
 /** Returns the problems of all `exports`. With `save`, it corrects those that it can. */
 const checkExports = async (root: string, files: ReadonlyArray<ProjectFile>, save: boolean): Promise<Array<string>> => {
   const history = readHistory(root)
   if (history === undefined) return save ? ["git does not have the last release. Use a full clone"] : []
-  const project = {
-    paths: new Set(files.map(({ path }) => path)),
-    imports: files.flatMap(({ path, text }) =>
-      [...text.matchAll(BY_NAME)].map((found) => ({ path, specifier: found[1]! }))
-    )
-  }
+  const paths = new Set(files.map(({ path }) => path))
   const problems: Array<string> = []
-  for (const { path, text } of files.filter((file) => posix.basename(file.path) === "package.json")) {
-    const wanted = withExports(path, text, project, history)
+  for (const { path, text } of files.filter((file) => isManifestOfPackage(file.path))) {
+    const wanted = withExports(path, text, paths, history)
     problems.push(...wanted.problems)
-    const json: { readonly exports?: object } = JSON.parse(text)
-    if (isDeepStrictEqual(wanted.entries, json.exports ?? {})) continue
+    const { exports, ...json }: { readonly exports?: object } = JSON.parse(text)
+    if (isDeepStrictEqual(wanted.entries, exports)) continue
+    // The long list comes last, after what a reader of the file looks for.
     if (save) await writeFile(join(root, path), `${JSON.stringify({ ...json, exports: wanted.entries }, null, 2)}\n`)
     else problems.push(`${path}: its exports are stale; run \`npm run exports\``)
   }

@@ -1,12 +1,14 @@
 /**
- * Computes the `exports` of each package: the modules that other packages import, and every name of the last release.
- * Each release has all names of those before it.
+ * Computes the `exports` of each package: one wildcard for Rookery's own code, and the closed list of released names.
+ * See docs/development/compatibility.md.
  */
 import { execFileSync } from "node:child_process"
 import { posix } from "node:path"
-import { fileOf } from "./Layout.ts"
 
-export const lastRelease = "86ea595e"
+/** Release 0.4, the last one that promised modules. It has all names of those before it. */
+export const lastRelease = "c3778bd2"
+
+const INTERNAL = { "./internal/*": "./src/*.ts" }
 
 type Entries = Readonly<Record<string, string>>
 
@@ -42,46 +44,27 @@ export const readHistory = (root: string): History | undefined => {
   }
 }
 
-export interface Project {
-  readonly paths: ReadonlySet<string>
-  /** Every import of a module by the name of its package. */
-  readonly imports: ReadonlyArray<{ readonly path: string; readonly specifier: string }>
-}
-
-/** Returns the `exports` that a package.json should have, and what stands in the way. */
+/** Returns the `exports` that a package.json should have, and what stands in the way. `paths` has all files. */
 export const withExports = (
   manifest: string,
   text: string,
-  { imports, paths }: Project,
+  paths: ReadonlySet<string>,
   history: History
 ): { readonly entries: Entries; readonly problems: ReadonlyArray<string> } => {
-  const json: { readonly name: string; readonly exports?: Entries } = JSON.parse(text)
+  const { exports = {} }: { readonly exports?: Entries } = JSON.parse(text)
   const folder = posix.dirname(manifest)
   const problems: Array<string> = []
-  const entries = new Map<string, string>()
-
-  for (const [name, then] of Object.entries(history.released(manifest))) {
-    const last = posix.join(folder, json.exports?.[name] ?? then)
+  const released = Object.entries(history.released(manifest)).map(([name, then]): [string, string] => {
+    const last = posix.join(folder, exports[name] ?? then)
     const file = paths.has(last) || name.includes("*") ? last : history.follow(last)
     if (!paths.has(file) && !name.includes("*")) {
       problems.push(`${manifest}: ${file} is gone; point ${name} at the module that has its exports now`)
     }
-    entries.set(name, `./${posix.relative(folder, file)}`)
+    return [name, `./${posix.relative(folder, file)}`]
+  })
+  const entries = { ...INTERNAL, ...Object.fromEntries(released.sort(([a], [b]) => a < b ? -1 : 1)) }
+  for (const name of Object.keys(exports).filter((one) => !(one in entries))) {
+    problems.push(`${manifest}: no release has ${name}, and the list is closed; import the module from internal/`)
   }
-
-  const named = imports
-    .filter(({ path, specifier }) => specifier.startsWith(`${json.name}/`) && paths.has(fileOf(path, specifier)!))
-    .map(({ path, specifier }) => ({ path, name: `.${specifier.slice(json.name.length)}` }))
-  for (const { name, path } of named) {
-    if (!path.startsWith(`${folder}/`) && !entries.has(name)) entries.set(name, `./src/${name.slice(2)}.ts`)
-  }
-  const patterns = [...entries.keys()].filter((name) => name.endsWith("*")).map((name) => name.slice(0, -1))
-  for (const { name, path } of named) {
-    if (entries.has(name) || patterns.some((start) => name.startsWith(start))) continue
-    problems.push(`${path}: no other package imports ${name}, so it is not exported; import it by its relative path`)
-  }
-
-  const isOld = ([name, file]: readonly [string, string]): number => file === `./src/${name.slice(2)}.ts` ? 0 : 1
-  const sorted = [...entries].sort((a, b) => isOld(a) - isOld(b) || (a[0] < b[0] ? -1 : 1))
-  return { entries: Object.fromEntries(sorted), problems }
+  return { entries, problems }
 }

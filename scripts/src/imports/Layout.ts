@@ -21,16 +21,16 @@ export const folderProblems = (paths: ReadonlyArray<string>): Array<string> => {
     .map(([folder, files]) => `${folder}: ${files.length} files; split it into folders of about 20`)
 }
 
-/** Returns the file that a specifier names if it is current, and not an old name that only `exports` knows. */
+/** Returns the file that a specifier names. Undefined for a library, and for a released name that only `exports` knows. */
 export const fileOf = (from: string, specifier: string): string | undefined => {
   if (specifier.startsWith(".")) return posix.join(posix.dirname(from), specifier)
-  const [scope, name = "", ...path] = specifier.split("/")
-  if (scope !== "@rookery") return undefined
+  const [scope, name = "", entry, ...path] = specifier.split("/")
+  if (scope !== "@rookery" || entry !== "internal") return undefined
   return `${["cluster", "config", "scripts"].includes(name) ? "" : "packages/"}${name}/src/${path.join("/")}.ts`
 }
 
 /** Returns the problem of an import that leads to `file`. `paths` has all files of the project. */
 export const targetProblem = (specifier: string, file: string, paths: ReadonlySet<string>): string | undefined => {
   if (paths.has(file)) return nameProblem(file)
-  return specifier.startsWith(".") ? undefined : "no module has this path; old names are only for other programs"
+  return specifier.startsWith(".") ? undefined : "no module has this path"
 }

@@ -3,7 +3,7 @@ import { type Node, parseSync, Visitor } from "oxc-parser"
 
 const handlesRequests = (path: string): boolean =>
   (path.startsWith("packages/front/src/") || path.startsWith("packages/datacenters/src/http/")) &&
-  !path.includes("/http/input/") && !path.includes("/released/")
+  !path.includes("/http/input/")
 
 const nameOf = (node: Node): string | undefined => {
   if (node.type === "Identifier") return node.name

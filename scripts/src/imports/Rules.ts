@@ -69,7 +69,7 @@ const OTHER_PORTS = new Set([
  * implementations have folders of their own.
  */
 const isImplementation = (specifier: string): boolean => {
-  const [, packageName, ...path] = specifier.split("/")
+  const [, packageName, , ...path] = specifier.split("/")
   const name = path.at(-1)
   if (name === undefined) return false
   if (packageName === "store") return !name.endsWith("Store") && !OTHER_PORTS.has(name)
@@ -79,11 +79,13 @@ const isImplementation = (specifier: string): boolean => {
 /** Programs and their helpers. All other packages take their settings as arguments. */
 const READS_ENVIRONMENT = new Set(["cluster", "config", "scripts", "test"])
 
-/** The package of a file, and whether it is a test. */
+/** The package of a file, and the part of it. */
 export interface Place {
   readonly packageName: string
   /** Tests of a package may import everything that `test` may. */
   readonly isTest: boolean
+  /** The file is in `released/`, and only programs of a release use it. */
+  readonly isAdapter: boolean
 }
 
 /**
@@ -106,8 +108,15 @@ export const importProblem = (place: Place, specifier: string): string | undefin
 export const relativeProblem = (from: Place, to: Place | undefined): string | undefined => {
   if (to === undefined) return "the path leads out of the packages"
   if (to.packageName !== from.packageName) return `import @rookery/${to.packageName} by name, not by path`
+  if (to.isAdapter && !from.isAdapter && !from.isTest) return "live code may not import the adapters in released/"
   return to.isTest && !from.isTest ? "a package's code may not import its tests" : undefined
 }
+
+/** Returns why the file at `path` may not use a released name of a module. Only adapters and their tests may. */
+export const releasedNameProblem = (path: string, place: Place, specifier: string): string | undefined =>
+  place.isAdapter || (place.isTest && /\/release[ds]\//.test(path))
+    ? importProblem(place, specifier)
+    : "released names are only for other programs; import @rookery/PACKAGE/internal/PATH"
 
 /** True if code at `place` may read the environment. */
 export const mayReadEnvironment = (place: Place): boolean => place.isTest || READS_ENVIRONMENT.has(place.packageName)
