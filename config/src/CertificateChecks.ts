@@ -1,5 +1,5 @@
 /** Finds URLs of Postgres that ask for TLS but do not prove which server answers. `cfd37728` checked that in all modes. */
-import type * as PostgresUrl from "@rookery/domain/servers/PostgresUrl"
+import type * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
 import { existsSync } from "node:fs"
 import { isIP } from "node:net"
 

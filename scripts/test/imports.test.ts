@@ -19,15 +19,21 @@ describe("the import rules", () => {
 
   it("refuses forbidden imports, and names the file and line", () => {
     assert.deepStrictEqual(
-      checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/Author"\n`),
+      checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/internal/Author"\n`),
       [
         "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/Author)"
       ]
     )
-    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as A from "@rookery/entities/AuthorLive"`))
-    assert.isTrue(isRefused("packages/fanout/src/Plan.ts", `import * as A from "@rookery/entities/AuthorLive"`))
-    assert.isTrue(isRefused("cluster/src/singleProcess.ts", `import * as T from "@rookery/testkit/TestDatabase"`))
-    assert.isTrue(isRefused("packages/store/src/Posts.ts", `import * as C from "@rookery/cluster/singleProcess"`))
+    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as A from "@rookery/entities/internal/AuthorLive"`))
+    assert.isTrue(
+      isRefused("packages/fanout/src/Plan.ts", `import * as A from "@rookery/entities/internal/AuthorLive"`)
+    )
+    assert.isTrue(
+      isRefused("cluster/src/singleProcess.ts", `import * as T from "@rookery/testkit/internal/TestDatabase"`)
+    )
+    assert.isTrue(
+      isRefused("packages/store/src/Posts.ts", `import * as C from "@rookery/cluster/internal/singleProcess"`)
+    )
   })
 
   it.each([
@@ -60,37 +66,51 @@ describe("the import rules", () => {
   })
 
   it("accepts imports that the rules allow", () => {
-    assert.isFalse(isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/fanout/Batcher"`))
-    assert.isFalse(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/posts/PostStore"`))
     assert.isFalse(
-      isRefused("cluster/src/singleProcess.ts", `import * as P from "@rookery/store/timelines/SnapshotStoreRedis"`)
+      isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/fanout/internal/Batcher"`)
     )
-    assert.isFalse(isRefused("packages/front/test/Api.test.ts", `import * as T from "@rookery/testkit/TestDatabase"`))
+    assert.isFalse(
+      isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/internal/posts/PostStore"`)
+    )
+    assert.isFalse(
+      isRefused(
+        "cluster/src/singleProcess.ts",
+        `import * as P from "@rookery/store/internal/timelines/SnapshotStoreRedis"`
+      )
+    )
+    assert.isFalse(
+      isRefused("packages/front/test/Api.test.ts", `import * as T from "@rookery/testkit/internal/TestDatabase"`)
+    )
   })
 
   it("refuses implementations where only ports are allowed", () => {
-    const text = `import * as P from "@rookery/store/timelines/SnapshotStoreRedis"`
+    const text = `import * as P from "@rookery/store/internal/timelines/SnapshotStoreRedis"`
     assert.isTrue(isRefused("packages/entities/src/AuthorLive.ts", text))
-    assert.isTrue(isRefused("packages/front/src/Api.ts", `export * from "@rookery/bus/nats/Bus"`))
-    assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/media/MediaStoreS3"`))
+    assert.isTrue(isRefused("packages/front/src/Api.ts", `export * from "@rookery/bus/internal/nats/Bus"`))
     assert.isTrue(
-      isRefused("packages/entities/src/AuthorLive.ts", `import * as F from "@rookery/store/media/MediaStoreFolder"`)
+      isRefused("packages/front/src/Api.ts", `import * as S from "@rookery/store/internal/media/MediaStoreS3"`)
+    )
+    assert.isTrue(
+      isRefused(
+        "packages/entities/src/AuthorLive.ts",
+        `import * as F from "@rookery/store/internal/media/MediaStoreFolder"`
+      )
     )
     assert.isFalse(isRefused("packages/testkit/src/TestCluster.ts", text))
   })
 
   it("checks type imports, dynamic imports and re-exports", () => {
     const path = "packages/domain/src/Post.ts"
-    assert.isTrue(isRefused(path, `import type { X } from "@rookery/store/X"`))
-    assert.isTrue(isRefused(path, `export const x = () => import("@rookery/store/X")`))
-    assert.isTrue(isRefused(path, `export type X = import("@rookery/store/X").X`))
-    assert.isTrue(isRefused(path, `export { x } from "@rookery/store/X"`))
+    assert.isTrue(isRefused(path, `import type { X } from "@rookery/store/internal/X"`))
+    assert.isTrue(isRefused(path, `export const x = () => import("@rookery/store/internal/X")`))
+    assert.isTrue(isRefused(path, `export type X = import("@rookery/store/internal/X").X`))
+    assert.isTrue(isRefused(path, `export { x } from "@rookery/store/internal/X"`))
   })
 
   it("refuses code that depends on other datacenters, except in a few files", () => {
     const branch = `export const x = (topology: unknown) => topology === undefined`
     const call = `import * as D from "./D.ts"\nexport const x = D.isSingle(1)`
-    const imported = `import * as G from "@rookery/datacenters/gossip/Gossip"`
+    const imported = `import * as G from "@rookery/datacenters/internal/gossip/Gossip"`
     for (
       const path of ["packages/front/src/Front.ts", "packages/entities/src/Runner.ts", "cluster/src/programs/front.ts"]
     ) {

@@ -2,7 +2,7 @@
  * Tests `npm run cluster` without npm: three cells that look like one server, and whose links an operator can cut.
  */
 import { assert, describe, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"

@@ -2,7 +2,7 @@
  * Generates docs/operations/settings.md. After a change of a setting, `npm test -- test/docs/settings -u` rewrites it.
  */
 import { expect, it } from "@effect/vitest"
-import { settingGroups } from "@rookery/config/Settings"
+import { settingGroups } from "@rookery/config/internal/Settings"
 
 const introduction = `# Settings
 

@@ -1,9 +1,9 @@
 /** Two fronts and a runner behind HAProxy, with people who use them. The network to each of their servers can fail. */
 import { assert } from "@effect/vitest"
-import * as LinkFlow from "@rookery/cluster/servers/LinkFlow"
-import * as LinkProxy from "@rookery/cluster/servers/LinkProxy"
-import * as Client from "@rookery/testkit/Client"
-import * as TestObjectServer from "@rookery/testkit/TestObjectServer"
+import * as LinkFlow from "@rookery/cluster/internal/servers/LinkFlow"
+import * as LinkProxy from "@rookery/cluster/internal/servers/LinkProxy"
+import * as Client from "@rookery/testkit/internal/Client"
+import * as TestObjectServer from "@rookery/testkit/internal/TestObjectServer"
 import { Effect } from "effect"
 import { upload } from "../cluster/Pictures.ts"
 import * as Scenario from "../oracle/Scenario.ts"

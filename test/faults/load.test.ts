@@ -1,6 +1,6 @@
 /** Compares a real cluster under load with the oracle while its parts are killed, stopped, emptied and restarted. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Replay from "@rookery/testkit/Replay"
+import * as Replay from "@rookery/testkit/internal/Replay"
 import { Effect } from "effect"
 import { inject } from "vitest"
 import { env, faults, runnersOf, underFault } from "./Faults.ts"

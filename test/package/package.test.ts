@@ -4,12 +4,12 @@
  * URL, built from a clean clone and run with npx.
  */
 import { afterAll, assert, beforeAll, describe, it } from "@effect/vitest"
-import { findFreePort } from "@rookery/cluster/local/FreePort"
-import { findBinary } from "@rookery/cluster/servers/Binaries"
-import * as NatsServer from "@rookery/cluster/servers/NatsServer"
-import * as RedisServer from "@rookery/cluster/servers/RedisServer"
-import { fontFiles, fontFolder } from "@rookery/front/features/pages/PageStyle"
-import * as TestDatabase from "@rookery/testkit/TestDatabase"
+import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { findBinary } from "@rookery/cluster/internal/servers/Binaries"
+import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
+import * as RedisServer from "@rookery/cluster/internal/servers/RedisServer"
+import { fontFiles, fontFolder } from "@rookery/front/internal/features/pages/PageStyle"
+import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
 import { Effect, Schedule } from "effect"
 import { isAscii } from "node:buffer"
 import {

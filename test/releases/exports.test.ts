@@ -1,7 +1,7 @@
 /** Every module that a release exported still has its specifier, and all of its exported names. */
 import { assert, it } from "@effect/vitest"
-import { lastRelease } from "@rookery/scripts/imports/Exports"
-import { exportedNames } from "@rookery/scripts/imports/SourceFile"
+import { lastRelease } from "@rookery/scripts/internal/imports/Exports"
+import { exportedNames } from "@rookery/scripts/internal/imports/SourceFile"
 import { execFileSync, spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"

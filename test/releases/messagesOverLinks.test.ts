@@ -1,8 +1,8 @@
 /** Runs a datacenter of each release beside one of the current code, as during an upgrade. */
 import { assert, describe, it } from "@effect/vitest"
-import * as LocalDatacenters from "@rookery/cluster/local/LocalDatacenters"
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
-import { longestEmoji } from "@rookery/testkit/AwkwardText"
+import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
+import { longestEmoji } from "@rookery/testkit/internal/AwkwardText"
 import { Effect } from "effect"
 import * as PreviousVersion from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"

@@ -1,7 +1,7 @@
 /** A server with the people of `People.ts`, and a real browser, for all tests of one file. */
 import { PgClient } from "@effect/sql-pg"
 import { afterAll, assert, beforeAll, inject, vi } from "@effect/vitest"
-import * as TestCluster from "@rookery/testkit/TestCluster"
+import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect, Exit, Redacted, Scope } from "effect"
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"

@@ -1,7 +1,7 @@
 /** Tests the web app in a real browser, as people use it. No page may log an error or lose a request. */
 import { assert, describe, it } from "@effect/vitest"
-import { wordsIn } from "@rookery/domain/words/Words"
-import { ensureBuilt } from "@rookery/web/Build"
+import { wordsIn } from "@rookery/domain/internal/words/Words"
+import { ensureBuilt } from "@rookery/web/internal/Build"
 import { createECDH, randomBytes } from "node:crypto"
 import { readdirSync, readFileSync } from "node:fs"
 import type { Locator, Response, WebSocketRoute } from "playwright-core"

@@ -3,7 +3,7 @@
  * before ended.
  */
 import { afterEach, assert, describe, it } from "@effect/vitest"
-import { codeOf } from "@rookery/testkit/Totp"
+import { codeOf } from "@rookery/testkit/internal/Totp"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"

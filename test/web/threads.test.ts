@@ -1,6 +1,6 @@
 /** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, and video. */
 import { assert, describe, it } from "@effect/vitest"
-import type { Clips } from "@rookery/testkit/Clips"
+import type { Clips } from "@rookery/testkit/internal/Clips"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"

@@ -3,9 +3,9 @@
  * in memory. Messages may get lost. Caches then reload the data when it expires.
  */
 import { PgClient } from "@effect/sql-pg"
-import { Bus } from "@rookery/bus/Bus"
-import * as Jobs from "@rookery/observe/Jobs"
-import { Invalidation, invalidationSubject } from "@rookery/protocol/BusMessages"
+import { Bus } from "@rookery/bus/internal/Bus"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Invalidation, invalidationSubject } from "@rookery/protocol/internal/BusMessages"
 import { Effect, Layer, Queue, Schema } from "effect"
 import { PREFIX } from "../dependencies/Prefix.ts"
 
@@ -23,7 +23,7 @@ export const announce = (message: Invalidation, natsUrl: string | undefined) => 
       Effect.provide(
         Layer.unwrap(
           Effect.promise(async () =>
-            (await import("@rookery/bus/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX })
+            (await import("@rookery/bus/internal/nats/BusNats")).layer({ url, name: "rookery cli", prefix: PREFIX })
           )
         )
       )

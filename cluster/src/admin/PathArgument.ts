@@ -1,5 +1,5 @@
 /** The path of a file or folder, as an argument of a command. */
-import * as Paths from "@rookery/config/Paths"
+import * as Paths from "@rookery/config/internal/Paths"
 import { Argument } from "effect/cli"
 
 export const pathArgument = (name: string, description: string): Argument.Argument<string> =>

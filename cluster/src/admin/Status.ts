@@ -1,6 +1,6 @@
 /** Reads the state of a cluster: its members, their shards, and the outbox backlog. */
-import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
+import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { get, type IncomingMessage } from "node:http"

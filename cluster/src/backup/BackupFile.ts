@@ -11,10 +11,10 @@
  * A file with pieces has the format 2, so that earlier versions do not call it damaged.
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
-import * as Paths from "@rookery/config/Paths"
-import * as Media from "@rookery/domain/media/Media"
-import { reasonOf } from "@rookery/observe/ReasonOf"
-import { Layout, type Rows } from "@rookery/store/backup/Layout"
+import * as Paths from "@rookery/config/internal/Paths"
+import * as Media from "@rookery/domain/internal/media/Media"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { Layout, type Rows } from "@rookery/store/internal/backup/Layout"
 import { Effect, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { createReadStream } from "node:fs"

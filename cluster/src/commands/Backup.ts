@@ -1,8 +1,8 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
-import { load } from "@rookery/config/Load"
-import { markRestored, mustRejoin } from "@rookery/store/backup/Restored"
-import { checkShardCount } from "@rookery/store/db/Migrate"
-import * as Keyring from "@rookery/store/secrets/Keyring"
+import { load } from "@rookery/config/internal/Load"
+import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
+import { checkShardCount } from "@rookery/store/internal/db/Migrate"
+import * as Keyring from "@rookery/store/internal/secrets/Keyring"
 import { Console, Effect } from "effect"
 import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"

@@ -1,7 +1,7 @@
 /** `rookery datacenters …` */
-import { load } from "@rookery/config/Load"
-import type { Topology } from "@rookery/config/Topology"
-import type { Summary } from "@rookery/datacenters/rejoin/Rejoin"
+import { load } from "@rookery/config/internal/Load"
+import type { Topology } from "@rookery/config/internal/Topology"
+import type { Summary } from "@rookery/datacenters/internal/rejoin/Rejoin"
 import { Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"

@@ -1,5 +1,5 @@
 /** `rookery status` */
-import { load } from "@rookery/config/Load"
+import { load } from "@rookery/config/internal/Load"
 import { Clock, Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import * as adminLayer from "../admin/AdminLayer.ts"

@@ -1,7 +1,7 @@
 /** Runs a single process with sample data in a temporary folder, which is deleted when it stops. */
-import { type Configuration, load } from "@rookery/config/Load"
-import { SearchStore } from "@rookery/store/search/SearchStore"
-import { TrendStore } from "@rookery/store/trends/TrendStore"
+import { type Configuration, load } from "@rookery/config/internal/Load"
+import { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import { TrendStore } from "@rookery/store/internal/trends/TrendStore"
 import { Clock, Config, ConfigProvider, Console, Effect, Option, Schedule } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"

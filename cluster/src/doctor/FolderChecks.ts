@@ -1,5 +1,5 @@
 /** Checks folders, and the embedded database while it does not run. It creates neither. */
-import { loadOne } from "@rookery/config/Load"
+import { loadOne } from "@rookery/config/internal/Load"
 import { Effect } from "effect"
 import { randomUUID } from "node:crypto"
 import { existsSync } from "node:fs"

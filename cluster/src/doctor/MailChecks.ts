@@ -1,5 +1,5 @@
 /** Checks the mail server without sending a mail. */
-import * as Smtp from "@rookery/front/features/mail/Smtp"
+import * as Smtp from "@rookery/front/internal/features/mail/Smtp"
 import { Effect } from "effect"
 import { whatToDo } from "../dependencies/AwaitDependency.ts"
 import { type Check, failure, type Finding, type Group, ok, skipped } from "./Check.ts"

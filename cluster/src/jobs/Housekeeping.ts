@@ -1,7 +1,7 @@
 /** Deletes expired rows regularly. Every runner does it; it is safe to repeat. */
-import type { Configuration } from "@rookery/config/Load"
-import * as Jobs from "@rookery/observe/Jobs"
-import { sweep } from "@rookery/store/db/Sweep"
+import type { Configuration } from "@rookery/config/internal/Load"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { sweep } from "@rookery/store/internal/db/Sweep"
 import { Effect, Layer } from "effect"
 import type { SqlClient } from "effect/sql"
 

@@ -1,7 +1,7 @@
 /** Deletes pictures that nothing refers to any more. Every runner does it; it is safe to repeat. */
-import { graceMinutes } from "@rookery/domain/moderation/Reports"
-import * as Jobs from "@rookery/observe/Jobs"
-import { sweepMediaAfter } from "@rookery/store/media/MediaSweep"
+import { graceMinutes } from "@rookery/domain/internal/moderation/Reports"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { sweepMediaAfter } from "@rookery/store/internal/media/MediaSweep"
 import { Effect, Layer } from "effect"
 
 const INTERVAL_MS = 300_000

@@ -2,12 +2,12 @@
  * Keeps the search index and the trends up to date. Every runner tries, but only one does the work. The others return
  * at once. If that runner dies, the next one that tries replaces it.
  */
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Metrics from "@rookery/observe/Metrics"
-import { SearchStore } from "@rookery/store/search/SearchStore"
-import type { StoreError } from "@rookery/store/StoreError"
-import { type TrendRules, TrendStore } from "@rookery/store/trends/TrendStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { type TrendRules, TrendStore } from "@rookery/store/internal/trends/TrendStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Clock, Effect, Layer } from "effect"
 
 /** Times in milliseconds. */

@@ -1,5 +1,5 @@
 /** The error text that a failed program shows its operator. */
-import { reasonOf } from "@rookery/observe/ReasonOf"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Cause } from "effect"
 import { localize } from "./CommandLine.ts"
 

@@ -1,6 +1,6 @@
 /** A front: serves clients. It holds no shards and no data that must not be lost. */
-import { load } from "@rookery/config/Load"
-import type { StoreError } from "@rookery/store/StoreError"
+import { load } from "@rookery/config/internal/Load"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"

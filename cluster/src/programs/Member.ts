@@ -1,8 +1,8 @@
 /** What runners and fronts share: cluster membership, stores, logs and the readiness message. */
-import type { Configuration } from "@rookery/config/Load"
-import type * as Dependencies from "@rookery/observe/Dependencies"
-import * as Logs from "@rookery/observe/Logs"
-import { checkSharedSettings } from "@rookery/store/db/Migrate"
+import type { Configuration } from "@rookery/config/internal/Load"
+import type * as Dependencies from "@rookery/observe/internal/Dependencies"
+import * as Logs from "@rookery/observe/internal/Logs"
+import { checkSharedSettings } from "@rookery/store/internal/db/Migrate"
 import { Context, Effect, Latch, Layer, type Scope } from "effect"
 import { RunnerAddress } from "effect/cluster"
 import { SqlClient } from "effect/sql"

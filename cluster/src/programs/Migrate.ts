@@ -1,9 +1,15 @@
 /** Updates a database to the schema of this version. */
-import { load } from "@rookery/config/Load"
-import { reasonOf } from "@rookery/observe/ReasonOf"
-import * as Client from "@rookery/store/db/Client"
-import { checkShardCount, migrate, replaceSharedSettings, requireSchema, schemaOf } from "@rookery/store/db/Migrate"
-import { requireRights } from "@rookery/store/db/ServerChecks"
+import { load } from "@rookery/config/internal/Load"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Client from "@rookery/store/internal/db/Client"
+import {
+  checkShardCount,
+  migrate,
+  replaceSharedSettings,
+  requireSchema,
+  schemaOf
+} from "@rookery/store/internal/db/Migrate"
+import { requireRights } from "@rookery/store/internal/db/ServerChecks"
 import { Console, Effect, Redacted } from "effect"
 import type { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"

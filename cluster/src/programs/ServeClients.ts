@@ -1,8 +1,8 @@
 /** Starts the front's HTTP server. If it cannot listen, the error names the settings to change. */
-import * as Processor from "@rookery/front/features/media/pictures/Processor"
-import * as Ffmpeg from "@rookery/front/features/video/Ffmpeg"
-import * as Front from "@rookery/front/Front"
-import type { FrontSettings } from "@rookery/front/Settings"
+import * as Processor from "@rookery/front/internal/features/media/pictures/Processor"
+import * as Ffmpeg from "@rookery/front/internal/features/video/Ffmpeg"
+import * as Front from "@rookery/front/internal/Front"
+import type { FrontSettings } from "@rookery/front/internal/Settings"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"

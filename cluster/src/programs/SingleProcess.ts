@@ -2,14 +2,14 @@
  * Runs Rookery as a single process on an existing database. It is runner and front in one, and its snapshots and bus
  * are in memory.
  */
-import type { Configuration } from "@rookery/config/Load"
-import * as Entities from "@rookery/entities/Entities"
-import type { FrontSettings } from "@rookery/front/Settings"
-import * as Logs from "@rookery/observe/Logs"
-import { refuseNewerSchema } from "@rookery/store/db/Migrate"
-import { IdSource } from "@rookery/store/ids/IdSource"
-import type { SearchStore } from "@rookery/store/search/SearchStore"
-import type { TrendStore } from "@rookery/store/trends/TrendStore"
+import type { Configuration } from "@rookery/config/internal/Load"
+import * as Entities from "@rookery/entities/internal/Entities"
+import type { FrontSettings } from "@rookery/front/internal/Settings"
+import * as Logs from "@rookery/observe/internal/Logs"
+import { refuseNewerSchema } from "@rookery/store/internal/db/Migrate"
+import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import type { TrendStore } from "@rookery/store/internal/trends/TrendStore"
 import { Context, Effect, Layer, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { join } from "node:path"

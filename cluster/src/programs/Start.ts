@@ -2,7 +2,7 @@
  * Starts the single process, with an embedded PostgreSQL in DATA_DIR or the server of DATABASE_URL. The rest of it
  * loads while the database starts.
  */
-import { type Configuration, load } from "@rookery/config/Load"
+import { type Configuration, load } from "@rookery/config/internal/Load"
 import { Deferred, Effect } from "effect"
 import { existsSync } from "node:fs"
 import { resolve } from "node:path"

@@ -1,7 +1,7 @@
 /** The text that the single process prints when it is ready: its address, the set-up link, and commands to copy. */
-import type { Configuration } from "@rookery/config/Load"
-import { withoutPassword } from "@rookery/config/Setting"
-import { settings } from "@rookery/config/Settings"
+import type { Configuration } from "@rookery/config/internal/Load"
+import { withoutPassword } from "@rookery/config/internal/Setting"
+import { settings } from "@rookery/config/internal/Settings"
 import { resolve } from "node:path"
 import * as CommandLine from "./CommandLine.ts"
 import * as NodeBuild from "./NodeBuild.ts"

@@ -1,5 +1,5 @@
 /** Detects that members of the cluster ended, by a clean stop or a crash. */
-import * as Jobs from "@rookery/observe/Jobs"
+import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect, Queue, Stream } from "effect"
 import type { SqlClient } from "effect/sql"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"

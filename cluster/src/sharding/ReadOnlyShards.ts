@@ -4,7 +4,7 @@
  * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports their loss only when
  * Postgres is back.
  */
-import * as ClusterHealth from "@rookery/observe/ClusterHealth"
+import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
 import { Effect, Layer, Schedule } from "effect"
 import { RunnerStorage } from "effect/cluster"
 import type { Knobs } from "./ShardingSettings.ts"

@@ -5,12 +5,12 @@
  * waits only for the runner's event loop. It counts time in ticks, so a pause of this front is one tick, however long
  * it was.
  */
-import * as ClientThrottle from "@rookery/domain/admission/ClientThrottle"
-import * as Breaker from "@rookery/observe/Breaker"
-import * as ClusterHealth from "@rookery/observe/ClusterHealth"
-import * as Logs from "@rookery/observe/Logs"
-import * as Metrics from "@rookery/observe/Metrics"
-import { NotSent } from "@rookery/protocol/Errors"
+import * as ClientThrottle from "@rookery/domain/internal/admission/ClientThrottle"
+import * as Breaker from "@rookery/observe/internal/Breaker"
+import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
+import * as Logs from "@rookery/observe/internal/Logs"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import { NotSent } from "@rookery/protocol/internal/Errors"
 import { Cause, Effect, Exit } from "effect"
 import { ClusterError, type EntityAddress, type RunnerAddress, type Runners } from "effect/cluster"
 

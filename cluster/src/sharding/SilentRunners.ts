@@ -4,8 +4,8 @@
  *
  * The pings also keep a connection open, whose end tells `RunnerProbe` of a crash.
  */
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Logs from "@rookery/observe/Logs"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Logs from "@rookery/observe/internal/Logs"
 import { Effect, FiberMap } from "effect"
 import { type RunnerAddress, Runners, ShardingConfig } from "effect/cluster"
 import * as RunnerProbe from "./RunnerProbe.ts"

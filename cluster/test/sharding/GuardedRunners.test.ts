@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as GuardedRunners from "@rookery/cluster/sharding/GuardedRunners"
-import { clusterConfig, defaultKnobs } from "@rookery/cluster/sharding/ShardingSettings"
-import * as ActorCalls from "@rookery/front/ActorCalls"
-import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import * as GuardedRunners from "@rookery/cluster/internal/sharding/GuardedRunners"
+import { clusterConfig, defaultKnobs } from "@rookery/cluster/internal/sharding/ShardingSettings"
+import * as ActorCalls from "@rookery/front/internal/ActorCalls"
+import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { Effect, Layer } from "effect"
 import {
   ClusterError,

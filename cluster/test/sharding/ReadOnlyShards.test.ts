@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as ReadOnlyShards from "@rookery/cluster/sharding/ReadOnlyShards"
-import { shardAccess } from "@rookery/observe/ClusterHealth"
-import * as Outages from "@rookery/observe/Outages"
+import * as ReadOnlyShards from "@rookery/cluster/internal/sharding/ReadOnlyShards"
+import { shardAccess } from "@rookery/observe/internal/ClusterHealth"
+import * as Outages from "@rookery/observe/internal/Outages"
 import { Effect } from "effect"
 import { ClusterError, RunnerAddress, ShardId } from "effect/cluster"
 

@@ -2,8 +2,8 @@
  * Tells which datacenter owns an id, and which one decides who gets a username. The machine number in the id gives the
  * first, the slot that the name hashes to gives the second.
  */
-import * as UsernameSlots from "@rookery/domain/accounts/UsernameSlots"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 
 /**

@@ -1,7 +1,7 @@
 /** Connects a front to the other datacenters: implements its ports, and answers their questions. */
-import * as ClientAddress from "@rookery/front/http/ClientAddress"
-import type { OtherDatacenters } from "@rookery/front/OtherDatacenters"
-import type { FrontSettings } from "@rookery/front/Settings"
+import * as ClientAddress from "@rookery/front/internal/http/ClientAddress"
+import type { OtherDatacenters } from "@rookery/front/internal/OtherDatacenters"
+import type { FrontSettings } from "@rookery/front/internal/Settings"
 import { Effect } from "effect"
 import * as RemoteGroups from "./groups/RemoteGroups.ts"
 import * as Forwarder from "./http/Forwarder.ts"

@@ -1,11 +1,11 @@
 /** Sends cache invalidations to the fronts. A failed send is only logged, since cached copies expire by themselves. */
-import * as Barrier from "@rookery/bus/Barrier"
-import type { Bus } from "@rookery/bus/Bus"
-import * as Groups from "@rookery/domain/groups/Groups"
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { parentsOf, type Post } from "@rookery/domain/posts/Post"
-import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
-import * as BusMessages from "@rookery/protocol/BusMessages"
+import * as Barrier from "@rookery/bus/internal/Barrier"
+import type { Bus } from "@rookery/bus/internal/Bus"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
+import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
+import * as BusMessages from "@rookery/protocol/internal/BusMessages"
 import { Effect } from "effect"
 
 /** The messages are plain JSON, and their types are checked already. Their schemas would take several times as long. */

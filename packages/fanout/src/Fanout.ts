@@ -2,9 +2,9 @@
  * Delivers one post to every timeline shard that has followers of its author, and records which shards have it.
  * If a run fails, its outbox row stays, and another run continues later. Delivering a post twice does no harm.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { Mode } from "@rookery/domain/timelines/FanoutMode"
-import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/DeliveryBatch"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { Mode } from "@rookery/domain/internal/timelines/FanoutMode"
+import { type Kind, kinds, type RecordHeader } from "@rookery/protocol/internal/DeliveryBatch"
 import { Effect } from "effect"
 import type { DeliveryQueues, Parts } from "./DeliveryQueues.ts"
 import * as ShardBitmap from "./ShardBitmap.ts"

@@ -2,15 +2,15 @@
  * Sends messages from a front to actors, with a timeout and retries. A retried write has the same request key, so that
  * it happens once.
  */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import type { MediaEdit } from "@rookery/domain/media/Media"
-import type { PollDraft } from "@rookery/domain/polls/Poll"
-import type * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import type { Post, PostDraft } from "@rookery/domain/posts/Post"
-import * as Metrics from "@rookery/observe/Metrics"
-import * as Outages from "@rookery/observe/Outages"
-import * as Tracing from "@rookery/observe/Tracing"
-import { Author } from "@rookery/protocol/Author"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { MediaEdit } from "@rookery/domain/internal/media/Media"
+import type { PollDraft } from "@rookery/domain/internal/polls/Poll"
+import type * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Outages from "@rookery/observe/internal/Outages"
+import * as Tracing from "@rookery/observe/internal/Tracing"
+import { Author } from "@rookery/protocol/internal/Author"
 import {
   awaitingLocks,
   failIfActorStops,
@@ -18,18 +18,18 @@ import {
   NotSent,
   type Refused,
   type Unavailable
-} from "@rookery/protocol/Errors"
-import { ifActorIsUnknown } from "@rookery/protocol/IfActorIsUnknown"
-import type { LikedPost, LikeEnvelopes, NewLike } from "@rookery/protocol/likes/LikeEnvelopes"
-import type { PostBatches } from "@rookery/protocol/PostBatches"
-import { PostOwner } from "@rookery/protocol/PostOwner"
-import { Recommendations, type Recommended, type RecommendRequest } from "@rookery/protocol/Recommendations"
-import { type People, Relationships, type Suggestion } from "@rookery/protocol/Relationships"
-import { Session } from "@rookery/protocol/Session"
-import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
-import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/TimelineShard"
-import { trackRetries } from "@rookery/protocol/TrackRetries"
-import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
+} from "@rookery/protocol/internal/Errors"
+import { ifActorIsUnknown } from "@rookery/protocol/internal/IfActorIsUnknown"
+import type { LikedPost, LikeEnvelopes, NewLike } from "@rookery/protocol/internal/likes/LikeEnvelopes"
+import type { PostBatches } from "@rookery/protocol/internal/PostBatches"
+import { PostOwner } from "@rookery/protocol/internal/PostOwner"
+import { Recommendations, type Recommended, type RecommendRequest } from "@rookery/protocol/internal/Recommendations"
+import { type People, Relationships, type Suggestion } from "@rookery/protocol/internal/Relationships"
+import { Session } from "@rookery/protocol/internal/Session"
+import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
+import { type PublicTimelineQuery, TimelineShard } from "@rookery/protocol/internal/TimelineShard"
+import { trackRetries } from "@rookery/protocol/internal/TrackRetries"
+import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { Cause, Duration, Effect, flow, Schedule, type Stream } from "effect"
 import type { ClusterError, Sharding } from "effect/cluster"
 import { type ApiError, invalid, notFound, unavailable } from "./http/Errors.ts"

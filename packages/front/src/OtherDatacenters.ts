@@ -1,6 +1,6 @@
 /** The ports through which a front uses other datacenters. The package `datacenters` implements them. */
-import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { OAuthStore } from "@rookery/store/auth/OAuthStore"
+import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { Effect } from "effect"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
 import * as Registry from "./features/auth/Registry.ts"

@@ -1,7 +1,7 @@
 /** Compares the answers of the graph with a model that tries everything. */
 import { assert, describe, it } from "@effect/vitest"
-import { facts } from "@rookery/domain/graph/FollowVisibility"
-import * as Seeded from "@rookery/testkit/Seeded"
+import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
+import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import { bounds } from "../src/Suggestions.ts"

@@ -1,9 +1,9 @@
 /** Tests that runners learn of follows that other processes write. */
 import { assert, it } from "@effect/vitest"
-import { Bus } from "@rookery/bus/Bus"
-import * as BusMemory from "@rookery/bus/memory/BusMemory"
-import { invalidationSubject } from "@rookery/protocol/BusMessages"
-import { GraphStore } from "@rookery/store/graph/GraphStore"
+import { Bus } from "@rookery/bus/internal/Bus"
+import * as BusMemory from "@rookery/bus/internal/memory/BusMemory"
+import { invalidationSubject } from "@rookery/protocol/internal/BusMessages"
+import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import { Effect, Schedule } from "effect"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import * as GraphUpdates from "../src/GraphUpdates.ts"

@@ -2,8 +2,8 @@
  * Messages of Publisher, an envelope for new posts to many `Author` actors, and for likes to many `PostOwner` actors (docs/decisions/0192). Each shard
  * has one, with the entity id of its TimelineShard, and any of them serves all shards of its runner.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import { Post, PostDraft } from "@rookery/domain/posts/Post"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

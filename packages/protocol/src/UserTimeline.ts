@@ -5,7 +5,7 @@
  * The account's home timeline lies in the memory of its shard. Deliveries and reads for many people reach it through
  * `TimelineShard`, so that they start no actor.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Schema } from "effect"
 import { ClusterSchema, Entity } from "effect/cluster"
 import { Rpc } from "effect/rpc"

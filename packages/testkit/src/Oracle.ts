@@ -3,11 +3,11 @@
  * relations as sets, filters all posts for each timeline, and counts the sets for each counter. It is slow but
  * obviously right. Tests compare the real system with it.
  */
-import type { RepliesPolicy } from "@rookery/domain/lists/Lists"
-import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/posts/Post"
-import type { QuotePolicy } from "@rookery/domain/quotes/QuotePolicy"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { RepliesPolicy } from "@rookery/domain/internal/lists/Lists"
+import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/internal/posts/Post"
+import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 
 export interface OraclePost {
   readonly id: bigint

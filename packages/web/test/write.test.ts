@@ -1,6 +1,6 @@
 /** Tests what the composer decides without a server: lengths, drafts, names to complete, and what it sends. */
 import { assert, describe, it } from "@effect/vitest"
-import * as TextLength from "@rookery/domain/text/TextLength"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { complete, typedAt } from "../src/write/Completion.ts"
 import { type Draft, empty, fieldsOf, isChanged, newPoll, visibilityOfReply } from "../src/write/drafts/Draft.ts"
 import * as Drafts from "../src/write/drafts/StoredDrafts.ts"

@@ -7,7 +7,14 @@ import { datacenterProblems } from "./Datacenters.ts"
 import { readHistory, withExports } from "./Exports.ts"
 import { fileOf, folderProblems, targetProblem } from "./Layout.ts"
 import { rawFieldProblems } from "./RawFields.ts"
-import { importProblem, mayReadEnvironment, PACKAGES, type Place, relativeProblem, releasedNameProblem } from "./Rules.ts"
+import {
+  importProblem,
+  mayReadEnvironment,
+  PACKAGES,
+  type Place,
+  relativeProblem,
+  releasedNameProblem
+} from "./Rules.ts"
 import { readFacts } from "./SourceFile.ts"
 
 const SOURCE = /\.[cm]?[jt]sx?$/

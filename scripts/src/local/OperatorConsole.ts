@@ -1,8 +1,8 @@
 /** What the local cluster and the local datacenters share: operator commands, and keeping `cluster.json` up to date. */
-import * as ClusterFile from "@rookery/cluster/local/ClusterFile"
-import * as ControlServer from "@rookery/cluster/local/ControlServer"
-import type * as LocalCluster from "@rookery/cluster/local/LocalCluster"
-import type * as Operator from "@rookery/cluster/local/Operator"
+import * as ClusterFile from "@rookery/cluster/internal/local/ClusterFile"
+import * as ControlServer from "@rookery/cluster/internal/local/ControlServer"
+import type * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
+import type * as Operator from "@rookery/cluster/internal/local/Operator"
 import { Deferred, Effect, Schedule, Semaphore } from "effect"
 import { createInterface } from "node:readline"
 

@@ -3,7 +3,7 @@
  * one. It answers after the commit. It has no tokens, rules, counters, search or delivery, so it shows the least that a
  * durable write can cost. It runs in a separate process.
  */
-import * as Client from "@rookery/store/db/Client"
+import * as Client from "@rookery/store/internal/db/Client"
 import { Effect, Queue, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { createServer, type ServerResponse } from "node:http"

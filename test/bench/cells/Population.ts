@@ -1,7 +1,7 @@
 /** Puts the people of a workload into cells. Each cell imports its own, and gossip tells the others. */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Import from "@rookery/store/graph/BulkImport"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Import from "@rookery/store/internal/graph/BulkImport"
 import { Array as Arrays, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { insertTokens, shardOf, usernameOf } from "../cluster/LoadGraph.ts"

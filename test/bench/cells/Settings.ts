@@ -1,5 +1,5 @@
 /** The settings that all kinds of cells in this bench share. */
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/servers/LocalServers"
+import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
 
 /** The log has no images of pages and no work of the vacuum: both depend on the time of a run, not on its writes. */
 export const postgresSettings: Readonly<Record<string, string>> = {

@@ -2,9 +2,9 @@
  * Measures what clients behind HAProxy notice while runners and fronts are added, drained, frozen and killed. Locks
  * have their default times.
  */
-import { findFreePort } from "@rookery/cluster/local/FreePort"
-import * as LocalCluster from "@rookery/cluster/local/LocalCluster"
-import * as Logs from "@rookery/observe/Logs"
+import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
+import * as Logs from "@rookery/observe/internal/Logs"
 import { Effect } from "effect"
 import { join } from "node:path"
 import * as Balancer from "../../faults/Balancer.ts"

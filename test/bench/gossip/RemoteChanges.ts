@@ -1,11 +1,11 @@
 /** Makes the accounts of other datacenters, and announcements as a busy network sends them. */
-import type { Datacenters } from "@rookery/datacenters/Datacenters"
-import { GossipStore } from "@rookery/datacenters/gossip/GossipStore"
-import * as GossipMessage from "@rookery/datacenters/messages/GossipMessage"
-import type { ReplicatedChange } from "@rookery/datacenters/messages/ReplicatedChange"
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type * as Seeded from "@rookery/testkit/Seeded"
+import type { Datacenters } from "@rookery/datacenters/internal/Datacenters"
+import { GossipStore } from "@rookery/datacenters/internal/gossip/GossipStore"
+import * as GossipMessage from "@rookery/datacenters/internal/messages/GossipMessage"
+import type { ReplicatedChange } from "@rookery/datacenters/internal/messages/ReplicatedChange"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

@@ -1,5 +1,5 @@
 /** Makes the requests of a typical workload, and checks their answers. */
-import type { Seeded } from "@rookery/testkit/Seeded"
+import type { Seeded } from "@rookery/testkit/internal/Seeded"
 import * as HttpConnection from "./HttpConnection.ts"
 import type { Kind, LoadPlan } from "./Plan.ts"
 

@@ -1,8 +1,8 @@
 /** Lets a datacenter rejoin the others after a restore. */
-import { load } from "@rookery/config/Load"
-import * as Rejoin from "@rookery/datacenters/rejoin/Rejoin"
-import * as Topology from "@rookery/datacenters/Topology"
-import * as ShardDirectory from "@rookery/protocol/ShardDirectory"
+import { load } from "@rookery/config/internal/Load"
+import * as Rejoin from "@rookery/datacenters/internal/rejoin/Rejoin"
+import * as Topology from "@rookery/datacenters/internal/Topology"
+import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { Console, Deferred, Effect, Layer } from "effect"
 import * as DatabaseLock from "../../dependencies/DatabaseLock.ts"
 import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"

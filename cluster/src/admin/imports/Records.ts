@@ -1,11 +1,11 @@
 /** The lines of an app's import (docs/api/import.md), and what can be checked in one line alone. */
-import * as Apps from "@rookery/domain/apps/Apps"
-import * as Limits from "@rookery/domain/Limits"
-import * as CustomFields from "@rookery/domain/posts/CustomFields"
-import { ExternalId } from "@rookery/domain/posts/ExternalIds"
-import * as TextLength from "@rookery/domain/text/TextLength"
-import * as Input from "@rookery/front/http/input/Input"
-import type { Staged } from "@rookery/store/imports/Staging"
+import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as Limits from "@rookery/domain/internal/Limits"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
+import { ExternalId } from "@rookery/domain/internal/posts/ExternalIds"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as Input from "@rookery/front/internal/http/input/Input"
+import type { Staged } from "@rookery/store/internal/imports/Staging"
 import { Predicate, Result, Schema, SchemaIssue } from "effect"
 
 export interface Rules {

@@ -1,6 +1,6 @@
 /** `rookery import FILE --app NAME` */
-import { load } from "@rookery/config/Load"
-import { hostOf } from "@rookery/front/http/Addresses"
+import { load } from "@rookery/config/internal/Load"
+import { hostOf } from "@rookery/front/internal/http/Addresses"
 import { Console, Effect } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"

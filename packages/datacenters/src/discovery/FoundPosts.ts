@@ -1,6 +1,6 @@
 /** Searches the posts of all datacenters. Each has the index of its own. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { PostHit, PostHits, PostSearch, SearchStore } from "@rookery/store/search/SearchStore"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostHit, PostHits, PostSearch, SearchStore } from "@rookery/store/internal/search/SearchStore"
 import { Clock, Effect } from "effect"
 import * as DiscoveryRequests from "../messages/requests/DiscoveryRequests.ts"
 import * as Patience from "../rows/Patience.ts"

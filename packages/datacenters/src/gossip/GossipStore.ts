@@ -2,10 +2,10 @@
  * Replication between datacenters. Transactions write their changes (messages/ReplicatedChange.ts) into outgoing rows.
  * Changes from other datacenters can be applied in any order and any number of times, with the same result.
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { removeVotes } from "@rookery/store/accounts/AccountRemoval"
-import { int2s, int8s, operation, operations, type Sql, storable, texts } from "@rookery/store/db/Statement"
-import { removeReposts } from "@rookery/store/posts/PostChanges"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { removeVotes } from "@rookery/store/internal/accounts/AccountRemoval"
+import { int2s, int8s, operation, operations, type Sql, storable, texts } from "@rookery/store/internal/db/Statement"
+import { removeReposts } from "@rookery/store/internal/posts/PostChanges"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Datacenters } from "../Datacenters.ts"

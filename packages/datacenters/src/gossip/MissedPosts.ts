@@ -3,7 +3,7 @@
  * (`LocalNeeds.ts`). It asks the owner for their ids, and fetches those that have no row. A lost edit needs no repair,
  * since fronts ask the owner for newer versions, and digests cover all tombstones.
  */
-import * as Metrics from "@rookery/observe/Metrics"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"

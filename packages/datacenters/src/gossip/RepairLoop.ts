@@ -6,9 +6,9 @@
  * another runner takes over, since the progress of the last one is not stored, and after an upgrade. The fast round leaves out the kinds of
  * records that one digest shows to be the same, so on a small server it ends after its first step.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import * as Jobs from "@rookery/observe/Jobs"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Clock, Effect, Semaphore } from "effect"
 import { LinkDown } from "../links/Links.ts"
 import { forEachOther, nameOf, others } from "../Topology.ts"

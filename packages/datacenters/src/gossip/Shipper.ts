@@ -3,9 +3,9 @@
  * message has the same id. Rows are deleted when the stream has them. While NATS is unavailable, they wait in the
  * database.
  */
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Metrics from "@rookery/observe/Metrics"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect, type Latch } from "effect"
 import { type LinkError, type OutgoingMessage, toAll, toOne } from "../links/Links.ts"
 import * as GossipMessage from "../messages/GossipMessage.ts"

@@ -1,7 +1,7 @@
 /** Implements the port `RemoteGroups` of fronts: sends a command to the datacenter that owns the group. */
-import { Command, People } from "@rookery/domain/groups/Commands"
-import type { RemoteGroups } from "@rookery/front/features/groups/GroupLookup"
-import { ApiError, unavailable } from "@rookery/front/http/Errors"
+import { Command, People } from "@rookery/domain/internal/groups/Commands"
+import type { RemoteGroups } from "@rookery/front/internal/features/groups/GroupLookup"
+import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
 import { Effect, Schema } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"

@@ -1,4 +1,4 @@
-import type { FrontLimits } from "@rookery/front/Settings"
+import type { FrontLimits } from "@rookery/front/internal/Settings"
 
 /** Limits of forwarded requests and streams, for each front. */
 export interface ForwardingLimits

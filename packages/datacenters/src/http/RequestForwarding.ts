@@ -2,13 +2,13 @@
  * Forwards requests to another datacenter. Bodies and answers are streamed. If one side disconnects, the other
  * connection closes too.
  */
-import type { Answer } from "@rookery/front/http/Answer"
-import { ApiError, unavailable } from "@rookery/front/http/Errors"
-import * as Body from "@rookery/front/http/input/Body"
-import * as Upload from "@rookery/front/http/input/Upload"
-import * as Writer from "@rookery/front/http/Writer"
-import * as Counters from "@rookery/observe/Counters"
-import * as Metrics from "@rookery/observe/Metrics"
+import type { Answer } from "@rookery/front/internal/http/Answer"
+import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
+import * as Body from "@rookery/front/internal/http/input/Body"
+import * as Upload from "@rookery/front/internal/http/input/Upload"
+import * as Writer from "@rookery/front/internal/http/Writer"
+import * as Counters from "@rookery/observe/internal/Counters"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Effect, Exit } from "effect"
 import { type IncomingMessage, type ServerResponse } from "node:http"
 import * as Topology from "../Topology.ts"

@@ -2,8 +2,8 @@
  * Sends a request to a front of another datacenter, and waits for the headers of the answer. Every phase has a time
  * limit.
  */
-import { type ApiError, requestTooSlow, unavailable } from "@rookery/front/http/Errors"
-import { bytesPerMilli } from "@rookery/front/http/input/Spool"
+import { type ApiError, requestTooSlow, unavailable } from "@rookery/front/internal/http/Errors"
+import { bytesPerMilli } from "@rookery/front/internal/http/input/Spool"
 import { Data, Effect } from "effect"
 import {
   Agent as HttpAgent,

@@ -1,8 +1,8 @@
 /** Counts the uses of an invitation in the datacenter that made it, so that their number is exact. */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import type { Invitations, InvitationUse } from "@rookery/store/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import type { Invitations, InvitationUse } from "@rookery/store/internal/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/Links.ts"

@@ -2,11 +2,11 @@
  * Finds client programs that other datacenters registered, and stores a copy of each. Also answers other datacenters'
  * questions about programs and e-mail addresses.
  */
-import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import * as Secrets from "@rookery/front/features/auth/Secrets"
-import type { AccountStore } from "@rookery/store/accounts/AccountStore"
-import type { OAuthApp, OAuthStore } from "@rookery/store/auth/OAuthStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
+import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { ofSecret } from "../http/SecretOwner.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"

@@ -1,5 +1,5 @@
 /** Typed questions to other datacenters, and their answers. */
-import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { Effect, type Scope } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"

@@ -2,7 +2,7 @@
  * Sends the clips of attachments as an extension (Extensions.ts) of contents and histories. A datacenter that does not
  * get or know it has only their previews, and shows them as pictures.
  */
-import * as Media from "@rookery/domain/media/Media"
+import * as Media from "@rookery/domain/internal/media/Media"
 import { Option, Schema } from "effect"
 import type * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"

@@ -2,7 +2,7 @@
  * Sends the parts of posts as extensions (Extensions.ts) of contents and histories. Only for a process that asks for
  * them, since the releases refuse an answer with extensions. Such a process also gets the clips (ClipCodec.ts).
  */
-import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import type * as ByteCodec from "./ByteCodec.ts"
 import * as ClipCodec from "./ClipCodec.ts"
 import * as Extensions from "./Extensions.ts"

@@ -2,8 +2,8 @@
  * Encodes the quoted post, the link and the group of replicated posts, and whether they were imported, as extensions
  * after a message's last change.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import { mentionsMax } from "@rookery/domain/text/TextTokens"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
 import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import type { ReplicatedChange, ReplicatedPost } from "./ReplicatedChange.ts"

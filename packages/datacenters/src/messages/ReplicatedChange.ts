@@ -3,8 +3,8 @@
  * raises its version. A change holds the whole record, and the newest version wins. So changes may arrive in any order,
  * and more than once.
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { ProfileSettings } from "@rookery/store/accounts/AccountStore"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { ProfileSettings } from "@rookery/store/internal/accounts/AccountStore"
 import * as Datacenters from "../Datacenters.ts"
 
 /** A profile. If `gone` is set, the account was deleted for ever, and only the id is left. */

@@ -2,8 +2,8 @@
  * Copies a person's profile, settings and private data to the successor. Rows travel as JSON that Postgres writes and
  * reads.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Secrets from "@rookery/store/secrets/Secrets"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Secrets from "@rookery/store/internal/secrets/Secrets"
 import { Effect } from "effect"
 import * as MoveRequests from "../messages/requests/MoveRequests.ts"
 import * as ApplyAccounts from "../postgres/ApplyAccounts.ts"

@@ -3,8 +3,8 @@
  * of the datacenter that answers.
  */
 import { type Msg, type NatsConnection, RequestError, TimeoutError } from "@nats-io/transport-node"
-import * as Breaker from "@rookery/observe/Breaker"
-import { linkRequests } from "@rookery/observe/Metrics"
+import * as Breaker from "@rookery/observe/internal/Breaker"
+import { linkRequests } from "@rookery/observe/internal/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
 import { asksUnderWayMax, checkKind } from "../links/LinkBounds.ts"

@@ -5,9 +5,9 @@
  * may be lost with the link, the server or the stream. So it continues by itself, seconds after a fault is over.
  */
 import { createInbox, type Msg, type NatsConnection } from "@nats-io/transport-node"
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Logs from "@rookery/observe/Logs"
-import { linkMessages, linkRefused } from "@rookery/observe/Metrics"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Logs from "@rookery/observe/internal/Logs"
+import { linkMessages, linkRefused } from "@rookery/observe/internal/Metrics"
 import { Effect, Queue, type Scope } from "effect"
 import type { IncomingMessage } from "../links/Links.ts"
 import * as LinkNames from "./LinkNames.ts"

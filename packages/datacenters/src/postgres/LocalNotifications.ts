@@ -3,18 +3,18 @@
  * local accounts. Unknown, suspended and blocked accounts cause no notifications. When that ends, their earlier actions
  * are checked again.
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { int8s } from "@rookery/store/db/Statement"
-import { notifyMembers } from "@rookery/store/groups/GroupWrites"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { int8s } from "@rookery/store/internal/db/Statement"
+import { notifyMembers } from "@rookery/store/internal/groups/GroupWrites"
 import {
   announceTogether,
   createNotifications,
   insertNotifications,
   notificationKind
-} from "@rookery/store/notifications/NotificationWrites"
-import { announcedOf, type ManyPayload } from "@rookery/store/outbox/OutboxTask"
-import { notifyNamedPeople, notifySubscribers } from "@rookery/store/posts/PostPublish"
-import { insertConversations } from "@rookery/store/posts/PublishMentionsAndTags"
+} from "@rookery/store/internal/notifications/NotificationWrites"
+import { announcedOf, type ManyPayload } from "@rookery/store/internal/outbox/OutboxTask"
+import { notifyNamedPeople, notifySubscribers } from "@rookery/store/internal/posts/PostPublish"
+import { insertConversations } from "@rookery/store/internal/posts/PublishMentionsAndTags"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import type { ClaimedNotifications } from "../gossip/GossipTypes.ts"

@@ -1,6 +1,6 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
-import { partsOf } from "@rookery/store/db/migrations/gossip/facts"
-import { groupOf } from "@rookery/store/groups/GroupSql"
+import { partsOf } from "@rookery/store/internal/db/migrations/gossip/facts"
+import { groupOf } from "@rookery/store/internal/groups/GroupSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
 

@@ -4,11 +4,11 @@
  *
  * If the owner cannot answer now, the result is `later`. If it is known to be unreachable, that comes at once.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Metrics from "@rookery/observe/Metrics"
-import * as Batcher from "@rookery/protocol/Batcher"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as Batcher from "@rookery/protocol/internal/Batcher"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type Cause, Clock, Data, Deferred, Effect, type Scope } from "effect"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

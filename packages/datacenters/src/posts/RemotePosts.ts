@@ -1,8 +1,8 @@
 /** Implements the port `RemotePosts` of fronts. */
-import * as FrontDiscovery from "@rookery/front/read/Discovery"
-import * as Owners from "@rookery/front/read/Owners"
-import type { PostCache, RemotePosts } from "@rookery/front/read/RemotePosts"
-import { defaultLimits } from "@rookery/front/Settings"
+import * as FrontDiscovery from "@rookery/front/internal/read/Discovery"
+import * as Owners from "@rookery/front/internal/read/Owners"
+import type { PostCache, RemotePosts } from "@rookery/front/internal/read/RemotePosts"
+import { defaultLimits } from "@rookery/front/internal/Settings"
 import { Effect } from "effect"
 import * as Discovery from "../discovery/Discovery.ts"
 import * as AccountTotals from "../rows/AccountTotals.ts"

@@ -2,12 +2,12 @@
  * Votes across datacenters. The owner of a poll counts the votes of all people, so the totals are exact and the same
  * everywhere. The datacenter of the voter remembers what they chose, and notifies them of the end.
  */
-import type { Bus } from "@rookery/bus/Bus"
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Invalidations from "@rookery/entities/Invalidations"
-import type { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
-import type { PollStore, Vote, VoteResult } from "@rookery/store/polls/PollStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { Bus } from "@rookery/bus/internal/Bus"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Invalidations from "@rookery/entities/internal/Invalidations"
+import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import type { PollStore, Vote, VoteResult } from "@rookery/store/internal/polls/PollStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Data, Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"

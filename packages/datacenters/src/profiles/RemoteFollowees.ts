@@ -2,9 +2,9 @@
  * Asks other datacenters whom their accounts follow, and answers the same question. Suggestions and chains of follows
  * need it.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import type { FolloweesElsewhere } from "@rookery/graph/RemoteFollowees"
-import type { GraphStore } from "@rookery/store/graph/GraphStore"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
+import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as FollowRequests from "../messages/requests/FollowRequests.ts"

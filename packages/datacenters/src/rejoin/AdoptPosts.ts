@@ -2,14 +2,14 @@
  * Repeats what happened to this datacenter's posts since the backup. Others know each post, but have its text only if
  * it is in their cache. Replication must be on, so that they learn the result.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import { visibilities } from "@rookery/domain/posts/Post"
-import { AccountStore, usernameKey } from "@rookery/store/accounts/AccountStore"
-import { int8s } from "@rookery/store/db/Statement"
-import { removeReposts } from "@rookery/store/posts/PostChanges"
-import { republish } from "@rookery/store/posts/PostPublish"
-import { PostStore } from "@rookery/store/posts/PostStore"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import { visibilities } from "@rookery/domain/internal/posts/Post"
+import { AccountStore, usernameKey } from "@rookery/store/internal/accounts/AccountStore"
+import { int8s } from "@rookery/store/internal/db/Statement"
+import { removeReposts } from "@rookery/store/internal/posts/PostChanges"
+import { republish } from "@rookery/store/internal/posts/PostPublish"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"

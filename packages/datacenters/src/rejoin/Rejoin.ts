@@ -3,8 +3,8 @@
  * it, and it has forgotten changes of theirs. Every step compares before it writes, so an interrupted rejoin can run
  * again.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import { markRestored } from "@rookery/store/backup/Restored"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { markRestored } from "@rookery/store/internal/backup/Restored"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"

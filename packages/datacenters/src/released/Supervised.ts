@@ -1,5 +1,5 @@
 /** The loops of `86ea595e`, on top of `Jobs`. */
-import * as Jobs from "@rookery/observe/Jobs"
+import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect } from "effect"
 
 /** @public Repeats `round` forever. It returns the pause until the next one, in milliseconds. */

@@ -2,9 +2,9 @@
  * Copies the counters of remote accounts slowly, since SQL sorts by them: in the directory, in search and in
  * suggestions. Fronts show the owner's current numbers instead (AccountTotals.ts), and these only while it is away.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Jobs from "@rookery/observe/Jobs"
-import { int4s, int8s } from "@rookery/store/db/Statement"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { int4s, int8s } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"

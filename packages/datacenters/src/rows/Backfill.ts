@@ -3,12 +3,12 @@
  * queue the work in `backfills`. The posts get rows without fan-out or notifications (Needs.ts); the followers' home
  * timelines load again instead.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Jobs from "@rookery/observe/Jobs"
-import { int8s } from "@rookery/store/db/Statement"
-import { groupOf } from "@rookery/store/groups/GroupSql"
-import { reloadWindow } from "@rookery/store/timelines/WindowReload"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { int8s } from "@rookery/store/internal/db/Statement"
+import { groupOf } from "@rookery/store/internal/groups/GroupSql"
+import { reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"

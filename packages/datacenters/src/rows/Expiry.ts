@@ -2,11 +2,11 @@
  * Deletes the rows of old remote posts that nothing here refers to. It passes each id once, so a row that is kept then
  * stays for good. Tombstones have their own sweep.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import * as Jobs from "@rookery/observe/Jobs"
-import { int8s } from "@rookery/store/db/Statement"
-import { groupOf } from "@rookery/store/groups/GroupSql"
-import { notificationKind } from "@rookery/store/notifications/NotificationWrites"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { int8s } from "@rookery/store/internal/db/Statement"
+import { groupOf } from "@rookery/store/internal/groups/GroupSql"
+import { notificationKind } from "@rookery/store/internal/notifications/NotificationWrites"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"

@@ -2,9 +2,9 @@
  * Decides which announced posts get a row in a sparse datacenter. The receiver decides, in the transaction that applies
  * the announcement. A follow that commits later queues a backfill, whose request then finds the post at its owner.
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import { tagKey } from "@rookery/domain/text/Letters"
-import { int8s, storable, texts } from "@rookery/store/db/Statement"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { tagKey } from "@rookery/domain/internal/text/Letters"
+import { int8s, storable, texts } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { type Datacenters, isOwn } from "../Datacenters.ts"

@@ -2,9 +2,9 @@
  * What owners last told this front about their posts: the announcement, the poll and the counters. So a post needs no
  * row to be shown. While its owner is away, the last state serves.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import type { Post } from "@rookery/domain/posts/Post"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import { Array as Arrays, Effect } from "effect"
 import { ownerOf } from "../Datacenters.ts"
 import type { ReplicatedPoll, ReplicatedPost } from "../messages/ReplicatedChange.ts"

@@ -3,7 +3,7 @@
  * need, and asks the owners for the rest. That holds for each owner that says it answers, and never ends: rows that
  * were skipped do not come back.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"

@@ -2,11 +2,11 @@
  * Loads remote posts in a sparse datacenter, with or without a row. A tombstone here always wins, so neither a late
  * answer nor a remembered state brings a deleted post back.
  */
-import type { LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import { type Post, visibilities } from "@rookery/domain/posts/Post"
-import { unavailable } from "@rookery/front/http/Errors"
-import type { Owners } from "@rookery/front/read/Owners"
-import { int8s, operation } from "@rookery/store/db/Statement"
+import type { LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
+import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
+import { unavailable } from "@rookery/front/internal/http/Errors"
+import type { Owners } from "@rookery/front/internal/read/Owners"
+import { int8s, operation } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { ownerOf } from "../Datacenters.ts"

@@ -1,6 +1,6 @@
 /** Asks the owner of posts how they are now. */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import { DatacenterUnreachable } from "@rookery/front/features/auth/Registry"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"

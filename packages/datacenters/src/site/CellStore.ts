@@ -1,5 +1,5 @@
 /** What a cell stores about itself, and about the e-mail addresses that it decides. */
-import { operations } from "@rookery/store/db/Statement"
+import { operations } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 

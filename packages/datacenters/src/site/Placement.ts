@@ -1,6 +1,6 @@
 /** Chooses the cell of a new account: the inviter's, or the open one with the fewest accounts. */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import { IdSource } from "@rookery/store/ids/IdSource"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { Cache, Effect, Exit, Random } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"

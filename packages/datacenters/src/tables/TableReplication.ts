@@ -1,7 +1,7 @@
 /**
  * Copies the replicated tables of the other datacenters, and answers theirs (docs/development/replicated-tables.md).
  */
-import * as Jobs from "@rookery/observe/Jobs"
+import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"

@@ -1,8 +1,8 @@
 /** Reads and applies the changes of replicated tables. The migration `0057_replicated_tables` records them. */
-import { quoted } from "@rookery/store/backup/Layout"
-import { operation } from "@rookery/store/db/Statement"
-import * as Secrets from "@rookery/store/secrets/Secrets"
-import type { StoreError } from "@rookery/store/StoreError"
+import { quoted } from "@rookery/store/internal/backup/Layout"
+import { operation } from "@rookery/store/internal/db/Statement"
+import * as Secrets from "@rookery/store/internal/secrets/Secrets"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { rowsMax, type Version } from "../messages/requests/TableRequests.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { PostId } from "@rookery/domain/ids/Ids"
-import type { AuthorStore } from "@rookery/store/author/AuthorStore"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import { Effect, Schedule } from "effect"
 import { TestClock } from "effect/testing"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"

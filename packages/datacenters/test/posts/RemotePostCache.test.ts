@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { AccountId, MediaId, PostId } from "@rookery/domain/ids/Ids"
-import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
+import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { Effect, type Layer, Redacted, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"

@@ -1,4 +1,4 @@
-import * as Seeded from "@rookery/testkit/Seeded"
+import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { describe, expect, it } from "vitest"
 import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Cells.ts"
 import { lineOf } from "../../src/tables/CsvWriter.ts"

@@ -2,11 +2,11 @@
  * The `Author` actor: its mailbox of new posts, and what it does with them. It is a plain object, so that a post can
  * afford to start it (docs/decisions/0192). `Authors.ts` starts and stops the actors of a runner, and gives them turns.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { Post, PostDraft } from "@rookery/domain/posts/Post"
-import type * as Tracing from "@rookery/observe/Tracing"
-import type { NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
-import type { PublishResult } from "@rookery/store/posts/PostStore"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
+import type * as Tracing from "@rookery/observe/internal/Tracing"
+import type { NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
+import type { PublishResult } from "@rookery/store/internal/posts/PostStore"
 import * as StaleVersions from "../StaleVersions.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as Commits from "./Commits.ts"

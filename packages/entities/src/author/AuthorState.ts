@@ -1,12 +1,12 @@
 /**
  * State of one Author actor: its row and its followers. Both are loaded again from the database when they may be stale.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as FollowerSet from "@rookery/fanout/FollowerSet"
-import type { Edge, ModeRow } from "@rookery/protocol/Author"
-import { NotFound } from "@rookery/protocol/Errors"
-import type { AuthorRow } from "@rookery/store/author/AuthorStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
+import type { Edge, ModeRow } from "@rookery/protocol/internal/Author"
+import { NotFound } from "@rookery/protocol/internal/Errors"
+import type { AuthorRow } from "@rookery/store/internal/author/AuthorStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Semaphore } from "effect"
 import type { CachedFollowers, FollowerCache } from "./FollowerCache.ts"
 

@@ -1,8 +1,8 @@
 /** Keeps this runner's table of pulled authors in line with the authors' fan-out modes. */
-import * as Jobs from "@rookery/observe/Jobs"
-import type { ModeRow } from "@rookery/store/author/AuthorStore"
-import { AuthorStore } from "@rookery/store/author/AuthorStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
+import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../timelines/memory/ShardWindows.ts"

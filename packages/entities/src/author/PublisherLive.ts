@@ -1,7 +1,7 @@
 /** Implements `Publisher`, an envelope: it hands posts to their `Author` actors, and likes to their `PostOwner` actors. */
-import { Unavailable } from "@rookery/protocol/Errors"
-import * as LikeBatch from "@rookery/protocol/likes/LikeBatch"
-import { Publisher } from "@rookery/protocol/Publisher"
+import { Unavailable } from "@rookery/protocol/internal/Errors"
+import * as LikeBatch from "@rookery/protocol/internal/likes/LikeBatch"
+import { Publisher } from "@rookery/protocol/internal/Publisher"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Liking } from "../posts/Liking.ts"

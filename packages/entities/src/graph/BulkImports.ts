@@ -2,10 +2,10 @@
  * Notices bulk imports, which write to the database without the actors. When the import version rises, the runner drops
  * its caches and reloads them on demand, and tells the fronts.
  */
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Logs from "@rookery/observe/Logs"
-import { AuthorStore } from "@rookery/store/author/AuthorStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Logs from "@rookery/observe/internal/Logs"
+import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { PostDelivery } from "../author/PostDelivery.ts"
 import type { PostInvalidations } from "../Invalidations.ts"

@@ -2,10 +2,10 @@
  * Ends sanctions whose time is over, and deletes the posts that the staff of other datacenters has named. One runner at
  * a time does this, in each datacenter.
  */
-import * as Jobs from "@rookery/observe/Jobs"
-import { PostOwner } from "@rookery/protocol/PostOwner"
-import { type PostRemoval, SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { PostOwner } from "@rookery/protocol/internal/PostOwner"
+import { type PostRemoval, SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 

@@ -2,9 +2,9 @@
  * Notifies people when a poll ends. One runner at a time looks for such polls; the store remembers who has been
  * notified.
  */
-import * as Jobs from "@rookery/observe/Jobs"
-import { PollStore } from "@rookery/store/polls/PollStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { PollStore } from "@rookery/store/internal/polls/PollStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 

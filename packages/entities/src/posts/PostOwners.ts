@@ -5,10 +5,10 @@
  * It gives the changes of its post their turns, in the order of their arrival. Likes and votes that follow each other
  * share a turn, and so a commit. An edit or a deletion has one of its own.
  */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import * as Counters from "@rookery/domain/posts/Counters"
-import type { Post } from "@rookery/domain/posts/Post"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Counters from "@rookery/domain/internal/posts/Counters"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import { Effect, Latch } from "effect"
 
 export type TurnKind = "shared" | "alone"

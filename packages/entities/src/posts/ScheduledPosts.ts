@@ -6,13 +6,13 @@
  * A singleton would take seconds to move after a crash, and all posts due in that time would be late. The database's
  * clock decides when a post is due.
  */
-import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
-import * as Jobs from "@rookery/observe/Jobs"
-import { scheduledPosts } from "@rookery/observe/Metrics"
-import { type NotFound, Refused } from "@rookery/protocol/Errors"
-import * as PostBatches from "@rookery/protocol/PostBatches"
-import { type DuePost, ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { scheduledPosts } from "@rookery/observe/internal/Metrics"
+import { type NotFound, Refused } from "@rookery/protocol/internal/Errors"
+import * as PostBatches from "@rookery/protocol/internal/PostBatches"
+import { type DuePost, ScheduledPostStore } from "@rookery/store/internal/posts/ScheduledPostStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Runtime } from "../Runtime.ts"

@@ -4,14 +4,14 @@
  *
  * Its home timeline lies in the memory of its shard, and outlives it. `timelines/memory/` makes every change to it.
  */
-import { Bus } from "@rookery/bus/Bus"
-import { AccountId, type LocalNo } from "@rookery/domain/ids/Ids"
-import { type CallError, NotFound, Refused, Unavailable } from "@rookery/protocol/Errors"
-import { type FollowFlags, UserTimeline } from "@rookery/protocol/UserTimeline"
-import { AccountStore } from "@rookery/store/accounts/AccountStore"
-import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/relations/FollowStore"
-import { type RelationChange, RelationStore } from "@rookery/store/relations/RelationStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import { Bus } from "@rookery/bus/internal/Bus"
+import { AccountId, type LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { type CallError, NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
+import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
+import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import { type RelationChange, RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Latch, Semaphore } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"

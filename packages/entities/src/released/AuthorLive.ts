@@ -1,8 +1,8 @@
 /** `AuthorLive` with the arguments that it has in releases. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { Post } from "@rookery/domain/posts/Post"
-import type { Unavailable } from "@rookery/protocol/Errors"
-import type { NewPost } from "@rookery/protocol/Publisher"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { Unavailable } from "@rookery/protocol/internal/Errors"
+import type { NewPost } from "@rookery/protocol/internal/Publisher"
 import { Effect } from "effect"
 import * as Live from "../author/AuthorLive.ts"
 import * as AuthorState from "../author/AuthorState.ts"

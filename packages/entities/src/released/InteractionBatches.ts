@@ -1,6 +1,6 @@
 /** `InteractionBatches` for programs that were written against a release. Runners do not use it. */
-import { type LikeChange, PostStore } from "@rookery/store/posts/PostStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import { type LikeChange, PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as VoteBatches from "../polls/VoteBatches.ts"
 import type { Replication } from "../Replication.ts"

@@ -1,8 +1,8 @@
 /** `Publishing` as releases export it: commits single posts, each with an outbox row of its own. */
-import type { PostDraft } from "@rookery/domain/posts/Post"
-import * as Batcher from "@rookery/protocol/Batcher"
-import { type NotFound, type Refused, Unavailable } from "@rookery/protocol/Errors"
-import { PostStore, type PublishResult } from "@rookery/store/posts/PostStore"
+import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Batcher from "@rookery/protocol/internal/Batcher"
+import { type NotFound, type Refused, Unavailable } from "@rookery/protocol/internal/Errors"
+import { PostStore, type PublishResult } from "@rookery/store/internal/posts/PostStore"
 import { Effect } from "effect"
 import * as AuthorState from "../author/AuthorState.ts"
 import * as Commits from "../author/Commits.ts"

@@ -2,8 +2,8 @@
  * The chunks of live events that a front got in its last seconds. If it dies, they tell how far its people have come
  * (decision 173).
  */
-import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/BusMessages"
-import * as EventBatch from "@rookery/protocol/EventBatch"
+import { type ClosedStream, closedStreamEventsMax } from "@rookery/protocol/internal/BusMessages"
+import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 
 /** Times are in milliseconds since 1970. */
 export interface SentChunks {

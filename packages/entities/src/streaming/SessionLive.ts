@@ -1,6 +1,6 @@
 /** Implements the `Session` actor. Its connections lie in its shard's `SessionTable`, and outlive it. */
-import { Unavailable } from "@rookery/protocol/Errors"
-import { Session } from "@rookery/protocol/Session"
+import { Unavailable } from "@rookery/protocol/internal/Errors"
+import { Session } from "@rookery/protocol/internal/Session"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"

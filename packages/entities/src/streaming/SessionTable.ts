@@ -3,10 +3,10 @@
  * bounded event feed, which the shard's `TimelineShard` actor serves. Only a person's actor connects them. A connection
  * ends through it too, or with its feed.
  */
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import { liveEvents, sessions } from "@rookery/observe/Metrics"
-import { Unavailable } from "@rookery/protocol/Errors"
-import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import { liveEvents, sessions } from "@rookery/observe/internal/Metrics"
+import { Unavailable } from "@rookery/protocol/internal/Errors"
+import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Cause, Effect, Queue } from "effect"
 import * as SharedFeed from "./SharedFeed.ts"
 

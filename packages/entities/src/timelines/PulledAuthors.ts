@@ -2,11 +2,11 @@
  * The authors whose posts this runner pulls: their fan-out modes, and a feed cache of recent post ids for each. All
  * shards of the runner share them. Readers that wait for the same feed cache share one load.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
-import { feedCacheHits, feedCacheLoads } from "@rookery/observe/Metrics"
-import type { ModeRow } from "@rookery/store/author/AuthorStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import { feedCacheHits, feedCacheLoads } from "@rookery/observe/internal/Metrics"
+import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Data, Deferred, Effect, type Exit } from "effect"
 import { committedBelow, type FeedCacheIds, type ReadFeedCache } from "./FeedCacheReader.ts"
 

@@ -1,6 +1,6 @@
 /** Splits a message of fan-out among the shards of this runner. */
-import * as RunnerBatch from "@rookery/protocol/RunnerBatch"
-import type { ShardDirectory } from "@rookery/protocol/ShardDirectory"
+import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
+import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
 import type { PauseGuard } from "../PauseGuard.ts"
 import * as Prefetch from "./memory/Prefetch.ts"
 import * as ShardWindows from "./memory/ShardWindows.ts"

@@ -2,9 +2,9 @@
  * Measures how long requests wait before they start, and protects the front when that takes too long: first by simpler
  * answers, then by refusing the least important requests. An operator can set a level too.
  */
-import * as ClusterHealth from "@rookery/observe/ClusterHealth"
-import * as Logs from "@rookery/observe/Logs"
-import * as Metrics from "@rookery/observe/Metrics"
+import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
+import * as Logs from "@rookery/observe/internal/Logs"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Effect, type Scope, Stream } from "effect"
 import * as Admission from "./Admission.ts"
 import * as Levels from "./Levels.ts"

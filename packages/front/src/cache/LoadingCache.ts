@@ -4,10 +4,10 @@
  * (domain/structures/ClockCache.ts). Absent keys are remembered too. If a key is invalidated during its load, the
  * waiting readers get the value, but it is not cached.
  */
-import * as ClockCache from "@rookery/domain/structures/ClockCache"
-import type * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
-import * as Tracing from "@rookery/observe/Tracing"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as ClockCache from "@rookery/domain/internal/structures/ClockCache"
+import type * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
+import * as Tracing from "@rookery/observe/internal/Tracing"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Exit } from "effect"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import * as RefreshAhead from "./RefreshAhead.ts"

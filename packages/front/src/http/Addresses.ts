@@ -1,4 +1,4 @@
-import type { CustomEmoji } from "@rookery/domain/community/CustomEmoji"
+import type { CustomEmoji } from "@rookery/domain/internal/community/CustomEmoji"
 
 /** Prefixes of absolute URLs, without a slash at the end. The front's settings contain both. */
 export interface Addresses {

@@ -1,5 +1,5 @@
 /** Errors of requests, in the contract's format: a status and `{"error": …}`. */
-import * as Outages from "@rookery/observe/Outages"
+import * as Outages from "@rookery/observe/internal/Outages"
 import { Schema } from "effect"
 import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
 

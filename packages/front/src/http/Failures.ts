@@ -1,6 +1,6 @@
 /** Turns the failure of a request into an answer for the client and a line in the log. */
-import * as Logs from "@rookery/observe/Logs"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Logs from "@rookery/observe/internal/Logs"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
 import { ApiError, timedOut, unavailable } from "./Errors.ts"

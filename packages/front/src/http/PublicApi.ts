@@ -1,5 +1,5 @@
 /** Answers requests for the API inside this process, as if a client had sent them. */
-import type { StoreError } from "@rookery/store/StoreError"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { Identity } from "../features/auth/Identity.ts"
 import type { PublicAnswer, ReadPublic } from "../features/pages/WebApp.ts"

@@ -1,6 +1,6 @@
 /** Handles each request from Node: routing, body, token, handler, answer, errors and metrics. */
-import * as Metrics from "@rookery/observe/Metrics"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type Context, Effect, Exit } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import * as ActiveRequests from "../admission/ActiveRequests.ts"

@@ -2,10 +2,10 @@
  * Caches whom viewers follow. Home timelines need it to choose replies. They are loaded only for pages that have a
  * reply to somebody else, so most pages need no query.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
-import type { FollowStore } from "@rookery/store/relations/FollowStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
+import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 

@@ -1,5 +1,5 @@
 /** Hides reposts that repeat a post in the same timeline. The rule is in domain/timelines/TimelineRules.ts. */
-import * as TimelineRules from "@rookery/domain/timelines/TimelineRules"
+import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
 import { Effect } from "effect"
 import type { Hydrated } from "./Hydration.ts"
 

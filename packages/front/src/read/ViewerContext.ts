@@ -3,13 +3,17 @@
  * follow. Many viewers are loaded in one query and cached for a short time. Only people who have word filters need a
  * second query. The code that changes any of this announces it on the bus.
  */
-import * as Filters from "@rookery/domain/filters/Filters"
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as SlotAllocator from "@rookery/domain/structures/SlotAllocator"
-import type { FilterStore } from "@rookery/store/filters/FilterStore"
-import type { FollowStore } from "@rookery/store/relations/FollowStore"
-import { type BlocksAndMutesRow, relationBits, type RelationStore } from "@rookery/store/relations/RelationStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Filters from "@rookery/domain/internal/filters/Filters"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
+import type { FilterStore } from "@rookery/store/internal/filters/FilterStore"
+import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import {
+  type BlocksAndMutesRow,
+  relationBits,
+  type RelationStore
+} from "@rookery/store/internal/relations/RelationStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import type { Account } from "../features/auth/Identity.ts"

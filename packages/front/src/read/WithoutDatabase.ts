@@ -1,5 +1,5 @@
 /** What a front does to answer reads from memory while Postgres is away (decision 155). */
-import * as Outages from "@rookery/observe/Outages"
+import * as Outages from "@rookery/observe/internal/Outages"
 import { Effect } from "effect"
 
 /** How long after its expiry a cache entry may be used at most, in milliseconds. */

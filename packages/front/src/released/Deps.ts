@@ -1,7 +1,7 @@
 /** The type `Deps` for programs that were written against a release. The front does not use it. */
-import type { PollStore } from "@rookery/store/polls/PollStore"
-import type { StreamEventStore } from "@rookery/store/streaming/StreamEventStore"
-import type { SnapshotStore } from "@rookery/store/timelines/SnapshotStore"
+import type { PollStore } from "@rookery/store/internal/polls/PollStore"
+import type { StreamEventStore } from "@rookery/store/internal/streaming/StreamEventStore"
+import type { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
 import type { Deps as Shared } from "../Deps.ts"
 import type { Needs } from "./AllRoutes.ts"
 

@@ -1,5 +1,5 @@
 /** `Invalidations` for programs that were written against a release. The front does not use it. */
-import type { Bus } from "@rookery/bus/Bus"
+import type { Bus } from "@rookery/bus/internal/Bus"
 import type { Effect, Scope } from "effect"
 import * as Invalidations from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"

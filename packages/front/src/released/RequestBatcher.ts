@@ -2,7 +2,7 @@
  * `http/RequestBatcher` for programs that were written against a release. It starts work in batches, some milliseconds
  * apart. The front does not use it (docs/decisions/0010).
  */
-import * as Metrics from "@rookery/observe/Metrics"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 
 /** Up to this many active requests, no request waits. A client that sends one request after the other loses no time. */
 const quietMax = 4

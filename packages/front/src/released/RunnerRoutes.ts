@@ -1,6 +1,6 @@
 /** `RunnerRoutes` for programs that were written against a release. The front does not use it. */
 
 /** @public */
-export { make } from "@rookery/protocol/RunnerRoutes"
+export { make } from "@rookery/protocol/internal/RunnerRoutes"
 /** @public */
-export type { RunnerRoutes } from "@rookery/protocol/RunnerRoutes"
+export type { RunnerRoutes } from "@rookery/protocol/internal/RunnerRoutes"

@@ -1,11 +1,11 @@
 /** The modules with texts, for programs that were written against a release. The front does not use this one. */
-import type { MailFacts } from "@rookery/domain/words/en"
-import { type MailKind, wordsIn } from "@rookery/domain/words/Words"
+import type { MailFacts } from "@rookery/domain/internal/words/en"
+import { type MailKind, wordsIn } from "@rookery/domain/internal/words/Words"
 
 /** @public */
-export type { MailFacts } from "@rookery/domain/words/en"
+export type { MailFacts } from "@rookery/domain/internal/words/en"
 /** @public */
-export type { Words } from "@rookery/domain/words/Words"
+export type { Words } from "@rookery/domain/internal/words/Words"
 /** @public */
 export { wordsFor } from "../http/input/AcceptLanguage.ts"
 

@@ -1,6 +1,6 @@
 /** Tests the forms that only programs written against a release use. */
 import { assert, describe, it } from "@effect/vitest"
-import * as FrontRoutes from "@rookery/testkit/FrontRoutes"
+import * as FrontRoutes from "@rookery/testkit/internal/FrontRoutes"
 import { Deferred, Effect, Stream } from "effect"
 import type { Route } from "../../src/http/Route.ts"
 import * as AllRoutes from "../../src/released/AllRoutes.ts"

@@ -2,9 +2,9 @@
  * Finds the posts that the recent engagement speaks for. Each runner searches the engagement of its own shards. All
  * that one account did is in one place, so the results of several runners can simply be added.
  */
-import * as Score from "@rookery/domain/forYou/Score"
-import * as Tuning from "@rookery/domain/forYou/Tuning"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Score from "@rookery/domain/internal/forYou/Score"
+import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { byMinute, type EngagementLog } from "./EngagementLog.ts"
 import * as Tally from "./Tally.ts"
 

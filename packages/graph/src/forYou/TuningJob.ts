@@ -1,7 +1,7 @@
 /** Learns from the latest engagement once an hour, on one runner. It only looks whether there is any while nobody acts. */
-import * as Score from "@rookery/domain/forYou/Score"
-import * as Jobs from "@rookery/observe/Jobs"
-import { EngagementStore, engagementWords } from "@rookery/store/forYou/EngagementStore"
+import * as Score from "@rookery/domain/internal/forYou/Score"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { EngagementStore, engagementWords } from "@rookery/store/internal/forYou/EngagementStore"
 import { Clock, Effect } from "effect"
 import type { Engagement } from "./EngagementLog.ts"
 import { historyMax, learn } from "./Learning.ts"

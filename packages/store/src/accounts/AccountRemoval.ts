@@ -1,5 +1,5 @@
 /** Deletes an account for good, in steps that stay far below the time limit of a transaction. */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"

@@ -1,5 +1,5 @@
 /** Which account an app means by its own id. Only the app's datacenter writes this, and it owns these accounts. */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"

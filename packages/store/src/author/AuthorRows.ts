@@ -1,6 +1,6 @@
 /** Conversion of author rows for the Author actor. */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
-import { modes, overrides } from "@rookery/domain/timelines/FanoutMode"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import { modes, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
 import type { AuthorRow } from "./AuthorStore.ts"
 
 export const headings = ["push", "pull"] as const

@@ -7,9 +7,9 @@ import {
   announcementsMax,
   type Reaction,
   reactionsMax
-} from "@rookery/domain/community/Announcements"
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as TextLength from "@rookery/domain/text/TextLength"
+} from "@rookery/domain/internal/community/Announcements"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, type Stored } from "../db/Statement.ts"

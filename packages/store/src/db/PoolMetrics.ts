@@ -8,7 +8,7 @@ import {
   postgresActive,
   postgresOperations,
   postgresSeconds
-} from "@rookery/observe/Metrics"
+} from "@rookery/observe/internal/Metrics"
 import { Effect } from "effect"
 
 let changedAt = 0

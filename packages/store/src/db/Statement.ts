@@ -1,9 +1,9 @@
 /** Shared by all Postgres stores: array parameters, timeouts, retries and errors. */
 import { PgTypes } from "@effect/sql-pg"
-import * as Limits from "@rookery/domain/Limits"
-import type { BreakerOpen } from "@rookery/observe/Breaker"
-import * as Outages from "@rookery/observe/Outages"
-import * as Tracing from "@rookery/observe/Tracing"
+import * as Limits from "@rookery/domain/internal/Limits"
+import type { BreakerOpen } from "@rookery/observe/internal/Breaker"
+import * as Outages from "@rookery/observe/internal/Outages"
+import * as Tracing from "@rookery/observe/internal/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"
 import type { SqlError } from "effect/sql"
 import { StoreError } from "../StoreError.ts"

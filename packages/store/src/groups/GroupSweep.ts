@@ -1,6 +1,6 @@
 /** Deletes what deleted groups leave behind, and the pictures that groups no longer show. Each datacenter has its part. */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"

@@ -1,6 +1,6 @@
 /** Leases of machine ids, which are part of minted ids. All times are by the database's clock. */
-import { parts } from "@rookery/domain/ids/IdGenerator"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import { parts } from "@rookery/domain/internal/ids/IdGenerator"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"

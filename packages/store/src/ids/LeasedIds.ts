@@ -5,11 +5,11 @@
  * Ids contain the database's time. Between renewals, this process advances it with its monotonic clock. So all
  * processes of a datacenter agree on the time, and changes of the wall clock have no effect.
  */
-import * as IdGenerator from "@rookery/domain/ids/IdGenerator"
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Logs from "@rookery/observe/Logs"
-import { idMintRefusals } from "@rookery/observe/Metrics"
-import * as Outages from "@rookery/observe/Outages"
+import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Logs from "@rookery/observe/internal/Logs"
+import { idMintRefusals } from "@rookery/observe/internal/Metrics"
+import * as Outages from "@rookery/observe/internal/Outages"
 import { Clock, Deferred, Effect, Latch, Layer, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import type { StoreError } from "../StoreError.ts"

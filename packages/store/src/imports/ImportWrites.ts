@@ -1,5 +1,5 @@
 /** What the writes of an app's import share, and those for people and follows. They bypass the actors, as BulkImport.ts does. */
-import type { AccountId, AppId } from "@rookery/domain/ids/Ids"
+import type { AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as AppAccounts from "../apps/AppAccounts.ts"

@@ -4,9 +4,9 @@
  *
  * No statement here writes for long: a transaction that has written delays the events of open streams until it ends.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Limits from "@rookery/domain/Limits"
-import * as ExternalIds from "@rookery/domain/posts/ExternalIds"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Limits from "@rookery/domain/internal/Limits"
+import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import { Effect, Stream } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { float8s, int4s, type Sql, storable, texts } from "../db/Statement.ts"

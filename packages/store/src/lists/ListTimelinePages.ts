@@ -1,6 +1,6 @@
 /** Reads pages of list timelines from the posts of the list's members. */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"

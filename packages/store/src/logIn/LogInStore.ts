@@ -2,8 +2,8 @@
  * What proves who somebody is, besides a password. Only the datacenter of an account has its methods. Their SQL
  * is part of `OAuthStore`, so that no code that checks passwords can lack them.
  */
-import type * as Roles from "@rookery/domain/accounts/Roles"
-import type { AccountId } from "@rookery/domain/ids/Ids"
+import type * as Roles from "@rookery/domain/internal/accounts/Roles"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type * as LoginMethodsPostgres from "./LoginMethods.ts"
 import type * as PendingLoginsPostgres from "./PendingLogins.ts"
 import type * as SsoProviderPostgres from "./SsoProvider.ts"

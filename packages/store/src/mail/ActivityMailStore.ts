@@ -2,9 +2,9 @@
  * Members' choices of mails about activity, and the queue of members for whom one may be due. Posts and likes write
  * nothing for it: a search goes through the members who want mail, and looks at their newest notifications.
  */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
-import type { Choices, Defaults } from "@rookery/domain/mail/MailChoices"
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { Choices, Defaults } from "@rookery/domain/internal/mail/MailChoices"
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

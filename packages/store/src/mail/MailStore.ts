@@ -2,7 +2,7 @@
  * Mails that wait to be sent. A mail is stored before anybody looks whether its account exists, so that the time of an
  * answer reveals nothing.
  */
-import type { MailKind } from "@rookery/domain/words/Words"
+import type { MailKind } from "@rookery/domain/internal/words/Words"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as Claims from "../db/Claims.ts"

@@ -1,5 +1,5 @@
 /** Stores pictures in a folder. The members of a cluster can share it on a network file system. */
-import * as Media from "@rookery/domain/media/Media"
+import * as Media from "@rookery/domain/internal/media/Media"
 import { Effect, Layer, Stream } from "effect"
 import { createReadStream } from "node:fs"
 import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"

@@ -2,9 +2,9 @@
  * Groups of notifications. A group stands in the list once, at its newest notification. The query jumps from group to
  * group, so that even a group of a hundred thousand is a single step.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
-import * as Notification from "@rookery/domain/notifications/Notification"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { idMax } from "../db/Paging.ts"

@@ -3,9 +3,9 @@
  * (notifications/NotificationWrites.ts); this store only reads and dismisses them. NotificationGroups.ts has the
  * groups.
  */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
-import * as Notification from "@rookery/domain/notifications/Notification"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { uniqueLookup } from "../db/Lookups.ts"

@@ -2,7 +2,7 @@
  * Notifications are created by the statement that causes them. Each cause selects candidates. The code here decides who
  * is really notified (blocks, mutes, policy), avoids duplicates, and writes the outbox row for the live event.
  */
-import * as Notification from "@rookery/domain/notifications/Notification"
+import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"

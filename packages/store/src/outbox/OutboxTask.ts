@@ -1,5 +1,5 @@
 /** Conversion of outbox rows to tasks. */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
+import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { WindowChange } from "../relations/RelationTypes.ts"
 import type { Announced, OutboxRow, OutboxTask } from "./OutboxStore.ts"
 

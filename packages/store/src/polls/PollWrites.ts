@@ -1,6 +1,6 @@
 /** Polls of new and edited posts, as parts of the statements that write the posts. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Poll from "@rookery/domain/polls/Poll"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Poll from "@rookery/domain/internal/polls/Poll"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"

@@ -10,11 +10,11 @@
  * The statements here and in PostChanges.ts count every post. A trigger subtracts private ones
  * (db/migrations/0033_private_counts.ts).
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Poll from "@rookery/domain/polls/Poll"
-import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import type { Post } from "@rookery/domain/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Poll from "@rookery/domain/internal/polls/Poll"
+import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { authorColumns, authorOf, type StoredAuthor } from "../author/AuthorRows.ts"

@@ -1,8 +1,8 @@
 /** Columns of posts, and their conversion. */
-import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/ids/Ids"
-import type { Poll } from "@rookery/domain/polls/Poll"
-import * as PartsBlob from "@rookery/domain/posts/PartsBlob"
-import { type Post, visibilities } from "@rookery/domain/posts/Post"
+import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { Poll } from "@rookery/domain/internal/polls/Poll"
+import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"

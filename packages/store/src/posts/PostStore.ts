@@ -2,9 +2,9 @@
  * Posts, likes and their counters. Every write is one transaction that includes its outbox row. Publishing, likes,
  * edits and deletes have their own files.
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import type { PartsBlob } from "@rookery/domain/posts/PartsBlob"
-import type { Post } from "@rookery/domain/posts/Post"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
+import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"

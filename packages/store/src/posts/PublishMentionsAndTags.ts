@@ -1,5 +1,5 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
-import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import type { PublishRow } from "./PostTypes.ts"

@@ -1,5 +1,5 @@
 /** What `RelationStore` takes and returns, and its limits. */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { EdgeRow } from "./FollowStore.ts"
 
 /**

@@ -2,7 +2,7 @@
  * Asks a platform for the temporary credentials of a role. Amazon's SDK does this too, but it reads the environment
  * itself, asks the instance metadata unless that is turned off, and would be a large part of the bundle.
  */
-import { reasonOf } from "@rookery/observe/ReasonOf"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Option, Redacted, Schema } from "effect"
 import { readFile } from "node:fs/promises"
 import { textOf } from "./Xml.ts"

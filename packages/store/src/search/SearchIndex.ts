@@ -5,8 +5,8 @@
  * all posts since `Limits.overlapMillis` ago again, and skips those that are indexed. Edits and deletions come from
  * `post_changes`, up to the oldest open transaction.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Limits from "@rookery/domain/Limits"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as OpenTransactions from "../db/OpenTransactions.ts"

@@ -2,7 +2,7 @@
  * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
  * `search_progress`.
  */
-import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"

@@ -3,10 +3,10 @@
  * index can be rebuilt from the other tables at any time. The word index has no order, so the search goes through
  * slices of time, the nearest first.
  */
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as IndexTerms from "@rookery/domain/search/IndexTerms"
-import type { Condition } from "@rookery/domain/search/SearchQuery"
-import * as SearchText from "@rookery/domain/search/SearchText"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
+import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
+import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"

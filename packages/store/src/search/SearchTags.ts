@@ -1,7 +1,7 @@
 /**
  * The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags.
  */
-import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"

@@ -2,13 +2,13 @@
  * Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each
  * search.
  */
-import type { Media } from "@rookery/domain/media/Media"
-import * as IndexTerms from "@rookery/domain/search/IndexTerms"
-import type { Condition } from "@rookery/domain/search/SearchQuery"
-import * as SearchText from "@rookery/domain/search/SearchText"
-import * as Alphabets from "@rookery/domain/text/Alphabets"
-import * as Letters from "@rookery/domain/text/Letters"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
+import type { Media } from "@rookery/domain/internal/media/Media"
+import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
+import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
+import * as SearchText from "@rookery/domain/internal/search/SearchText"
+import * as Alphabets from "@rookery/domain/internal/text/Alphabets"
+import * as Letters from "@rookery/domain/internal/text/Letters"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { storable } from "../db/Statement.ts"
 

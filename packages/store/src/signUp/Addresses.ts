@@ -2,8 +2,8 @@
  * Confirms and changes e-mail addresses. A change that waits is a row of `account_keys` with the purpose `new-email`,
  * so it expires, and a new password cancels it. Links have the purpose `email`; those of the status page, `sign-up`.
  */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
-import type * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { emailKey, usernameKey } from "../accounts/AccountStore.ts"

@@ -1,6 +1,6 @@
 /** Invitation links and their uses. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as SignUp from "@rookery/domain/signUp/SignUp"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"

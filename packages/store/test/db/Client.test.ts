@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Metrics from "@rookery/observe/Metrics"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Cause, Effect, Exit, Fiber } from "effect"
 import { SqlClient, SqlError } from "effect/sql"
 import { operation } from "../../src/db/Statement.ts"

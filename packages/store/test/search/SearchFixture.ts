@@ -1,9 +1,9 @@
 /** Posts with realistic ids, which search and trends need. */
 import { assert } from "@effect/vitest"
-import type { AccountId, PostId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { PostDraft } from "@rookery/domain/posts/Post"
-import * as SearchQuery from "@rookery/domain/search/SearchQuery"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as SearchQuery from "@rookery/domain/internal/search/SearchQuery"
 import { Effect } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"

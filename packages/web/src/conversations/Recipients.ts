@@ -3,7 +3,7 @@
  * `allowedMentions` with the people that the writer has confirmed, and the server refuses the post if it would reach
  * anybody else.
  */
-import * as PostParts from "@rookery/domain/text/TextTokens"
+import * as PostParts from "@rookery/domain/internal/text/TextTokens"
 import { MastoHttpError } from "masto"
 import type { Account, Api } from "../api/Api.ts"
 

@@ -1,5 +1,5 @@
 /** Tells the composer into which group a draft goes, by the rules of the server (front's `groups/GroupInput.ts`). */
-import { addressedName } from "@rookery/domain/groups/Groups"
+import { addressedName } from "@rookery/domain/internal/groups/Groups"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"

@@ -2,7 +2,7 @@
  * Turns the HTML of posts into plain text. The server makes that HTML, so it has only paragraphs, line breaks, links
  * and five entities.
  */
-import * as TextLength from "@rookery/domain/text/TextLength"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" }

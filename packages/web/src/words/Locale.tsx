@@ -1,5 +1,5 @@
 /** Shows the app in the reader's language: the chosen one, or else the first of the browser's that the app has. */
-import { firstKnown } from "@rookery/domain/words/Languages"
+import { firstKnown } from "@rookery/domain/internal/words/Languages"
 import { type ReactNode, useEffect } from "react"
 import { languageKey } from "../StorageKeys.ts"
 import { withRegion } from "./Grammar.ts"

@@ -1,5 +1,5 @@
 /** What the server accepts, and whether a draft is ready to be posted. */
-import * as TextLength from "@rookery/domain/text/TextLength"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { Instance } from "../api/Api.ts"
 import { type Draft, type Part, writtenOptions } from "./drafts/Draft.ts"
 import { isTooSoon } from "./drafts/Schedule.ts"

@@ -2,12 +2,12 @@
  * One reader's home timeline in memory: the window, and the data that decides which posts enter it. Plain code on the
  * hot path.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { Slab } from "@rookery/domain/structures/WindowSlab"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
-import type { NotFound } from "@rookery/protocol/Errors"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
+import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import type { NotFound } from "@rookery/protocol/internal/Errors"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { Deferred } from "effect"
 import type { PulledAuthor, PulledAuthors } from "../PulledAuthors.ts"
 

@@ -2,14 +2,14 @@
  * Writes changed windows to the snapshot store, so that an evicted window can be loaded again with one small query. A
  * snapshot is complete only below the id up to which all fan-outs had finished before the copy.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Limits from "@rookery/domain/Limits"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as Jobs from "@rookery/observe/Jobs"
-import { snapshotFailures } from "@rookery/observe/Metrics"
-import { OutboxStore } from "@rookery/store/outbox/OutboxStore"
-import { SnapshotStore, type WindowSnapshot } from "@rookery/store/timelines/SnapshotStore"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Limits from "@rookery/domain/internal/Limits"
+import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { snapshotFailures } from "@rookery/observe/internal/Metrics"
+import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
+import { SnapshotStore, type WindowSnapshot } from "@rookery/store/internal/timelines/SnapshotStore"
 import { Effect } from "effect"
 import type { Runtime } from "../../Runtime.ts"
 import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"

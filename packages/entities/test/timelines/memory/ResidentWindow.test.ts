@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as EntryBytes from "@rookery/domain/timelines/EntryBytes"
-import * as TimelineWindow from "@rookery/domain/timelines/TimelineWindow"
+import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
+import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import { Effect } from "effect"
 import * as ResidentWindow from "../../../src/timelines/memory/ResidentWindow.ts"
 import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"

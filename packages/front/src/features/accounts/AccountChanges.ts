@@ -1,5 +1,5 @@
 /** What changes of accounts invalidate: at this front before the answer, and at all others by a message. */
-import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"

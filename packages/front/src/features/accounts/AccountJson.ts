@@ -1,8 +1,8 @@
 /** Renders accounts as JSON entities of the client API. */
-import * as Roles from "@rookery/domain/accounts/Roles"
-import * as PastIds from "@rookery/domain/ids/PastIds"
-import { stillKeyOf } from "@rookery/domain/media/Media"
-import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
+import { stillKeyOf } from "@rookery/domain/internal/media/Media"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as Emoji from "../community/Emoji.ts"
 import { urlOf } from "../media/MediaJson.ts"

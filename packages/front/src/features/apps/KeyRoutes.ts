@@ -1,6 +1,6 @@
 /** The owner's routes for apps and their keys. */
-import * as Apps from "@rookery/domain/apps/Apps"
-import type { AppStore } from "@rookery/store/apps/AppStore"
+import * as Apps from "@rookery/domain/internal/apps/Apps"
+import type { AppStore } from "@rookery/store/internal/apps/AppStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,8 +1,8 @@
 /** What the owner does with apps and keys, by a route or by a command. Bad input fails with 422. */
-import * as Apps from "@rookery/domain/apps/Apps"
-import * as TextLength from "@rookery/domain/text/TextLength"
-import type { App, AppStore } from "@rookery/store/apps/AppStore"
-import type { AuditInfo } from "@rookery/store/moderation/ModerationStore"
+import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import type { App, AppStore } from "@rookery/store/internal/apps/AppStore"
+import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationStore"
 import { Effect } from "effect"
 import { generateKeyPairSync } from "node:crypto"
 import { invalid } from "../../http/Errors.ts"

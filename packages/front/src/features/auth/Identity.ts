@@ -1,6 +1,6 @@
 /** The caller of a request, as the token proves it. */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
-import type { WaitsFor } from "@rookery/domain/signUp/SignUp"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
 import type { Key } from "../apps/Keys.ts"
 
 /** The account of a token's owner. */

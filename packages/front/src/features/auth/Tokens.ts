@@ -2,10 +2,10 @@
  * Finds the owner of a token, and caches it for a short time. The bus reports revocations and suspensions at once. If a
  * report is lost, they take effect when the entry expires.
  */
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import * as Batcher from "@rookery/protocol/Batcher"
-import type { OAuthStore, TokenInUse } from "@rookery/store/auth/OAuthStore"
-import { StoreError } from "@rookery/store/StoreError"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as Batcher from "@rookery/protocol/internal/Batcher"
+import type { OAuthStore, TokenInUse } from "@rookery/store/internal/auth/OAuthStore"
+import { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, FiberSet, type Scope } from "effect"
 import * as RefreshAhead from "../../cache/RefreshAhead.ts"
 import type { ApiError } from "../../http/Errors.ts"

@@ -1,8 +1,8 @@
 /** Renders announcements. */
-import { type Announcement, isShown, type Reaction } from "@rookery/domain/community/Announcements"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
-import type { ViewerAction } from "@rookery/store/community/AnnouncementStore"
+import { type Announcement, isShown, type Reaction } from "@rookery/domain/internal/community/Announcements"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import type { ViewerAction } from "@rookery/store/internal/community/AnnouncementStore"
 import type { Addresses } from "../../http/Addresses.ts"
 import { namesOf } from "../posts/StatusJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"

@@ -1,8 +1,8 @@
 /** Asks the runners about the follow graph, and turns the answers into accounts that the viewer may see. */
-import type { AccountId, LocalNo } from "@rookery/domain/ids/Ids"
-import type { People } from "@rookery/protocol/Relationships"
-import type { AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { People } from "@rookery/protocol/internal/Relationships"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { GraphViewer } from "../../ActorCalls.ts"
 import type { Deps } from "../../Deps.ts"

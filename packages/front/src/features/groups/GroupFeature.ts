@@ -1,8 +1,8 @@
 /** Groups. What other features need of them is in GroupLookup.ts, which is a part of `Deps`. */
-import { IdSource } from "@rookery/store/ids/IdSource"
-import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
-import { PublicTimelineStore } from "@rookery/store/timelines/PublicTimelineStore"
+import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
+import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

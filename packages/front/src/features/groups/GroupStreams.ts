@@ -2,11 +2,11 @@
  * Streams of groups. A group's `Author` announces new, edited and deleted posts to every front, as a person's does for
  * the streams of lists. If an announcement is lost, clients see the post when they next read the timeline.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import * as Logs from "@rookery/observe/Logs"
-import type { StoreError } from "@rookery/store/StoreError"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as Logs from "@rookery/observe/internal/Logs"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { notFound } from "../../http/Errors.ts"

@@ -1,8 +1,8 @@
 /** Joining and leaving groups, a member's own choices, and what moderators do with people. */
-import type { Command, peopleLists, PersonAction } from "@rookery/domain/groups/Commands"
-import * as Groups from "@rookery/domain/groups/Groups"
-import { AccountId } from "@rookery/domain/ids/Ids"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { Command, peopleLists, PersonAction } from "@rookery/domain/internal/groups/Commands"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,7 +1,7 @@
 /** Lets the owner read and change the server's name, description, contact address and options. */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import * as InstanceSettings from "@rookery/domain/instance/InstanceSettings"
-import * as SignUp from "@rookery/domain/signUp/SignUp"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
+import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,7 +1,7 @@
 /** Renders the server's description of itself. */
-import * as Limits from "@rookery/domain/Limits"
-import * as TextLength from "@rookery/domain/text/TextLength"
-import type { WeekActivity } from "@rookery/store/accounts/AccountStore"
+import * as Limits from "@rookery/domain/internal/Limits"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import type { WeekActivity } from "@rookery/store/internal/accounts/AccountStore"
 import { hostOf } from "../../http/Addresses.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import { headerPath } from "../accounts/AccountJson.ts"

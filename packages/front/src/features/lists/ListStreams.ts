@@ -3,10 +3,10 @@
  * sends posts that belong in a list to the streams of the list's owner. If an announcement is lost, clients see the
  * post when they next read the timeline.
  */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import * as Logs from "@rookery/observe/Logs"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as Logs from "@rookery/observe/internal/Logs"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"

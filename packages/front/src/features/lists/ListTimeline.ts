@@ -1,6 +1,6 @@
 /** Reads list timelines. The rules are those of home timelines, except that the list decides about replies. */
-import type { PageQuery } from "@rookery/domain/timelines/TimelinePage"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

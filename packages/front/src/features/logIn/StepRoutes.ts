@@ -1,5 +1,5 @@
 /** The page that asks for the second factor, and the one that logs in with a passkey alone. */
-import { isSecondFactor } from "@rookery/store/logIn/LogInStore"
+import { isSecondFactor } from "@rookery/store/internal/logIn/LogInStore"
 import { Effect } from "effect"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"

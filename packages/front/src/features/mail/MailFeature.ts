@@ -1,8 +1,8 @@
 /** Mails that the server sends. Other features queue them. */
-import { OAuthStore } from "@rookery/store/auth/OAuthStore"
-import { MailStore } from "@rookery/store/mail/MailStore"
-import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
-import { SignUpStore } from "@rookery/store/signUp/SignUpStore"
+import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import { MailStore } from "@rookery/store/internal/mail/MailStore"
+import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

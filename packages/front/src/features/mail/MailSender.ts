@@ -2,11 +2,11 @@
  * Sends the mails that wait in the database. Every front does this; each mail is claimed by one. If a front dies,
  * another one sends its mails when their claims expire. So a mail may rarely come twice, but is never lost.
  */
-import * as Logs from "@rookery/observe/Logs"
-import * as QueueWorker from "@rookery/observe/QueueWorker"
-import type { DueMail, MailStore } from "@rookery/store/mail/MailStore"
-import type { StoreError } from "@rookery/store/StoreError"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Logs from "@rookery/observe/internal/Logs"
+import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
+import type { DueMail, MailStore } from "@rookery/store/internal/mail/MailStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Clock, Effect, type Scope } from "effect"
 import * as Mails from "./Mails.ts"
 import type * as Smtp from "./Smtp.ts"

@@ -1,5 +1,5 @@
 /** Sends mails to a mail server over SMTP. */
-import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
 import { Effect, Predicate, Schema } from "effect"
 import { isIP } from "node:net"
 import { createTransport } from "nodemailer"

@@ -5,9 +5,9 @@
  * An owner in the key would save the look-up, but tell everybody whose picture it is. A refusal is a 404 with
  * `no-store`, since a suspension can end. It precedes `If-None-Match`, so that revalidating caches notice it.
  */
-import type { AccountId, LocalNo, MediaId } from "@rookery/domain/ids/Ids"
-import { type Access, type AttachmentStore, noOwner } from "@rookery/store/media/AttachmentStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { AccountId, LocalNo, MediaId } from "@rookery/domain/internal/ids/Ids"
+import { type Access, type AttachmentStore, noOwner } from "@rookery/store/internal/media/AttachmentStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydration } from "../../read/Hydration.ts"

@@ -1,7 +1,7 @@
 /** Media uploads and media access. */
-import { IdSource } from "@rookery/store/ids/IdSource"
-import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
-import { MediaStore } from "@rookery/store/media/MediaStore"
+import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
+import { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -3,8 +3,8 @@
  * knows one may load the picture. Pictures of suspended accounts and deleted posts are not served. Those of
  * private groups need a ticket (GroupMedia.ts).
  */
-import * as Media from "@rookery/domain/media/Media"
-import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/media/MediaStore"
+import * as Media from "@rookery/domain/internal/media/Media"
+import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/internal/media/MediaStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"

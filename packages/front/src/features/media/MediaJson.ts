@@ -1,5 +1,5 @@
 /** Renders pictures and clips as JSON entities of the client API. */
-import * as Media from "@rookery/domain/media/Media"
+import * as Media from "@rookery/domain/internal/media/Media"
 import type { Addresses } from "../../http/Addresses.ts"
 
 const detail = ({ height, width }: Media.Size) => ({

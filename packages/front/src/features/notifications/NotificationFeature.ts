@@ -1,6 +1,6 @@
 /** Notifications, their groups, and the notification policy. */
-import { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
-import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
+import { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
+import { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,11 +1,11 @@
 /** The notification policy, and the notifications that it filtered out. */
-import { policyActions } from "@rookery/domain/notifications/Notification"
+import { policyActions } from "@rookery/domain/internal/notifications/Notification"
 import type {
   NotificationPolicy,
   NotificationPolicyStore,
   NotificationRequest,
   PolicySummary
-} from "@rookery/store/notifications/NotificationPolicyStore"
+} from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** The entities in notifications that are not about a post. The feature that owns such an entity provides it. */
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 
 /** The key of the entity in a notification, for each kind that has one. */

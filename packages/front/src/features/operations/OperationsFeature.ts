@@ -1,5 +1,5 @@
 /** Health checks, the server's status, figures for administrators, and the route for `rookery doctor`. */
-import type { State } from "@rookery/observe/Dependencies"
+import type { State } from "@rookery/observe/internal/Dependencies"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,6 +1,6 @@
 /** Posts and names as short plain text, for push messages and mails. */
-import { withoutEmoji } from "@rookery/domain/community/CustomEmoji"
-import * as TextLength from "@rookery/domain/text/TextLength"
+import { withoutEmoji } from "@rookery/domain/internal/community/CustomEmoji"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 
 /** Parts of the `Account` entity. */
 export interface Person {

@@ -1,8 +1,8 @@
 /** Writing, reading and scheduling posts; likes, reposts, bookmarks and pins. */
-import { AttachmentStore } from "@rookery/store/media/AttachmentStore"
-import { PostStore } from "@rookery/store/posts/PostStore"
-import { SavedPostStore } from "@rookery/store/posts/SavedPostStore"
-import { ScheduledPostStore } from "@rookery/store/posts/ScheduledPostStore"
+import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
+import { ScheduledPostStore } from "@rookery/store/internal/posts/ScheduledPostStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

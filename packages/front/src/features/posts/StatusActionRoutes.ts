@@ -1,6 +1,6 @@
 /** Likes and reposts. On a repost, they act on the reposted post. */
-import type { Post } from "@rookery/domain/posts/Post"
-import type { PostStore } from "@rookery/store/posts/PostStore"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -1,6 +1,6 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
-import type { PostId } from "@rookery/domain/ids/Ids"
-import type { PostEdit, PostStore } from "@rookery/store/posts/PostStore"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostEdit, PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"

@@ -2,8 +2,8 @@
  * Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and
  * hashtags.
  */
-import * as HashtagScanner from "@rookery/domain/text/HashtagScanner"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
+import * as HashtagScanner from "@rookery/domain/internal/text/HashtagScanner"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 
 const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" }
 

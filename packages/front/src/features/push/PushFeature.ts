@@ -1,7 +1,7 @@
 /** Web Push: subscriptions, and the delivery of notifications to them. */
-import * as RateWindows from "@rookery/domain/structures/RateWindows"
-import { NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import { PushStore } from "@rookery/store/push/PushStore"
+import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
+import { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
+import { PushStore } from "@rookery/store/internal/push/PushStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as GuardedClient from "../../outgoing/GuardedClient.ts"

@@ -1,6 +1,6 @@
 /** The content of a push message: Mastodon's fields, and two for the web app. */
-import type { NotificationKind } from "@rookery/domain/notifications/Notification"
-import { wordsIn } from "@rookery/domain/words/Words"
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { wordsIn } from "@rookery/domain/internal/words/Words"
 import * as PlainText from "../posts/PlainText.ts"
 
 interface Person extends PlainText.Person {

@@ -1,6 +1,6 @@
 /** The Web Push subscription of the caller's token. */
-import * as Notification from "@rookery/domain/notifications/Notification"
-import type { PushStore, Subscription } from "@rookery/store/push/PushStore"
+import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import type { PushStore, Subscription } from "@rookery/store/internal/push/PushStore"
 import { Effect, type Redacted } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

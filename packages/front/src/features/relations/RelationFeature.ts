@@ -1,5 +1,5 @@
 /** Follows, blocks and mutes. */
-import { RelationStore } from "@rookery/store/relations/RelationStore"
+import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"

@@ -1,8 +1,8 @@
 /** Lists of people: followers, followed, blocked, muted and endorsed accounts, and follow requests. */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import type { AccountPage, CursorQuery } from "@rookery/store/relations/FollowStore"
-import type { RelationList, RelationStore } from "@rookery/store/relations/RelationStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountPage, CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+import type { RelationList, RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

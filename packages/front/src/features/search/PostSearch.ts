@@ -2,9 +2,9 @@
  * Finds pages of posts. A page ends when it is full, when all posts are searched, or when its time is up. After a
  * timeout the search is not complete, and `reached` says where to continue.
  */
-import type { Condition } from "@rookery/domain/search/SearchQuery"
-import type { SearchStore } from "@rookery/store/search/SearchStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
+import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Reader } from "../../read/Reader.ts"

@@ -1,8 +1,8 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
-import type { FeaturedTagStore } from "@rookery/store/hashtags/FeaturedTagStore"
-import type { SearchStore } from "@rookery/store/search/SearchStore"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import type { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
+import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
 import { Effect, Schema } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
 import * as OffsetCursors from "../../cache/OffsetCursors.ts"

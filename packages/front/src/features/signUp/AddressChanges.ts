@@ -1,8 +1,8 @@
 /** Gives an account another e-mail address, or sends the link for the awaited one again. */
-import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
-import type { RateLimits } from "@rookery/store/admission/RateLimits"
-import type { AddressState } from "@rookery/store/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
+import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
+import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, tooMany } from "../../http/Errors.ts"

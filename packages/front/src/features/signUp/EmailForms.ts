@@ -1,5 +1,5 @@
 /** The forms in which blocks compare addresses and domains. */
-import * as EmailAddress from "@rookery/domain/accounts/EmailAddress"
+import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
 import { domainToASCII } from "node:url"
 import * as Secrets from "../auth/Secrets.ts"
 

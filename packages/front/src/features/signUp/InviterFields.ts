@@ -1,6 +1,6 @@
 /** What the pages for signing up say about the person who sent the invitation. */
-import type { Words } from "@rookery/domain/words/Words"
-import type { AccountRow } from "@rookery/store/accounts/AccountStore"
+import type { Words } from "@rookery/domain/internal/words/Words"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import { checkbox } from "../logIn/AccountPages.ts"

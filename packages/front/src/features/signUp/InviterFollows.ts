@@ -1,7 +1,7 @@
 /** Makes new members follow the person who invited them, as soon as their account is open. */
-import * as QueueWorker from "@rookery/observe/QueueWorker"
-import type { InviterFollow, SignUpStore } from "@rookery/store/signUp/SignUpStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
+import type { InviterFollow, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"

@@ -1,8 +1,8 @@
 /** The sign-up page, in each mode. */
-import * as SignUp from "@rookery/domain/signUp/SignUp"
-import type { Words } from "@rookery/domain/words/Words"
-import type { AccountRow } from "@rookery/store/accounts/AccountStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import type { Words } from "@rookery/domain/internal/words/Words"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"

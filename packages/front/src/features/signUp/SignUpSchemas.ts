@@ -1,5 +1,5 @@
 /** Describes invitations, applications, addresses and blocks. */
-import { severities } from "@rookery/domain/signUp/SignUp"
+import { severities } from "@rookery/domain/internal/signUp/SignUp"
 import { about, Count, entity, Flag, Id, list, oneOf, orNull, Text, Time, Url } from "../../http/Output.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 

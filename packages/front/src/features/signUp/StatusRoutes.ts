@@ -1,6 +1,6 @@
 /** The status page of a new account, and the links that confirm addresses. A link's key is all that a form needs. */
-import type { AddressState } from "@rookery/store/signUp/SignUpStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"

@@ -1,6 +1,6 @@
 /** Sends live events to the streams of the people who should get them. */
-import * as EventBatch from "@rookery/protocol/EventBatch"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as Notifications from "../notifications/Notifications.ts"

@@ -1,5 +1,5 @@
 /** Server-sent events: the streams of the client API, and Rookery's own resumable stream. */
-import type { StoreError } from "@rookery/store/StoreError"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Cause, Effect, Exit, Schema } from "effect"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import * as Cors from "../../http/Cors.ts"

@@ -2,8 +2,8 @@
  * Sends new, edited and deleted posts to home streams. Most people get the same frame and need no query, so a plain
  * loop serves them. The others follow, each with their events in order.
  */
-import * as EventBatch from "@rookery/protocol/EventBatch"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as EventBatch from "@rookery/protocol/internal/EventBatch"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arr, Effect } from "effect"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"

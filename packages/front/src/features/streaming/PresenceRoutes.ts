@@ -1,7 +1,7 @@
 /** Shows which followed accounts are online. This is Rookery's own addition to the API. */
-import * as WordCodec from "@rookery/protocol/WordCodec"
-import type { NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+import type { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"

@@ -3,15 +3,15 @@
  * each event is the cursor after it. The stream reads events from the store (StreamEventStore); live events only say
  * when to read. If the content of an event is not available yet, the event is sent later.
  */
-import { PostId } from "@rookery/domain/ids/Ids"
-import type { NotificationStore } from "@rookery/store/notifications/NotificationStore"
-import type { PostStore } from "@rookery/store/posts/PostStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
+import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import {
   streamEventKinds,
   type StreamEventPage,
   type StreamEventStore
-} from "@rookery/store/streaming/StreamEventStore"
+} from "@rookery/store/internal/streaming/StreamEventStore"
 import { Effect, Latch } from "effect"
 import type { ServerResponse } from "node:http"
 import { ApiError, badRequest } from "../../http/Errors.ts"

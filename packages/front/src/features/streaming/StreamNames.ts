@@ -2,10 +2,10 @@
  * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the
  * tag: `hashtag:#cats`. Those of list streams and group streams have an id: `list:12`.
  */
-import { AccountId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as TextTokens from "@rookery/domain/text/TextTokens"
-import * as PublicTimelines from "@rookery/domain/timelines/PublicTimelines"
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 
 /** Streams of one person, with the scope that each needs. */
 const personal: ReadonlyMap<string, string> = new Map([

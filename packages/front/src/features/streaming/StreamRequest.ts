@@ -1,5 +1,5 @@
 /** Checks requests that open a stream, as a WebSocket or as server-sent events: path, token and stream name. */
-import type { StoreError } from "@rookery/store/StoreError"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import { tokenOf } from "../../http/Authorize.ts"

@@ -1,6 +1,6 @@
 /** WebSocket streams: upgrade, messages and close. */
-import * as RoundTrip from "@rookery/domain/instance/RoundTrip"
-import type { InstanceStore } from "@rookery/store/instance/InstanceStore"
+import * as RoundTrip from "@rookery/domain/internal/instance/RoundTrip"
+import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"

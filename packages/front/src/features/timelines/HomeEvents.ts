@@ -1,8 +1,8 @@
 /** Decides which posts reach the open home stream of a person. The rules are those of the home timeline. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import type { StoreError } from "@rookery/store/StoreError"
-import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

@@ -1,8 +1,8 @@
 /** Explains why a post is in a person's home timeline, or why it is not. */
-import * as Filters from "@rookery/domain/filters/Filters"
-import type { HidingRule } from "@rookery/domain/posts/VisibilityRules"
-import * as TerminalText from "@rookery/domain/text/TerminalText"
-import type { StoreError } from "@rookery/store/StoreError"
+import * as Filters from "@rookery/domain/internal/filters/Filters"
+import type { HidingRule } from "@rookery/domain/internal/posts/VisibilityRules"
+import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Hydrated } from "../../read/Hydration.ts"

@@ -1,7 +1,7 @@
 /** Reads the ids of a person's home timeline. */
-import type { Entry } from "@rookery/domain/timelines/TimelinePage"
-import type { StoreError } from "@rookery/store/StoreError"
-import type { TimelineStore } from "@rookery/store/timelines/TimelineStore"
+import type { Entry } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"

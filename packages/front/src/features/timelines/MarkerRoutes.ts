@@ -1,6 +1,6 @@
 /** Markers: how far people have read their timelines. */
-import { type MarkerTimeline, markerTimelines } from "@rookery/domain/notifications/Notification"
-import type { Marker, NotificationPolicyStore } from "@rookery/store/notifications/NotificationPolicyStore"
+import { type MarkerTimeline, markerTimelines } from "@rookery/domain/internal/notifications/Notification"
+import type { Marker, NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"

@@ -2,18 +2,18 @@
  * Streams of public timelines, hashtags and conversations. Events from the bus become frames for the clients that
  * listen here. If an event is lost, clients see the post when they next read the timeline.
  */
-import type { Bus } from "@rookery/bus/Bus"
-import { PostId } from "@rookery/domain/ids/Ids"
-import * as RecentKeys from "@rookery/domain/structures/RecentKeys"
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Logs from "@rookery/observe/Logs"
+import type { Bus } from "@rookery/bus/internal/Bus"
+import { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Logs from "@rookery/observe/internal/Logs"
 import {
   decodePublicTimelineEvent,
   type PublicTimelineEvent,
   publicTimelineSubject
-} from "@rookery/protocol/BusMessages"
-import type { ConversationStore } from "@rookery/store/conversations/ConversationStore"
-import type { StoreError } from "@rookery/store/StoreError"
+} from "@rookery/protocol/internal/BusMessages"
+import type { ConversationStore } from "@rookery/store/internal/conversations/ConversationStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope, Stream } from "effect"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"

@@ -1,5 +1,5 @@
 /** The JSON files of the download. Those that show pictures add their keys to `pictures`. */
-import type { RecordKind } from "@rookery/store/transfer/OwnRecords"
+import type { RecordKind } from "@rookery/store/internal/transfer/OwnRecords"
 import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesOf, valueOf } from "./DownloadSources.ts"
 
 /**

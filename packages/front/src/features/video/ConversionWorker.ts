@@ -2,14 +2,14 @@
  * Converts the clips in the queue. It renews its claim while it works, so the job of a killed front goes to the next
  * one. Each attempt stores its result under a new key, so two attempts never write the same object.
  */
-import * as Media from "@rookery/domain/media/Media"
-import * as Jobs from "@rookery/observe/Jobs"
-import * as Metrics from "@rookery/observe/Metrics"
-import * as QueueWorker from "@rookery/observe/QueueWorker"
-import type { MediaStore } from "@rookery/store/media/MediaStore"
-import { StoreError } from "@rookery/store/StoreError"
-import type { Conversion, ConversionStore } from "@rookery/store/video/ConversionStore"
-import * as WorkSigns from "@rookery/store/WorkSigns"
+import * as Media from "@rookery/domain/internal/media/Media"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as Metrics from "@rookery/observe/internal/Metrics"
+import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
+import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import { StoreError } from "@rookery/store/internal/StoreError"
+import type { Conversion, ConversionStore } from "@rookery/store/internal/video/ConversionStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import { createWriteStream } from "node:fs"
 import { pipeline } from "node:stream/promises"

@@ -1,7 +1,7 @@
 /** Webhooks: the owner's routes, and the delivery of events. */
-import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
-import { WebhookStore } from "@rookery/store/webhooks/WebhookStore"
+import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as GuardedClient from "../../outgoing/GuardedClient.ts"

@@ -1,5 +1,5 @@
 /** Checks of input that fail with 422, in Mastodon's words. */
-import * as TextLength from "@rookery/domain/text/TextLength"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { Effect } from "effect"
 import { type ApiError, invalid } from "../Errors.ts"
 

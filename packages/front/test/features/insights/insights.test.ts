@@ -1,6 +1,6 @@
 /** Tests the figures for the staff's charts, and the review of trends, through the calls of masto. */
 import { assert, it } from "@effect/vitest"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"

@@ -1,7 +1,7 @@
 /** Steps that the tests of second factors and single sign-on share. */
 import { assert } from "@effect/vitest"
-import { makeBrowser, type Page } from "@rookery/testkit/Browser"
-import { codeOf } from "@rookery/testkit/Totp"
+import { makeBrowser, type Page } from "@rookery/testkit/internal/Browser"
+import { codeOf } from "@rookery/testkit/internal/Totp"
 import { Effect } from "effect"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
 import { makePasskey } from "../../fixtures/SoftPasskey.ts"

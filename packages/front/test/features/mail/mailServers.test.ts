@@ -1,6 +1,6 @@
 /** Sends mails to a real SMTP server that behaves as those of operators do. */
 import { assert, describe, it } from "@effect/vitest"
-import * as Certificates from "@rookery/testkit/Certificates"
+import * as Certificates from "@rookery/testkit/internal/Certificates"
 import { Effect } from "effect"
 import type { AddressInfo } from "node:net"
 import { SMTPServer, type SMTPServerOptions, type SMTPServerSession } from "smtp-server"

@@ -1,6 +1,6 @@
 /** Tests an app's own fields and ids on posts. */
 import { assert, it } from "@effect/vitest"
-import * as Sweep from "@rookery/store/db/Sweep"
+import * as Sweep from "@rookery/store/internal/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"

@@ -1,6 +1,6 @@
 /** Accounts of all datacenters as the staff sees them, and their roles. */
-import type { Role } from "@rookery/domain/accounts/Roles"
-import type { AccountId } from "@rookery/domain/ids/Ids"
+import type { Role } from "@rookery/domain/internal/accounts/Roles"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"

@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/words/ar"
+import { signUpModes } from "@rookery/domain/internal/words/ar"
 
 export const signUp = {
   expiresAfter: "تنتهي بعد",

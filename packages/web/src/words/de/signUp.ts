@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/words/de"
+import { signUpModes } from "@rookery/domain/internal/words/de"
 
 export const signUp = {
   expiresAfter: "Läuft ab nach",

@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/words/en"
+import { signUpModes } from "@rookery/domain/internal/words/en"
 
 export const signUp = {
   expiresAfter: "Expires after",

@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/words/ja"
+import { signUpModes } from "@rookery/domain/internal/words/ja"
 
 export const signUp = {
   expiresAfter: "有効期間",

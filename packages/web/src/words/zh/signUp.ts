@@ -1,5 +1,5 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
-import { signUpModes } from "@rookery/domain/words/zh"
+import { signUpModes } from "@rookery/domain/internal/words/zh"
 
 export const signUp = {
   expiresAfter: "有效期",

@@ -1,6 +1,6 @@
 /** What a mail says of one post or notification. It starts from the JSON that the member's own app would get. */
-import type { FilterContext } from "@rookery/domain/filters/Filters"
-import type { Words } from "@rookery/domain/words/Words"
+import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
+import type { Words } from "@rookery/domain/internal/words/Words"
 import { type FrontSettings, optionsOf } from "../../../Settings.ts"
 import * as PlainText from "../../posts/PlainText.ts"
 

@@ -1,8 +1,8 @@
 /** Serves the files of reported posts and profiles, also after their deletion. */
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import * as Media from "@rookery/domain/media/Media"
-import type { MediaStore } from "@rookery/store/media/MediaStore"
-import type { ReportStore } from "@rookery/store/moderation/reports/ReportStore"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Media from "@rookery/domain/internal/media/Media"
+import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import type { ReportStore } from "@rookery/store/internal/moderation/reports/ReportStore"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { notFound } from "../../../http/Errors.ts"

@@ -1,8 +1,8 @@
 /** Roles, sanctions and appeals. */
-import { RateLimits } from "@rookery/store/admission/RateLimits"
-import { ModerationStore } from "@rookery/store/moderation/ModerationStore"
-import { SanctionStore } from "@rookery/store/moderation/sanctions/SanctionStore"
-import { StaffStore } from "@rookery/store/moderation/sanctions/StaffStore"
+import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
+import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type * as AuthFeature from "../../auth/AuthFeature.ts"

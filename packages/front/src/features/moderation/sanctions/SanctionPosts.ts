@@ -1,8 +1,8 @@
 /** The posts that sanctions name. A suspended or frozen person can read them in no other way. */
-import type { AccountId } from "@rookery/domain/ids/Ids"
-import * as Snowflake from "@rookery/domain/ids/Snowflake"
-import type { Sanction } from "@rookery/store/moderation/sanctions/SanctionStore"
-import type { StoreError } from "@rookery/store/StoreError"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
 

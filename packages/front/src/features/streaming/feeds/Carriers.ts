@@ -2,7 +2,7 @@
  * Finds out whether live events were lost when the feed of one shard took over from another as the carrier of a
  * runner's events (decision 174).
  */
-import * as EventBatch from "@rookery/protocol/EventBatch"
+import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 
 interface Progress {
   readonly feed: bigint
