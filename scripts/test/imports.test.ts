@@ -21,7 +21,7 @@ describe("the import rules", () => {
     assert.deepStrictEqual(
       checkSource("packages/domain/src/Post.ts", `\nimport * as P from "@rookery/protocol/internal/Author"\n`),
       [
-        "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/Author)"
+        "packages/domain/src/Post.ts:2: domain may not import protocol (@rookery/protocol/internal/Author)"
       ]
     )
     assert.isTrue(isRefused("packages/front/src/Api.ts", `import * as A from "@rookery/entities/internal/AuthorLive"`))
@@ -173,15 +173,24 @@ describe("the layout", () => {
     ["posts/Post.ts", "posts/postText.ts", "posts/useText.ts"].map((one) => `packages/domain/src/${one}`)
   )
   const problemsOf = (name) =>
-    checkSource("cluster/src/A.ts", `import * as A from "@rookery/domain/${name}"`, paths).join()
+    checkSource("cluster/src/A.ts", `import * as A from "@rookery/domain/internal/${name}"`, paths).join()
 
   it("has modules in PascalCase, and hooks as React names them", () => {
     assert.deepStrictEqual(["posts/Post", "posts/useText"].map(problemsOf), ["", ""])
     assert.include(problemsOf("posts/postText"), "the names of modules are in PascalCase")
   })
 
-  it("keeps the old names of modules for other programs", () => {
+  it("has no module under another path than its own", () => {
     assert.include(problemsOf("Post"), "no module has this path")
+  })
+
+  it("keeps released names and their adapters for other programs", () => {
+    const [name, adapter] = [`import "@rookery/domain/posts/Post"`, `import "../released/Deps.ts"`]
+    assert.match(checkSource("packages/front/src/Front.ts", name).join(), /released names are only for other programs/)
+    assert.match(checkSource("packages/front/test/Front.test.ts", name).join(), /released names are only/)
+    assert.match(checkSource("packages/front/src/Front.ts", adapter).join(), /may not import the adapters/)
+    assert.isFalse(isRefused("packages/front/released/Front.ts", `${name}\n${adapter}`))
+    assert.isFalse(isRefused("test/releases/modules.test.ts", name))
   })
 
   it("has no large folder of sources, except the migrations", () => {

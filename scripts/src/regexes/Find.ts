@@ -2,8 +2,8 @@
  * Finds the regular expressions in a source file: literals, and `RegExp(…)` with constants from the same file or from
  * `import * as`.
  */
-import { posix } from "node:path"
 import { type Argument, type Expression, parseSync, type Program, Visitor } from "oxc-parser"
+import { fileOf } from "../imports/Layout.ts"
 
 export interface Regex {
   /** Line number; the first is 1. */
@@ -26,16 +26,11 @@ interface Module {
 /** Placeholder for a value that is known only at run time. It has no special meaning in patterns. */
 const SOME_TEXT = "0"
 
-const pathOf = (specifier: string, from: string): string =>
-  specifier.startsWith(".")
-    ? posix.join(posix.dirname(from), specifier)
-    : specifier.replace(/^@rookery\/([^/]+)\/(.+)/, "packages/$1/src/$2.ts")
-
 const moduleOf = (path: string, text: string, read: ReadFile): Module => {
   const { errors, program } = parseSync(path, text)
   if (errors[0] !== undefined) throw new Error(`${path}: ${errors[0].message}`)
   const constants = new Map<string, Expression>()
-  const paths = new Map<string, string>()
+  const paths = new Map<string, string | undefined>()
   new Visitor({
     VariableDeclaration: ({ declarations, kind }) => {
       for (const { id, init } of declarations) {
@@ -44,7 +39,7 @@ const moduleOf = (path: string, text: string, read: ReadFile): Module => {
     },
     ImportDeclaration: ({ source, specifiers }) => {
       for (const { local, type } of specifiers) {
-        if (type === "ImportNamespaceSpecifier") paths.set(local.name, pathOf(source.value, path))
+        if (type === "ImportNamespaceSpecifier") paths.set(local.name, fileOf(path, source.value))
       }
     }
   }).visit(program)

@@ -36,9 +36,8 @@ describe("the front's source", () => {
     assert.sameMembers(entries.map((path) => `${posix.dirname(path)}/`), [...folders])
   })
 
-  it("uses every file of routes, and nothing in released/", () => {
+  it("uses every file of routes", () => {
     assert.deepStrictEqual(paths.filter((path) => /^features\/.+Routes\.ts$/.test(path) && !used.has(path)), [])
-    assert.deepStrictEqual([...used].filter((path) => path.startsWith("released/")), [])
   })
 
   it("leaves invalidation to the …Changes.ts files", () => {

@@ -1,5 +1,5 @@
 import { afterEach, assert, beforeEach, describe, it, vi } from "@effect/vitest"
-import * as RequestBatcher from "../../src/released/RequestBatcher.ts"
+import * as RequestBatcher from "../../released/RequestBatcher.ts"
 
 describe("requests that start in batches", () => {
   beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "performance"] }))

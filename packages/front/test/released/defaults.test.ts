@@ -1,9 +1,9 @@
 /** Programs of a release call functions without the parts that came later. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { supply } from "../../src/released/defaults/Defaults.ts"
-import * as Notifications from "../../src/released/defaults/Notifications.ts"
-import * as HealthRoutes from "../../src/released/defaults/routes/HealthRoutes.ts"
+import { supply } from "../../released/defaults/Defaults.ts"
+import * as Notifications from "../../released/defaults/Notifications.ts"
+import * as HealthRoutes from "../../released/defaults/routes/HealthRoutes.ts"
 
 describe("defaults for programs of a release", () => {
   it("fill in only what is missing or undefined", () => {

@@ -2,10 +2,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as FrontRoutes from "@rookery/testkit/internal/FrontRoutes"
 import { Deferred, Effect, Stream } from "effect"
+import * as AllRoutes from "../../released/AllRoutes.ts"
+import type { Deps } from "../../released/Deps.ts"
+import * as Invalidations from "../../released/Invalidations.ts"
 import type { Route } from "../../src/http/Route.ts"
-import * as AllRoutes from "../../src/released/AllRoutes.ts"
-import type { Deps } from "../../src/released/Deps.ts"
-import * as Invalidations from "../../src/released/Invalidations.ts"
 import { settingsOf } from "../fixtures/FrontFixture.ts"
 
 const namesOf = (routes: ReadonlyArray<Route>) => routes.map(({ method, pattern }) => `${method} ${pattern}`)

@@ -1,0 +1,2 @@
+/** @public */
+export { sanctions as texts } from "../../src/words/es.ts"

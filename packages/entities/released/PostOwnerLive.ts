@@ -1,0 +1,13 @@
+/** `PostOwnerLive` for programs that were written against a release. Runners do not use it. */
+import { Effect, Layer } from "effect"
+import * as Liking from "../src/posts/Liking.ts"
+import * as Live from "../src/posts/PostOwnerLive.ts"
+import * as PostOwners from "../src/posts/PostOwners.ts"
+import type { InteractionBatches } from "./InteractionBatches.ts"
+
+/** @public */
+export const PostOwnerLive = (runner: Live.Needs & Liking.Needs, { vote }: InteractionBatches) =>
+  Layer.unwrap(Effect.gen(function*() {
+    const owners = PostOwners.make()
+    return Live.PostOwnerLive(runner, { owners, liking: yield* Liking.make(runner, owners), votes: vote })
+  }))

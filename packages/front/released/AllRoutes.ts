@@ -1,0 +1,125 @@
+/**
+ * `routes/all` for programs that were written against a release. The front does not use it, and new routes do not
+ * belong here: see features/AllFeatures.ts.
+ */
+import * as AccountRoutes from "../src/features/accounts/AccountRoutes.ts"
+import * as DirectoryRoutes from "../src/features/accounts/DirectoryRoutes.ts"
+import * as OwnAccountRoutes from "../src/features/accounts/OwnAccountRoutes.ts"
+import * as ProfileRoutes from "../src/features/accounts/ProfileRoutes.ts"
+import * as AppRoutes from "../src/features/auth/AppRoutes.ts"
+import * as AuthorizeRoutes from "../src/features/auth/AuthorizeRoutes.ts"
+import * as TokenRoutes from "../src/features/auth/TokenRoutes.ts"
+import * as ConversationRoutes from "../src/features/conversations/ConversationRoutes.ts"
+import * as FilterRoutes from "../src/features/filters/FilterRoutes.ts"
+import * as FollowGraphRoutes from "../src/features/graph/FollowGraphRoutes.ts"
+import * as SuggestionRoutes from "../src/features/graph/SuggestionRoutes.ts"
+import * as FeaturedTagRoutes from "../src/features/hashtags/FeaturedTagRoutes.ts"
+import * as FollowedTagRoutes from "../src/features/hashtags/FollowedTagRoutes.ts"
+import * as AdminSettingsRoutes from "../src/features/instance/AdminSettingsRoutes.ts"
+import * as InstanceRoutes from "../src/features/instance/InstanceRoutes.ts"
+import * as SetupRoutes from "../src/features/instance/SetupRoutes.ts"
+import * as UnsupportedRoutes from "../src/features/instance/UnsupportedRoutes.ts"
+import * as WellKnownRoutes from "../src/features/instance/WellKnownRoutes.ts"
+import * as ListRoutes from "../src/features/lists/ListRoutes.ts"
+import { logInPath } from "../src/features/logIn/AccountPages.ts"
+import * as RecoveryRoutes from "../src/features/logIn/passwords/RecoveryRoutes.ts"
+import * as WebLogInRoutes from "../src/features/logIn/WebLogInRoutes.ts"
+import * as MediaFileRoutes from "../src/features/media/MediaFileRoutes.ts"
+import * as AdminReportRoutes from "../src/features/moderation/reports/AdminReportRoutes.ts"
+import * as NotificationPolicyRoutes from "../src/features/notifications/NotificationPolicyRoutes.ts"
+import * as OpenApiRoutes from "../src/features/openApi/OpenApiRoutes.ts"
+import * as AdminFigureRoutes from "../src/features/operations/AdminFigureRoutes.ts"
+import * as ServerStatusRoutes from "../src/features/operations/ServerStatusRoutes.ts"
+import * as PageFileRoutes from "../src/features/pages/PageFileRoutes.ts"
+import * as WelcomeRoutes from "../src/features/pages/WelcomeRoutes.ts"
+import * as PostRoutes from "../src/features/posts/PostRoutes.ts"
+import * as ScheduledStatusRoutes from "../src/features/posts/ScheduledStatusRoutes.ts"
+import * as StatusDetailRoutes from "../src/features/posts/StatusDetailRoutes.ts"
+import * as RelationListRoutes from "../src/features/relations/RelationListRoutes.ts"
+import * as RelationshipRoutes from "../src/features/relations/RelationshipRoutes.ts"
+import * as SearchRoutes from "../src/features/search/SearchRoutes.ts"
+import * as SignUpRoutes from "../src/features/signUp/SignUpRoutes.ts"
+import * as PresenceRoutes from "../src/features/streaming/PresenceRoutes.ts"
+import * as AccountTimelineRoutes from "../src/features/timelines/AccountTimelineRoutes.ts"
+import * as HomeRoutes from "../src/features/timelines/HomeRoutes.ts"
+import * as MarkerRoutes from "../src/features/timelines/MarkerRoutes.ts"
+import * as PublicTimelineRoutes from "../src/features/timelines/PublicTimelineRoutes.ts"
+import * as DownloadRoutes from "../src/features/transfer/DownloadRoutes.ts"
+import * as TrendRoutes from "../src/features/trends/TrendRoutes.ts"
+import type { Route } from "../src/http/Route.ts"
+import * as AdminAccountRoutes from "./defaults/routes/AdminAccountRoutes.ts"
+import * as HealthRoutes from "./defaults/routes/HealthRoutes.ts"
+import * as MediaRoutes from "./defaults/routes/MediaRoutes.ts"
+import * as NotificationGroupRoutes from "./defaults/routes/NotificationGroupRoutes.ts"
+import * as NotificationRoutes from "./defaults/routes/NotificationRoutes.ts"
+import * as PollRoutes from "./defaults/routes/PollRoutes.ts"
+import * as ReportRoutes from "./defaults/routes/ReportRoutes.ts"
+import * as SavedPostRoutes from "./defaults/routes/SavedPostRoutes.ts"
+import * as StatusActionRoutes from "./defaults/routes/StatusActionRoutes.ts"
+import * as StatusRoutes from "./defaults/routes/StatusRoutes.ts"
+
+const modules = [
+  AppRoutes,
+  TokenRoutes,
+  AuthorizeRoutes,
+  SignUpRoutes,
+  ProfileRoutes,
+  OwnAccountRoutes,
+  DownloadRoutes,
+  AccountRoutes,
+  AccountTimelineRoutes,
+  DirectoryRoutes,
+  FeaturedTagRoutes,
+  RelationshipRoutes,
+  FollowGraphRoutes,
+  SuggestionRoutes,
+  RelationListRoutes,
+  FilterRoutes,
+  StatusRoutes,
+  ScheduledStatusRoutes,
+  MediaRoutes,
+  MediaFileRoutes,
+  StatusActionRoutes,
+  StatusDetailRoutes,
+  SavedPostRoutes,
+  PostRoutes,
+  PollRoutes,
+  PublicTimelineRoutes,
+  FollowedTagRoutes,
+  SearchRoutes,
+  TrendRoutes,
+  ConversationRoutes,
+  ListRoutes,
+  HomeRoutes,
+  NotificationRoutes,
+  NotificationGroupRoutes,
+  NotificationPolicyRoutes,
+  MarkerRoutes,
+  PresenceRoutes,
+  ReportRoutes,
+  AdminReportRoutes,
+  AdminAccountRoutes,
+  AdminFigureRoutes,
+  AdminSettingsRoutes,
+  InstanceRoutes,
+  PageFileRoutes,
+  WellKnownRoutes,
+  HealthRoutes,
+  ServerStatusRoutes
+]
+
+type Module = (typeof modules)[number] | typeof RecoveryRoutes | typeof SetupRoutes | typeof WebLogInRoutes
+
+/** The record that satisfies every module. */
+export type Needs = Module["routes"] extends (deps: infer All, hasWebApp: never) => unknown ? All : never
+
+const api = (deps: Needs): ReadonlyArray<Route> =>
+  modules.flatMap((module) => module.routes(deps)).concat(UnsupportedRoutes.routes, UnsupportedRoutes.withoutCommunity)
+
+/** @public `hasWebApp` says whether the web app has the page at the server's address. */
+export const routes = (deps: Needs, hasWebApp = false): ReadonlyArray<Route> => {
+  const recovery = RecoveryRoutes.routes(deps, hasWebApp ? logInPath : undefined)
+  const pages = hasWebApp ? WebLogInRoutes.routes(deps) : WelcomeRoutes.routes(deps)
+  const described = [...api(deps), ...recovery, ...SetupRoutes.routes(deps, hasWebApp), ...pages]
+  return [...described, ...OpenApiRoutes.routes(deps.settings, () => described)]
+}

@@ -1,0 +1,44 @@
+/** `Invalidations` for programs that were written against a release. The front does not use it. */
+import type { Bus } from "@rookery/bus/internal/Bus"
+import type { Effect, Scope } from "effect"
+import * as Invalidations from "../src/cache/Invalidations.ts"
+import type { Deps } from "../src/Deps.ts"
+import * as AccountChanges from "../src/features/accounts/AccountChanges.ts"
+import * as AuthChanges from "../src/features/auth/AuthChanges.ts"
+import * as FilterChanges from "../src/features/filters/FilterChanges.ts"
+import * as ListChanges from "../src/features/lists/ListChanges.ts"
+import type { ListFeeds } from "../src/features/lists/ListFeeds.ts"
+import type { ListStreams } from "../src/features/lists/ListStreams.ts"
+import * as PostChanges from "../src/features/posts/PostChanges.ts"
+import * as RelationChanges from "../src/features/relations/RelationChanges.ts"
+import * as StreamChanges from "../src/features/streaming/StreamChanges.ts"
+import type { StreamCheck } from "../src/features/streaming/TokenRecheck.ts"
+import type { AuthorPages } from "../src/features/timelines/AuthorPages.ts"
+import * as TimelineChanges from "../src/features/timelines/TimelineChanges.ts"
+import { interactions } from "./defaults/Defaults.ts"
+
+/** @public */
+export { announce, revalidateWhenProcessesEnd } from "../src/cache/Invalidations.ts"
+/** @public */
+export type { StreamCheck } from "../src/features/streaming/TokenRecheck.ts"
+
+export interface InvalidationTargets extends Pick<Deps, "blocksAndMutes" | "hydration" | "tokens"> {
+  readonly authorPages: AuthorPages
+  readonly listFeeds: ListFeeds
+  readonly listStreams: ListStreams
+  readonly streams: StreamCheck
+  readonly sendFiltersChanged: (account: bigint) => void
+}
+
+/** @public */
+export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Effect<void, never, Scope.Scope> =>
+  Invalidations.listen(bus, [
+    PostChanges.listener({ hydration: to.hydration, interactions }),
+    AccountChanges.listener(to),
+    AuthChanges.listener(to),
+    RelationChanges.listener(to),
+    FilterChanges.listener(to),
+    ListChanges.listener(to),
+    TimelineChanges.listener(to),
+    StreamChanges.listener({ check: to.streams, lists: to.listStreams, sendFiltersChanged: to.sendFiltersChanged })
+  ])

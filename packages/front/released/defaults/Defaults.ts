@@ -1,0 +1,33 @@
+/** What stands in for the parts that a program of a release does not know. The front does not use it. */
+import { Effect } from "effect"
+import * as NotificationSubjects from "../../src/features/notifications/NotificationSubjects.ts"
+
+/** `Needs`, in which the parts with these names are optional. */
+export type Without<Needs, Name extends keyof Needs> =
+  & Omit<Needs, Name>
+  & { readonly [Key in Name]?: Needs[Key] | undefined }
+
+export const completed = <Needs, Name extends keyof Needs>(
+  given: Without<Needs, Name>,
+  defaults: Pick<Needs, Name>
+): Needs => {
+  const missing = Object.entries(defaults).filter(([name]) => given[name as Name] === undefined)
+  return (missing.length === 0 ? given : { ...given, ...Object.fromEntries(missing) }) as Needs
+}
+
+/** Returns the function in a form that does not need the parts that have defaults. */
+export const supply =
+  <Needs, Rest extends Array<unknown>, Result, Name extends keyof Needs>(
+    live: (needs: Needs, ...rest: Rest) => Result,
+    defaults: Pick<NoInfer<Needs>, Name>
+  ) =>
+  (given: Without<Needs, Name>, ...rest: Rest): Result => live(completed<Needs, Name>(given, defaults), ...rest)
+
+/** No cache of what viewers did with posts, so nothing to drop. */
+export const interactions = { drop: (): void => {}, clear: (): void => {}, barrier: Effect.succeed(true) }
+
+/** Notifications about reports and sanctions are left out. */
+export const notificationSubjects = NotificationSubjects.make()
+
+/** `rookery doctor` is not recognized. */
+export const isDoctorKey = (): Effect.Effect<boolean> => Effect.succeed(false)

@@ -1,0 +1,11 @@
+/** `Dispatch` for programs that were written against a release. The front does not use it. */
+import * as Live from "../../src/features/streaming/Dispatch.ts"
+import { notificationSubjects, supply, type Without } from "./Defaults.ts"
+
+export * from "../../src/features/streaming/Dispatch.ts"
+
+/** @public */
+export type DispatchDeps = Without<Live.DispatchDeps, "notificationSubjects">
+
+/** @public */
+export const dispatch = supply(Live.dispatch, { notificationSubjects })

@@ -1,0 +1,12 @@
+/** `LiveEvents` for programs that were written against a release. The front does not use it. */
+import * as Live from "../../src/features/streaming/feeds/LiveEvents.ts"
+import { completed, notificationSubjects } from "./Defaults.ts"
+import type { DispatchDeps } from "./Dispatch.ts"
+
+export * from "../../src/features/streaming/feeds/LiveEvents.ts"
+
+type Given = Parameters<typeof Live.make>
+
+/** @public */
+export const make = (deps: Given[0], frontId: string, dispatching: DispatchDeps) =>
+  Live.make(deps, frontId, completed<Given[2], "notificationSubjects">(dispatching, { notificationSubjects }))

@@ -1,0 +1,13 @@
+/** `Notifications` for programs that were written against a release. The front does not use it. */
+import * as Live from "../../src/features/notifications/Notifications.ts"
+import { notificationSubjects, supply, type Without } from "./Defaults.ts"
+
+export * from "../../src/features/notifications/Notifications.ts"
+
+/** @public */
+export type NotificationDeps = Without<Live.NotificationDeps, "notificationSubjects">
+
+/** @public */
+export const show = supply(Live.show, { notificationSubjects })
+/** @public */
+export const page = supply(Live.page, { notificationSubjects })

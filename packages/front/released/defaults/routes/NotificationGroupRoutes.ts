@@ -1,0 +1,8 @@
+/** `NotificationGroupRoutes` for programs that were written against a release. The front does not use it. */
+import * as Live from "../../../src/features/notifications/NotificationGroupRoutes.ts"
+import { notificationSubjects, supply } from "../Defaults.ts"
+
+export * from "../../../src/features/notifications/NotificationGroupRoutes.ts"
+
+/** @public */
+export const routes = supply(Live.routes, { notificationSubjects })

@@ -1,0 +1,8 @@
+/** `StatusActionRoutes` for programs that were written against a release. The front does not use it. */
+import * as Live from "../../../src/features/posts/StatusActionRoutes.ts"
+import { interactions, supply } from "../Defaults.ts"
+
+export * from "../../../src/features/posts/StatusActionRoutes.ts"
+
+/** @public */
+export const routes = supply(Live.routes, { interactions })

@@ -1,8 +1,0 @@
-/** `LogIn` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../features/logIn/passwords/LogIn.ts"
-import { supply } from "./Defaults.ts"
-
-export * from "../../features/logIn/passwords/LogIn.ts"
-
-/** @public */
-export const logIn = supply(Live.logIn, { joining: undefined, settings: undefined })

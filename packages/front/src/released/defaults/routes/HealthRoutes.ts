@@ -1,8 +1,0 @@
-/** `HealthRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../../features/operations/HealthRoutes.ts"
-import { supply } from "../Defaults.ts"
-
-export * from "../../../features/operations/HealthRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { settings: {} })

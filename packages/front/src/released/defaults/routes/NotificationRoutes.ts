@@ -1,8 +1,0 @@
-/** `NotificationRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../../features/notifications/NotificationRoutes.ts"
-import { notificationSubjects, supply } from "../Defaults.ts"
-
-export * from "../../../features/notifications/NotificationRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { notificationSubjects })

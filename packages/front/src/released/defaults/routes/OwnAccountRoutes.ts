@@ -1,8 +1,0 @@
-/** `OwnAccountRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../../features/accounts/OwnAccountRoutes.ts"
-import { supply } from "../Defaults.ts"
-
-export * from "../../../features/accounts/OwnAccountRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { joining: undefined })

@@ -1,8 +1,0 @@
-/** `SavedPostRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../../features/posts/SavedPostRoutes.ts"
-import { interactions, supply } from "../Defaults.ts"
-
-export * from "../../../features/posts/SavedPostRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { interactions })

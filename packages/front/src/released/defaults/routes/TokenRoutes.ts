@@ -1,8 +1,0 @@
-/** `TokenRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../../features/auth/TokenRoutes.ts"
-import { supply } from "../Defaults.ts"
-
-export * from "../../../features/auth/TokenRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { joining: undefined })

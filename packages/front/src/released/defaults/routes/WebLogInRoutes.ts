@@ -1,8 +1,0 @@
-/** `WebLogInRoutes` for programs that were written against a release. The front does not use it. */
-import * as Live from "../../../features/logIn/WebLogInRoutes.ts"
-import { supply } from "../Defaults.ts"
-
-export * from "../../../features/logIn/WebLogInRoutes.ts"
-
-/** @public */
-export const routes = supply(Live.routes, { joining: undefined })

@@ -1,9 +1,0 @@
-/** `write/reasons` for programs that were written against a release. The app does not use it. */
-import * as Reasons from "../posts/Reasons.ts"
-import { findRoute } from "../Routes.ts"
-
-type Question = Omit<Parameters<typeof Reasons.findReason>[0], "match"> & { readonly path: string }
-
-/** @public */
-export const findReason = (question: Question): Promise<string> =>
-  Reasons.findReason({ ...question, match: findRoute(question.path) })
