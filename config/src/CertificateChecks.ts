@@ -1,4 +1,4 @@
-/** Finds URLs of Postgres that ask for TLS but do not prove which server answers. `cfd37728` checked that in all modes. */
+/** Finds URLs of Postgres that ask for TLS but do not prove which server answers. Release 0.2 always checked. */
 import type * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
 import { existsSync } from "node:fs"
 import { isIP } from "node:net"

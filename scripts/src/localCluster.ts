@@ -15,6 +15,7 @@ import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
 import { datacentersMax } from "@rookery/cluster/internal/local/LocalDatacenters"
 import * as Operator from "@rookery/cluster/internal/local/Operator"
 import * as Main from "@rookery/cluster/internal/programs/Main"
+import { version } from "@rookery/cluster/internal/programs/Version"
 import { builds } from "@rookery/cluster/internal/programs/Welcome"
 import { ensureServers } from "@rookery/cluster/internal/servers/Debian"
 import * as PostgresBuild from "@rookery/cluster/internal/servers/PostgresBuild"
@@ -162,4 +163,4 @@ const command = Command.make("cluster", flags, (options) => Effect.scoped(run(op
   )
 )
 
-Main.run(Command.run(command, { version: "0.1.0" }).pipe(Effect.provide(NodeServices.layer)))
+Main.run(Command.run(command, { version }).pipe(Effect.provide(NodeServices.layer)))

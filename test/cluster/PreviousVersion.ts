@@ -5,10 +5,11 @@ import { cp, mkdir, readdir, symlink } from "node:fs/promises"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
+import { isAtLeast, releases } from "../releases/Releases.ts"
 import { sharedFolder } from "./Templates.ts"
 
-/** The releases whose processes and datacenters may run beside those of this version. Add each new one. */
-export const runningBeside = ["cfd37728", "86ea595e"]
+/** The releases whose processes and datacenters may run beside those of this version. */
+export const runningBeside = releases.filter(({ version }) => isAtLeast(version, "0.2"))
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const run = (file: string, ...args: ReadonlyArray<string>) => promisify(execFile)(file, args, { cwd: root })

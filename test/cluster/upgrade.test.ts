@@ -89,7 +89,7 @@ const keysInUse = (postgresUrl: string) =>
  */
 const isFaultOfReleases = (error: string) => /^503 from front1 for \S+\/statuses .*took too long/.test(error)
 
-describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
+describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit, version }) => {
   it.live("is upgraded under load, and clients see no error", ({ skip }) =>
     Effect.scoped(Effect.gen(function*() {
       if (!(yield* PreviousVersion.hasCommit(commit))) {
@@ -135,7 +135,7 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
       const at = ({ url }: LocalCluster.Member, n: number) => ({ frontsUrl: url, token: tokenOf(plan.streams + n) })
       /** Each of two people uses another front. */
       const exchange = (one: LocalCluster.Member, other: LocalCluster.Member) =>
-        commit === "cfd37728" ? Effect.void : QuotesAndLinks.exchange(site, at(one, 4), at(other, 5))
+        version === "0.2" ? Effect.void : QuotesAndLinks.exchange(site, at(one, 4), at(other, 5))
       // The old processes prepare their statements before the schema changes.
       yield* use(oldFront)
 
@@ -152,7 +152,7 @@ describe.each(PreviousVersion.runningBeside)("a cluster of %s", (commit) => {
       const postToGroup = PrivateGroups.staysPrivate(group, writers, at(oldFront, 8))
       yield* postToGroup
       // Runners of this release cannot rank.
-      if (commit === "cfd37728") assert.strictEqual(yield* forYou(newFront), "200 popular")
+      if (version === "0.2") assert.strictEqual(yield* forYou(newFront), "200 popular")
       yield* next.startRunner({ env: { HANDOVER_MILLIS: "1000" } })
       yield* use(oldFront, newFront)
       yield* Effect.all([exchange(oldFront, newFront), exchange(newFront, oldFront)], { concurrency: 2 })

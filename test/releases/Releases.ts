@@ -1,16 +1,21 @@
-/** The released commits. Add each new release here, and its migrations to `migrations.sha256`. */
+/** The releases, oldest first. `docs/development/compatibility.md` says how to add one. */
 
-export interface Release {
-  readonly commit: string
-  /** Its newest migration. */
-  readonly schema: string
-  /** The program behind `npm start`. */
-  readonly start: string
-  readonly hasBackup: boolean
-}
+const [first, single] = ["cluster/src/one.ts", "cluster/src/singleProcess.ts"]
 
-export const releases: ReadonlyArray<Release> = [
-  { commit: "b7adc1e4", schema: "0030_ends", start: "cluster/src/one.ts", hasBackup: false },
-  { commit: "cfd37728", schema: "0053_account_moves", start: "cluster/src/singleProcess.ts", hasBackup: true },
-  { commit: "86ea595e", schema: "0068_for_you", start: "cluster/src/singleProcess.ts", hasBackup: true }
-]
+/** `schema` is the newest migration, and `start` the program behind `npm start`. */
+export const releases = [
+  { version: "0.1", commit: "b7adc1e4", schema: "0030_ends", start: first, hasBackup: false },
+  { version: "0.2", commit: "cfd37728", schema: "0053_account_moves", start: single, hasBackup: true },
+  { version: "0.3", commit: "86ea595e", schema: "0068_for_you", start: single, hasBackup: true },
+  { version: "0.4", commit: "c3778bd2", schema: "0097_webhooks", start: single, hasBackup: true }
+] as const
+
+export type Release = typeof releases[number]
+
+export type Version = Release["version"]
+
+const indexOf = (version: Version) => releases.findIndex((release) => release.version === version)
+
+export const commitOf = (version: Version): string => releases[indexOf(version)]!.commit
+
+export const isAtLeast = (version: Version, oldest: Version): boolean => indexOf(version) >= indexOf(oldest)

@@ -25,6 +25,7 @@ import { type Rpc, RpcSchema } from "effect/rpc"
 import { runningBeside } from "../cluster/PreviousVersion.ts"
 import { blocks, makeValues, seed } from "./MessageValues.ts"
 import { current, type Load, released } from "./MessageVersions.ts"
+import { commitOf } from "./Releases.ts"
 
 const rounds = 50
 
@@ -145,7 +146,7 @@ const carry = (sender: Schema.Codec<unknown, unknown>, receiver: Schema.Codec<un
   return Result.getOrElse(Schema.decodeUnknownResult(Schema.toCodecJson(receiver))(sent), String)
 }
 
-describe.each(runningBeside)(`%s and the current code (seed ${seed})`, (commit) => {
+describe.each(runningBeside)(`$version and the current code (seed ${seed})`, ({ commit }) => {
   const old = released(commit)
 
   describe.each([["to the release", current, old], ["from the release", old, current]] as const)(
@@ -234,8 +235,8 @@ describe.each(runningBeside)(`%s and the current code (seed ${seed})`, (commit) 
   )
 })
 
-describe(`cfd37728, which has lower limits and no parts (seed ${seed})`, () => {
-  const old = released("cfd37728")
+describe(`release 0.2, which has lower limits and no parts (seed ${seed})`, () => {
+  const old = released(commitOf("0.2"))
 
   it("the release reads the longest profile, and the changes beside it", () => {
     const { account, post } = makeValues()
@@ -314,8 +315,8 @@ describe(`cfd37728, which has lower limits and no parts (seed ${seed})`, () => {
   })
 })
 
-describe(`b7adc1e4 and the current code (seed ${seed})`, () => {
-  const old = released("b7adc1e4")
+describe(`release 0.1 and the current code (seed ${seed})`, () => {
+  const old = released(commitOf("0.1"))
 
   it("word batches and envelopes", () => {
     for (const [read, sent] of [...batches(old, current), ...batches(current, old)]) assert.deepStrictEqual(read, sent)

@@ -79,7 +79,7 @@ const staysOutside = Effect.fnUntraced(function*(outsider: Person, owner: Person
   yield* PrivateGroups.staysPrivate(group, [owner], outsider)
 })
 
-describe.each(PreviousVersion.runningBeside)("a datacenter of %s", (commit) => {
+describe.each(PreviousVersion.runningBeside)("a datacenter of $version", ({ commit, version }) => {
   it.live("and a current one work together", ({ skip }) =>
     Effect.gen(function*() {
       skip(
@@ -105,7 +105,7 @@ describe.each(PreviousVersion.runningBeside)("a datacenter of %s", (commit) => {
       yield* readsLongTexts(bob, ann)
       yield* staysOutside(bob, ann)
       const site = yield* QuotesAndLinks.site
-      if (commit === "cfd37728") {
+      if (version === "0.2") {
         // It knows neither quotes nor cards, and must get such posts all the same.
         const { id } = yield* at(ann).post(`Read ${site}/news`)
         yield* until("the card", at(ann).api<{ card: unknown }>(`/statuses/${id}`), ({ card }) => card !== null)

@@ -1,4 +1,4 @@
-/** The store of `cfd37728` edits, archives and erases posts with parts, as its runners do during an upgrade. */
+/** The store of release 0.2 edits, archives and erases posts with parts, as its runners do during an upgrade. */
 import { assert, describe, inject, it } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
@@ -11,14 +11,15 @@ import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { released } from "./MessageVersions.ts"
+import { commitOf } from "./Releases.ts"
 
 const parts = PartsBlob.ofJson({ later: "🐦" })!
 const text = (value: string) => ({ text: value, spoiler: "", sensitive: false, language: null })
 /** Small ids are in the oldest partition. */
 const [author, kept, edited] = [1_001n as AccountId, 1_002n as PostId, 1_003n as PostId]
 
-describe("a runner of cfd37728", () => {
-  const old = released("cfd37728")
+describe("a runner of release 0.2", () => {
+  const old = released(commitOf("0.2"))
 
   it.live("keeps the parts of posts that it edits and archives, and erases them with the account", () =>
     Effect.scoped(Effect.gen(function*() {

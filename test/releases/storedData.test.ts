@@ -67,7 +67,7 @@ const open = Effect.fnUntraced(function*(
   return { shown, schema, status, moderation }
 }, Effect.scoped)
 
-describe.each(releases)("what $commit stored", (release) => {
+describe.each(releases)("what $version stored", (release) => {
   it(
     "opens whole, from its data folder and from a backup, with the schema of a new database",
     ({ skip }) =>

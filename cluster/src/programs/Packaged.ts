@@ -3,7 +3,7 @@
  */
 
 export interface Packaged {
-  /** Such as `0.1.0`. */
+  /** Such as `0.5.0`. */
   readonly version: string
   /** The version with its commit and schema. */
   readonly description: string

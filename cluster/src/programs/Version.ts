@@ -29,9 +29,9 @@ const schemaOf = (root: string): string => {
 
 const versionOf = (root: string): string => JSON.parse(readFileSync(join(root, "cluster/package.json"), "utf8")).version
 
-/** Such as `0.1.0`. */
+/** Such as `0.5.0`. */
 export const version: string = packaged?.version ?? versionOf(projectRoot)
 
-/** Describes the code in `root`, such as `0.1.0 (build a3b622fc of 2026-12-25, schema 0050_own_accounts)`. */
+/** Describes the code in `root`, such as `0.5.0 (build 18d7ed96 of 2026-12-29, schema 0097_webhooks)`. */
 export const describeVersion = (root = projectRoot): string =>
   packaged?.description ?? `${versionOf(root)} (build ${buildOf(root)}, schema ${schemaOf(root)})`

@@ -1,4 +1,4 @@
-/** The loops of `86ea595e`, on top of `Jobs`. */
+/** The loops of release 0.3, on top of `Jobs`. */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect } from "effect"
 

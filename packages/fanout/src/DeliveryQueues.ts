@@ -9,9 +9,9 @@ import * as MessageBudget from "./MessageBudget.ts"
 import * as RunnerMessages from "./RunnerMessages.ts"
 import * as ShardQueue from "./ShardQueue.ts"
 
-/** @public Release `cfd37728` exports it from here. */
+/** @public Release 0.2 exports it from here. */
 export type { SendBatch } from "./RunnerMessages.ts"
-/** @public Release `cfd37728` exports it from here. */
+/** @public Release 0.2 exports it from here. */
 export type { OnResult } from "./ShardQueue.ts"
 
 /**

@@ -18,7 +18,7 @@ export const Deliver = Rpc.make("Deliver", { payload: { batch: Schema.Uint8Array
 
 /**
  * Like `Deliver`, for any shards of the same runner. `batches` is a `RunnerBatch`, and `statuses` has the result for each
- * shard. `runner` identifies the running process. Release `cfd37728` does not know this message.
+ * shard. `runner` identifies the running process. Release 0.2 does not know this message.
  */
 export const DeliverToRunner = Rpc.make("DeliverToRunner", {
   payload: { batches: Schema.Uint8Array },

@@ -1,9 +1,10 @@
 /** What clients of the releases send. To cover more, add a step or a scenario: the release supplies the answers. */
+import type { Version } from "../Releases.ts"
 import type { Session } from "./Replay.ts"
 
 interface Scenario {
   /** The first release that could do it. */
-  readonly since: string
+  readonly since: Version
   readonly run: (session: Session) => Promise<unknown>
 }
 
@@ -11,7 +12,7 @@ const poll = { options: ["yes", "no"], expires_in: 3_600 }
 
 export const scenarios: Readonly<Record<string, Scenario>> = {
   posts: {
-    since: "b7adc1e4",
+    since: "0.1",
     run: async ({ ada, bob, nobody, word }) => {
       const { id } = await ada("write", "POST v1/statuses", { status: `Hello @${word}bob #${word}`, language: "en" })
       await nobody("read", `GET v1/statuses/${id}`)
@@ -29,7 +30,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     }
   },
   edits: {
-    since: "b7adc1e4",
+    since: "0.1",
     run: async ({ ada, bob }) => {
       const draft = { status: "Tea", spoiler_text: "drinks", language: "de" }
       const edit = async (step: string, change: object) =>
@@ -42,7 +43,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     }
   },
   polls: {
-    since: "cfd37728",
+    since: "0.2",
     run: async ({ ada, bob }) => {
       const { id } = await ada("write", "POST v1/statuses", { status: "Tea?", poll })
       await bob("vote", `POST v1/polls/${id}/votes`, { choices: [0] })
@@ -53,7 +54,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     }
   },
   relations: {
-    since: "b7adc1e4",
+    since: "0.1",
     run: async ({ ada, bob }) => {
       const { id } = await ada(undefined, "GET v1/accounts/verify_credentials")
       for (const action of ["follow", "mute", "unmute", "block", "unblock", "unfollow"]) {
@@ -68,7 +69,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     }
   },
   profile: {
-    since: "b7adc1e4",
+    since: "0.1",
     run: async ({ ada, nobody, word }) => {
       const path = "PATCH v1/accounts/update_credentials"
       await ada("change", path, { display_name: "Ada", note: "Rooks", fields_attributes: [{ name: "a", value: "b" }] })
@@ -78,7 +79,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
     }
   },
   lists: {
-    since: "cfd37728",
+    since: "0.2",
     run: async ({ ada, word }) => {
       const list = await ada("create", "POST v1/lists", { title: "Near", exclusive: true })
       await ada("rename", `PUT v1/lists/${list.id}`, { title: "Far" })

@@ -12,7 +12,7 @@ import { join } from "node:path"
 import { checkoutOf } from "../../cluster/PreviousVersion.ts"
 import * as Program from "../../cluster/Program.ts"
 import { current, type Load as Version, released } from "../MessageVersions.ts"
-import { releases } from "../Releases.ts"
+import { isAtLeast, releases } from "../Releases.ts"
 import { surprises } from "./Differences.ts"
 import { replay } from "./Replay.ts"
 import { scenarios } from "./Requests.ts"
@@ -52,13 +52,13 @@ const effective = async (version: Version, release: Version) => {
   )
 }
 
-describe.each(releases.map((release, index) => ({ ...release, index })))("$commit", ({ commit, index, start }) => {
+describe.each(releases)("release $version", ({ commit, start, version }) => {
   const old = released(commit)
 
   it("and today's code give its settings the same values", async () => {
     const before = await effective(old, old)
     assert.isAbove(Object.keys(before).length, 200)
-    assert.deepStrictEqual(surprises("settings", commit, before, await effective(current, old)), [])
+    assert.deepStrictEqual(surprises("settings", version, before, await effective(current, old)), [])
   })
 
   it.live("answers the same requests in the same way after an upgrade", () =>
@@ -77,7 +77,7 @@ describe.each(releases.map((release, index) => ({ ...release, index })))("$commi
         REQUEST_WAIT_MILLIS_MAX: "0"
       }
       const known = Object.entries(scenarios)
-        .filter(([, { since }]) => releases.findIndex((one) => one.commit === since) <= index)
+        .filter(([, { since }]) => isAtLeast(version, since))
         .map(([name, { run }]) => [name, run] as const)
       const answersOf = Effect.fnUntraced(function*(word: string, started: ReturnType<typeof Program.start>) {
         const server = yield* started
@@ -90,6 +90,6 @@ describe.each(releases.map((release, index) => ({ ...release, index })))("$commi
       }, Effect.scoped)
       const before = yield* answersOf("runone", Program.startCommand(process.execPath, [join(checkout, start)], env))
       const today = yield* answersOf("runtwo", Program.start("one", [], env))
-      assert.deepStrictEqual(surprises("requests", commit, before, today), [])
+      assert.deepStrictEqual(surprises("requests", version, before, today), [])
     }), 400_000)
 })

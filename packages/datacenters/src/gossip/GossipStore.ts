@@ -170,7 +170,7 @@ const make = (settings: Settings) =>
           placeholders(sql, after, limit),
         /** Saves a message that could not be applied. Deletes the oldest saved ones beyond a limit. */
         saveRefused: (origin: string, reason: string, data: Uint8Array) => refused.keep(origin, reason, data),
-        /** Latest first. No command calls it; it stays because release `cfd37728` exports it. */
+        /** Latest first. No command calls it; it stays because release 0.2 exports it. */
         refusedMessages: (limit: number): Sql<ReadonlyArray<RefusedMessage>> => refused.list(limit),
         /**
          * Returns a digest of a range. The origin's own rows and a receiver's copies give the same one if they agree.

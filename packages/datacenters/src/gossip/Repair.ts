@@ -174,7 +174,7 @@ export const differing = (
   Effect.gen(function*() {
     const { origin, context } = state
     const wanted = kept(yield* context.gossip.retention, all)
-    // `cfd37728` refuses a request with this kind, and `86ea595e` answers that it has none.
+    // Release 0.2 refuses a request with this kind, and release 0.3 answers that it has none.
     const older = wanted.filter(({ kind }) => kind !== "references")
     const ranges = older.length < wanted.length && (yield* context.gossip.readsReferences(origin)) ? wanted : older
     if (ranges.length === 0) return []

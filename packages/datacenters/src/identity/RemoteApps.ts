@@ -16,7 +16,7 @@ import type * as Topology from "../Topology.ts"
 
 type OAuth = OAuthStore["Service"]
 
-/** In code units. With a longer name, `cfd37728` refuses the answer, and nobody there could log in with the program. */
+/** In code units. With a longer name, release 0.2 refuses the answer, and nobody there could use the program. */
 const nameLengthMax = 200
 
 /** Loads a program from the datacenter that registered it. Undefined if it does not exist there. */

@@ -9,7 +9,7 @@ import { shortened } from "./Shortened.ts"
 const bytesMax = 62 * 1024
 
 /**
- * Bytes of one text. Version `cfd37728` refuses a message with a longer one, and can then repair no profile near it.
+ * Bytes of one text. Release 0.2 refuses a message with a longer one, and can then repair no profile near it.
  */
 const textBytesMax = 8 * 1024
 

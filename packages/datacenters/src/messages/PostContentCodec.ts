@@ -34,7 +34,7 @@ export const wantsMax = 200
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024
-/** What every version reads. `cfd37728` refuses the whole answer if one text is longer. */
+/** What every version reads. Release 0.2 refuses the whole answer if one text is longer. */
 const shortTextBytesMax = 64 * 1024
 const mentionsMax = 1_000
 /** Most bytes of contents in one answer, unless it has only one. */

@@ -12,7 +12,7 @@ import { shortened } from "./Shortened.ts"
 
 /** Enough for the highest `POST_TEXT_MAX`, in the longest emoji. */
 const textBytesMax = 360 * 1024
-/** Longer texts are sent shortened: `cfd37728` would refuse the answer, and also a request that asks for them. */
+/** Longer texts are sent shortened: release 0.2 would refuse the answer, and also a request that asks for them. */
 const sentTextBytesMax = 64 * 1024
 const revisionsMax = 100_000
 /** Maximum options of a poll. Other datacenters may allow more than this one. */

@@ -191,7 +191,7 @@ BEGIN
     (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
 END $function$;
 
--- Whether announcements may have references. A datacenter of cfd37728 would refuse them.
+-- Whether announcements may have references. A datacenter of release 0.2 would refuse them.
 CREATE FUNCTION gossip_has_references()
  RETURNS boolean
  LANGUAGE plpgsql

@@ -105,7 +105,7 @@ it.live("they travel as rows before an upgrade has ended, and again after a roll
     yield* hears(south, false)
     const first = yield* quote
     yield* setCard(south, first, 1, "https://one.test/")
-    // `cfd37728` refuses a message that has them.
+    // Release 0.2 refuses a message that has them.
     assert.isEmpty((yield* gossip).filter((change) => "quoted" in change || "link" in change))
     yield* copyTables(south, north)
     assert.deepStrictEqual([yield* count, yield* hosts], [[1], ["one.test"]])

@@ -36,7 +36,7 @@ export const isAutomatic = ({ automatic = [] }: Score.Settings, what: Score.Sour
 
 /** Returns the settings in effect. What the operator has set stays. */
 export const apply = (settings: Score.Settings, tuning?: Pick<Tuning, "paceMillis" | "weights">): Score.Settings => {
-  // The settings of a program for `86ea595e` lack the later sources.
+  // The settings of a program for release 0.3 lack the later sources.
   const weights = { ...Score.defaults.weights, ...settings.weights }
   if (tuning === undefined) return { ...settings, weights }
   for (const source of learned) if (isAutomatic(settings, source)) weights[source] = tuning.weights[source]

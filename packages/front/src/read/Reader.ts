@@ -62,7 +62,7 @@ export interface Reader {
   ) => Effect.Effect<ReturnType<typeof PollJson.entity> | undefined, StoreError>
   /** Returns a page of the posts that the viewer may see. */
   readonly readPage: <E>(timeline: Timeline<E>, query: PageQuery) => Effect.Effect<Page, E | StoreError>
-  /** `readPage` with the parameters of release `cfd37728`. */
+  /** `readPage` with the parameters of release 0.2. */
   readonly page: <E>(
     viewer: Account | undefined,
     query: PageQuery,

@@ -40,7 +40,7 @@ export const afterPost = (account: RenderedAccount, post: Post): RenderedAccount
   return { row: { ...row, statuses, lastStatusAt }, json: AccountJson.withStatuses(json, statuses, lastStatusAt) }
 }
 
-/** @public The form of {@link afterPost} in release `86ea595e`. */
+/** @public The form of {@link afterPost} in release 0.3. */
 export const withPost = (row: AccountRow, post: Post, addresses: Addresses): RenderedAccount | undefined =>
   afterPost(render(row, addresses), post)
 

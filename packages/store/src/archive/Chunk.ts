@@ -22,7 +22,7 @@ export interface ArchivedEdit {
 }
 
 /**
- * What a chunk has of a post. Its current parts stay in the row: a runner of `cfd37728` drops unknown columns when it
+ * What a chunk has of a post. Its current parts stay in the row: a runner of release 0.2 drops unknown columns when it
  * rewrites a chunk, and restores only these fields for an edit.
  */
 export interface ArchivedText {

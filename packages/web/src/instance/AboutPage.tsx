@@ -10,7 +10,7 @@ import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { english, useWords } from "../words/Words.ts"
 
-/** The API reports `4.5.0 (compatible; Rookery 0.1.0)`, since Mastodon apps detect features by the first number. */
+/** The API reports `4.5.0 (compatible; Rookery 0.5.0)`, since Mastodon apps detect features by the first number. */
 const Version = ({ reported }: { readonly reported: string }): ReactNode => {
   const words = useWords()
   const [, api, own] = /^([0-9]+\.[0-9]+)\.[0-9]+ \(compatible; (.+)\)$/.exec(reported) ?? []

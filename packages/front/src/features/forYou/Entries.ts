@@ -32,7 +32,7 @@ const [earlierBit, strangerBit] = [4, 8]
 
 /**
  * Signals are listed in the order of `Score.sources`, with 0 for a missing one. So add new sources at its end. Fronts
- * of `86ea595e` know the first five elements, and take all entries as placed.
+ * of release 0.3 know the first five elements, and take all entries as placed.
  */
 type Stored = readonly [
   id: string,

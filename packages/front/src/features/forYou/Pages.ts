@@ -122,7 +122,7 @@ const laterPage = Effect.fnUntraced(
   function*(deps: Needs, reader: Reader.Reader, listId: bigint, offset: number, wanted: Wanted) {
     const [list] = yield* deps.forYou.lists(reader.me.id, listId)
     if (list === undefined) return yield* Effect.fail(listGone)
-    // A front of `86ea595e` may have sent entries that had no place yet.
+    // A front of release 0.3 may have sent entries that had no place yet.
     const known = Entries.decode(list.entries)
       .map((entry, at): Entries.Entry => at < offset ? Object.assign(entry, { state: "placed" }) : entry)
     const { entries, pageOf, seen } = yield* cut(deps, reader, known, offset, wanted)

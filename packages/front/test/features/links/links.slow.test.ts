@@ -205,7 +205,7 @@ it.live("tells other datacenters of public links and attribution domains", () =>
   withDatacenters(({ all: [east, west] }) =>
     Effect.gen(function*() {
       const site = yield* startNews
-      // These datacenters have no gossip. Beside one of `cfd37728`, links travel as rows.
+      // These datacenters have no gossip. Beside one of release 0.2, links travel as rows.
       yield* west!.sql`INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'earlier', false, '{}')`
       const [ann, bob] = [yield* east!.client.signUp("ann"), yield* west!.client.signUp("bob")]
       const json = { attribution_domains: ["site.test"] }
