@@ -101,10 +101,6 @@ const checkExports = async (root: string, files: ReadonlyArray<ProjectFile>, sav
   return problems
 }
 
-/** The parts of a large store take their types from the file that joins them. There, knip refuses circles of values. */
-const isCheckedForCircles = (place: Place | undefined): boolean =>
-  place !== undefined && !place.isTest && place.packageName !== "store"
-
 /** Returns all problems of the project under `root`, and the number of checked files. */
 export const checkProject = async (
   root: string,
@@ -116,7 +112,7 @@ export const checkProject = async (
   const problems = files.flatMap(({ path, text }) => {
     if (posix.basename(path) === "package.json") return checkManifest(path, text)
     const facts = readFacts(path, text)
-    if (isCheckedForCircles(placeOf(path))) {
+    if (placeOf(path)?.isTest === false) {
       imports.set(path, facts.imports.flatMap((one) => fileOf(path, one.text) ?? []))
     }
     return checkSource(path, text, paths, facts)

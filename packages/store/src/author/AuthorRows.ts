@@ -1,7 +1,27 @@
 /** Conversion of author rows for the Author actor. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import { modes, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
-import type { AuthorRow } from "./AuthorStore.ts"
+import { type Mode, modes, type Override, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
+
+export interface ModeRow {
+  readonly author: AccountId
+  readonly authorNo: LocalNo
+  readonly mode: Mode
+  readonly epoch: number
+}
+
+export interface AuthorRow extends ModeRow {
+  /**
+   * Version of this row. It rises when the author publishes a post or the mode changes. Postgres refuses such a write
+   * if the actor expects an older version.
+   */
+  readonly version: number
+  readonly override: Override
+  /** The target of a transition, while `mode` is `both`. */
+  readonly heading: "push" | "pull"
+  /** Sequence number of the newest change of the follower set. */
+  readonly edgeSequence: number
+  readonly followers: number
+}
 
 export const headings = ["push", "pull"] as const
 

@@ -1,33 +1,14 @@
 /** State of an Author actor besides its posts: delivery mode, follower set, row version. */
-import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type Mode, modes, type Override, overrides } from "@rookery/domain/internal/timelines/FanoutMode"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import * as WorkSigns from "../WorkSigns.ts"
-import { authorColumns, authorOf, headings, type StoredAuthor } from "./AuthorRows.ts"
+import { authorColumns, authorOf, type AuthorRow, headings, type ModeRow, type StoredAuthor } from "./AuthorRows.ts"
 
-export interface ModeRow {
-  readonly author: AccountId
-  readonly authorNo: LocalNo
-  readonly mode: Mode
-  readonly epoch: number
-}
-
-export interface AuthorRow extends ModeRow {
-  /**
-   * Version of this row. It rises when the author publishes a post or the mode changes. Postgres refuses such a write
-   * if the actor expects an older version.
-   */
-  readonly version: number
-  readonly override: Override
-  /** The target of a transition, while `mode` is `both`. */
-  readonly heading: "push" | "pull"
-  /** Sequence number of the newest change of the follower set. */
-  readonly edgeSequence: number
-  readonly followers: number
-}
+export type { AuthorRow, ModeRow } from "./AuthorRows.ts"
 
 /** The followers of an author and the matching `edgeSequence`, read in one snapshot. */
 export interface FollowerRows {

@@ -1,7 +1,15 @@
 /** The SQL for one page of a list. All lists with cursors of their own use it, so they all page by the same rule. */
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { SqlClient, Statement } from "effect/sql"
-import type { CursorQuery } from "../relations/FollowStore.ts"
+
+/** One page of a list that has cursors of its own. The bounds are exclusive. Rows come newest first. */
+export interface CursorQuery {
+  readonly before: bigint | undefined
+  readonly after: bigint | undefined
+  readonly limit: number
+  /** Whether the page has the oldest rows above `after`, instead of the newest ones. */
+  readonly upwards?: boolean
+}
 
 export const idMax = 9_223_372_036_854_775_807n
 

@@ -4,7 +4,17 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { texts } from "../db/Statement.ts"
 import * as Share from "../posts/Share.ts"
-import type { TagUsageDay, Usages } from "../timelines/PublicTimelineStore.ts"
+
+/** Usage of a tag in public posts on one day. */
+export interface TagUsageDay {
+  /** Midnight UTC, in milliseconds since 1970. */
+  readonly day: number
+  readonly uses: number
+  readonly accounts: number
+}
+
+/** The days of each hashtag or link, today first. */
+export type Usages = ReadonlyMap<string, ReadonlyArray<TagUsageDay>>
 
 const dayMillis = 86_400_000
 const usageDays = 7

@@ -17,9 +17,9 @@ import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { heavyRead, preferReplica } from "../replicas/Routing.ts"
 import type { TagUsageDay, Usages } from "../timelines/PublicTimelineStore.ts"
+import type { TrendRules } from "../trends/TrendCandidates.ts"
 import * as TrendCandidates from "../trends/TrendCandidates.ts"
 import { type Candidate, decision, mayTrend } from "../trends/TrendReviewStore.ts"
-import type { TrendRules } from "../trends/TrendStore.ts"
 
 export interface SharedLink {
   /** A decimal number that follows from the URL. */

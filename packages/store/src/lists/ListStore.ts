@@ -3,7 +3,6 @@
  * write locks its list, so that writes of one list run one after the other.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { RepliesPolicy } from "@rookery/domain/internal/lists/Lists"
 import * as Lists from "@rookery/domain/internal/lists/Lists"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import { Context, Effect } from "effect"
@@ -14,19 +13,10 @@ import type { WithShownTo } from "../posts/ShownTo.ts"
 import type { AccountPage, CursorQuery } from "../relations/FollowStore.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
+import type { List, ListSettings } from "./ListTimelinePages.ts"
 import * as ListPages from "./ListTimelinePages.ts"
 
-export interface ListSettings {
-  readonly title: string
-  readonly repliesPolicy: RepliesPolicy
-  /** Whether posts of the members are left out of the owner's home timeline. */
-  readonly exclusive: boolean
-}
-
-export interface List extends ListSettings {
-  readonly id: bigint
-  readonly owner: AccountId
-}
+export type { List, ListSettings } from "./ListTimelinePages.ts"
 
 export interface ListWithMembers extends List {
   /** Ids in 8 bytes each, big-endian and ascending. */

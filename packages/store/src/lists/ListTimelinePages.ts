@@ -1,5 +1,6 @@
 /** Reads pages of list timelines from the posts of the list's members. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { RepliesPolicy } from "@rookery/domain/internal/lists/Lists"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
@@ -7,7 +8,18 @@ import { boundsOf, idMax } from "../db/Paging.ts"
 import { deliveredBy } from "../groups/GroupSql.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
-import type { List } from "./ListStore.ts"
+
+export interface ListSettings {
+  readonly title: string
+  readonly repliesPolicy: RepliesPolicy
+  /** Whether posts of the members are left out of the owner's home timeline. */
+  readonly exclusive: boolean
+}
+
+export interface List extends ListSettings {
+  readonly id: bigint
+  readonly owner: AccountId
+}
 
 /** Condition: the list may show the post `p`, which is a reply to somebody other than its owner. */
 const mayShowReply = (

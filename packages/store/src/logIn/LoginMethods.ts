@@ -16,7 +16,7 @@ import {
   passkeysMax,
   type Reset,
   type ResetResult
-} from "./LogInStore.ts"
+} from "./LogInTypes.ts"
 import * as OtherWays from "./OtherWays.ts"
 
 type Client = SqlClient.SqlClient

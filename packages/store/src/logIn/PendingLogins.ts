@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"
 import * as Secrets from "../secrets/Secrets.ts"
-import { type Pending, pendingMinutes } from "./LogInStore.ts"
+import { type Pending, pendingMinutes } from "./LogInTypes.ts"
 
 export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
   /** Replaces what has the same key. */

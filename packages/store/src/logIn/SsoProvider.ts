@@ -6,7 +6,7 @@ import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as Secrets from "../secrets/Secrets.ts"
 import * as AccessMails from "./AccessMails.ts"
-import type { Provider } from "./LogInStore.ts"
+import type { Provider } from "./LogInTypes.ts"
 
 const replace = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, provider: Provider | undefined, audit: AuditInfo) {

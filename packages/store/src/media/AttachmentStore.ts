@@ -10,7 +10,17 @@ import { SqlClient } from "effect/sql"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { groupOf } from "../groups/GroupSql.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { changeText, mediumOf, mediumText, purposes, states, type StoredMedium } from "./MediaRows.ts"
+import {
+  changeText,
+  type ExpiredMedia,
+  mediumOf,
+  mediumText,
+  purposes,
+  states,
+  type StoredMedium
+} from "./MediaRows.ts"
+
+export type { ExpiredMedia } from "./MediaRows.ts"
 
 /**
  * Maximum number of one account's pictures that are not in a post yet. The sweeper deletes them after `unusedHours`.
@@ -49,14 +59,6 @@ export interface OwnMedia {
   readonly postId: PostId | null
   /** Why its clip could not be converted. */
   readonly failure?: string
-}
-
-/** A picture that no post or profile shows any more. */
-export interface ExpiredMedia {
-  readonly id: MediaId
-  readonly objects: ReadonlyArray<string>
-  /** Objects that a report shows, and the keys to copy them to before they are deleted. */
-  readonly copies?: ReadonlyArray<{ readonly key: string; readonly copy: string }>
 }
 
 export interface Access {

@@ -3,6 +3,14 @@ import type { MediaId } from "@rookery/domain/internal/ids/Ids"
 import type { Media, MediaEdit } from "@rookery/domain/internal/media/Media"
 import { storable } from "../db/Statement.ts"
 
+/** A picture that no post or profile shows any more. */
+export interface ExpiredMedia {
+  readonly id: MediaId
+  readonly objects: ReadonlyArray<string>
+  /** Objects that a report shows, and the keys to copy them to before they are deleted. */
+  readonly copies?: ReadonlyArray<{ readonly key: string; readonly copy: string }>
+}
+
 export type StoredMedium = Omit<Media, "id"> & { readonly id: string }
 export type StoredMedia = ReadonlyArray<StoredMedium> | null
 

@@ -3,70 +3,13 @@
  * and deletes it when the work is done. If the process dies, its claim expires or is released. Rows are claimed by
  * state, never by a last-seen id: a transaction with a lower id may commit later.
  */
-import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { byteas, int2s, int8s, operation, operations, type Sql } from "../db/Statement.ts"
-import type { EdgeRow } from "../relations/FollowStore.ts"
-import type { WindowChange } from "../relations/RelationTypes.ts"
-import { lastTaskKind, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
+import { lastTaskKind, type OutboxRow, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
 
-/** A new notification, and the person who gets it. */
-export interface Announced {
-  readonly account: AccountId
-  readonly accountNo: LocalNo
-  readonly id: bigint
-}
-
-/** `owner` is the account whose actor does the work. */
-export type OutboxTask =
-  | {
-    readonly _tag: "Fanout"
-    readonly postId: PostId
-    readonly replyTo: PostId | null
-    readonly repostOf: PostId | null
-    readonly visibility: number
-  }
-  /** A deleted post. The counters of the post that it replied to or reposted have changed. */
-  | {
-    readonly _tag: "Removed"
-    readonly postId: PostId
-    readonly replyTo: PostId | null
-    readonly repostOf: PostId | null
-    readonly visibility: number | null
-  }
-  | { readonly _tag: "Edited"; readonly postId: PostId; readonly visibility: number | null }
-  | { readonly _tag: "Edge"; readonly edge: EdgeRow }
-  | { readonly _tag: "Transition"; readonly epoch: number }
-  /** A block, mute or follow between the owner and another person changed. Their windows must change too. */
-  | { readonly _tag: "Relation"; readonly windows: ReadonlyArray<WindowChange> }
-  /**
-   * The owner was suspended, their suspension ended, or they are being deleted. The fronts must know. A deletion names
-   * the `posts` and the other `accounts` whose counters it changed.
-   */
-  | { readonly _tag: "Account"; readonly posts?: ReadonlyArray<PostId>; readonly accounts?: ReadonlyArray<AccountId> }
-  /** The owner's account is no longer locked. Waiting follow requests are accepted. */
-  | { readonly _tag: "Unlocked" }
-  /** The owner has new notifications for their open streams. */
-  | {
-    readonly _tag: "Notify"
-    readonly accountNo: LocalNo
-    readonly shard: number
-    readonly ids: ReadonlyArray<bigint>
-  }
-  /** The notifications of one batch of likes, for any people. The row has no owner. */
-  | { readonly _tag: "NotifyMany"; readonly notifications: ReadonlyArray<Announced> }
-
-export interface OutboxRow {
-  readonly id: bigint
-  readonly owner: AccountId
-  readonly task: OutboxTask
-  /** Bitmap of the shards that are done: bit `shard & 7` of byte `shard >> 3`. Empty at first. */
-  readonly progress: Uint8Array
-  readonly attempts: number
-  /** Milliseconds since 1970. */
-  readonly createdAt: number
-}
+export type { Announced, OutboxRow, OutboxTask } from "./OutboxTask.ts"
 
 /** The shards that are done for a row. */
 export type Progress = Pick<OutboxRow, "id" | "progress">

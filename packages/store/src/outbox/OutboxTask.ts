@@ -1,7 +1,63 @@
-/** Conversion of outbox rows to tasks. */
+/** The tasks of the outbox, and their conversion from rows. */
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { WindowChange } from "../relations/RelationTypes.ts"
-import type { Announced, OutboxRow, OutboxTask } from "./OutboxStore.ts"
+import type { EdgeRow, WindowChange } from "../relations/RelationTypes.ts"
+
+/** A new notification, and the person who gets it. */
+export interface Announced {
+  readonly account: AccountId
+  readonly accountNo: LocalNo
+  readonly id: bigint
+}
+
+/** `owner` is the account whose actor does the work. */
+export type OutboxTask =
+  | {
+    readonly _tag: "Fanout"
+    readonly postId: PostId
+    readonly replyTo: PostId | null
+    readonly repostOf: PostId | null
+    readonly visibility: number
+  }
+  /** A deleted post. The counters of the post that it replied to or reposted have changed. */
+  | {
+    readonly _tag: "Removed"
+    readonly postId: PostId
+    readonly replyTo: PostId | null
+    readonly repostOf: PostId | null
+    readonly visibility: number | null
+  }
+  | { readonly _tag: "Edited"; readonly postId: PostId; readonly visibility: number | null }
+  | { readonly _tag: "Edge"; readonly edge: EdgeRow }
+  | { readonly _tag: "Transition"; readonly epoch: number }
+  /** A block, mute or follow between the owner and another person changed. Their windows must change too. */
+  | { readonly _tag: "Relation"; readonly windows: ReadonlyArray<WindowChange> }
+  /**
+   * The owner was suspended, their suspension ended, or they are being deleted. The fronts must know. A deletion names
+   * the `posts` and the other `accounts` whose counters it changed.
+   */
+  | { readonly _tag: "Account"; readonly posts?: ReadonlyArray<PostId>; readonly accounts?: ReadonlyArray<AccountId> }
+  /** The owner's account is no longer locked. Waiting follow requests are accepted. */
+  | { readonly _tag: "Unlocked" }
+  /** The owner has new notifications for their open streams. */
+  | {
+    readonly _tag: "Notify"
+    readonly accountNo: LocalNo
+    readonly shard: number
+    readonly ids: ReadonlyArray<bigint>
+  }
+  /** The notifications of one batch of likes, for any people. The row has no owner. */
+  | { readonly _tag: "NotifyMany"; readonly notifications: ReadonlyArray<Announced> }
+
+export interface OutboxRow {
+  readonly id: bigint
+  readonly owner: AccountId
+  readonly task: OutboxTask
+  /** Bitmap of the shards that are done: bit `shard & 7` of byte `shard >> 3`. Empty at first. */
+  readonly progress: Uint8Array
+  readonly attempts: number
+  /** Milliseconds since 1970. */
+  readonly createdAt: number
+}
 
 /** Numbers of the tasks in the database. Never reuse one. */
 export const taskKinds = {

@@ -9,7 +9,7 @@ import {
   withdrawNotifications
 } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
-import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
+import type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
 
 export interface ChangedRow {
   readonly followerNo: LocalNo

@@ -6,27 +6,17 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import { newestFirst, pageBy } from "../db/Paging.ts"
+import { type CursorQuery, newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
 import { blockedBetween } from "./RelationRules.ts"
+import type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
 
-export interface EdgeRow {
-  readonly follower: AccountId
-  readonly followerNo: LocalNo
-  readonly followerShard: number
-  readonly followee: AccountId
-  readonly followeeNo: LocalNo
-  readonly active: boolean
-  /** Version of this pair of accounts. Rises with every change. */
-  readonly version: number
-  /** Sequence number among the changes of the followee's follower set. */
-  readonly sequence: number
-  /** Version of the follower's follow set after the change. */
-  readonly followVersion: number
-}
+export type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
+
+export type { CursorQuery } from "../db/Paging.ts"
 
 /**
  * - `Changed`: committed with its outbox row.
@@ -46,14 +36,6 @@ export type FollowResult =
   | { readonly _tag: "Blocked" }
   | { readonly _tag: "Stale" }
 
-/** Options of a follow. Missing fields keep their value; a new follow gets the defaults. */
-export interface FollowFlags {
-  readonly reblogs?: boolean | undefined
-  readonly notify?: boolean | undefined
-  /** Null means all languages. */
-  readonly languages?: ReadonlyArray<string> | null | undefined
-}
-
 export interface RelationRow {
   readonly id: AccountId
   readonly following: boolean
@@ -63,15 +45,6 @@ export interface RelationRow {
 export interface AccountPage {
   /** In list order. Continue after the last `cursor`. */
   readonly accounts: ReadonlyArray<{ readonly id: AccountId; readonly cursor: bigint }>
-}
-
-/** One page of a list that has cursors of its own. The bounds are exclusive. Rows come newest first. */
-export interface CursorQuery {
-  readonly before: bigint | undefined
-  readonly after: bigint | undefined
-  readonly limit: number
-  /** Whether the page has the oldest rows above `after`, instead of the newest ones. */
-  readonly upwards?: boolean
 }
 
 type Change = {

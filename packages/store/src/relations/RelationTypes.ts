@@ -1,6 +1,28 @@
-/** What `RelationStore` takes and returns, and its limits. */
+/** What `RelationStore` and `FollowStore` take and return, and their limits. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
-import type { EdgeRow } from "./FollowStore.ts"
+
+export interface EdgeRow {
+  readonly follower: AccountId
+  readonly followerNo: LocalNo
+  readonly followerShard: number
+  readonly followee: AccountId
+  readonly followeeNo: LocalNo
+  readonly active: boolean
+  /** Version of this pair of accounts. Rises with every change. */
+  readonly version: number
+  /** Sequence number among the changes of the followee's follower set. */
+  readonly sequence: number
+  /** Version of the follower's follow set after the change. */
+  readonly followVersion: number
+}
+
+/** Options of a follow. Missing fields keep their value; a new follow gets the defaults. */
+export interface FollowFlags {
+  readonly reblogs?: boolean | undefined
+  readonly notify?: boolean | undefined
+  /** Null means all languages. */
+  readonly languages?: ReadonlyArray<string> | null | undefined
+}
 
 /**
  * - `Block`: also ends follows and follow requests in both directions.

@@ -12,7 +12,14 @@ import type { SqlClient, SqlError } from "effect/sql"
 import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { hasBacklog, reindexStep } from "./SearchReindex.ts"
 import { isIndexedHere, replace, type Row, rowsOf } from "./SearchRows.ts"
-import type { IndexProgress } from "./SearchStore.ts"
+
+/** Result of one indexing run. */
+export interface IndexProgress {
+  /** Posts that were indexed, for the first time or again. */
+  readonly posts: number
+  /** Whether another run would find more work at once. */
+  readonly more: boolean
+}
 
 export { replace, type Row, rowsOf }
 

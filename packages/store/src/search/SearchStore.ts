@@ -13,8 +13,12 @@ import { operation, operations, storable, type Stored } from "../db/Statement.ts
 import { groupOf } from "../groups/GroupSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
-import { recentTags, spellingsOf, tagsBeginning } from "./SearchTags.ts"
+import { type CountedTag, recentTags, type SpelledTag, spellingsOf, tagsBeginning } from "./SearchTags.ts"
 import { beginningsOf, queryOf, wholeWordsOf } from "./SearchWords.ts"
+
+export type { CountedTag, SpelledTag } from "./SearchTags.ts"
+
+export type { IndexProgress } from "./SearchIndex.ts"
 
 export interface PostSearch {
   readonly conditions: ReadonlyArray<Condition>
@@ -47,26 +51,6 @@ export interface PostHits {
   readonly isWhole: boolean
   /** Whether another datacenter was asked and did not answer. */
   readonly isPartial?: boolean
-}
-
-/** A normalised tag, and how people wrote it: `cafe` and `Café`. */
-export interface SpelledTag {
-  readonly tag: string
-  readonly spelling: string
-}
-
-export interface CountedTag {
-  readonly tag: string
-  /** Public posts in this datacenter's index. */
-  readonly posts: number
-}
-
-/** Result of one indexing run. */
-export interface IndexProgress {
-  /** Posts that were indexed, for the first time or again. */
-  readonly posts: number
-  /** Whether another run would find more work at once. */
-  readonly more: boolean
 }
 
 /**

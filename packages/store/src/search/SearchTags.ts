@@ -5,7 +5,18 @@ import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
-import type { CountedTag, SpelledTag } from "./SearchStore.ts"
+
+export interface CountedTag {
+  readonly tag: string
+  /** Public posts in this datacenter's index. */
+  readonly posts: number
+}
+
+/** A normalised tag, and how people wrote it: `cafe` and `Café`. */
+export interface SpelledTag {
+  readonly tag: string
+  readonly spelling: string
+}
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 

@@ -9,12 +9,14 @@ import { Clock, Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
 import { type Stored, texts } from "../db/Statement.ts"
-import { tagUsages } from "../hashtags/TagUsage.ts"
+import { tagUsages, type Usages } from "../hashtags/TagUsage.ts"
 import * as Share from "../posts/Share.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import type { AuthorQuery } from "./TimelineTypes.ts"
+
+export type { TagUsageDay, Usages } from "../hashtags/TagUsage.ts"
 
 /** Restricts a page to posts with pictures, or to posts of this or of other sites. */
 export interface PublicTimelinePageQuery extends PageQuery, WithShownTo {
@@ -30,17 +32,6 @@ export interface TagQuery extends PublicTimelinePageQuery {
   readonly all: ReadonlyArray<string>
   readonly none: ReadonlyArray<string>
 }
-
-/** Usage of a tag in public posts on one day. */
-export interface TagUsageDay {
-  /** Midnight UTC, in milliseconds since 1970. */
-  readonly day: number
-  readonly uses: number
-  readonly accounts: number
-}
-
-/** The days of each hashtag or link, today first. */
-export type Usages = ReadonlyMap<string, ReadonlyArray<TagUsageDay>>
 
 interface IdRow {
   readonly id: PostId

@@ -3,6 +3,16 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { Usages } from "../timelines/PublicTimelineStore.ts"
 
+/** Times are milliseconds. */
+export interface TrendRules {
+  /** Half-life of a tag's use or of a post. */
+  readonly halfLifeMillis: number
+  /** Minimum number of accounts that use a tag or interact with a post. */
+  readonly accountsMin: number
+  /** Minimum time between two computations. Earlier calls compute nothing. */
+  readonly everyMillis: number
+}
+
 /** A hashtag or link, with the number of accounts that used it lately and the sum of their weights. */
 export interface Used {
   readonly key: string

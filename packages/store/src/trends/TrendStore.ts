@@ -13,18 +13,11 @@ import { refreshLinks, usedLinks } from "../links/LinkTrendStore.ts"
 import { isKeptOutOfTrends, isLimited } from "../moderation/sanctions/Restrictions.ts"
 import * as Share from "../posts/Share.ts"
 import { hasReplicas, heavyRead, preferReplica } from "../replicas/Routing.ts"
+import type { TrendRules } from "./TrendCandidates.ts"
 import * as TrendCandidates from "./TrendCandidates.ts"
 import { mayTrend } from "./TrendReviewStore.ts"
 
-/** Times are milliseconds. */
-export interface TrendRules {
-  /** Half-life of a tag's use or of a post. */
-  readonly halfLifeMillis: number
-  /** Minimum number of accounts that use a tag or interact with a post. */
-  readonly accountsMin: number
-  /** Minimum time between two computations. Earlier calls compute nothing. */
-  readonly everyMillis: number
-}
+export type { TrendRules } from "./TrendCandidates.ts"
 
 /** A tag with its score at the time of the computation. */
 export interface TrendingTag {

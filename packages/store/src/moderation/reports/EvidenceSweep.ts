@@ -6,8 +6,7 @@ import * as Options from "@rookery/domain/internal/instance/Options"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../../db/Statement.ts"
-import type { ExpiredMedia } from "../../media/AttachmentStore.ts"
-import { purposes, states } from "../../media/MediaRows.ts"
+import { type ExpiredMedia, purposes, states } from "../../media/MediaRows.ts"
 
 const reportsPerStep = 20
 const filesPerStep = 500

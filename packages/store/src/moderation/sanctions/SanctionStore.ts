@@ -3,34 +3,19 @@
  * (0062_sanctions.ts), and leave an outbox row that informs the fronts. Every action is logged in its transaction.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { AppealState, Restriction, SanctionKind } from "@rookery/domain/internal/moderation/Sanctions"
+import type { AppealState, Restriction } from "@rookery/domain/internal/moderation/Sanctions"
 import * as Sanctions from "@rookery/domain/internal/moderation/Sanctions"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operation, operations, type Sql, storable, type Stored, texts } from "../../db/Statement.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
+import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
-import type { AuditInfo } from "../ModerationStore.ts"
+import type { Grounds, NewSanction } from "./SanctionWrites.ts"
 import * as SanctionWrites from "./SanctionWrites.ts"
 
-interface Grounds {
-  readonly account: AccountId
-  readonly kind: SanctionKind
-  /** The message to the person. */
-  readonly text: string
-  readonly report: bigint | null
-  readonly posts: ReadonlyArray<PostId>
-  /** The texts of the cited rules. */
-  readonly rules: ReadonlyArray<string>
-}
-
-export interface NewSanction extends Grounds {
-  /** Null for a sanction that does not end by itself. */
-  readonly seconds: number | null
-  /** Whether the person gets a mail, besides the notification. */
-  readonly mail: boolean
-}
+export type { NewSanction } from "./SanctionWrites.ts"
 
 export interface Appeal {
   readonly text: string

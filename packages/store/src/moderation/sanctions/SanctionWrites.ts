@@ -1,14 +1,30 @@
 /** The statements that impose and lift sanctions. Run each function in a transaction. */
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Sanctions from "@rookery/domain/internal/moderation/Sanctions"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, storable, texts } from "../../db/Statement.ts"
 import { taskKinds } from "../../outbox/OutboxTask.ts"
 import * as ModerationLog from "../ModerationLog.ts"
-import type { AuditInfo } from "../ModerationStore.ts"
 import { resolveReport } from "../reports/ReportRows.ts"
-import type { NewSanction } from "./SanctionStore.ts"
+
+export interface Grounds {
+  readonly account: AccountId
+  readonly kind: Sanctions.SanctionKind
+  /** The message to the person. */
+  readonly text: string
+  readonly report: bigint | null
+  readonly posts: ReadonlyArray<PostId>
+  /** The texts of the cited rules. */
+  readonly rules: ReadonlyArray<string>
+}
+
+export interface NewSanction extends Grounds {
+  /** Null for a sanction that does not end by itself. */
+  readonly seconds: number | null
+  /** Whether the person gets a mail, besides the notification. */
+  readonly mail: boolean
+}
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -16,7 +32,7 @@ type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 export const isActive = "(s.lifted_at IS NULL AND coalesce(s.ends_at > clock_timestamp(), true))"
 
 /** Returns the id of the sanction. */
-export const impose = (sql: SqlClient.SqlClient, sanction: NewSanction, audit: AuditInfo): Sql<bigint> =>
+export const impose = (sql: SqlClient.SqlClient, sanction: NewSanction, audit: ModerationLog.AuditInfo): Sql<bigint> =>
   Effect.gen(function*() {
     const { account, kind, mail, posts, report, rules, seconds, text } = sanction
     const [made] = yield* sql<{ id: bigint; endsAt: Date | null }>`
@@ -51,7 +67,7 @@ export const lift = (
   sql: SqlClient.SqlClient,
   account: AccountId,
   kind: Sanctions.Restriction,
-  audit: AuditInfo
+  audit: ModerationLog.AuditInfo
 ): Sql<boolean> =>
   Effect.gen(function*() {
     const lifted = yield* sql`
@@ -63,7 +79,7 @@ export const lift = (
   })
 
 /** Suspends for good, without a message. Returns false if the account is unknown, or suspended for good already. */
-export const suspend = (sql: SqlClient.SqlClient, account: AccountId, audit: AuditInfo): Sql<boolean> =>
+export const suspend = (sql: SqlClient.SqlClient, account: AccountId, audit: ModerationLog.AuditInfo): Sql<boolean> =>
   Effect.gen(function*() {
     const known = yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
     const earlier = yield* sql`
