@@ -59,6 +59,23 @@ const setUp = Effect.gen(function*() {
 })
 
 describe("sparse datacenters", () => {
+  it.live("list a notification under each type that it stands for", () =>
+    Effect.gen(function*() {
+      const { ann, bob } = yield* setUp
+      const own = yield* ann.post("mine")
+      yield* ann.api(`/accounts/${bob.id}/follow`, { body: { notify: true } })
+      yield* becomes("bob's followers", bob.list(`/accounts/${bob.id}/followers`), [ann.id])
+      const post = yield* bob.post("@ann look", { quoted_status_id: own.id })
+      const types = Effect.forEach(
+        ["", "types[]=quote", "types[]=status"],
+        (query) =>
+          Effect.map(ann.api<Array<{ type: string }>>(`/notifications?${query}`), (all) => all.map(({ type }) => type))
+      )
+      yield* becomes("the types", types, [["mention"], ["quote"], ["status"]])
+      yield* bob.edit(post.id, "look")
+      yield* becomes("the types without the mention", types, [["quote"], ["quote"], ["status"]])
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
+
   it.live("store only what their people need, and read the rest from the owners", () =>
     Effect.gen(function*() {
       const { all, ann, bob, cat, east, network, south, west } = yield* setUp

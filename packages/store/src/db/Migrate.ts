@@ -70,6 +70,7 @@ import groupsAcrossDatacenters from "./migrations/0091_groups_across_datacenters
 import apps from "./migrations/0094_apps.ts"
 import externalIds from "./migrations/0096_external_ids.ts"
 import webhooks from "./migrations/0097_webhooks.ts"
+import mergedKinds from "./migrations/0098_merged_kinds.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -141,7 +142,8 @@ const migrations = {
   "0091_groups_across_datacenters": groupsAcrossDatacenters,
   "0094_apps": apps,
   "0096_external_ids": externalIds,
-  "0097_webhooks": webhooks
+  "0097_webhooks": webhooks,
+  "0098_merged_kinds": mergedKinds
 }
 
 const table = "rookery_migrations"

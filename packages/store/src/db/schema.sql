@@ -1034,6 +1034,7 @@ CREATE INDEX notifications_age ON notifications USING btree (created_at);
 CREATE INDEX notifications_arrived ON notifications USING btree (account, arrived);
 CREATE INDEX notifications_filtered ON notifications USING btree (account, from_account) WHERE filtered;
 CREATE INDEX notifications_grouped ON notifications USING btree (account, group_key, id DESC) WHERE group_key IS NOT NULL;
+CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();
 CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
 
 CREATE TABLE oauth_apps (

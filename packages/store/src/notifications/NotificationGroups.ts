@@ -9,6 +9,7 @@ import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { idMax } from "../db/Paging.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as MergedKinds from "./MergedKinds.ts"
 import { kindNumbers, matchesFilter, objectOf, subjectOf, visibleCondition } from "./NotificationRows.ts"
 import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationTypes.ts"
 
@@ -92,7 +93,8 @@ export const groups = (
   const matches = matchesFilter(sql, account, filter)
   const step = (further: Statement.Fragment): Statement.Fragment => sql`
       SELECT one.*, coalesce(newest.id, one.id) AS head FROM (
-        SELECT n.id, ${key} AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
+        SELECT n.id, ${key} AS key, asked.kind, asked.object, n.from_account, n.created_at
+        FROM notifications n ${MergedKinds.asAsked(sql, filter)}
         WHERE ${matches} AND n.id > ${above} AND n.id < ${below} AND ${further}
         ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
       ) one LEFT JOIN LATERAL (

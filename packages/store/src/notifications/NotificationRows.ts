@@ -3,6 +3,7 @@ import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Id
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { int2s } from "../db/Statement.ts"
+import * as MergedKinds from "./MergedKinds.ts"
 import type { NotificationFilter, NotificationRow } from "./NotificationTypes.ts"
 
 export interface StoredNotification {
@@ -16,10 +17,12 @@ export interface StoredNotification {
   readonly createdAt: Date
 }
 
-/** Columns of `notifications n`. */
-export const notificationColumns = `
-  n.id, n.account, n.kind, n.from_account AS "from",
-  (SELECT w.no FROM authors w WHERE w.account = n.from_account) AS "fromNo", n.object, n.group_key AS "groupKey", n.created_at AS "createdAt"`
+/** Columns of `notifications n`, with the kind and the object of the row `about`. */
+export const columnsAbout = (about: string): string => `
+  n.id, n.account, ${about}.kind, ${about}.object, n.from_account AS "from", n.group_key AS "groupKey",
+  (SELECT w.no FROM authors w WHERE w.account = n.from_account) AS "fromNo", n.created_at AS "createdAt"`
+
+export const notificationColumns = columnsAbout("n")
 
 export const objectOf = (object: bigint): PostId | null => object <= 0n ? null : object as PostId
 
@@ -63,6 +66,6 @@ export const matchesFilter = (
   sql: SqlClient.SqlClient,
   account: AccountId,
   filter: NotificationFilter
-): Statement.Fragment => sql`n.account = ${account} AND n.kind = ANY(${kindNumbers(filter.kinds)})
+): Statement.Fragment => sql`n.account = ${account} AND ${MergedKinds.matches(sql, filter)}
     AND (${filter.from ?? null}::bigint IS NULL OR n.from_account = ${filter.from ?? null}::bigint)
     AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(visibleCondition)}`

@@ -14,9 +14,11 @@ import { int8s, operations, type Sql } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as MergedKinds from "./MergedKinds.ts"
 import * as NotificationGroups from "./NotificationGroups.ts"
 import {
   allowedCondition,
+  columnsAbout,
   matchesFilter,
   notificationColumns,
   notificationOf,
@@ -41,7 +43,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   ): Sql<ReadonlyArray<NotificationRow>> =>
     Effect.map(
       sql<StoredNotification>`
-        SELECT ${columns} FROM notifications n
+        SELECT ${sql.literal(columnsAbout("asked"))} FROM notifications n ${MergedKinds.asAsked(sql, filter)}
         WHERE ${matchesFilter(sql, account, filter)}
           ${
             query.shownTo === undefined

@@ -22,6 +22,7 @@ export interface NotificationRow {
  * included.
  */
 export interface NotificationFilter {
+  /** A notification with several causes matches by any of them, and is returned as the kind that matched. */
   readonly kinds: ReadonlyArray<NotificationKind>
   readonly from: AccountId | undefined
   /** Whether to include notifications that the policy held back. */

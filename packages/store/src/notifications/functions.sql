@@ -112,8 +112,8 @@ BEGIN
       AND arrived = pg_current_xact_id() AND NOT filtered LIMIT 1;
   END IF;
   IF known.id IS NULL OR known.kind = NEW.kind THEN RETURN NEW; END IF;
-  IF NEW.filtered OR NEW.kind = ANY (known.merged) THEN RETURN NULL; END IF;
-  IF known.filtered THEN
+  IF (NEW.filtered AND NOT known.filtered) OR NEW.kind = ANY (known.merged) THEN RETURN NULL; END IF;
+  IF known.filtered AND NOT NEW.filtered THEN
     DELETE FROM notifications WHERE account = NEW.account AND id = known.id;
     DELETE FROM notification_requests r
     WHERE r.account = NEW.account AND r.from_account = NEW.from_account AND NOT r.accepted AND NOT EXISTS (
@@ -126,7 +126,26 @@ BEGIN
   WHERE account = NEW.account AND kind = best AND object = post AND from_account = NEW.from_account AND withdrawn;
   UPDATE notifications SET kind = best, merged = array_remove(ARRAY[known.kind, NEW.kind] || known.merged, best)
   WHERE account = NEW.account AND id = known.id;
-  PERFORM queue_push(NEW.account, ARRAY[known.id], known.kind || known.merged);
+  IF NOT NEW.filtered THEN PERFORM queue_push(NEW.account, ARRAY[known.id], known.kind || known.merged); END IF;
   RETURN NULL;
 END $function$;
 CREATE TRIGGER merge_notification BEFORE INSERT ON notifications FOR EACH ROW WHEN (new.kind = ANY (ARRAY[4, 5, 6, 11, 12])) EXECUTE FUNCTION merge_notification();
+
+-- If a mention or a quote is taken back, its notification stays as the next kind that it stands for.
+CREATE FUNCTION keep_merged_notification()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF OLD.kind = 4 AND 11 = ANY (OLD.merged)
+      AND NOT EXISTS (SELECT FROM quotes WHERE post_id = OLD.object AND revoked) THEN
+    OLD.kind := 11;
+  ELSIF 6 = ANY (OLD.merged) THEN
+    OLD.kind := 6;
+  ELSE
+    RETURN NEW;
+  END IF;
+  OLD.merged := array_remove(OLD.merged, OLD.kind);
+  RETURN OLD;
+END $function$;
+CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();

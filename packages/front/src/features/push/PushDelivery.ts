@@ -86,7 +86,11 @@ const resultOf = ({ message, reason }: RequestFailed): Result => ({
 const deliverTo = Effect.fnUntraced(
   function*(needs: Needs, recipient: Recipient, id: bigint): Effect.fn.Return<Result, StoreError> {
     const { account, subscription } = recipient
-    const row = yield* needs.notifications.one(account.id, id)
+    const [row] = yield* needs.notifications.page(
+      account.id,
+      { kinds: subscription.alerts, from: undefined, includeFiltered: false },
+      { after: id - 1n, before: id + 1n, limit: 1 }
+    )
     if (row === undefined) return { outcome: "skipped" }
     const [visible] = yield* Notifications.show(needs, account, [row])
     if (visible === undefined) {

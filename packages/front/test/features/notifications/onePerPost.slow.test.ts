@@ -30,6 +30,18 @@ const setUp = (client: Client) =>
         assert.strictEqual((yield* asAnn("GET", "v1/notifications/unread_count")).count, list.length)
         return `${list.map(({ type }) => type).join(" ")}, ${pushes}`
       }),
+      pushes: service.drained,
+      /** The types in the list for a query, on which both versions and their counts agree. */
+      listed: Effect.fnUntraced(function*(query: string) {
+        const types = (yield* asAnn("GET", `v1/notifications?${query}`)).map(({ type }) => type)
+        const groups = (yield* asAnn("GET", `v2/notifications?${query}`)).notification_groups
+        assert.deepStrictEqual(groups.map(({ type }) => type), types, query)
+        for (const version of ["v1", "v2"]) {
+          const { count } = yield* asAnn("GET", `${version}/notifications/unread_count?${query}`)
+          assert.strictEqual(count, types.length, query)
+        }
+        return types.join(" ")
+      }),
       clear: asAnn("POST", "v1/notifications/clear")
     }
   })
@@ -105,4 +117,55 @@ it.live("later causes join the first, and a device gets one push if it wants any
       yield* client.post(bob, "@ann hello", { quoted_status_id: own.id })
       assert.strictEqual(yield* told, "status, 1")
       assert.deepStrictEqual(yield* asAnn("GET", "v1/notifications/requests"), [])
+    }), { settings }))
+
+it.live("a merged notification matches each of its types, and shows as the one that was asked for", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const { asAnn, bell, bob, clear, edit, listed, own, pushes, wants } = yield* setUp(client)
+      const expectLists = Effect.fnUntraced(function*(expected: Record<string, string>) {
+        for (const [query, types] of Object.entries(expected)) assert.strictEqual(yield* listed(query), types, query)
+      })
+      const revoke = ({ id }) => asAnn("POST", `v1/statuses/${own.id}/quotes/${id}/revoke`)
+      yield* bell(true)
+      yield* wants("status")
+      const all = yield* client.post(bob, "@ann look", { quoted_status_id: own.id })
+      assert.deepStrictEqual((yield* pushes).map(({ payload }) => payload.notification_type), ["status"])
+      yield* expectLists({
+        "": "mention",
+        "types[]=status": "status",
+        "types[]=quote&grouped_types[]=quote": "quote",
+        "types[]=status&types[]=quote": "quote",
+        "types[]=favourite": "",
+        "exclude_types[]=status": "mention",
+        "exclude_types[]=mention": "quote",
+        "exclude_types[]=mention&exclude_types[]=quote": "status",
+        "exclude_types[]=mention&exclude_types[]=quote&exclude_types[]=status": "",
+        "types[]=status&exclude_types[]=mention": "status"
+      })
+      yield* revoke(all)
+      yield* expectLists({ "types[]=quote": "", "exclude_types[]=mention": "status" })
+      yield* clear
+      yield* revoke(yield* client.post(bob, "look", { quoted_status_id: own.id }))
+      yield* expectLists({ "": "status", "types[]=quote": "" })
+
+      yield* bell(false)
+      const shared = yield* client.post(bob, "share this")
+      yield* asAnn("POST", `v1/statuses/${shared.id}/reblog`)
+      const quoting = yield* asAnn("POST", "v1/statuses", { quoted_status_id: shared.id })
+      yield* clear
+      yield* edit(shared, "@ann thanks")
+      yield* expectLists({ "": "mention", "types[]=update": "update", "types[]=quoted_update": "quoted_update" })
+      assert.strictEqual((yield* asAnn("GET", "v1/notifications?types[]=quoted_update"))[0].status.id, quoting.id)
+      yield* clear
+
+      // What the policy holds back does not get through with the bell, and is whole once it is accepted.
+      yield* asAnn("PATCH", "v2/notifications/policy", { for_not_followers: "filter" })
+      yield* client.post(bob, "@ann hello", { quoted_status_id: own.id })
+      yield* bell(true)
+      yield* client.post(bob, "@ann hello again", { quoted_status_id: own.id })
+      yield* expectLists({ "": "status", "types[]=mention&types[]=quote": "" })
+      const [request] = yield* asAnn("GET", "v1/notifications/requests")
+      yield* asAnn("POST", `v1/notifications/requests/${request.id}/accept`)
+      yield* expectLists({ "types[]=mention": "mention", "types[]=quote": "quote" })
     }), { settings }))
