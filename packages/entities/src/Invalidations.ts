@@ -1,8 +1,8 @@
 /** Sends cache invalidations to the fronts. A failed send is only logged, since cached copies expire by themselves. */
 import * as Barrier from "@rookery/bus/internal/Barrier"
 import type { Bus } from "@rookery/bus/internal/Bus"
-import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import * as BusMessages from "@rookery/protocol/internal/BusMessages"
@@ -114,7 +114,7 @@ export const sendPostEvent = (
   post: Post
 ): Effect.Effect<void> => {
   const timelines = PublicTimelines.forPost(post)
-  const people = post.visibility === "direct" && Groups.of(post) === null
+  const people = Audience.isMessage(Audience.of(post))
     ? [post.author, ...post.mentions.map((mention) => mention.id)].map(String)
     : []
   return timelines.length === 0 && people.length === 0

@@ -1,4 +1,5 @@
 /** Checks in the database that each counter equals the size of the set that it counts. */
+import { isInGroup, isOpen } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -25,19 +26,20 @@ const all = [
   ofPosts("private_reposts", "SELECT count(*) FROM reposts r WHERE r.post_id = c.post_id AND r.private"),
   ofPosts(
     "replies",
-    "SELECT count(*) FROM posts q WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND (q.visibility <= 1 OR q.parts -> 'group' IS NOT NULL)"
+    `SELECT count(*) FROM posts q
+      WHERE q.reply_to = c.post_id AND q.deleted_at IS NULL AND (${isOpen("q")} OR ${isInGroup("q")})`
   ),
   ofPosts("bookmarks", "SELECT count(*) FROM bookmarks b WHERE b.post_id = c.post_id"),
   `SELECT 'post quotes', coalesce(c.post_id, q.id)::text, coalesce(c.quotes, 0), coalesce(q.quotes, 0)::integer
    FROM quote_counts c FULL JOIN (
      SELECT (parts ->> 'quote')::bigint AS id, count(*) AS quotes FROM posts p
-     WHERE parts ->> 'quote' IS NOT NULL AND deleted_at IS NULL AND visibility <= 1
+     WHERE parts ->> 'quote' IS NOT NULL AND deleted_at IS NULL AND ${isOpen()}
        AND NOT EXISTS (SELECT FROM quotes r WHERE r.post_id = p.id AND r.revoked) GROUP BY 1
    ) q ON q.id = c.post_id`,
   ofAuthors("followers", "SELECT count(*) FROM follows f WHERE f.followee = a.account AND f.active"),
   ofAuthors(
     "statuses",
-    "SELECT count(*) FROM posts p WHERE p.author = a.account AND p.deleted_at IS NULL AND p.visibility <= 1"
+    `SELECT count(*) FROM posts p WHERE p.author = a.account AND p.deleted_at IS NULL AND ${isOpen("p")}`
   )
 ].join(" UNION ALL ")
 

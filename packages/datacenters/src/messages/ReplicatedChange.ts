@@ -4,6 +4,7 @@
  * and more than once.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { ProfileSettings } from "@rookery/store/internal/accounts/AccountStore"
 import * as Datacenters from "../Datacenters.ts"
 
@@ -74,6 +75,9 @@ export interface ReplicatedPost {
 
 /** The account whose followers get a post. */
 export const sourceOf = ({ author, group }: Pick<ReplicatedPost, "author" | "group">): AccountId => group ?? author
+
+export const audienceOf = (post: ReplicatedPost): Audience.Audience =>
+  Audience.fromNumber(post.visibility, post.group !== undefined)
 
 /** The deletion of a post. If the owner no longer knows the author, `author` is the post's own id. */
 export interface ReplicatedTombstone {

@@ -5,10 +5,11 @@
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { bools, int8s } from "@rookery/store/internal/db/Statement"
-import { groupOf } from "@rookery/store/internal/groups/GroupSql"
 import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
 import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
+import { groupOf, isOpen, reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
 import { changeKinds, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/internal/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/internal/posts/PostRows"
@@ -16,7 +17,7 @@ import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import type { ClaimedFanout, RemotePostEvent } from "../gossip/GossipTypes.ts"
-import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import { audienceOf, type ReplicatedPost, type ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
 import { everything, type Needs } from "../rows/Needs.ts"
 import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
@@ -109,7 +110,7 @@ const rowsOfInput = `posted AS (
     FROM input i JOIN authors a ON a.account = i.author ORDER BY i.id
   ), wrapping AS (
     INSERT INTO reposts AS r (account, post_id, wrapper, private)
-    SELECT author, repost_of, max(id), min(visibility) >= 2 FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
+    SELECT author, repost_of, max(id), NOT bool_or(${isOpen()}) FROM input WHERE repost_of IS NOT NULL GROUP BY 1, 2 ORDER BY 1, 2
     ON CONFLICT (account, post_id) DO UPDATE SET wrapper = greatest(r.wrapper, excluded.wrapper)
   )`
 
@@ -151,7 +152,7 @@ const insert = (
         WHERE lowest IS NOT NULL AND NOT EXISTS (SELECT FROM late_posts l WHERE l.until = n.until AND l.lowest <= n.lowest)
       ), fanned AS MATERIALIZED (
         SELECT i.* FROM input i JOIN authors a ON a.account = i.author
-        WHERE a.followers > 0 AND i.visibility < 3 AND i.parts IS NULL
+        WHERE a.followers > 0 AND ${sql.literal(reachesFollowers("i"))}
       ), queued_for_groups AS (
         INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
         ${sql.literal(rowForEach("input i WHERE i.parts IS NOT NULL"))}
@@ -181,7 +182,7 @@ const announceWithoutRows = (
  * to the right ones.
  */
 const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => {
-  const direct = changes.filter((change) => change.visibility === 3)
+  const direct = changes.filter((change) => Audience.isMessage(audienceOf(change)))
   const idsIn = (column: string) => sql.literal(`jsonb_path_query_array(${column}, '$[*].id')`)
   return direct.length === 0 ? Effect.void : sql`
     WITH ${inputOf(sql, direct)}, changed AS MATERIALIZED (
@@ -261,7 +262,7 @@ export const insertTombstones = (sql: SqlClient.SqlClient, changes: ReadonlyArra
   const [ids, authors, times] = columnsOf(changes)
   return sql`
     INSERT INTO posts (id, author, author_no, visibility, version, content, deleted_at)
-    SELECT i.id, i.author, coalesce(a.no, 0), 3, 0, 1, timestamptz 'epoch' + i.at * interval '1 millisecond'
+    SELECT i.id, i.author, coalesce(a.no, 0), ${stored.narrowest}::smallint, 0, 1, timestamptz 'epoch' + i.at * interval '1 millisecond'
     FROM unnest(${ids}, ${authors}, ${times}) AS i (id, author, at) LEFT JOIN authors a ON a.account = i.author ORDER BY i.id`
 }
 

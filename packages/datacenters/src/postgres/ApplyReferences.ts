@@ -1,5 +1,6 @@
 /** Stores what posts quote and link to. The triggers of `quotes` keep the counts, and notify. */
 import { int4s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
+import { isOpen, isPublic } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
@@ -9,7 +10,7 @@ const idsOf = (changes: ReadonlyArray<ReplicatedPost | ReplicatedTombstone>) => 
 /** A row that exists already may be revoked. */
 const addQuotes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     INSERT INTO quotes (post_id, quoted, is_open)
-    SELECT i.id, i.quoted, p.visibility <= 1
+    SELECT i.id, i.quoted, ${sql.literal(isOpen("p"))}
     FROM unnest(${idsOf(changes)}, ${int8s(changes.map(({ quoted }) => quoted!))}) AS i (id, quoted)
     CROSS JOIN LATERAL (SELECT visibility FROM posts WHERE id = i.id AND deleted_at IS NULL LIMIT 1) p
     ORDER BY i.id ON CONFLICT DO NOTHING`
@@ -20,7 +21,8 @@ const setLinks = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPos
         ${int4s(changes.map(({ version }) => version))}, ${int8s(changes.map(({ link }) => link?.id ?? null))},
         ${texts(changes.map(({ link }) => link ? storable(link.host) : null))}) AS i (id, version, link, host)
       CROSS JOIN LATERAL (
-        SELECT author FROM posts WHERE id = i.id AND deleted_at IS NULL AND version <= i.version AND visibility = 0 LIMIT 1
+        SELECT author FROM posts
+          WHERE id = i.id AND deleted_at IS NULL AND version <= i.version AND ${sql.literal(isPublic())} LIMIT 1
       ) p
     ), removed AS (
       DELETE FROM post_links WHERE post_id = ANY(ARRAY(SELECT id FROM latest WHERE link IS NULL))

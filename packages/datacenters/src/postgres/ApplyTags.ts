@@ -1,13 +1,15 @@
 /** Hashtags of remote posts, and the events for streams of public and hashtag timelines. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { visibilities } from "@rookery/domain/internal/posts/Post"
 import { tagKey } from "@rookery/domain/internal/text/Letters"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import { int2s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
+import { isPublic } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
-import type { ReplicatedPost, ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import { audienceOf, type ReplicatedPost, type ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -60,7 +62,7 @@ export const eventsOf =
     const visibility = visibilities[change.visibility]!
     // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
     const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(tagKey))
-    const recipients = visibility === "direct" ? change.mentions.filter(isOwn) : []
+    const recipients = Audience.isMessage(audienceOf(change)) ? change.mentions.filter(isOwn) : []
     const authorNo = change.tags.length === 0 ? undefined : authors.get(change.author)
     return timelines.length + recipients.length === 0
       ? []
@@ -87,7 +89,7 @@ export const deletionEventsOf = (
     sql<Standing>`
       SELECT id, author, author_no AS "authorNo", visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
         (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS tags
-      FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))}) AND visibility = 0`,
+      FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))}) AND ${sql.literal(isPublic())}`,
     (rows) =>
       rows.flatMap((row) => {
         const timelines = PublicTimelines.forPostWithTags(

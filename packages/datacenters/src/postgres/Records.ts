@@ -1,6 +1,6 @@
 /** Records that can be compared with another datacenter. Each has a key and a number for its state. */
 import { partsOf } from "@rookery/store/internal/db/migrations/gossip/facts"
-import { groupOf } from "@rookery/store/internal/groups/GroupSql"
+import { groupOf, isMessageOrInPrivateGroup, isOpenToFollowers } from "@rookery/store/internal/posts/AudienceSql"
 import type { SqlClient, Statement } from "effect/sql"
 import type { GossipKind, GossipRange } from "../gossip/GossipTypes.ts"
 
@@ -58,9 +58,8 @@ const posts = (
   return sql`SELECT id AS key, 0::bigint AS other, CASE WHEN deleted_at IS NULL THEN ${
     stateOf(sql, range)
   } ELSE -1 END::bigint AS state,
-        home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN visibility < 3 AND ${
-          isKept(sql, range, "r")
-        }
+        home_of(id) = ${origin}::smallint AND CASE WHEN deleted_at IS NULL THEN ${sql.literal(isOpenToFollowers())}
+          AND ${isKept(sql, range, "r")}
           ELSE millis_of(deleted_at) >= ${BigInt(Math.floor(deletedAfter))} END AS asked, r
       FROM posts r WHERE id >= ${from} AND id < ${to}`
 }
@@ -71,7 +70,8 @@ const direct = (sql: SqlClient.SqlClient, range: GossipRange) => {
   return sql`SELECT id AS key, 0::bigint AS other, ${stateOf(sql, range)} AS state, home_of(id) = ${origin}::smallint
       AND (${withAllDirect} OR ${isInGroup(sql, range, "r")} AND ${isKept(sql, range, "r")} OR EXISTS (
         SELECT FROM jsonb_array_elements(mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, r
-      FROM posts r WHERE id >= ${from} AND id < ${to} AND visibility = 3 AND deleted_at IS NULL`
+      FROM posts r WHERE id >= ${from} AND id < ${to} AND ${sql.literal(isMessageOrInPrivateGroup())}
+        AND deleted_at IS NULL`
 }
 
 /** Posts with a quote or a link. A process of an earlier version stores a post without them. */
@@ -81,9 +81,8 @@ const references = (
 ) => {
   const { asker, from, origin, to, withAllDirect = false } = range
   return sql`SELECT post_id AS key, 0::bigint AS other, x.state,
-        home_of(post_id) = ${origin}::smallint AND ${
-          isKept(sql, range, "(p.r)")
-        } AND ((p.r).visibility < 3 OR ${withAllDirect} OR EXISTS (
+        home_of(post_id) = ${origin}::smallint AND ${isKept(sql, range, "(p.r)")}
+          AND (${sql.literal(isOpenToFollowers("(p.r)"))} OR ${withAllDirect} OR EXISTS (
           SELECT FROM jsonb_array_elements((p.r).mentions) m WHERE home_of((m->>'id')::bigint) = ${asker}::smallint)) AS asked, p.r
       FROM (
         SELECT post_id, quoted # coalesce((SELECT link FROM post_links l WHERE l.post_id = q.post_id), 0) AS state FROM quotes q
@@ -125,7 +124,7 @@ const polls = (
   const { from, origin, to, withAllDirect = false } = range
   return sql`SELECT post_id AS key, 0::bigint AS other, version AS state, home_of(post_id) = ${origin}::smallint AND EXISTS (
         SELECT FROM posts p WHERE p.id = r.post_id AND p.deleted_at IS NULL
-          AND (${withAllDirect} OR p.visibility < 3 OR ${isInGroup(sql, range, "p")}) AND ${
+          AND (${withAllDirect} OR ${sql.literal(isOpenToFollowers("p"))} OR ${isInGroup(sql, range, "p")}) AND ${
             isKept(sql, range, "p")
           }) AS asked, r
       FROM polls r WHERE post_id >= ${from} AND post_id < ${to}`

@@ -2,6 +2,7 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { partsOf } from "@rookery/store/internal/db/migrations/gossip/facts"
 import { int8s } from "@rookery/store/internal/db/Statement"
+import { isOpenToFollowers } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { GossipDigest, GossipKey, GossipRange } from "../gossip/GossipTypes.ts"
@@ -86,7 +87,7 @@ export const postsOf = (
       FROM unnest(${int8s(ids)}) AS i (id) LEFT JOIN posts p ON p.id = i.id
       WHERE NOT is_remote(i.id) AND (p.id IS NULL AND i.id > ${
         sql.literal(firstAccount)
-      } OR p.deleted_at IS NOT NULL OR p.visibility < 3
+      } OR p.deleted_at IS NOT NULL OR ${sql.literal(isOpenToFollowers("p"))}
         OR ${asker}::smallint IN (SELECT gossip_recipients(p.visibility, p.mentions, p.parts)))`,
     (rows) => rows.map(changeOf)
   )

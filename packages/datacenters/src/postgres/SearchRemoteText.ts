@@ -3,9 +3,9 @@
  * fetches the texts. This holds the lock of the index, so that no other process changes the same rows.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
-import { visibilities } from "@rookery/domain/internal/posts/Post"
 import { textLocations } from "@rookery/store/internal/archive/Reader"
 import { int8s, storable } from "@rookery/store/internal/db/Statement"
+import { stored } from "@rookery/store/internal/posts/AudienceSql"
 import { replace, type Row, rowsOf } from "@rookery/store/internal/search/SearchIndex"
 import type { PostHit } from "@rookery/store/internal/search/SearchStore"
 import { Effect } from "effect"
@@ -32,7 +32,7 @@ const filled = (row: Row, { language, media, mentions, spoiler, text }: PostCont
   mentions: mentions.map(({ id, username }) => ({ id: String(id), username: storable(username) })),
   media: media.map((one) => ({ ...one, id: String(one.id), description: storable(one.description ?? "") })),
   // The text decides, since an earlier version may have announced other tags. Direct posts announce none, and get none.
-  announcedTags: visibilities[row.visibility] === "direct" ? [] : null,
+  announcedTags: row.visibility === stored.narrowest ? [] : null,
   wordsAt: null
 })
 

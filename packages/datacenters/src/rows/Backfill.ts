@@ -6,7 +6,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { int8s } from "@rookery/store/internal/db/Statement"
-import { groupOf } from "@rookery/store/internal/groups/GroupSql"
+import { groupOf } from "@rookery/store/internal/posts/AudienceSql"
 import { reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
 import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"

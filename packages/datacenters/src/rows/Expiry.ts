@@ -5,8 +5,8 @@
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { int8s } from "@rookery/store/internal/db/Statement"
-import { groupOf } from "@rookery/store/internal/groups/GroupSql"
 import { notificationKind } from "@rookery/store/internal/notifications/NotificationWrites"
+import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
@@ -23,7 +23,7 @@ const has = (rows: string): string => `EXISTS (SELECT FROM ${rows} OFFSET 0)`
 
 /** Conditions that keep the remote post `p`: it concerns this datacenter (Needs.ts), or somebody here has acted on it. */
 const reasons = [
-  "p.visibility = 3",
+  isMessageOrInPrivateGroup("p"),
   ...["p.reply_to", "p.repost_of", "p.conversation", groupOf("p")].map((id) =>
     `${id} IS NOT NULL AND NOT ${isAsked(id)}`
   ),

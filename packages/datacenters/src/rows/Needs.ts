@@ -3,12 +3,13 @@
  * the announcement. A follow that commits later queues a backfill, whose request then finds the post at its owner.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { tagKey } from "@rookery/domain/internal/text/Letters"
 import { int8s, storable, texts } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { type Datacenters, isOwn } from "../Datacenters.ts"
-import { type ReplicatedPost, sourceOf } from "../messages/ReplicatedChange.ts"
+import { audienceOf, type ReplicatedPost, sourceOf } from "../messages/ReplicatedChange.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
 import * as Retention from "./Retention.ts"
 
@@ -65,8 +66,8 @@ const followedAuthors = (sql: SqlClient.SqlClient, { Post, Tombstone }: ChangeSe
     byKey
   )
 
-const publicTagsOf = ({ tags, visibility }: ReplicatedPost): ReadonlyArray<string> =>
-  visibility === 0 ? tags.map((tag) => storable(tagKey(tag))) : []
+const publicTagsOf = (post: ReplicatedPost): ReadonlyArray<string> =>
+  Audience.isPublic(audienceOf(post)) ? post.tags.map((tag) => storable(tagKey(tag))) : []
 
 const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed }: Arrival) => {
   const tags = [...new Set(Post.flatMap(publicTagsOf))]

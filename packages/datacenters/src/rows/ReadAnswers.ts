@@ -7,6 +7,7 @@ import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
 import { int8s, storable, texts } from "@rookery/store/internal/db/Statement"
 import { deliveredBy } from "@rookery/store/internal/groups/GroupSql"
+import { isPublic } from "@rookery/store/internal/posts/AudienceSql"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { QuoteStore } from "@rookery/store/internal/quotes/QuoteStore"
 import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
@@ -47,7 +48,7 @@ const followedPosts = (sql: SqlClient.SqlClient, question: typeof ReadRequests.f
       UNION
       SELECT e.id FROM unnest(${texts(question.tags.map(storable))}) AS f (tag) CROSS JOIN LATERAL (
         SELECT t.post_id AS id FROM post_tags t
-        WHERE t.tag = f.tag AND t.visibility = 0 AND t.post_id > ${above} AND t.post_id < ${below}
+        WHERE t.tag = f.tag AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above} AND t.post_id < ${below}
           AND NOT is_remote(t.post_id) ${first}
       ) e ${first}`,
     (rows) => (upwards ? rows.toReversed() : rows).map(({ id }) => id)

@@ -4,6 +4,7 @@
  */
 import * as Roles from "../accounts/Roles.ts"
 import type { AccountId } from "../ids/Ids.ts"
+import * as Audience from "../posts/Audience.ts"
 import * as Parts from "../posts/Parts.ts"
 import type { Mention, Post, Visibility } from "../posts/Post.ts"
 import * as TextTokens from "../text/TextTokens.ts"
@@ -40,21 +41,18 @@ export const perInvitationMax = 20
 export const unreadMax = 100
 
 /** The group of a post or a draft. */
-export const of = ({ parts }: Pick<Post, "parts">): AccountId | null =>
-  parts?.includes('"group":') === true ? Parts.read(parts).group ?? null : null
+export const of: (post: Pick<Post, "parts">) => AccountId | null = Parts.groupOf
 
-/**
- * What a post in a private group is stored and sent as. Code that knows no groups shows a direct post without mentions
- * only to its author.
- */
-export const privateVisibility: Visibility = "direct"
+/** Whether an account is a person's, and not a group's. Only people count as members, sign-ups or active users. */
+export const isPerson = (account: { readonly isGroup?: boolean }): boolean => account.isGroup !== true
+
+export const privateVisibility: Visibility = Audience.storedInPrivateGroup
 
 export const isPrivate = (post: Pick<Post, "parts" | "visibility">): boolean =>
-  post.visibility === privateVisibility && of(post) !== null
+  Audience.isPrivateGroup(Audience.of(post))
 
-/** The visibility that clients see. Posts of a private group are for its followers. */
 export const shownVisibility = (post: Pick<Post, "parts" | "visibility">): Visibility =>
-  isPrivate(post) ? "private" : post.visibility
+  Audience.shownAs(Audience.of(post))
 
 /** The people whom a text links to. In a private group they are a part, since a mention would let them read the post. */
 export const linkedPeople = (post: Pick<Post, "mentions" | "parts">): ReadonlyArray<Mention> =>

@@ -21,7 +21,7 @@ const fields = {
   custom: Schema.String,
   /** An app's own id for the post (ExternalIds.ts). It never changes. */
   externalId: Schema.String,
-  /** The group that the post is in. It never changes. SQL reads it too (store/groups/GroupSql.ts). */
+  /** The group that the post is in. It never changes. SQL reads it too (store/posts/AudienceSql.ts). */
   group: AccountId,
   /** The people whom a post in a private group mentions. Unlike `Post.mentions`, they get no access by it. */
   groupMentions: Schema.Array(Schema.Struct({ id: AccountId, username: Schema.String })),
@@ -80,3 +80,7 @@ export const { patchOf, read }: Codec<typeof fields> = codecOf(fields)
 /** When a post was written, in milliseconds since 1970. */
 export const createdAt = (id: PostId, blob: PartsBlob.PartsBlob | undefined): number =>
   (blob?.includes('"createdAt":') === true ? read(blob).createdAt : undefined) ?? Snowflake.millisOf(id)
+
+/** The group of a post or a draft. Parses only parts that may have one. */
+export const groupOf = ({ parts }: { readonly parts?: PartsBlob.PartsBlob }): AccountId | null =>
+  parts?.includes('"group":') === true ? read(parts).group ?? null : null

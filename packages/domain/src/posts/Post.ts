@@ -5,7 +5,10 @@ import { Media } from "../media/Media.ts"
 import { Poll, PollDraft } from "../polls/Poll.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
-/** Who may see a post. The names are those of the client API. The database stores the index, so never reorder these. */
+/**
+ * The names are those of the client API. The database stores the index, so never reorder these. Who may see a post also
+ * depends on its group: ask Audience.ts.
+ */
 export const visibilities = ["public", "unlisted", "private", "direct"] as const
 export const Visibility = Schema.Literals(visibilities)
 export type Visibility = typeof Visibility.Type

@@ -3,6 +3,7 @@
  * decide inside their transaction (publish, like, vote, notify), or leave hidden posts out of long pages
  * (ShownToSql.ts). Tests check that both agree.
  */
+import * as Audience from "./Audience.ts"
 import { isVisibleToAnyone, type Visibility } from "./Post.ts"
 
 /** What a viewer is to an author: `follows` means that the viewer follows the author. */
@@ -96,19 +97,21 @@ export type HidingRule =
   | "language"
   | "reposts_off"
 
+const audienceOf = ({ group, visibility }: ViewedPost): Audience.Audience =>
+  Audience.from(visibility, group !== undefined)
+
 /** Returns the rule that forbids the viewer to see the post anywhere. Undefined if they may see it. */
-const forbiddenBy = ({ disabled, group, mentioned, relationship, visibility }: ViewedPost): HidingRule | undefined => {
+const forbiddenBy = (post: ViewedPost): HidingRule | undefined => {
+  const { disabled, group, mentioned, relationship } = post
   if (disabled) return "author_suspended"
-  if (group !== undefined) {
-    if (group.isOpened) return undefined
-    if (group.disabled) return "group_suspended"
-    // Neither writing a post nor being mentioned in it gives access to a private group.
-    if (!isVisibleToAnyone(visibility) && !group.relationship.follows) return "not_member"
-  }
+  if (group?.isOpened === true) return undefined
+  if (group?.disabled === true) return "group_suspended"
+  const audience = audienceOf(post)
+  if (Audience.isPrivateGroup(audience) && group?.relationship.follows !== true) return "not_member"
   if (relationship.self) return undefined
   if (relationship.blocked) return "blocked"
-  if (isVisibleToAnyone(visibility) || mentioned || group !== undefined) return undefined
-  return visibility === "private" && relationship.follows ? undefined : "visibility"
+  if (Audience.isMessage(audience)) return mentioned ? undefined : "visibility"
+  return Audience.isFollowersOnly(audience) && !mentioned && !relationship.follows ? "visibility" : undefined
 }
 
 /**
@@ -146,9 +149,10 @@ const unwantedInOwnBy = (
   return reposted !== undefined && relationship.withoutReposts ? "reposts_off" : undefined
 }
 
-/** The server offers posts of a limited account only to its followers. Direct posts still reach their recipients. */
-const isWithheld = ({ limited, relationship, visibility }: ViewedPost): boolean =>
-  limited === true && !relationship.self && !relationship.follows && visibility !== "direct"
+/** The server offers posts of a limited account only to its followers. Messages and private groups are not offers. */
+const isWithheld = (post: ViewedPost): boolean =>
+  post.limited === true && !post.relationship.self && !post.relationship.follows &&
+  Audience.isOpenToFollowers(audienceOf(post))
 
 /** Returns the rule by which the viewer does not want the post in this context, although they may see it. */
 const unwantedBy = (

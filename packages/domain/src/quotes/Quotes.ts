@@ -2,6 +2,7 @@
  * Decides who may quote a post, and what a viewer learns of a quoted post. `QuoteWrites.ts` repeats the first in SQL.
  */
 import type { PostId } from "../ids/Ids.ts"
+import * as Audience from "../posts/Audience.ts"
 import * as Parts from "../posts/Parts.ts"
 import { isVisibleToAnyone, type Post, type Visibility } from "../posts/Post.ts"
 import type { Relationship } from "../posts/VisibilityRules.ts"
@@ -21,16 +22,18 @@ export const policyOf = ({ parts, visibility }: Pick<Post, "parts" | "visibility
 export const storedPolicy = (policy: QuotePolicy, visibility: Visibility): "followers" | "nobody" | null =>
   policy === "public" || !isVisibleToAnyone(visibility) ? null : policy
 
-/** Whether somebody who may see a post may quote it. */
+/** Whether somebody who may see a post may quote it anywhere. A private group's post can be quoted only there. */
 export const mayQuote = (
   policy: QuotePolicy,
   visibility: Visibility,
   { follows, self }: Pick<Relationship, "follows" | "self">
-): boolean => visibility !== "direct" && (self || policy === "public" || (policy === "followers" && follows))
+): boolean =>
+  Audience.isOpenToFollowers(Audience.from(visibility, false)) &&
+  (self || policy === "public" || (policy === "followers" && follows))
 
 /** The quote of a followers-only post is at most followers-only. */
 export const visibilityOf = (wanted: Visibility, quoted: Visibility): Visibility =>
-  quoted === "private" && isVisibleToAnyone(wanted) ? "private" : wanted
+  Audience.isFollowersOnly(Audience.from(quoted, false)) && isVisibleToAnyone(wanted) ? "private" : wanted
 
 /** The names are those of the client API. Only `accepted` and `muted_account` come with the quoted post. */
 export type QuoteState =

@@ -5,7 +5,8 @@
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { parentsOf, type Post, reachesFollowers, visibilities } from "@rookery/domain/internal/posts/Post"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import * as Fanout from "@rookery/fanout/internal/Fanout"
 import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
@@ -165,10 +166,8 @@ const runAll = (effects: ReadonlyArray<Effect.Effect<void, DriveError>>) =>
   )
 
 /** A post in a group has two rows: the group's reaches the members, and the author's does the rest. */
-const isDeliveredBy = (post: Post, account: AccountId): boolean => {
-  const group = Groups.of(post)
-  return group === null ? reachesFollowers(post.visibility) : group === account
-}
+const isDeliveredBy = (post: Post, account: AccountId): boolean =>
+  Audience.reachesFollowers(Audience.of(post)) || Groups.of(post) === account
 
 /** Delivers a remote post whose outbox row another runner looks after (`RemotePosts.ts`). */
 export const deliverRemote = (
@@ -214,7 +213,7 @@ const deliverRemoval = (
   const { postId, visibility } = task
   const own = toOwnWindow(runner, state, kinds.remove, postId)
   // Rows that earlier versions wrote for posts of other datacenters have no visibility.
-  return visibility === null || reachesFollowers(visibilities[visibility]!)
+  return visibility === null || Audience.reachesFollowers(Audience.fromNumber(visibility, false))
     ? Effect.andThen(
       runner.postEvent("delete", { id: postId, author: state.account }, parentsOf(task)),
       runAll([own, deliverToFollowers(runner, state, row.progress, postId, "remove")])

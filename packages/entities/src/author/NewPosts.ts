@@ -2,8 +2,8 @@
  * Delivers the posts of one commit, and then deletes their shared outbox row. Effect runs once for the commit. A post
  * gets a fiber only if it must wait for its author's followers, or for a public timeline on another runner.
  */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
-import { type Post, reachesFollowers } from "@rookery/domain/internal/posts/Post"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import * as Fanout from "@rookery/fanout/internal/Fanout"
 import * as ShardBitmap from "@rookery/fanout/internal/ShardBitmap"
@@ -62,7 +62,7 @@ const later = (runner: Needs, part: Effect.Effect<void, unknown>, done: Done): v
 
 const toFollowers = (runner: Needs, { of: { post, state }, progress }: Delivery, done: Done): void => {
   // A group delivers its posts from an outbox row of its own.
-  if (!reachesFollowers(post.visibility) || Groups.of(post) !== null) return done(true)
+  if (!Audience.reachesFollowers(Audience.of(post))) return done(true)
   const followers = AuthorState.followersInMemory(state)
   if (followers === undefined || state.row === undefined) {
     later(runner, FanoutDriver.deliverToFollowers(runner, state, progress, post.id), done)

@@ -5,6 +5,7 @@
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
 import * as Metrics from "@rookery/observe/internal/Metrics"
@@ -31,6 +32,10 @@ export interface Hydrated {
   /** The group that the post is in. */
   readonly group?: RenderedAccounts.RenderedAccount
 }
+
+/** Unlike `Audience.of`, it does not unpack a cached post. */
+export const audienceOf = ({ group, rendered }: Hydrated): Audience.Audience =>
+  Audience.from(rendered.visibility, group !== undefined)
 
 export interface Hydration {
   readonly owners: Owners

@@ -5,6 +5,7 @@
  */
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as VisibilityRules from "@rookery/domain/internal/posts/VisibilityRules"
 import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
 import { relationBits } from "@rookery/store/internal/relations/RelationStore"
@@ -12,7 +13,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"
-import type { Hydrated } from "./Hydration.ts"
+import { audienceOf, type Hydrated } from "./Hydration.ts"
 import {
   type Follows,
   nobody,
@@ -86,7 +87,7 @@ export const isPromoted = ({ author }: Hydrated): boolean => author.row.limited 
 
 /** Returns the hashtag that brings the post into the viewer's home timeline. Undefined if none does. */
 export const followedTagOf = ({ tags }: ViewerContext.Bits, item: Hydrated): string | undefined =>
-  tags !== undefined && item.inner === undefined && item.rendered.visibility === "public" && isPromoted(item)
+  tags !== undefined && item.inner === undefined && Audience.isPublic(audienceOf(item)) && isPromoted(item)
     ? item.rendered.tags.find((tag) => tags.has(tag))
     : undefined
 
@@ -181,8 +182,10 @@ export const authorsOf = ({ author, group, inner }: Hydrated): Array<number> =>
     : [author.row.no, group.row.no]
 
 const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>): void => {
-  const { author: { row }, rendered } = item
-  if (rendered.visibility === "private" && row.id !== viewer.id && !isMentioned(viewer, item)) authors.push(row.id)
+  const { row } = item.author
+  if (Audience.isFollowersOnly(audienceOf(item)) && row.id !== viewer.id && !isMentioned(viewer, item)) {
+    authors.push(row.id)
+  }
   if (item.inner !== undefined) addPrivate(viewer, item.inner, authors)
 }
 
@@ -203,7 +206,7 @@ const followsAmong = (
   }
   if (context !== "home") {
     for (const item of items) {
-      if (item?.group !== undefined && (context === "list" || item.rendered.visibility === "direct")) {
+      if (item?.group !== undefined && (context === "list" || Audience.isPrivateGroup(audienceOf(item)))) {
         authors.push(item.group.row.id)
       }
     }

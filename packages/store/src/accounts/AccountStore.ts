@@ -3,7 +3,7 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
-import { isGroup } from "../groups/GroupSql.ts"
+import { isGroup, isPerson } from "../groups/GroupSql.ts"
 import { activityOf } from "../instance/Activity.ts"
 import * as SecondFactorState from "../logIn/SecondFactorState.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
@@ -179,7 +179,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       SELECT count(*) AS accounts, coalesce(sum(statuses), 0)::bigint AS posts,
         count(*) FILTER (WHERE last_status_at > now() - interval '30 days') AS "activeMonth"
       FROM authors w
-      WHERE NOT is_remote(account) AND NOT ${sql.literal(isGroup("w.account"))}
+      WHERE NOT is_remote(account) AND ${sql.literal(isPerson("w.account"))}
         AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = w.account AND u.pending)`,
     ([row]) => ({
       accounts: Number(row!.accounts),

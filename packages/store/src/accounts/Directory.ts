@@ -7,6 +7,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import type { DirectoryOrder } from "./AccountTypes.ts"
 
@@ -43,7 +44,8 @@ export const directory = (
     sql<DirectoryEntry>`
     WITH recent AS MATERIALIZED (
       SELECT author FROM posts
-      WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author)
+      WHERE deleted_at IS NULL AND ${sql.literal(isPublic())} AND repost_of IS NULL AND (reply_to IS NULL
+        OR reply_to_author = author)
         AND ${sql.literal(Share.isIn(share, "id"))}
       ORDER BY id DESC LIMIT ${postsMax}
     )

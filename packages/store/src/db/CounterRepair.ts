@@ -1,6 +1,7 @@
 /** Compares counters with the rows that they count, and corrects them, while people go on writing. */
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
 
 const idsPerStep = 1_000
 
@@ -23,11 +24,11 @@ const elsewhere = (column: string): string => `(
   SELECT coalesce(sum(e.${column}), 0) FROM post_counts_elsewhere e
   WHERE e.post_id = i.id AND e.datacenter NOT IN (SELECT number FROM gossip_datacenters WHERE own))`
 
-const openPosts = "posts p WHERE p.deleted_at IS NULL AND p.visibility <= 1 AND NOT is_remote(p.id)"
+const openPosts = `posts p WHERE p.deleted_at IS NULL AND ${isOpen("p")} AND NOT is_remote(p.id)`
 const unreportedLikes = "remote_likes l WHERE l.post_id = i.id AND l.active AND l.place IS NOT NULL AND l.counted"
 /** Replies in a private group count, since all who see the post see them. */
 const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL AND NOT is_remote(p.id)
-  AND (p.visibility <= 1 OR p.parts -> 'group' IS NOT NULL)`
+  AND (${isOpen("p")} OR ${isInGroup("p")})`
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
 const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
 const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"

@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { isFollowersOnly, isOpen } from "../posts/AudienceSql.ts"
 import { int8s } from "./Statement.ts"
 
 /** Maximum number of posts in one transaction. */
@@ -29,7 +30,7 @@ const recountAuthors = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
         THEN to_timestamp(((open.newest >> 22) + ${BigInt(Snowflake.epochMillis)}) / 1000.0) END
       FROM unnest(${authors}) AS i (account) CROSS JOIN LATERAL (
         SELECT count(*) AS posts, max(p.id) AS newest FROM posts p
-        WHERE p.author = i.account AND p.deleted_at IS NULL AND p.visibility <= 1
+        WHERE p.author = i.account AND p.deleted_at IS NULL AND ${sql.literal(isOpen("p"))}
       ) open WHERE a.account = i.account`
   })
 
@@ -44,7 +45,7 @@ const recountPosts = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =>
       FROM unnest(${posts}) AS i (post_id) CROSS JOIN LATERAL (
         SELECT (
           SELECT count(*) FROM posts q
-          WHERE q.reply_to = i.post_id AND q.deleted_at IS NULL AND q.visibility <= 1 AND NOT is_remote(q.id)
+          WHERE q.reply_to = i.post_id AND q.deleted_at IS NULL AND ${sql.literal(isOpen("q"))} AND NOT is_remote(q.id)
         ) AS replies, count(*) FILTER (WHERE NOT r.private) AS reposts, count(*) FILTER (WHERE r.private) AS private_reposts
         FROM reposts r WHERE r.post_id = i.post_id AND NOT is_remote(r.account)
       ) own CROSS JOIN LATERAL (
@@ -70,7 +71,8 @@ const recount = (sql: SqlClient.SqlClient, found: ReadonlyArray<PrivatePost>) =>
 const fillMentions = (sql: SqlClient.SqlClient, above: bigint, upTo: bigint) => sql`
     INSERT INTO private_mentions (account, author, post_id)
     SELECT DISTINCT (m->>'id')::bigint, p.author, p.id FROM posts p CROSS JOIN LATERAL jsonb_array_elements(p.mentions) m
-    WHERE p.id > ${above} AND p.id <= ${upTo} AND p.visibility = 2 AND p.deleted_at IS NULL ON CONFLICT DO NOTHING`
+    WHERE p.id > ${above} AND p.id <= ${upTo} AND ${sql.literal(isFollowersOnly("p"))}
+      AND p.deleted_at IS NULL ON CONFLICT DO NOTHING`
 
 /**
  * Runs one step. Returns the number of posts that it checked; 0 if none are left, or if another process is working on
@@ -84,7 +86,8 @@ export const recountPrivate = (sql: SqlClient.SqlClient): Effect.Effect<number, 
     // Include deleted posts: if they were deleted after the migration, the trigger cancelled the subtraction from their
     // counters.
     const rows = yield* sql<PrivatePost & { readonly isPrivate: boolean }>`
-      SELECT id, author, reply_to AS "replyTo", repost_of AS "repostOf", visibility >= 2 AND NOT is_remote(id) AS "isPrivate"
+      SELECT id, author, reply_to AS "replyTo", repost_of AS "repostOf", NOT ${sql.literal(isOpen())}
+        AND NOT is_remote(id) AS "isPrivate"
       FROM posts WHERE id > ${at.doneTo} AND id < ${at.endId} ORDER BY id LIMIT ${postsPerStep}`
     yield* recount(sql, rows.filter((row) => row.isPrivate))
     const last = rows.at(-1)

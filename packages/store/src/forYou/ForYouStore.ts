@@ -7,6 +7,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { isOpen, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { communityPosts } from "../trends/TrendStore.ts"
@@ -160,7 +161,8 @@ const newest = (sql: SqlClient.SqlClient, newAccountMillis: number, share: Share
     FROM (
       SELECT id, author, reply_to, sensitive FROM posts
       WHERE id >= ${idBefore(postAgeMillisMax)} AND ${sql.literal(Share.isIn(share, "id"))}
-        AND deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author)
+        AND deleted_at IS NULL AND ${sql.literal(isPublic())} AND repost_of IS NULL AND (reply_to IS NULL
+          OR reply_to_author = author)
       ORDER BY id DESC LIMIT ${newestRead}
     ) p JOIN accounts a ON a.id = p.author
     WHERE p.reply_to IS NULL AND NOT p.sensitive AND a.discoverable AND a.disabled_at IS NULL
@@ -191,7 +193,8 @@ const engagers = (sql: SqlClient.SqlClient, pairs: Pairs) => sql<Engager>`
     UNION ALL SELECT 2 FROM reposts r WHERE r.account = a.id AND r.post_id = e.post AND NOT r.private
     UNION ALL SELECT 3 WHERE EXISTS (
       SELECT FROM posts p
-      WHERE p.reply_to = e.post AND p.id > e.post AND p.author = a.id AND p.deleted_at IS NULL AND p.visibility <= 1)
+      WHERE p.reply_to = e.post AND p.id > e.post AND p.author = a.id AND p.deleted_at IS NULL
+        AND ${sql.literal(isOpen("p"))})
   ) AS kinds
   FROM unnest(${int4s(pairs.map(([no]) => no))}, ${int8s(pairs.map(([, post]) => post))}) AS e (no, post)
   CROSS JOIN LATERAL (

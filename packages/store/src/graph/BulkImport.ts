@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
 import { float8s, int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
+import { stored } from "../posts/AudienceSql.ts"
 import type { StoreError } from "../StoreError.ts"
 
 type Import<A> = Effect.Effect<A, StoreError, SqlClient.SqlClient>
@@ -178,7 +179,7 @@ export const importPosts = (posts: ReadonlyArray<ImportPost>): Import<number> =>
         sql<{ made: bigint }>`
         WITH made AS MATERIALIZED (
           INSERT INTO posts (id, author, author_no, visibility, text)
-          SELECT id, author, no, 0, text FROM unnest(${int8s(posts.map((post) => post.id))},
+          SELECT id, author, no, ${stored.public}::smallint, text FROM unnest(${int8s(posts.map((post) => post.id))},
             ${int8s(posts.map((post) => post.author))}, ${int4s(posts.map((post) => post.authorNo))},
             ${texts(posts.map((post) => storable(post.text)))}) AS i (id, author, no, text)
           ORDER BY id ON CONFLICT DO NOTHING RETURNING author, id

@@ -4,6 +4,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 
 /**
@@ -133,7 +134,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<{ no: number }>`
         SELECT a.no FROM unnest(${texts(tags)}) AS i (tag)
         CROSS JOIN LATERAL (
-          SELECT author FROM post_tags t WHERE t.tag = i.tag AND t.visibility = 0 ORDER BY post_id DESC LIMIT ${postsPerTag}
+          SELECT author FROM post_tags t
+            WHERE t.tag = i.tag AND ${sql.literal(isPublic("t"))} ORDER BY post_id DESC LIMIT ${postsPerTag}
         ) p JOIN accounts a ON a.id = p.author
         GROUP BY a.no ORDER BY count(*) DESC, a.no LIMIT ${limit}`,
       (rows) => rows.map(({ no }) => no)

@@ -1,16 +1,13 @@
 /** What statements about posts, timelines and follows need to know of groups. Arguments of type string are SQL. */
 import type { SqlClient, Statement } from "effect/sql"
+import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"
 
-/** The group of the row `post` of `posts`, or NULL. The index `posts_of_group` has this expression. */
-export const groupOf = (post: string): string => `(${post}.parts ->> 'group')::bigint`
+export { groupOf, isMember, reachesFollowers } from "../posts/AudienceSql.ts"
 
 export const isGroup = (account: string): string => `EXISTS (SELECT FROM groups WHERE groups.account = ${account})`
 
-export const isMember = (account: string, group: string): string =>
-  `EXISTS (SELECT FROM follows WHERE follower = ${account} AND followee = ${group} AND active)`
-
-/** Condition: the followers of its author get the post. */
-export const reachesFollowers = (post: string): string => `(${post}.visibility < 3 AND ${groupOf(post)} IS NULL)`
+/** Condition: the account is no group. Only people count as members, sign-ups or active users. */
+export const isPerson = (account: string): string => `NOT ${isGroup(account)}`
 
 /**
  * Condition: a change of the post `id` is none of the business of those who follow `source`, its author. The tombstone

@@ -13,11 +13,11 @@ import { usernameKey } from "../accounts/AccountStore.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
+import { groupOf, isMember } from "../posts/AudienceSql.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupReports from "./GroupReports.ts"
-import { groupOf, isMember } from "./GroupSql.ts"
 
 export type { GroupJoin } from "./GroupJoins.ts"
 

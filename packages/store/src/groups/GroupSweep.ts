@@ -4,8 +4,8 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
+import { groupOf } from "../posts/AudienceSql.ts"
 import { remove } from "../posts/PostChanges.ts"
-import { groupOf } from "./GroupSql.ts"
 
 /** Each deletion is a transaction of its own. */
 const postsPerStep = 100

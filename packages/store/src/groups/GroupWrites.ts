@@ -4,9 +4,9 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import { notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
+import { groupOf, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
 import { unprunedMatch } from "../posts/PostRows.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
-import { isMember } from "./GroupSql.ts"
 
 export const isInGroup = ({ draft }: PublishRow): boolean => draft.repostOf === null && Groups.of(draft) !== null
 
@@ -28,7 +28,7 @@ export const outsidersAmong = (
     (found) => found.map(({ ord }) => rows[Number(ord) - 1]!)
   )
 
-const group = "(a.parts::jsonb ->> 'group')::bigint"
+const group = groupOf("a")
 
 /** A remote post has its quote only in the table. A new local one is not there yet. */
 const quoted = "coalesce((a.parts::jsonb ->> 'quote')::bigint, (SELECT quoted FROM quotes WHERE post_id = a.id))"
@@ -44,7 +44,7 @@ export const notifyMembers = (sql: SqlClient.SqlClient): Statement.Fragment => s
       UNION ALL
       SELECT q.author, ${notificationKind.quote}::int, a.author, a.id, false
       FROM accepted a JOIN posts q ON ${sql.literal(unprunedMatch("q.id", quoted))}
-      WHERE a.visibility = 3 AND a.parts IS NOT NULL AND ${sql.literal(isMember("q.author", group))}
+      WHERE ${sql.literal(isInPrivateGroup("a"))} AND ${sql.literal(isMember("q.author", group))}
       UNION ALL
       SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
         SELECT follower FROM follows WHERE followee = ${sql.literal(group)} AND active AND notify LIMIT ${notifiedMax}

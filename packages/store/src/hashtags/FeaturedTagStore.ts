@@ -8,6 +8,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"
+import { isOpen } from "../posts/AudienceSql.ts"
 
 /** A featured hashtag, with the author's public and unlisted posts that have it. */
 export interface FeaturedTag {
@@ -34,7 +35,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     Effect.map(
       sql<Row>`
         SELECT f.id, f.tag, used.posts, used.last FROM featured_tags f CROSS JOIN LATERAL (
-          SELECT count(*) AS posts, max(post_id) AS last FROM post_tags t WHERE t.author = f.account AND t.tag = f.tag AND t.visibility <= 1
+          SELECT count(*) AS posts, max(post_id) AS last FROM post_tags t
+            WHERE t.author = f.account AND t.tag = f.tag AND ${sql.literal(isOpen("t"))}
         ) used WHERE ${which} ORDER BY used.posts DESC, f.id`,
       (rows) =>
         rows.map(({ id, last, posts, tag }): FeaturedTag => ({

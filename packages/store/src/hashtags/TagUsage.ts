@@ -3,6 +3,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { texts } from "../db/Statement.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 
 /** Usage of a tag in public posts on one day. */
@@ -82,4 +83,4 @@ export const tagUsages = (
   now: number,
   share?: Share.Share
 ): Effect.Effect<Usages, SqlError.SqlError> =>
-  dailyUsages(sql, tags, now, "post_tags t WHERE t.tag = w.tag AND t.visibility = 0", share)
+  dailyUsages(sql, tags, now, `post_tags t WHERE t.tag = w.tag AND ${isPublic("t")}`, share)

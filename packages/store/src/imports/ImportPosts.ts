@@ -8,6 +8,7 @@ import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
+import { isOpen } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
 import { columnsOf } from "../posts/PublishRows.ts"
@@ -73,7 +74,8 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
       ON CONFLICT (post_id) DO UPDATE SET replies = n.replies + excluded.replies
     )
     UPDATE authors SET statuses = statuses + made.posts, last_status_at = greatest(last_status_at, to_timestamp(made.last / 1000))
-    FROM (SELECT author, count(*) AS posts, max(at) FILTER (WHERE visibility <= 1) AS last FROM accepted GROUP BY author) made
+    FROM (SELECT author, count(*) AS posts, max(at) FILTER (WHERE ${sql.literal(isOpen())}) AS last
+      FROM accepted GROUP BY author) made
     WHERE account = made.author`
 }
 

@@ -8,6 +8,7 @@ import * as Insights from "@rookery/domain/internal/insights/Insights"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Stored } from "../db/Statement.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 
 interface Row {
@@ -52,7 +53,7 @@ const queriesFor = (
     WHERE ${isOwnAndInTime("id")} AND repost_of IS NULL AND deleted_at IS NULL`
   const uses = sql`
     SELECT post_id, author, ${dayOfId("post_id")} AS day FROM post_tags
-    WHERE tag = ${tag} AND visibility = 0 AND ${isOwnAndInTime("post_id")}`
+    WHERE tag = ${tag} AND ${sql.literal(isPublic())} AND ${isOwnAndInTime("post_id")}`
   const reportsBy = (column: string) => {
     const at = sql.literal(column)
     return sql`

@@ -9,6 +9,7 @@ import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
+import { isOpen } from "../posts/AudienceSql.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import type { AccountPage, CursorQuery } from "../relations/FollowStore.ts"
 import { heavyRead } from "../replicas/Routing.ts"
@@ -202,7 +203,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       couldShow: (owner: AccountId, source: bigint, post: bigint): Sql<boolean> =>
         Effect.map(
           sql`
-            SELECT WHERE ${owner === source} OR EXISTS (SELECT FROM posts WHERE id = ${post} AND visibility <= 1)
+            SELECT WHERE ${owner === source} OR EXISTS (SELECT FROM posts
+              WHERE id = ${post} AND ${sql.literal(isOpen())})
               OR EXISTS (SELECT FROM follows WHERE follower = ${owner} AND followee = ${source} AND active)`,
           (rows) => rows.length > 0
         ),

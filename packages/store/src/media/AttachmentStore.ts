@@ -8,8 +8,8 @@ import type { Media, MediaEdit } from "@rookery/domain/internal/media/Media"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
-import { groupOf } from "../groups/GroupSql.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
+import { groupOf, isInPrivateGroup } from "../posts/AudienceSql.ts"
 import {
   changeText,
   type ExpiredMedia,
@@ -139,9 +139,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<Access & { id: MediaId }>`
         SELECT m.id, coalesce(a.no, ${noOwner}::int) AS no, m.post_id IS NULL AND m.purpose = ${purposes.post} AS "isUnused",
           CASE WHEN m.post_id IS NULL THEN m.group_id
-            ELSE (SELECT ${
-              sql.literal(groupOf("p"))
-            } FROM posts p WHERE p.id = m.post_id AND p.visibility = 3) END AS "group"
+            ELSE (SELECT ${sql.literal(groupOf("p"))} FROM posts p
+              WHERE p.id = m.post_id AND ${sql.literal(isInPrivateGroup("p"))}) END AS "group"
         FROM media m LEFT JOIN accounts a ON a.id = m.account
         WHERE m.id = ANY(${int8s(ids)}) AND (a.no IS NOT NULL OR m.purpose = ${purposes.card})
           AND m.state <> ${states.expired} AND (m.state <> ${states.detached}

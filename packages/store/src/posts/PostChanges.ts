@@ -16,6 +16,7 @@ import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
 import { changePoll } from "../polls/PollWrites.ts"
+import { isMessageOrInPrivateGroup, isPublic } from "./AudienceSql.ts"
 import { deleteReferences } from "./PostReferences.ts"
 import { pollOptionsOf, postsOf, unprunedMatch } from "./PostRows.ts"
 import type { EditChange } from "./PostTypes.ts"
@@ -30,8 +31,8 @@ interface OutboxId {
 }
 
 /** The public hashtags of the post `changed.id`, before this statement deletes them. */
-export const tagsOfChanged =
-  "(SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = changed.id AND t.visibility = 0)"
+export const tagsOfChanged = `(SELECT array_agg(t.tag) FROM post_tags t
+  WHERE t.post_id = changed.id AND ${isPublic("t")})`
 
 /**
  * Writes the outbox row and the change log entry for each change. Needs a CTE `changed` with the posts' `id`, `author`
@@ -71,7 +72,9 @@ const repostersOfEdit = (
 
 /** Selects the people who are mentioned in the edited post. Those who were notified before are not notified again. */
 const mentionedInEdit = (sql: SqlClient.SqlClient) =>
-  sql`SELECT n.account, ${notificationKind.mention}::int, changed.author, changed.id, changed.visibility = 3 FROM changed, named_people n`
+  sql`SELECT n.account, ${notificationKind.mention}::int, changed.author, changed.id, ${
+    sql.literal(isMessageOrInPrivateGroup("changed"))
+  } FROM changed, named_people n`
 
 /** CTEs that update the rows of mentions and tags from `named_people` and the new text of `changed`. */
 const updateMentionsAndTags = (sql: SqlClient.SqlClient, tags: PgTypes.Parameter) => sql`unmentioned AS (

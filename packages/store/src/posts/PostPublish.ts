@@ -13,6 +13,7 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Poll from "@rookery/domain/internal/polls/Poll"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
@@ -26,6 +27,7 @@ import { insertNotifications, notificationKind, notifiedMax } from "../notificat
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { insertPolls } from "../polls/PollWrites.ts"
 import { forbiddenAmong, insertQuotes, isQuote } from "../quotes/QuoteWrites.ts"
+import { isMessageOrInPrivateGroup, isOpen, reachesFollowers } from "./AudienceSql.ts"
 import { mentionsOf, type StoredMentions, unprunedMatch } from "./PostRows.ts"
 import type { PublishResult, PublishRow } from "./PostTypes.ts"
 import { insertConversations, insertMentionsAndTags } from "./PublishMentionsAndTags.ts"
@@ -43,13 +45,21 @@ interface PublishedRow extends StoredAuthor {
   readonly mayHaveNotified: boolean
 }
 
+/** About the row `a` of `accepted`. Made once, since each batch needs them. */
+const conditions = {
+  isOpen: isOpen("a"),
+  // A private group's post has no rows in `named_people`.
+  isPrivateMention: isMessageOrInPrivateGroup("a"),
+  reachesFollowers: reachesFollowers("a")
+}
+
 /** Selects the people whom the posts in `accepted` concern: authors of reposted posts, and mentioned people. */
 export const notifyNamedPeople = (
   sql: SqlClient.SqlClient
 ): Statement.Fragment => sql`SELECT p.author, ${notificationKind.reblog}::int, a.author, a.wrapped, false
       FROM accepted a JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "a.wrapped"))}
       UNION ALL
-      SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, a.visibility = 3
+      SELECT n.account, ${notificationKind.mention}::int, a.author, a.id, ${sql.literal(conditions.isPrivateMention)}
       FROM named_people n JOIN accepted a ON a.id = n.post_id`
 
 /** Selects the people who subscribed to the authors of the posts in `accepted`. */
@@ -58,7 +68,7 @@ export const notifySubscribers = (
 ): Statement.Fragment => sql`SELECT f.follower, ${notificationKind.status}::int, a.author, a.id, false FROM accepted a CROSS JOIN LATERAL (
         SELECT follower FROM follows WHERE followee = a.author AND active AND notify LIMIT ${notifiedMax}
       ) f
-      WHERE a.wrapped IS NULL AND a.visibility < 3 AND a.parts::jsonb -> 'group' IS NULL
+      WHERE a.wrapped IS NULL AND ${sql.literal(conditions.reachesFollowers)}
         AND (a.answered IS NULL OR a.answered_author = a.author)`
 
 /** The parts of the statement that decide which rows it accepts. Each is SQL. */
@@ -115,7 +125,7 @@ const otherPosts = `|| (
 const refersToOthers = ({ draft }: PublishRow): boolean =>
   draft.replyTo !== null || draft.repostOf !== null || (draft.mentions?.length ?? 0) > 0
 
-const isDirect = ({ draft }: PublishRow): boolean => draft.visibility === "direct"
+const isMessage = ({ draft }: PublishRow): boolean => Audience.isMessage(Audience.of(draft))
 
 /**
  * Postgres sets up every part of a statement each time, also those that get no rows. For a single post that takes
@@ -164,9 +174,10 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
     ), ${hasOthers ? sql.literal(countTargets) : nothing} bumped AS (
       UPDATE authors SET version = authors.version + 1, statuses = statuses + made.posts,
         last_status_at = CASE WHEN made.open THEN now() ELSE last_status_at END
-      FROM (SELECT author, count(*) AS posts, bool_or(visibility <= 1) AS open FROM accepted GROUP BY author) made
+      FROM (SELECT author, count(*) AS posts, bool_or(${sql.literal(conditions.isOpen)})
+        AS open FROM accepted a GROUP BY author) made
       WHERE account = made.author RETURNING ${sql.literal(authorColumns)}
-    ), ${rows.some(isDirect) ? sql`${insertConversations(sql)},` : nothing} ${
+    ), ${rows.some(isMessage) ? sql`${insertConversations(sql)},` : nothing} ${
       insertNotifications(sql, notified)
     }, told AS (
       INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)

@@ -2,6 +2,7 @@
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
+import { isMessage } from "./AudienceSql.ts"
 import type { PublishRow } from "./PostTypes.ts"
 import { textOf } from "./PublishRows.ts"
 
@@ -57,7 +58,7 @@ export const insertConversations = (sql: SqlClient.SqlClient): Statement.Fragmen
       SELECT a.id AS post_id, a.author, coalesce(a.thread, a.id) AS thread, ARRAY(
         SELECT a.author UNION SELECT n.account FROM named_people n WHERE n.post_id = a.id ORDER BY 1
       ) AS people
-      FROM accepted a WHERE a.visibility = 3 AND a.wrapped IS NULL AND a.parts::jsonb -> 'group' IS NULL
+      FROM accepted a WHERE ${sql.literal(isMessage("a"))} AND a.wrapped IS NULL
     ), entering AS MATERIALIZED (
       SELECT who.account, t.thread, array_remove(t.people, who.account) AS people, t.post_id, t.author
       FROM talk t CROSS JOIN LATERAL unnest(t.people) AS who (account)

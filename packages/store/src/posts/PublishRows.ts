@@ -1,10 +1,10 @@
 /** Rows to publish as columns, and the rules for replying and reposting. */
 import type { AppId } from "@rookery/domain/internal/ids/Ids"
 import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
-import { visibilities } from "@rookery/domain/internal/posts/Post"
+import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
-import { groupOf, isMember } from "../groups/GroupSql.ts"
 import { blockedText } from "../relations/RelationRules.ts"
+import { isFollowersOnly, isInAudience, isOpen } from "./AudienceSql.ts"
 import { unprunedMatch } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 
@@ -17,7 +17,7 @@ export const columnsOf = (rows: ReadonlyArray<PublishRow>) => ({
   texts: texts(rows.map((row) => textOf(row))),
   spoilers: texts(rows.map((row) => storable(row.draft.spoiler))),
   sensitive: bools(rows.map((row) => row.draft.sensitive)),
-  visibility: int2s(rows.map((row) => visibilities.indexOf(row.draft.visibility))),
+  visibility: int2s(rows.map((row) => visibilityNumber(row.draft.visibility))),
   languages: texts(rows.map((row) => row.draft.language)),
   replies: int8s(rows.map((row) => row.draft.repostOf === null ? row.draft.replyTo : null)),
   reposts: int8s(rows.map((row) => row.draft.repostOf)),
@@ -49,12 +49,6 @@ export const target = `
 
 const unblocked = `NOT ${blockedText("c.author", "p.author")}`
 
-export const mayRepost = `((p.visibility <= 1 OR (p.visibility = 2 AND p.author = c.author)) AND ${unblocked})`
+export const mayRepost = `((${isOpen("p")} OR (${isFollowersOnly("p")} AND p.author = c.author)) AND ${unblocked})`
 
-const isMentioned = "EXISTS (SELECT FROM post_mentions m WHERE m.account = c.author AND m.post_id = p.id)"
-
-export const mayReply = `((p.visibility <= 1 OR CASE WHEN ${groupOf("p")} IS NOT NULL THEN ${
-  isMember("c.author", groupOf("p"))
-}
-  ELSE p.author = c.author OR ${isMentioned} OR (p.visibility = 2 AND EXISTS (
-    SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active)) END) AND ${unblocked})`
+export const mayReply = `(${isInAudience("c.author", "p")} AND ${unblocked})`

@@ -6,6 +6,7 @@ import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import { isOpenToFollowers } from "./AudienceSql.ts"
 import type { WithShownTo } from "./ShownTo.ts"
 import { onlyVisible } from "./ShownToSql.ts"
 
@@ -53,7 +54,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       const [state] = yield* sql<{ others: bigint }>`
         SELECT (SELECT count(*) FROM pins WHERE account = p.author AND post_id <> p.id) AS others
         FROM posts p WHERE p.id = ${id} AND p.author = ${account} AND p.deleted_at IS NULL
-          AND p.visibility <= 2 AND p.repost_of IS NULL`
+          AND ${sql.literal(isOpenToFollowers("p"))} AND p.repost_of IS NULL`
       if (state === undefined) return "NotFound"
       if (state.others >= Limits.pinsMax) return "Full"
       yield* sql`INSERT INTO pins (account, post_id) VALUES (${account}, ${id}) ON CONFLICT DO NOTHING`

@@ -6,9 +6,9 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
 import type { SqlClient, Statement } from "effect/sql"
-import { groupOf } from "../groups/GroupSql.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
+import { groupOf, isInAudience, isMember, isMessageOrInPrivateGroup, isOpen, isPublic } from "./AudienceSql.ts"
 import type { ShownTo } from "./ShownTo.ts"
 
 /** Selects the local numbers of authors who are hidden from the viewer: a small set, which a statement reads once. */
@@ -24,10 +24,6 @@ const hiddenFrom = (sql: SqlClient.SqlClient, viewer: AccountId, withMuted: bool
 const enabled = (post: string) =>
   `${post}.deleted_at IS NULL AND ${post}.author NOT IN (SELECT account FROM authors WHERE disabled)`
 
-/** Condition: the viewer is in the group of the row `post`. */
-const isMember = (sql: SqlClient.SqlClient, viewer: AccountId, post: string): Statement.Fragment => sql`EXISTS (
-    SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = ${sql.literal(groupOf(post))} AND f.active)`
-
 /**
  * Condition: the viewer may see the row `post` of `posts`. With `withMuted` it also excludes authors whom the viewer
  * mutes.
@@ -38,21 +34,16 @@ const readable = (
   post: string,
   withMuted: boolean
 ): Statement.Fragment => {
-  const column = (name: string) => sql.literal(`${post}.${name}`)
-  const group = sql.literal(groupOf(post))
-  if (viewer === undefined) return sql`${sql.literal(enabled(post))} AND ${column("visibility")} <= 1`
+  if (viewer === undefined) return sql.literal(`${enabled(post)} AND ${isOpen(post)}`)
   return sql`
-    ${sql.literal(enabled(post))} AND ${column("author_no")} NOT IN (${hiddenFrom(sql, viewer, withMuted)})
-    AND (${column("visibility")} <= 1 OR CASE WHEN ${group} IS NOT NULL THEN ${isMember(sql, viewer, post)}
-      ELSE ${column("author")} = ${viewer}
-      OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = ${column("id")})
-      OR (${column("visibility")} = 2 AND EXISTS (
-        SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = ${column("author")} AND f.active)) END)`
+    ${sql.literal(`${enabled(post)} AND ${post}.author_no`)} NOT IN (${hiddenFrom(sql, viewer, withMuted)})
+    AND ${sql.literal(isInAudience("viewer.id", post))}`
 }
 
 /** Condition: the post has a hashtag that the viewer follows. */
 const isInFollowedTag = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`EXISTS (
-    SELECT FROM followed_tags g JOIN post_tags t ON t.post_id = shown.id AND t.tag = g.tag AND t.visibility = 0 WHERE g.account = ${viewer})`
+    SELECT FROM followed_tags g JOIN post_tags t ON t.post_id = shown.id AND t.tag = g.tag
+      AND ${sql.literal(isPublic("t"))} WHERE g.account = ${viewer})`
 
 /**
  * Condition: the post mentions nobody whom the viewer blocks or mutes. Mentions of people in other datacenters are
@@ -95,7 +86,7 @@ const belongsInOwn = (
   viewer: AccountId,
   place: DisplayContext
 ): Statement.Fragment => sql`AND (shown.author = ${viewer} OR ((${sql.literal(groupOf("shown"))} IS NULL OR ${
-  isMember(sql, viewer, "shown")
+  sql.literal(isMember("viewer.id", groupOf("shown")))
 })
     AND ${mentionsNobodyHidden(sql, viewer)} AND ${
       place === "list" ? matchesFollowOptions(sql, viewer, place) : sql`(
@@ -105,14 +96,16 @@ const belongsInOwn = (
 /** Returns `AND …`: the author is not limited, or the post is for this viewer all the same. */
 const notWithheld = (sql: SqlClient.SqlClient, viewer: AccountId | undefined): Statement.Fragment =>
   sql`AND (NOT ${sql.literal(isLimited("shown.author"))} ${
-    viewer === undefined ? sql`` : sql`OR shown.author = ${viewer} OR shown.visibility = 3 OR EXISTS (
+    viewer === undefined ?
+      sql`` :
+      sql`OR shown.author = ${viewer} OR ${sql.literal(isMessageOrInPrivateGroup("shown"))} OR EXISTS (
       SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.author AND f.active)`
   })`
 
 /**
  * Returns `AND …`: the viewer may see the post whose id is in the column `id`. Empty without `to`. It uses scalar
  * subqueries, since with a join the planner may read all posts. Write `id` with its table, which must not be called
- * `shown` or `original`.
+ * `shown`, `original` or `viewer`.
  */
 export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, id: string): Statement.Fragment => {
   if (to === undefined) return sql``
@@ -126,6 +119,6 @@ export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, i
       AND (shown.repost_of IS NULL OR coalesce((SELECT ${
         readable(sql, viewer, "original", place !== "named")
       } FROM posts original WHERE original.id = shown.repost_of), is_remote(shown.repost_of)))
-    FROM posts shown WHERE shown.id = ${sql.literal(id)}
+    FROM posts shown, (SELECT ${viewer ?? null}::bigint AS id) viewer WHERE shown.id = ${sql.literal(id)}
   )`
 }

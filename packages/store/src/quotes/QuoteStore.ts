@@ -8,8 +8,8 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, newestFirst, pageBy } from "../db/Paging.ts"
 import { operations } from "../db/Statement.ts"
-import { groupOf } from "../groups/GroupSql.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
+import { isInAudience, isInGroup } from "../posts/AudienceSql.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 
@@ -28,15 +28,11 @@ const page = (sql: SqlClient.SqlClient, quoted: PostId, query: PageQuery, condit
 /** A block ends follows. That somebody could once see a followers-only quote shows by their notification. */
 const isKnownTo = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`AND (
     SELECT p.deleted_at IS NULL AND NOT (SELECT disabled FROM authors WHERE account = p.author) AND (
-      p.visibility <= 1 OR CASE WHEN ${sql.literal(groupOf("p"))} IS NOT NULL THEN EXISTS (
-        SELECT FROM follows f WHERE f.follower = ${account} AND f.followee = ${sql.literal(groupOf("p"))} AND f.active)
-      ELSE p.author = ${account}
-      OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${account} AND m.post_id = p.id)
-      OR (p.visibility = 2
-        AND EXISTS (SELECT FROM follows f WHERE f.follower = ${account} AND f.followee = p.author AND f.active))
-      OR EXISTS (SELECT FROM notifications n WHERE n.account = ${account} AND n.object = p.id
-        AND n.kind IN (${notificationKind.mention}::smallint, ${notificationKind.quote}::smallint)) END)
-    FROM posts p WHERE p.id = q.post_id)`
+      ${sql.literal(isInAudience("viewer.id", "p"))}
+      OR NOT ${sql.literal(isInGroup("p"))} AND EXISTS (SELECT FROM notifications n
+        WHERE n.account = viewer.id AND n.object = p.id
+        AND n.kind IN (${notificationKind.mention}::smallint, ${notificationKind.quote}::smallint)))
+    FROM posts p, (SELECT ${account}::bigint AS id) viewer WHERE p.id = q.post_id)`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) =>
   operations("QuoteStore", {

@@ -4,7 +4,7 @@ import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
-import { groupOf } from "../groups/GroupSql.ts"
+import { groupOf, isInPrivateGroup, isMessage, isOpen } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { mayReply } from "../posts/PublishRows.ts"
 
@@ -14,10 +14,10 @@ export const isQuote = ({ draft }: PublishRow): boolean => draft.repostOf === nu
  * Condition: `c.author` may quote the post `p` (domain/quotes/Quotes.ts). The policy of a remote post is unknown here;
  * the front has checked it. A post of a private group can be quoted in that group, `c.target`.
  */
-const mayQuote = `${mayReply} AND p.repost_of IS NULL AND CASE WHEN p.visibility = 3 THEN coalesce(${
-  groupOf("p")
-} = c.target, false)
-  ELSE p.author = c.author OR (p.visibility <= 1
+const mayQuote = `${mayReply} AND p.repost_of IS NULL AND CASE
+  WHEN ${isMessage("p")} THEN false
+  WHEN ${isInPrivateGroup("p")} THEN coalesce(${groupOf("p")} = c.target, false)
+  ELSE p.author = c.author OR (${isOpen("p")}
   AND CASE coalesce(p.parts ->> 'quotePolicy', 'public') WHEN 'public' THEN true WHEN 'followers' THEN
     EXISTS (SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active) ELSE false END) END`
 
@@ -46,6 +46,6 @@ export const forbiddenAmong = (
 /** A CTE, with its comma, that records the quotes in `accepted`. */
 export const insertQuotes = (sql: SqlClient.SqlClient): Statement.Fragment => sql`quoting AS (
       INSERT INTO quotes (post_id, quoted, is_open)
-      SELECT id, (parts::jsonb ->> 'quote')::bigint, visibility <= 1 FROM accepted
+      SELECT id, (parts::jsonb ->> 'quote')::bigint, ${sql.literal(isOpen())} FROM accepted
       WHERE parts::jsonb ->> 'quote' IS NOT NULL
     ),`

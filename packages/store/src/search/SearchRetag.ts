@@ -8,6 +8,7 @@ import * as Letters from "@rookery/domain/internal/text/Letters"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int2s, int8s, texts } from "../db/Statement.ts"
+import { isOpen, stored } from "../posts/AudienceSql.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
@@ -52,8 +53,9 @@ const noteSplits = (sql: SqlClient.SqlClient, used: ReadonlyArray<PostTag>) => s
 /** Renames a featured hashtag when its owner has no post under the former name left. */
 const moveFeatured = (sql: SqlClient.SqlClient, moved: ReadonlyArray<PostTag>) => sql`
     UPDATE featured_tags f SET tag = m.tag FROM (SELECT * FROM ${columnsOf(sql, moved)}) m
-    WHERE f.account = m.author AND f.tag = m.former AND m.visibility <= 1
-      AND NOT EXISTS (SELECT FROM post_tags t WHERE t.author = f.account AND t.tag = f.tag AND t.visibility <= 1)
+    WHERE f.account = m.author AND f.tag = m.former AND ${sql.literal(isOpen("m"))}
+      AND NOT EXISTS (SELECT FROM post_tags t
+        WHERE t.author = f.account AND t.tag = f.tag AND ${sql.literal(isOpen("t"))})
       AND NOT EXISTS (SELECT FROM featured_tags o WHERE o.account = f.account AND o.tag = m.tag)`
 
 /**
@@ -67,7 +69,7 @@ export const retag = (sql: SqlClient.SqlClient, posts: ReadonlyArray<ParsedPost>
     const lost = posts.flatMap((post) => missing(post, post.storedTags, post.tags))
     const gained = posts.flatMap((post) => missing(post, post.tags, post.storedTags))
     const split = posts.flatMap((post) =>
-      post.visibility === 0
+      post.visibility === stored.public
         ? post.tags.filter((tag) => Letters.outdatedTagKey(tag) !== tag).map((tag) => ({ ...post, tag }))
         : []
     )

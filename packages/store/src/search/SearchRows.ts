@@ -7,8 +7,8 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
-import { groupOf } from "../groups/GroupSql.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
+import { groupOf, isInPrivateGroup, isPublic, stored } from "../posts/AudienceSql.ts"
 import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
 import * as Share from "../posts/Share.ts"
 import { retag } from "./SearchRetag.ts"
@@ -49,7 +49,7 @@ export interface Row {
  * Condition: somebody here may find the remote post. It is public, its author or group has followers here, or
  * it mentions somebody.
  */
-const isFindable = `(p.visibility = 0 OR EXISTS (
+const isFindable = `(${isPublic("p")} OR EXISTS (
     SELECT FROM authors a WHERE a.account = coalesce(${groupOf("p")}, p.author) AND a.followers > 0)
   OR EXISTS (SELECT FROM post_mentions m WHERE m.post_id = p.id))`
 
@@ -57,7 +57,7 @@ const isFindable = `(p.visibility = 0 OR EXISTS (
  * Condition: the post `p` belongs in this datacenter's index. Its owner cannot search a private group for others, since it
  * does not know their members.
  */
-export const isIndexedHere = `(${Share.isIn("unasked", "p.id")} OR p.visibility = 3 AND ${groupOf("p")} IS NOT NULL)`
+export const isIndexedHere = `(${Share.isIn("unasked", "p.id")} OR ${isInPrivateGroup("p")})`
 
 const selectRows = `
   SELECT p.id, p.author, p.visibility, p.version, p.text, p.spoiler, p.sensitive, p.language, p.mentions, p.media,
@@ -97,7 +97,7 @@ const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) =
     INSERT INTO tags AS t (tag, posts)
     SELECT w.tag, -count(*) FROM gone CROSS JOIN LATERAL (
       SELECT DISTINCT tag_key(substr(lexeme, 2)) AS tag FROM unnest(gone.words) WHERE left(lexeme, 1) = '#'
-    ) w WHERE gone.visibility = 0 GROUP BY 1 ORDER BY 1
+    ) w WHERE ${sql.literal(isPublic("gone"))} GROUP BY 1 ORDER BY 1
     ON CONFLICT (tag) DO UPDATE SET posts = t.posts + excluded.posts`
 
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<ReturnType<typeof searched>>) => sql`
@@ -119,5 +119,5 @@ export const replace = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Eff
     const current = posts.filter((post) => !post.isGone && post.isAsked !== true)
     if (current.length === 0) return
     yield* insert(sql, current)
-    yield* countTags(sql, current.filter((post) => post.visibility === 0))
+    yield* countTags(sql, current.filter((post) => post.visibility === stored.public))
   })

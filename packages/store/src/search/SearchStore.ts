@@ -10,7 +10,7 @@ import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
-import { groupOf } from "../groups/GroupSql.ts"
+import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { index } from "./SearchIndex.ts"
 import { type CountedTag, recentTags, type SpelledTag, spellingsOf, tagsBeginning } from "./SearchTags.ts"
@@ -75,7 +75,7 @@ interface IdRow {
 }
 
 const isForOthers = `AND NOT is_remote(h.post_id)
-  AND (h.visibility <= 1 OR (SELECT ${groupOf("p")} IS NULL FROM posts p WHERE p.id = h.post_id))`
+  AND (${isOpen("h")} OR (SELECT ${groupOf("p")} IS NULL FROM posts p WHERE p.id = h.post_id))`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const span = Effect.map(
@@ -94,8 +94,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const readable = (
     viewer: AccountId
-  ) => sql`((h.visibility = 0 AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = h.author AND NOT a.indexable)) OR h.author = ${viewer}
-      OR (h.visibility <= 2 AND EXISTS (SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = h.author AND f.active))
+  ) => sql`((${sql.literal(isPublic("h"))} AND NOT EXISTS (SELECT FROM accounts a
+    WHERE a.id = h.author AND NOT a.indexable)) OR h.author = ${viewer}
+      OR (${sql.literal(isOpenToFollowers("h"))} AND EXISTS (SELECT FROM follows f
+        WHERE f.follower = ${viewer} AND f.followee = h.author AND f.active))
       OR EXISTS (SELECT FROM post_mentions m WHERE m.account = ${viewer} AND m.post_id = h.post_id)
       OR (EXISTS (SELECT FROM groups) AND EXISTS (
         SELECT FROM posts p WHERE p.id = h.post_id AND ${sql.literal(groupOf("p"))} IN (
@@ -183,7 +185,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ...operations("SearchStore", {
       /** Whether a public post has the normalised tag. Unlike `tags`, this knows posts that are not indexed yet. */
       hasTag: (tag: string) =>
-        Effect.map(sql`SELECT FROM post_tags WHERE tag = ${tag} AND visibility = 0 LIMIT 1`, (rows) => rows.length > 0)
+        Effect.map(
+          sql`SELECT FROM post_tags WHERE tag = ${tag} AND ${sql.literal(isPublic())} LIMIT 1`,
+          (rows) => rows.length > 0
+        )
     }),
     /** Fails only if `millis` is too short to search the first slice of time. */
     posts: (search: PostSearch): Stored<PostHits> => heavyRead(sql, "SearchStore.posts", posts(search)),

@@ -5,6 +5,7 @@ import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 
 export interface CountedTag {
   readonly tag: string
@@ -115,7 +116,8 @@ export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: numb
           SELECT post_id FROM post_changes ORDER BY id DESC LIMIT ${recentChangesMax}))
       ), found AS MATERIALIZED (
         SELECT tag, min(post_id) AS first, count(DISTINCT post_id) AS posts FROM used
-        WHERE visibility = 0 AND starts_with(tag, ${prefix}) GROUP BY tag ORDER BY posts DESC, tag LIMIT ${limit}
+        WHERE ${sql.literal(isPublic())} AND starts_with(tag, ${prefix}) GROUP BY tag ORDER BY posts DESC, tag
+          LIMIT ${limit}
       )
       SELECT f.tag, (SELECT text FROM posts WHERE id = f.first) AS text FROM found f ORDER BY f.posts DESC, f.tag`,
     (rows) => rows.map(({ tag, text }) => ({ tag, spelling: spellingsIn(text ?? "").get(tag) ?? tag }))

@@ -7,6 +7,7 @@ import type { SqlClient } from "effect/sql"
 import { float8s, int8s } from "../db/Statement.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventTypes.ts"
 
 /** The time in the id `p.id`, in milliseconds since 1970. */
@@ -22,7 +23,8 @@ export const recentEvents = (
       SELECT c.kind, c.post_id, c.author, c.created_at, ${
         sql.literal(isKeptFromFollowers("c.post_id", "c.author"))
       } AS is_kept,
-        coalesce(c.tags, ARRAY(SELECT t.tag FROM post_tags t WHERE t.post_id = c.post_id AND t.visibility = 0)) AS tags
+        coalesce(c.tags, ARRAY(SELECT t.tag FROM post_tags t
+          WHERE t.post_id = c.post_id AND ${sql.literal(isPublic("t"))})) AS tags
       FROM post_changes c
       WHERE c.created_at >= to_timestamp(${Math.min(...people.map(({ since }) => since))}::float8 / 1000)
     )
@@ -56,7 +58,8 @@ export const recentEvents = (
         UNION ALL
         SELECT ${streamEventKinds.update}::int, p.id, ${sql.literal(postMillis)}
         FROM tags CROSS JOIN LATERAL (
-          SELECT post_id AS id FROM post_tags WHERE tag = tags.tag AND visibility = 0 AND post_id >= r.floor ORDER BY post_id DESC LIMIT ${limit}
+          SELECT post_id AS id FROM post_tags WHERE tag = tags.tag AND ${sql.literal(isPublic())}
+            AND post_id >= r.floor ORDER BY post_id DESC LIMIT ${limit}
         ) p
         UNION ALL
         SELECT c.kind, c.post_id, ${sql.literal(millisOf("c.created_at"))} FROM changes c

@@ -13,6 +13,7 @@ import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { operations, type Sql } from "../db/Statement.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import { changeKinds } from "../posts/PostChanges.ts"
 import { recentEvents } from "./RecentEvents.ts"
 import {
@@ -113,12 +114,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           AND (c.kind <> ${changeKinds.late} OR NOT EXISTS (SELECT FROM posts p WHERE p.id = c.post_id AND p.deleted_at IS NOT NULL))
         UNION ALL
         SELECT ${streamEventKinds.update}::int, p.id, p.arrived, 0
-        FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND t.visibility = 0 AND t.post_id >= ${floor}
+        FROM tags CROSS JOIN s JOIN post_tags t ON t.tag = tags.tag AND ${sql.literal(isPublic("t"))}
+          AND t.post_id >= ${floor}
         JOIN posts p ON p.id = t.post_id AND p.deleted_at IS NULL AND ${range("p.arrived")}
         UNION ALL
         SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
         FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags @> ARRAY[tags.tag]
-          OR EXISTS (SELECT FROM post_tags t WHERE t.post_id = c.post_id AND t.tag = tags.tag AND t.visibility = 0))
+          OR EXISTS (SELECT FROM post_tags t
+            WHERE t.post_id = c.post_id AND t.tag = tags.tag AND ${sql.literal(isPublic("t"))}))
         UNION ALL
         SELECT ${streamEventKinds.notification}::int, n.id, n.arrived, extract(epoch FROM n.created_at) * 1000
         FROM s JOIN notifications n ON n.account = ${account} AND ${range("n.arrived")}

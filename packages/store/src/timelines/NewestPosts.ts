@@ -5,7 +5,7 @@
 import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
-import { groupOf, reachesFollowers } from "../groups/GroupSql.ts"
+import { groupOf, reachesFollowers } from "../posts/AudienceSql.ts"
 import type { WindowRows } from "./TimelineTypes.ts"
 
 const { entryBytes } = EntryBytes

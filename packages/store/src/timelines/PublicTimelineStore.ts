@@ -10,6 +10,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
 import { type Stored, texts } from "../db/Statement.ts"
 import { tagUsages, type Usages } from "../hashtags/TagUsage.ts"
+import { isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
@@ -60,7 +61,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const { above, below } = boundsOf(query)
     return sql<IdRow>`
       SELECT id FROM posts
-      WHERE deleted_at IS NULL AND visibility = 0 AND repost_of IS NULL AND (reply_to IS NULL OR reply_to_author = author)
+      WHERE deleted_at IS NULL AND ${sql.literal(isPublic())} AND repost_of IS NULL AND (reply_to IS NULL
+        OR reply_to_author = author)
         AND id > ${above} AND id < ${below} ${sql.literal(query.onlyMedia === true ? "AND media IS NOT NULL" : "")}
         ${withOrigin(query, "id")} ${onlyVisible(sql, query.shownTo, "posts.id")}
       ${order("id", query)}`
@@ -70,7 +72,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const { above, below } = boundsOf(query)
     return sql<IdRow>`
       SELECT post_id AS id FROM post_tags
-      WHERE tag = ${tag} AND visibility = 0 AND post_id > ${above} AND post_id < ${below} ${
+      WHERE tag = ${tag} AND ${sql.literal(isPublic())} AND post_id > ${above} AND post_id < ${below} ${
         withMedia(query, "post_id")
       } ${withOrigin(query, "post_id")}
         ${onlyVisible(sql, query.shownTo, "post_tags.post_id")}
@@ -81,7 +83,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     const { above, below } = boundsOf(query)
     return sql<IdRow>`
       SELECT DISTINCT t.post_id AS id FROM post_tags t
-      WHERE t.tag = ANY(${texts(query.any)}) AND t.visibility = 0 AND t.post_id > ${above} AND t.post_id < ${below}
+      WHERE t.tag = ANY(${texts(query.any)}) AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above}
+        AND t.post_id < ${below}
         ${withMedia(query, "t.post_id")} ${withOrigin(query, "t.post_id")} ${
           onlyVisible(sql, query.shownTo, "t.post_id")
         }
@@ -97,7 +100,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql<IdRow>`
       SELECT t.post_id AS id FROM post_tags t JOIN posts p ON p.id = t.post_id
       WHERE t.author = ${author} AND t.tag = ${tag} AND t.post_id > ${above} AND t.post_id < ${below}
-        AND t.visibility < ${query.includePrivate ? 3 : 2}
+        AND ${sql.literal(query.includePrivate ? isOpenToFollowers("t") : isOpen("t"))}
         AND (NOT ${query.excludeReplies} OR p.reply_to IS NULL OR p.reply_to_author = p.author)
         ${withMedia(query, "t.post_id")} ${onlyVisible(sql, query.shownTo, "t.post_id")}
       ${order("t.post_id", query)}`

@@ -8,7 +8,8 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { boundsOf, idMax } from "../db/Paging.ts"
 import { bools, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
-import { deliveredBy, groupOf } from "../groups/GroupSql.ts"
+import { deliveredBy } from "../groups/GroupSql.ts"
+import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { blockedBetween, inExclusiveListText, mutedText } from "../relations/RelationRules.ts"
@@ -27,6 +28,9 @@ const direction = (upwards: boolean): string => upwards ? "ASC" : "DESC"
 const isRepostVisible = `(p.repost_of IS NULL OR coalesce(
   (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM posts o JOIN authors w ON w.account = o.author WHERE o.id = p.repost_of),
   is_remote(p.repost_of)))`
+
+/** Condition: the post `p` is on its author's profile, for strangers or `withPrivate` for followers. */
+const onProfile = (withPrivate: boolean): string => withPrivate ? isOpenToFollowers("p") : isOpen("p")
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /**
@@ -78,7 +82,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         UNION ALL
         SELECT e.id, 0 FROM unnest(${texts(tags)}) AS f (tag) CROSS JOIN LATERAL (
           SELECT t.post_id AS id FROM post_tags t
-          WHERE t.tag = f.tag AND t.visibility = 0 AND t.post_id > ${above} AND t.post_id < ${below}
+          WHERE t.tag = f.tag AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above} AND t.post_id < ${below}
             AND t.author NOT IN (SELECT account FROM list_members WHERE owner = ${reader} AND account <> ${reader} AND exclusive)
             ${onlyVisible(sql, query.shownTo, "t.post_id")}
           ${order("t.post_id")}
@@ -112,7 +116,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<{ ids: ReadonlyArray<PostId> }>`
         SELECT CASE WHEN EXISTS (SELECT FROM groups g WHERE g.account = i.author AND (${withPrivate} OR NOT g.private))
           THEN ${idsWhere(`${groupOf("p")} = i.author`)}
-          ELSE ${idsWhere(`p.author = i.author AND p.visibility <= ${withPrivate ? 2 : 1}`)} END AS ids
+          ELSE ${idsWhere(`p.author = i.author AND ${onProfile(withPrivate)}`)} END AS ids
         FROM unnest(${int8s(requests.map((request) => request.author))}, ${int8s(bounds.map((of) => of.above))},
             ${int8s(bounds.map((of) => of.below))}, ${int4s(requests.map(({ query }) => query.limit))},
             ${flags((query) => query.excludeReplies)}, ${flags((query) => query.excludeReposts)},
@@ -163,10 +167,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ${sql.literal(query.excludeReplies ? "AND (p.reply_to IS NULL OR p.reply_to_author = p.author)" : "")}
       ${sql.literal(query.excludeReposts ? "AND p.repost_of IS NULL" : "")}
       ${sql.literal(query.onlyMedia === true ? "AND p.media IS NOT NULL" : "")} ${onlyVisible(sql, to, "p.id")}`
-    const open = (most: 1 | 2) =>
-      sql`SELECT p.id FROM posts p WHERE p.author = ${author} AND p.visibility <= ${
-        sql.literal(`${most}`)
-      } AND ${conditions} ${order}`
+    const own = (withPrivate: boolean) => sql`
+      SELECT p.id FROM posts p WHERE p.author = ${author} AND ${sql.literal(onProfile(withPrivate))}
+        AND ${conditions} ${order}`
     const mentioning = sql`
       SELECT p.id FROM private_mentions m JOIN posts p ON p.id = m.post_id
       WHERE m.account = ${
@@ -180,8 +183,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           sql.literal(groupOf("p"))
         } = ${author} AND ${conditions} ${order}`
         : isFollower || to.viewer === undefined
-        ? sql<{ id: PostId }>`${open(isFollower ? 2 : 1)}`
-        : sql<{ id: PostId }>`SELECT id FROM ((${open(1)}) UNION (${mentioning})) found ${order}`
+        ? sql<{ id: PostId }>`${own(isFollower)}`
+        : sql<{ id: PostId }>`SELECT id FROM ((${own(false)}) UNION (${mentioning})) found ${order}`
       return (upwards ? rows.toReversed() : rows).map((row) => row.id)
     })
   }

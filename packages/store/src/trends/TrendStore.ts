@@ -11,6 +11,7 @@ import { float8s, int4s, int8s, operations, type Sql, type Stored, texts } from 
 import { accountsPerDay, tagUsages, withOthers } from "../hashtags/TagUsage.ts"
 import { refreshLinks, usedLinks } from "../links/LinkTrendStore.ts"
 import { isKeptOutOfTrends, isLimited } from "../moderation/sanctions/Restrictions.ts"
+import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import { hasReplicas, heavyRead, preferReplica } from "../replicas/Routing.ts"
 import type { TrendRules } from "./TrendCandidates.ts"
@@ -82,7 +83,7 @@ const usedTags = (
     SELECT post_id, tag, author FROM post_tags
     WHERE post_id >= ${Snowflake.floorAt(now - tagWindow * halfLifeMillis)} AND post_id < ${
       Snowflake.floorAt(now + 1)
-    } AND visibility = 0 AND ${sql.literal(Share.isIn(share, "post_id"))}
+    } AND ${sql.literal(isPublic())} AND ${sql.literal(Share.isIn(share, "post_id"))}
     ORDER BY post_id DESC LIMIT ${usesMax}
   ), used AS MATERIALIZED (
     SELECT r.tag, r.author, ((max(r.post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
@@ -140,7 +141,8 @@ const postsWithInteractions = (
     FROM recent r JOIN posts p ON p.id = r.post_id JOIN accounts a ON a.id = p.author
     ${sql.literal(withCommunity)}
     WHERE r.likes + r.reposts >= ${accountsMin}
-      AND p.deleted_at IS NULL AND p.visibility = 0 AND NOT p.sensitive AND p.spoiler = '' AND p.repost_of IS NULL
+      AND p.deleted_at IS NULL AND ${sql.literal(isPublic("p"))} AND NOT p.sensitive AND p.spoiler = ''
+        AND p.repost_of IS NULL
       AND (p.reply_to IS NULL OR p.reply_to_author = p.author) AND a.disabled_at IS NULL AND a.discoverable
       AND NOT ${sql.literal(isKeptOutOfTrends("a.id"))}
   ), candidate AS MATERIALIZED (

@@ -1,5 +1,6 @@
 /** Renders accounts as JSON entities of the client API. */
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import { stillKeyOf } from "@rookery/domain/internal/media/Media"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
@@ -124,7 +125,7 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     display_name: Directions.closed(row.displayName),
     locked: row.locked,
     bot: row.bot,
-    group: row.isGroup === true,
+    group: !Groups.isPerson(row),
     ...settingsOf(row),
     noindex: !row.indexable,
     created_at: new Date(PastIds.millisOf(row.id)).toISOString(),

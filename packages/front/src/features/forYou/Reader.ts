@@ -4,11 +4,12 @@ import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Choices, ForYouStore, Start } from "@rookery/store/internal/forYou/ForYouStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
 import * as ViewerContext from "../../read/ViewerContext.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
@@ -93,10 +94,10 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   const hasLanguages = !isFollowed && reader.controls.languages.length > 0
   if (hasLanguages && !Controls.wantsLanguage(reader.controls, rendered.post.language)) return "language"
   if (ViewerContext.isInExclusiveList(reader.bits.get(row.no) ?? 0)) return "exclusive_list"
-  if (isFollowed) return rendered.visibility === "direct" ? "not_offered" : undefined
+  if (isFollowed) return Audience.isOpenToFollowers(audienceOf(item)) ? undefined : "not_offered"
   const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true ||
     reader.rejected.has(rendered.id)
-  if (rendered.visibility !== "public" || !row.discoverable || isModerated) return "not_offered"
+  if (!Audience.isPublic(audienceOf(item)) || !row.discoverable || isModerated) return "not_offered"
   if (!isStranger(reader, item)) return undefined
   if (reader.controls.strangers === 0) return "strangers_off"
   const { sensitive, spoiler } = rendered.post

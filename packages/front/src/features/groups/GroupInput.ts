@@ -1,6 +1,7 @@
 /** Decides into which group a new post goes, and what that makes of its visibility and its mentions. */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type * as Parts from "@rookery/domain/internal/posts/Parts"
 import { isVisibleToAnyone, type Post, type Visibility } from "@rookery/domain/internal/posts/Post"
 import type { Group } from "@rookery/store/internal/groups/GroupStore"
@@ -11,7 +12,7 @@ import { hostOf } from "../../http/Addresses.ts"
 import { type ApiError, forbidden } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 
@@ -72,7 +73,12 @@ const inGroup = Effect.fnUntraced(
     }
     if (group.visibility === "private") {
       const { mentions, parts } = yield* privateMentions(deps, wanted.mentions)
-      return { group: group.id, visibility: Groups.privateVisibility, mentions, parts: { ...parts, group: group.id } }
+      return {
+        group: group.id,
+        visibility: Audience.storedInPrivateGroup,
+        mentions,
+        parts: { ...parts, group: group.id }
+      }
     }
     return isVisibleToAnyone(wanted.visibility)
       ? { ...wanted, group: group.id, parts: { group: group.id } }
@@ -85,7 +91,8 @@ export const ofNew = Effect.fnUntraced(
   function*(deps: Needs, me: Account, wanted: Wanted): Effect.fn.Return<Placed, ApiError | StoreError> {
     const { mentions, parent, quoted, visibility } = wanted
     const named = yield* namedGroup(deps, me, wanted)
-    const source = parent ?? (quoted?.rendered.visibility === Groups.privateVisibility ? quoted : undefined)
+    const source = parent ??
+      (quoted !== undefined && !Audience.isOpenToFollowers(audienceOf(quoted)) ? quoted : undefined)
     const inherited = source?.group?.row.id
     if (source !== undefined && named !== undefined && named.id !== inherited) {
       return yield* refuse(
@@ -95,8 +102,8 @@ export const ofNew = Effect.fnUntraced(
     if (named !== undefined) return yield* inGroup(deps, me, named, wanted)
     const outside = { group: undefined, visibility, mentions, parts: {} }
     if (source === undefined || inherited === undefined) return outside
-    const isPrivate = source.rendered.visibility === Groups.privateVisibility
-    if (parent !== undefined && visibility === "direct") {
+    const isPrivate = Audience.isPrivateGroup(audienceOf(source))
+    if (parent !== undefined && Audience.meansMessage(visibility)) {
       return isPrivate ? { ...outside, mentions: yield* asMessage(deps, inherited, wanted) } : outside
     }
     return yield* inGroup(deps, me, { id: inherited, visibility: isPrivate ? "private" : "public" }, wanted)
@@ -109,4 +116,4 @@ export const ofEdit = (
   post: Post,
   mentions: ReadonlyArray<string>
 ): Effect.Effect<Pick<Placed, "mentions" | "parts">, StoreError> =>
-  Groups.isPrivate(post) ? privateMentions(deps, mentions) : Effect.succeed({ mentions, parts: {} })
+  Audience.isPrivateGroup(Audience.of(post)) ? privateMentions(deps, mentions) : Effect.succeed({ mentions, parts: {} })

@@ -2,9 +2,9 @@
  * Protects the pictures and clips of private groups. Apps load files without their token, so each viewer gets URLs with
  * a ticket that names them. Whether they are still a member is checked whenever a file is loaded.
  */
-import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -12,7 +12,7 @@ import type { Addresses } from "../../http/Addresses.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import { emptyState } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -23,8 +23,8 @@ const readTicket = Input.tokens("ticket")
 /** Stands for the holder of a ticket who reviews the group. Such a ticket is good until it expires. */
 const reviewer = "review"
 
-const privateGroupOf = ({ group, rendered }: Hydrated): AccountId | undefined =>
-  group !== undefined && rendered.visibility === Groups.privateVisibility ? group.row.id : undefined
+const privateGroupOf = (item: Hydrated): AccountId | undefined =>
+  Audience.isPrivateGroup(audienceOf(item)) ? item.group?.row.id : undefined
 
 const ticketFor = ({ mediaLinks }: Addresses, group: AccountId, viewer: Account): string => {
   const holder = viewer.reviews === group ? reviewer : String(viewer.id)

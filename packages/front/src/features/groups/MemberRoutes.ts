@@ -123,7 +123,7 @@ const personOf = Effect.fnUntraced(function*(deps: Needs, { fields, params: [, p
     ? AccountId.make((yield* decodePerson(fields)).account_id)
     : yield* Input.accountId(param)
   const row = yield* anyAccount(deps, id)
-  return row.isGroup === true ? yield* refuse("A group cannot be a member of a group") : row
+  return Groups.isPerson(row) ? row : yield* refuse("A group cannot be a member of a group")
 })
 
 const run = (deps: Needs, { id }: GroupAccess.Found, command: Command) =>

@@ -1,9 +1,10 @@
 /** Reads list timelines. The rules are those of home timelines, except that the list decides about replies. */
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Page } from "../../read/Reader.ts"
 import type { ReadsRepliesTo } from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -14,8 +15,8 @@ interface Needs extends Pick<Deps, "reader"> {
 }
 
 /** Lists never show direct posts, even if they mention the owner of the list. A post in a group comes by its group. */
-const isListedIn = ({ members }: ListFeed) => ({ group, rendered }: Hydrated): boolean =>
-  group === undefined ? rendered.visibility !== "direct" : members.has(group.row.id)
+const isListedIn = ({ members }: ListFeed) => (item: Hydrated): boolean =>
+  item.group === undefined ? Audience.reachesFollowers(audienceOf(item)) : members.has(item.group.row.id)
 
 /** Undefined if the list has the rule of home timelines. */
 const readsRepliesTo = ({ list, members }: ListFeed): ReadsRepliesTo | undefined => {

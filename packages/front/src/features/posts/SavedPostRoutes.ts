@@ -1,6 +1,7 @@
 /** Bookmarks, favourites, pins and muted conversations. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { SavedPost, SavedPostQuery, SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -56,7 +57,7 @@ const setPin = (deps: Needs, wanted: boolean) =>
         if (target.author !== me.id) {
           return yield* Effect.fail(invalid("Validation failed: Someone else's post cannot be pinned"))
         }
-        if (wanted && target.visibility === "direct") {
+        if (wanted && !Audience.isOpenToFollowers(Audience.of(target))) {
           return yield* Effect.fail(
             invalid("Validation failed: Posts that are only visible to mentioned people cannot be pinned")
           )

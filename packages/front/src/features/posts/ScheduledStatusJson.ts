@@ -1,5 +1,6 @@
 /** Scheduled posts as clients see them. */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import type { ScheduledPost } from "@rookery/store/internal/posts/ScheduledPostStore"
@@ -25,7 +26,7 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text }:
 })
 
 const groupParamsOf = (draft: PostDraft) => ({
-  visibility: Groups.shownVisibility(draft),
+  visibility: Audience.shownAs(Audience.of(draft)),
   group_id: Groups.of(draft)?.toString()
 })
 

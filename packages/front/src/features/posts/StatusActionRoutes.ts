@@ -1,5 +1,5 @@
 /** Likes and reposts. On a repost, they act on the reposted post. */
-import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -59,23 +59,22 @@ const unfavourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
       return yield* undoneAnswer(deps, me, target)
     }))
 
-const mayRepost = (me: Account, target: Post): boolean =>
-  target.visibility === "public" || target.visibility === "unlisted" ||
-  (target.visibility === "private" && target.author === me.id)
-
 const reblog = (deps: Needs) =>
   personal("POST", "/api/v1/statuses/:id/reblog", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const { visibility } = yield* decodeReblog(request.fields)
       const before = yield* targetOf(deps, request)
       const target = before.rendered.post
-      if (!mayRepost(me, target)) return yield* Effect.fail(forbidden("This action is not allowed"))
+      const audience = Audience.of(target)
+      if (!Audience.mayRepost(audience, target.author === me.id)) {
+        return yield* Effect.fail(forbidden("This action is not allowed"))
+      }
       const repost = yield* deps.calls.publish(me.id, RequestKeys.random(), {
         text: "",
         spoiler: "",
         sensitive: false,
         // A repost of a post for followers is for followers too.
-        visibility: target.visibility === "private" ? "private" : visibility || "public",
+        visibility: Audience.isFollowersOnly(audience) ? "private" : visibility || "public",
         language: null,
         replyTo: null,
         repostOf: target.id

@@ -7,6 +7,7 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Links from "@rookery/domain/internal/links/Links"
 import type { Poll } from "@rookery/domain/internal/polls/Poll"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
@@ -169,7 +170,7 @@ const writeFacts = (id: string, post: Post): void => {
   JsonBytes.bytes(post.sensitive ? pieces.sensitive : pieces.notSensitive)
   JsonBytes.string(post.spoiler)
   JsonBytes.bytes(pieces.visibility)
-  JsonBytes.ascii(Groups.shownVisibility(post))
+  JsonBytes.ascii(Audience.shownAs(Audience.of(post)))
   JsonBytes.bytes(pieces.language)
   writeOrNull(post.language)
 }
@@ -328,7 +329,7 @@ export const render = (
       post,
       username,
       { tokens, tags, optional },
-      Groups.isPrivate(post) ? MediaJson.withTicket(addresses, "") : addresses
+      Audience.isPrivateGroup(Audience.of(post)) ? MediaJson.withTicket(addresses, "") : addresses
     ),
     tail: emojis === undefined
       ? tailOf(repostOf !== null, hasParts, quotePolicy)

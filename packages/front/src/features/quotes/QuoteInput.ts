@@ -1,5 +1,6 @@
 /** Checks what a new or edited post says about quotes. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
 import { quotePolicies, type QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
@@ -10,7 +11,7 @@ import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 
 export const Policy = Schema.Literals(quotePolicies)
@@ -48,8 +49,8 @@ export const ofPlaced = Effect.fnUntraced(function*(
     return { visibility: wanted, parts: { quotePolicy: Quotes.storedPolicy(policy, wanted) }, mustMention: undefined }
   }
   const { author: { row }, rendered } = quoted
-  if (rendered.visibility === "direct" && quoted.group !== undefined) {
-    return quoted.group.row.id === group
+  if (Audience.isPrivateGroup(audienceOf(quoted))) {
+    return quoted.group?.row.id === group
       ? { visibility: wanted, parts: { quote: rendered.id }, mustMention: undefined }
       : yield* refuse("A post of a private group can be quoted only in that group")
   }
@@ -59,7 +60,7 @@ export const ofPlaced = Effect.fnUntraced(function*(
     : undefined
   if (!Quotes.mayQuote(rendered.quotePolicy, rendered.visibility, { self, follows: isFollowed?.(row.id) === true })) {
     return yield* refuse(
-      rendered.visibility === "direct"
+      Audience.isMessage(audienceOf(quoted))
         ? "Direct posts cannot be quoted"
         : "The author of this post does not allow you to quote it"
     )
@@ -71,7 +72,9 @@ export const ofPlaced = Effect.fnUntraced(function*(
   return {
     visibility,
     parts: { quote: rendered.id, quotePolicy: Quotes.storedPolicy(policy, visibility) },
-    mustMention: visibility === "direct" && !self && group === undefined ? row.username.toLowerCase() : undefined
+    mustMention: Audience.isMessage(Audience.from(visibility, group !== undefined)) && !self
+      ? row.username.toLowerCase()
+      : undefined
   }
 })
 

@@ -2,11 +2,12 @@
  * Adds to the viewer states whether the viewer may quote each post, and what they see of the posts that it quotes. A
  * cached post has only the id of its quoted post, which passes the rules here, for each viewer and after every cache.
  */
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import { relationBits } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import type { Hydrated, Hydration } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
 import * as Presentation from "../../read/Presentation.ts"
 import * as Rules from "../../read/Rules.ts"
 import { emptyState, type ViewerState, type ViewerStateByPost } from "../../read/ViewerState.ts"
@@ -67,12 +68,12 @@ const quotableAmong = (
   return Effect.map(
     followees,
     (isFollowed) =>
-      limited.filter(({ author: { row }, group, rendered }) =>
+      limited.filter((item) =>
         // The quote then goes to the same private group.
-        (group !== undefined && rendered.visibility === "direct") ||
-        Quotes.mayQuote(rendered.quotePolicy, rendered.visibility, {
-          self: row.id === viewer.id,
-          follows: isFollowed?.(row.id) === true
+        Audience.isPrivateGroup(audienceOf(item)) ||
+        Quotes.mayQuote(item.rendered.quotePolicy, item.rendered.visibility, {
+          self: item.author.row.id === viewer.id,
+          follows: isFollowed?.(item.author.row.id) === true
         })
       )
   )

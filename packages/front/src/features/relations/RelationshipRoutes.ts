@@ -2,6 +2,7 @@
  * Reads and changes relations between the caller and others: follows and their flags, blocks, mutes, notes,
  * endorsements.
  */
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
@@ -157,21 +158,21 @@ const flagsOf = (request: Request) =>
       : { languages: languages === null || languages === "" ? null : languagesOf(languages) })
   }))
 
-const follow = (deps: Needs): Change => (me, other, request, { isGroup }) =>
+const follow = (deps: Needs): Change => (me, other, request, row) =>
   Effect.gen(function*() {
     const flags = yield* flagsOf(request)
     const [relation] = yield* deps.relations.between(me.id, [other])
     if (relation !== undefined && (relation.blocking || relation.blockedBy)) {
       return yield* Effect.fail(forbidden("This action is not allowed"))
     }
-    if (isGroup === true) yield* GroupAccess.checkJoining(deps, me, other)
+    if (!Groups.isPerson(row)) yield* GroupAccess.checkJoining(deps, me, other)
     yield* deps.calls.setFollow(me.id, other, true, Object.keys(flags).length === 0 ? undefined : flags)
   })
 
 /** For changes that end a follow. */
 const leaving = (deps: Needs, make: Change): Change => (me, other, request, row) =>
   Effect.andThen(
-    row.isGroup === true ? GroupAccess.beforeLeaving(deps, me, other) : Effect.void,
+    Groups.isPerson(row) ? Effect.void : GroupAccess.beforeLeaving(deps, me, other),
     make(me, other, request, row)
   )
 

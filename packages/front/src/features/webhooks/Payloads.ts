@@ -3,6 +3,7 @@
  * only what a visitor may see.
  */
 import * as FollowVisibility from "@rookery/domain/internal/graph/FollowVisibility"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
@@ -77,7 +78,7 @@ const isListed = (follower: AccountRow, followee: AccountRow): boolean =>
 const follow: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
   const [follower, followee] = [yield* participant(deps, hook, actor!), yield* participant(deps, hook, object!)]
   // A follow can be queued before this datacenter knows that its target is a group, which may be private.
-  if (!hook.isPrivate && (followee.isGroup === true || !isListed(follower, followee))) return yield* notPublic
+  if (!hook.isPrivate && (!Groups.isPerson(followee) || !isListed(follower, followee))) return yield* notPublic
   return `{"account":${profileOf(deps, follower)},"target_account":${profileOf(deps, followee)}}`
 })
 

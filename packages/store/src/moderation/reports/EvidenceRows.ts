@@ -5,7 +5,7 @@ import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { byteas, int2s, int8s, operation, type Stored, texts } from "../../db/Statement.ts"
-import { groupOf } from "../../groups/GroupSql.ts"
+import { groupOf, isFollowersOnly, isOpen } from "../../posts/AudienceSql.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import { reportsWhere } from "./ReportRows.ts"
 import { type Evidence, type KeptEvidence, profileItem, type Report } from "./ReportTypes.ts"
@@ -71,10 +71,12 @@ export const make = (sql: SqlClient.SqlClient) => ({
     ids: ReadonlyArray<bigint>,
     reader: AccountId | undefined
   ): Stored<ReadonlyArray<Post>> => {
-    const isForReader = reader === undefined ? sql`true` : sql`(p.visibility < 2
+    const isForReader = reader === undefined ? sql`true` : sql`(${sql.literal(isOpen("p"))}
       OR p.mentions @> jsonb_build_array(jsonb_build_object('id', ${String(reader)}::text))
       OR EXISTS (SELECT FROM follows WHERE follower = ${reader} AND active
-        AND followee = CASE WHEN p.visibility = 2 THEN p.author ELSE ${sql.literal(groupOf("p"))} END))`
+        AND followee = CASE WHEN ${sql.literal(isFollowersOnly("p"))} THEN p.author ELSE ${
+          sql.literal(groupOf("p"))
+        } END))`
     const also = sql`AND p.author = ${author} AND ${isForReader}
       AND (p.deleted_at IS NULL OR p.deleted_at > now() - ${graceMinutes}::int * interval '1 minute')`
     return operation("ReportStore.reportablePosts", postsOf(sql, ids as ReadonlyArray<PostId>, also))

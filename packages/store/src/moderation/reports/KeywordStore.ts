@@ -13,6 +13,7 @@ import { SqlClient } from "effect/sql"
 import * as Moments from "../../db/Moments.ts"
 import * as OpenTransactions from "../../db/OpenTransactions.ts"
 import { operations, type Sql, storable } from "../../db/Statement.ts"
+import { isOpenToFollowers } from "../../posts/AudienceSql.ts"
 import { changeKinds } from "../../posts/PostChanges.ts"
 import { postsOf } from "../../posts/PostRows.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
@@ -109,7 +110,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     if (progress.isStale) return yield* Effect.as(sql`SELECT 1 FROM keyword_restart()`, nothing)
     const { ids, lastArrived, lowest } = (yield* pageAfter(progress))[0]!
     const counts = { known: 0, flagged: 0, dropped: 0 }
-    for (const post of ids.length === 0 ? [] : yield* postsOf(sql, ids, sql`AND p.visibility < 3`)) {
+    for (
+      const post of ids.length === 0
+        ? []
+        : yield* postsOf(sql, ids, sql`AND ${sql.literal(isOpenToFollowers("p"))}`)
+    ) {
       const comment = commentFor(post)
       if (comment !== undefined) counts[yield* flag(post, comment)]++
     }

@@ -1,6 +1,7 @@
 /** The digest: the most popular posts that reached a member's home timeline while they were away. */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { kinds } from "@rookery/domain/internal/notifications/Notification"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import type { Recipient } from "@rookery/store/internal/mail/ActivityMailStore"
 import type { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
@@ -32,7 +33,9 @@ const best = (to: Recipient, timeline: ReadonlyArray<Entries.Status>): ReadonlyA
       .map((entry) => entry.reblog ?? entry).map((post) => [post.id, post])
   )
   const ranked = [...posts.values()]
-    .filter((post) => post.account.id !== String(to.id) && post.visibility !== "direct" && post.in_reply_to_id === null)
+    .filter((post) =>
+      post.account.id !== String(to.id) && !Audience.meansMessage(post.visibility) && post.in_reply_to_id === null
+    )
     .filter((post) => !post.muted)
     .toSorted((a, b) => scoreOf(b) - scoreOf(a))
   const leaders = new Set(

@@ -1,5 +1,6 @@
 /** The mail that collects unread mentions, messages and follow requests. */
 import type { Topic } from "@rookery/domain/internal/mail/MailChoices"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import type { ConversationStore } from "@rookery/store/internal/conversations/ConversationStore"
 import { mailedKinds, type Recipient } from "@rookery/store/internal/mail/ActivityMailStore"
@@ -40,7 +41,7 @@ const itemOf = ({ settings }: Needs, to: Recipient, shown: Notifications.Visible
   }
   const status = JSON.parse(shown.status.toString()) as Entries.Status
   if (status.muted) return undefined
-  const isMessage = status.visibility === "direct"
+  const isMessage = Audience.meansMessage(status.visibility)
   const title = isMessage ? words.activityMail.message : kind === "quote" ? words.push.quote : words.push.mention
   const entry = Entries.ofPost({ settings, words, context: "notifications" }, status, title)
   return { id, topic: isMessage ? "messages" : "mentions", entry }

@@ -1,6 +1,7 @@
 /** The posts that sanctions name. A suspended or frozen person can read them in no other way. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -27,7 +28,7 @@ export const load = (
     return ({ account, posts }) =>
       posts.map((id) => {
         const post = byId.get(id)
-        const shown = account === reader || post?.visibility === "public" || post?.visibility === "unlisted"
+        const shown = account === reader || (post !== undefined && Audience.isOpen(Audience.of(post)))
           ? post
           : undefined
         return {

@@ -1,0 +1,61 @@
+/**
+ * The questions of domain/posts/Audience.ts as SQL conditions. No other module knows the numbers in the column
+ * `visibility`. They are literals, not parameters, so that the planner can match partial indexes.
+ *
+ * All arguments are SQL. `row` names a row with that column, in `posts`, `post_tags` or `post_search`, and may be left
+ * out if the statement has only one. `post` must also have `parts`, as jsonb or as text.
+ */
+import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
+
+/** Values for the column. */
+export const stored = {
+  public: visibilityNumber("public"),
+  unlisted: visibilityNumber("unlisted"),
+  followers: visibilityNumber("private"),
+  /** Direct messages, posts of private groups, and tombstones that do not tell who could see the post. */
+  narrowest: visibilityNumber("direct")
+} as const
+
+const visibilityIs = (comparison: string) => (row?: string): string =>
+  `(${row === undefined ? "" : `${row}.`}visibility ${comparison})`
+
+/** The server may offer it to strangers. */
+export const isPublic = visibilityIs(`= ${stored.public}`)
+
+/** Everybody may read it. */
+export const isOpen = visibilityIs(`<= ${stored.unlisted}`)
+
+export const isFollowersOnly = visibilityIs(`= ${stored.followers}`)
+
+/** Every follower of its author may read it. */
+export const isOpenToFollowers = visibilityIs(`<= ${stored.followers}`)
+
+/** Only for what holds for both. Otherwise use {@link isMessage} or {@link isInPrivateGroup}. */
+export const isMessageOrInPrivateGroup = visibilityIs(`= ${stored.narrowest}`)
+
+/** The group of the post, or NULL. The index `posts_of_group` has this expression. */
+export const groupOf = (post: string): string => `(${post}.parts::jsonb ->> 'group')::bigint`
+
+export const isInGroup = (post: string): string => `(${groupOf(post)} IS NOT NULL)`
+
+export const isMessage = (post: string): string => `(${isMessageOrInPrivateGroup(post)} AND NOT ${isInGroup(post)})`
+
+export const isInPrivateGroup = (post: string): string => `(${isMessageOrInPrivateGroup(post)} AND ${isInGroup(post)})`
+
+/** The followers of its author get it. */
+export const reachesFollowers = (post: string): string => `(${isOpenToFollowers(post)} AND NOT ${isInGroup(post)})`
+
+const follows = (account: string, followee: string): string =>
+  `EXISTS (SELECT FROM follows WHERE follower = ${account} AND followee = ${followee} AND active)`
+
+/** The members of a group are the followers of its account. */
+export const isMember = (account: string, group: string): string => follows(account, group)
+
+/** The row `post` of `posts` is written for the account. Blocks, mutes and suspensions are the caller's business. */
+export const isInAudience = (
+  account: string,
+  post: string
+): string => `(${isOpen(post)} OR CASE WHEN ${isInGroup(post)} THEN ${isMember(account, groupOf(post))}
+    ELSE ${post}.author = ${account}
+      OR EXISTS (SELECT FROM post_mentions named WHERE named.account = ${account} AND named.post_id = ${post}.id)
+      OR (${isFollowersOnly(post)} AND ${follows(account, `${post}.author`)}) END)`
