@@ -1,4 +1,4 @@
-/** `routes/authorize` for programs that were written against a release. The front does not use it. */
+/** `routes/authorize` for programs that were written against a release. */
 import * as Live from "../src/features/auth/AuthorizeRoutes.ts"
 import { supply } from "./defaults/Defaults.ts"
 

@@ -4,9 +4,11 @@ import type { StreamEventStore } from "@rookery/store/internal/streaming/StreamE
 import type { SnapshotStore } from "@rookery/store/internal/timelines/SnapshotStore"
 import type { Deps as Shared } from "../src/Deps.ts"
 import type { Needs } from "./AllRoutes.ts"
+import type { ReleasedRemotePosts } from "./defaults/Defaults.ts"
 
 /** @public */
-export type Deps = Omit<Shared, "groups" | "interactions" | "tables"> & Needs & {
+export type Deps = Omit<Shared, "groups" | "interactions" | "remotePosts" | "tables"> & Needs & {
+  readonly remotePosts: ReleasedRemotePosts
   readonly isDraining: () => boolean
   readonly polls: PollStore["Service"]
   readonly snapshots: SnapshotStore["Service"]

@@ -1,4 +1,4 @@
-/** `Invalidations` for programs that were written against a release. The front does not use it. */
+/** `Invalidations` for programs that were written against a release. */
 import type { Bus } from "@rookery/bus/internal/Bus"
 import type { Effect, Scope } from "effect"
 import * as Invalidations from "../src/cache/Invalidations.ts"

@@ -1,4 +1,4 @@
-/** `RunnerRoutes` for programs that were written against a release. The front does not use it. */
+/** `RunnerRoutes` for programs that were written against a release. */
 
 /** @public */
 export { make } from "@rookery/protocol/internal/RunnerRoutes"

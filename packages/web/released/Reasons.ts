@@ -1,4 +1,4 @@
-/** `write/reasons` for programs that were written against a release. The app does not use it. */
+/** `write/reasons` for programs that were written against a release. */
 import * as Reasons from "../src/posts/Reasons.ts"
 import { findRoute } from "../src/Routes.ts"
 

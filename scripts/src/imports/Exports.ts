@@ -14,11 +14,22 @@ type Entries = Readonly<Record<string, string>>
 
 /** What git knows. Paths start at the project's root. */
 export interface History {
-  /** The `exports` of a package.json in the last release. */
+  /** The `exports` of a package.json in the last release, without wildcards. */
   readonly released: (manifest: string) => Entries
   /** Where a file has been moved to since then. The same path if git knows of no move. */
   readonly follow: (path: string) => string
 }
+
+/** Gives each of the files that a `*` stands for a name of its own, so that later files get none. */
+export const withoutWildcards = (exports: Entries, manifest: string, paths: ReadonlyArray<string>): Entries =>
+  Object.fromEntries(
+    Object.entries(exports).flatMap(([name, target]) => {
+      const [start = "", end] = posix.join(posix.dirname(manifest), target).split("*")
+      if (end === undefined) return [[name, target]]
+      return paths.filter((path) => path.startsWith(start) && path.endsWith(end) && !path.endsWith(".d.ts"))
+        .map((path) => [name, target].map((text) => text.replace("*", path.slice(start.length, -end.length))))
+    })
+  )
 
 /** Undefined if git does not have the last release, as in a shallow clone. */
 export const readHistory = (root: string): History | undefined => {
@@ -34,7 +45,9 @@ export const readHistory = (root: string): History | undefined => {
   let moves: ReadonlyArray<ReadonlyArray<string>> | undefined
   return {
     released: (manifest) =>
-      paths.includes(manifest) ? JSON.parse(git("show", `${lastRelease}:${manifest}`)).exports ?? {} : {},
+      paths.includes(manifest)
+        ? withoutWildcards(JSON.parse(git("show", `${lastRelease}:${manifest}`)).exports ?? {}, manifest, paths)
+        : {},
     follow: (path) => {
       // Commit by commit, since a file that is moved and later changed much no longer resembles its origin.
       moves ??= (git("log", "--reverse", "--format=", ...renames, `${lastRelease}..`) + git("diff", ...renames, "HEAD"))
@@ -56,8 +69,8 @@ export const withExports = (
   const problems: Array<string> = []
   const released = Object.entries(history.released(manifest)).map(([name, then]): [string, string] => {
     const last = posix.join(folder, exports[name] ?? then)
-    const file = paths.has(last) || name.includes("*") ? last : history.follow(last)
-    if (!paths.has(file) && !name.includes("*")) {
+    const file = paths.has(last) ? last : history.follow(last)
+    if (!paths.has(file)) {
       problems.push(`${manifest}: ${file} is gone; point ${name} at the module that has its exports now`)
     }
     return [name, `./${posix.relative(folder, file)}`]

@@ -19,7 +19,7 @@ import * as PostContents from "./PostContents.ts"
 const loadsMax = 16
 
 /** How long a page waits for the texts of remote posts, in milliseconds. */
-const waitMillis = 1_500
+export const waitMillis = 1_500
 
 /** Combines the caches of local and remote posts. */
 const combine = (own: PostCache, remote: PostCache, isRemote: (id: bigint) => boolean): PostCache => ({

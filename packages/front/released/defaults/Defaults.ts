@@ -1,6 +1,9 @@
 /** What stands in for the parts that a program of a release does not know. The front does not use it. */
 import { Effect } from "effect"
+import type { GroupLookup } from "../../src/features/groups/GroupLookup.ts"
 import * as NotificationSubjects from "../../src/features/notifications/NotificationSubjects.ts"
+import { forbidden } from "../../src/http/Errors.ts"
+import * as RemotePosts from "../../src/read/RemotePosts.ts"
 
 /** `Needs`, in which the parts with these names are optional. */
 export type Without<Needs, Name extends keyof Needs> =
@@ -31,3 +34,43 @@ export const notificationSubjects = NotificationSubjects.make()
 
 /** `rookery doctor` is not recognized. */
 export const isDoctorKey = (): Effect.Effect<boolean> => Effect.succeed(false)
+
+const refused = () => Effect.fail(forbidden("The program that serves this request has no groups"))
+
+/** Finds no group and no member, so a private group stays closed. What would change or read a group is refused. */
+export const groups: GroupLookup = {
+  store: new Proxy({}, { get: () => refused }) as GroupLookup["store"],
+  run: refused,
+  find: () => Effect.undefined,
+  named: () => Effect.undefined,
+  isMember: () => Effect.succeed(false),
+  created: Effect.void
+}
+
+/** The port as it was before 0.4. */
+export type ReleasedRemotePosts = Without<RemotePosts.RemotePosts, "discovery" | "owners">
+
+/** Such a port has the rows of all posts here, and asks no other datacenter for them. */
+export const remotePostsOf = (given: ReleasedRemotePosts = RemotePosts.none): RemotePosts.RemotePosts =>
+  completed<RemotePosts.RemotePosts, "discovery" | "owners">(given, {
+    owners: RemotePosts.none.owners,
+    discovery: { ...RemotePosts.none.discovery, isAtSite: (id) => !given.isRemote(id) }
+  })
+
+interface HasRemotePosts {
+  readonly remotePosts: RemotePosts.RemotePosts
+}
+
+export type WithReleasedRemotePosts<Needs> =
+  & Omit<Needs, "remotePosts">
+  & { readonly remotePosts?: ReleasedRemotePosts | undefined }
+
+export const withRemotePosts = <Needs extends HasRemotePosts>(given: WithReleasedRemotePosts<Needs>): Needs => {
+  const remotePosts = remotePostsOf(given.remotePosts)
+  return (remotePosts === given.remotePosts ? given : { ...given, remotePosts }) as Needs
+}
+
+/** Returns the function in a form that takes the port `remotePosts` of any release, or none. */
+export const supplyRemotePosts =
+  <Needs extends HasRemotePosts, Rest extends Array<unknown>, Result>(live: (needs: Needs, ...rest: Rest) => Result) =>
+  (given: WithReleasedRemotePosts<Needs>, ...rest: Rest): Result => live(withRemotePosts<Needs>(given), ...rest)

@@ -1,4 +1,4 @@
-/** `Dispatch` for programs that were written against a release. The front does not use it. */
+/** `Dispatch` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/Dispatch.ts"
 import { notificationSubjects, supply, type Without } from "./Defaults.ts"
 

@@ -1,4 +1,4 @@
-/** `DownloadContents` for programs that were written against a release. The front does not use it. */
+/** `DownloadContents` for programs that were written against a release. */
 import * as Live from "../../src/features/transfer/DownloadContents.ts"
 import { supply } from "./Defaults.ts"
 

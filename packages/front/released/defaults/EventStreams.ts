@@ -1,4 +1,4 @@
-/** `EventStreams` for programs that were written against a release. The front does not use it. */
+/** `EventStreams` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/EventStreams.ts"
 import { completed, notificationSubjects } from "./Defaults.ts"
 import type { ResumableStreamDeps } from "./ResumableStream.ts"

@@ -1,4 +1,4 @@
-/** `LiveEvents` for programs that were written against a release. The front does not use it. */
+/** `LiveEvents` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/feeds/LiveEvents.ts"
 import { completed, notificationSubjects } from "./Defaults.ts"
 import type { DispatchDeps } from "./Dispatch.ts"

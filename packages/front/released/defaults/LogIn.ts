@@ -1,4 +1,4 @@
-/** `LogIn` for programs that were written against a release. The front does not use it. */
+/** `LogIn` for programs that were written against a release. */
 import * as Live from "../../src/features/logIn/passwords/LogIn.ts"
 import { supply } from "./Defaults.ts"
 

@@ -1,4 +1,4 @@
-/** `MailSender` for programs that were written against a release. The front does not use it. */
+/** `MailSender` for programs that were written against a release. */
 import { Effect } from "effect"
 import * as Live from "../../src/features/mail/MailSender.ts"
 import { supply } from "./Defaults.ts"

@@ -1,4 +1,4 @@
-/** `Notifications` for programs that were written against a release. The front does not use it. */
+/** `Notifications` for programs that were written against a release. */
 import * as Live from "../../src/features/notifications/Notifications.ts"
 import { notificationSubjects, supply, type Without } from "./Defaults.ts"
 

@@ -1,4 +1,4 @@
-/** `ResumableStream` for programs that were written against a release. The front does not use it. */
+/** `ResumableStream` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/ResumableStream.ts"
 import { notificationSubjects, supply, type Without } from "./Defaults.ts"
 

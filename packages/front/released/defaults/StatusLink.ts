@@ -1,4 +1,4 @@
-/** `StatusLink` for programs that were written against a release. The front does not use it. */
+/** `StatusLink` for programs that were written against a release. */
 import * as Live from "../../src/features/signUp/StatusLink.ts"
 import { supply } from "./Defaults.ts"
 

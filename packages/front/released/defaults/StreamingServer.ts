@@ -1,8 +1,8 @@
-/** `StreamingServer` for programs that were written against a release. The front does not use it. */
+/** `StreamingServer` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/StreamingServer.ts"
-import { isDoctorKey, notificationSubjects, supply } from "./Defaults.ts"
+import { groups, isDoctorKey, notificationSubjects, supply, supplyRemotePosts } from "./Defaults.ts"
 
 export * from "../../src/features/streaming/StreamingServer.ts"
 
 /** @public */
-export const make = supply(Live.make, { notificationSubjects, isDoctorKey })
+export const make = supply(supplyRemotePosts(Live.make), { groups, isDoctorKey, notificationSubjects })

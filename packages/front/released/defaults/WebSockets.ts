@@ -1,4 +1,4 @@
-/** `WebSockets` for programs that were written against a release. The front does not use it. */
+/** `WebSockets` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/WebSockets.ts"
 import { isDoctorKey, supply, type Without } from "./Defaults.ts"
 

@@ -1,8 +1,8 @@
-/** `AdminAccountRoutes` for programs that were written against a release. The front does not use it. */
+/** `AdminAccountRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/moderation/AdminAccountRoutes.ts"
-import { interactions, supply } from "../Defaults.ts"
+import { groups, interactions, supply } from "../Defaults.ts"
 
 export * from "../../../src/features/moderation/AdminAccountRoutes.ts"
 
 /** @public */
-export const routes = supply(Live.routes, { interactions })
+export const routes = supply(Live.routes, { groups, interactions })

@@ -1,4 +1,4 @@
-/** `HealthRoutes` for programs that were written against a release. The front does not use it. */
+/** `HealthRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/operations/HealthRoutes.ts"
 import { supply } from "../Defaults.ts"
 

@@ -1,4 +1,4 @@
-/** `MediaRoutes` for programs that were written against a release. The front does not use it. */
+/** `MediaRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/media/MediaRoutes.ts"
 import { supply } from "../Defaults.ts"
 

@@ -1,4 +1,4 @@
-/** `NotificationGroupRoutes` for programs that were written against a release. The front does not use it. */
+/** `NotificationGroupRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/notifications/NotificationGroupRoutes.ts"
 import { notificationSubjects, supply } from "../Defaults.ts"
 

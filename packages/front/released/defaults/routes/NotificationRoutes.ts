@@ -1,4 +1,4 @@
-/** `NotificationRoutes` for programs that were written against a release. The front does not use it. */
+/** `NotificationRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/notifications/NotificationRoutes.ts"
 import { notificationSubjects, supply } from "../Defaults.ts"
 

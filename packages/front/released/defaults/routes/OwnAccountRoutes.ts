@@ -1,4 +1,4 @@
-/** `OwnAccountRoutes` for programs that were written against a release. The front does not use it. */
+/** `OwnAccountRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/accounts/OwnAccountRoutes.ts"
 import { supply } from "../Defaults.ts"
 

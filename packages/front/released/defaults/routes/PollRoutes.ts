@@ -1,4 +1,4 @@
-/** `PollRoutes` for programs that were written against a release. The front does not use it. */
+/** `PollRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/polls/PollRoutes.ts"
 import { interactions, supply } from "../Defaults.ts"
 

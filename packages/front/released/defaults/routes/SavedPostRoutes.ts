@@ -1,4 +1,4 @@
-/** `SavedPostRoutes` for programs that were written against a release. The front does not use it. */
+/** `SavedPostRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/posts/SavedPostRoutes.ts"
 import { interactions, supply } from "../Defaults.ts"
 

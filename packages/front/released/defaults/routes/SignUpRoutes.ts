@@ -1,4 +1,4 @@
-/** `SignUpRoutes` for programs that were written against a release. The front does not use it. */
+/** `SignUpRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/signUp/SignUpRoutes.ts"
 import { supply } from "../Defaults.ts"
 
@@ -9,3 +9,6 @@ export const makeSignUp = supply(Live.makeSignUp, { joining: undefined })
 
 /** @public */
 export const routes = supply(Live.routes, { joining: undefined })
+
+/** @public */
+export const makeJoin = supply(Live.makeJoin, { joining: undefined })

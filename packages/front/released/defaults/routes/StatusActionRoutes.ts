@@ -1,4 +1,4 @@
-/** `StatusActionRoutes` for programs that were written against a release. The front does not use it. */
+/** `StatusActionRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/posts/StatusActionRoutes.ts"
 import { interactions, supply } from "../Defaults.ts"
 

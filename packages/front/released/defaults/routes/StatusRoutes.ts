@@ -1,7 +1,7 @@
-/** `StatusRoutes` for programs that were written against a release. The front does not use it. */
+/** `StatusRoutes` for programs that were written against a release. */
 import { Effect } from "effect"
 import * as Live from "../../../src/features/posts/StatusRoutes.ts"
-import { interactions, supply } from "../Defaults.ts"
+import { groups, interactions, supply } from "../Defaults.ts"
 
 export * from "../../../src/features/posts/StatusRoutes.ts"
 
@@ -10,7 +10,15 @@ export const routes = supply(Live.routes, {
   interactions,
   clipUpload: undefined,
   // Names of groups are plain mentions, and the database narrows a post to a private one.
-  groups: { find: () => Effect.undefined, named: () => Effect.undefined, isMember: () => Effect.succeed(false) },
+  groups,
+  // A repeated `external_id` is then found by the actor.
+  posts: { byRequestKey: () => Effect.undefined },
   // Nobody counts as a follower, so posts that only followers may quote are refused.
   blocksAndMutes: { followees: () => Effect.succeed(() => false) }
 })
+
+/** @public */
+export const published = supply(Live.published, { interactions })
+
+/** @public */
+export const removed = supply(Live.removed, { interactions })

@@ -1,4 +1,4 @@
-/** `TokenRoutes` for programs that were written against a release. The front does not use it. */
+/** `TokenRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/auth/TokenRoutes.ts"
 import { supply } from "../Defaults.ts"
 

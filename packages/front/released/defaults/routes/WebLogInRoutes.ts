@@ -1,4 +1,4 @@
-/** `WebLogInRoutes` for programs that were written against a release. The front does not use it. */
+/** `WebLogInRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/logIn/WebLogInRoutes.ts"
 import { supply } from "../Defaults.ts"
 

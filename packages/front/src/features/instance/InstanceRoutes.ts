@@ -14,7 +14,7 @@ import type { Activity, Totals } from "./Totals.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
   readonly activity: Activity
-  readonly instance: Instance
+  readonly instance: Pick<Instance, "changedAt">
   readonly totals: Totals
 }
 

@@ -17,7 +17,7 @@ import * as MediaSchemas from "./MediaSchemas.ts"
 
 interface Needs extends Pick<Deps, "groups" | "settings"> {
   readonly mediaAccess: MediaAccess
-  readonly objects: MediaStore["Service"]
+  readonly objects: Pick<MediaStore["Service"], "get">
 }
 
 /** Parses a single range. For other ranges the answer is the whole file, as HTTP allows. */

@@ -52,7 +52,7 @@ interface Needs
 {
   readonly authorPages: AuthorPages
   readonly listFeeds: ListFeeds
-  readonly posts: PostStore["Service"]
+  readonly posts: Pick<PostStore["Service"], "byRequestKey">
   readonly scheduledPosts: ScheduledPostStore["Service"]
   readonly views: Views
 }

@@ -31,9 +31,9 @@ import { contentsOf, type Sources } from "./DownloadContents.ts"
 import { zipOf } from "./Zip.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "hydration" | "reader" | "settings"> {
-  readonly notificationPolicies: NotificationPolicyStore["Service"]
+  readonly notificationPolicies: Pick<NotificationPolicyStore["Service"], "presenceShown">
   readonly oauth: OAuthStore["Service"]
-  readonly objects: MediaStore["Service"]
+  readonly objects: { readonly get: (key: string) => ReturnType<MediaStore["Service"]["get"]> }
   readonly posts: PostStore["Service"]
   readonly rateLimits: RateLimits["Service"]
 }

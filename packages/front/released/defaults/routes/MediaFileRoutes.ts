@@ -1,0 +1,28 @@
+/** `MediaFileRoutes` for programs that were written against a release. */
+import type { ByteRange, MediaStore } from "@rookery/store/internal/media/MediaStore"
+import * as Live from "../../../src/features/media/MediaFileRoutes.ts"
+import { groups, supply } from "../Defaults.ts"
+
+export * from "../../../src/features/media/MediaFileRoutes.ts"
+
+type LiveNeeds = Parameters<typeof Live.routes>[0]
+type Get = MediaStore["Service"]["get"]
+
+/** A store of 0.2 has no `putFile`, and does not know ranges that count from the end. */
+interface Objects {
+  readonly get: (key: string, range?: ByteRange) => ReturnType<Get>
+  readonly putFile?: unknown
+}
+
+interface Needs extends Omit<LiveNeeds, "objects"> {
+  readonly objects: Objects
+}
+
+/** Such a store is asked for the whole object, which HTTP allows. */
+const withSuffixes = (objects: Objects): LiveNeeds["objects"] =>
+  objects.putFile !== undefined
+    ? objects as LiveNeeds["objects"]
+    : { get: (key, range) => objects.get(key, range !== undefined && "last" in range ? undefined : range) }
+
+/** @public */
+export const routes = supply((deps: Needs) => Live.routes({ ...deps, objects: withSuffixes(deps.objects) }), { groups })
