@@ -40,6 +40,7 @@ describe("status", () => {
         }
         assert.match(text, new RegExp(`^front +127\\.0\\.0\\.1:${front.clusterPort} +healthy .* ${front.opsUrl}$`, "m"))
         assert.match(text, /^1 accounts, 0 posts$/m)
+        assert.match(text, /^feature level: \d+ \([\d.]+\)$/m)
         assert.notInclude(text, "single process")
 
         const [frozen] = runners

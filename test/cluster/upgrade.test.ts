@@ -1,5 +1,6 @@
 /** Upgrades a running cluster from an older commit, as docs/operations/upgrade.md describes it, while people use it. */
 import { assert, describe, inject, it } from "@effect/vitest"
+import * as LevelReport from "@rookery/cluster/internal/admin/LevelReport"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
 import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
@@ -168,7 +169,12 @@ describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit,
       assert.strictEqual(yield* Effect.repeat(forYou(newFront), { until: isPersonal, times: 50 }), "200 personal")
       // Secrets are encrypted only when no process is left that could not read them.
       assert.deepStrictEqual(yield* keysInUse(postgresUrl), [""])
+      const behind = Effect.provide(LevelReport.read, TestCluster.stores(postgresUrl, "test")).pipe(
+        Effect.map((levels) => levels.behind.map(({ name }) => name.split(" ")[1]))
+      )
+      assert.deepStrictEqual(yield* behind, ["front"])
       yield* oldFront.stop
+      assert.isEmpty(yield* behind)
       yield* use(newFront)
       yield* until("secrets are encrypted", 60, 500, Effect.map(keysInUse(postgresUrl), (ids) => !ids.includes("")))
 

@@ -289,7 +289,7 @@ const partitions = Effect.fnUntraced(
 
 /** South plays a datacenter that cannot answer. East then indexes its posts, as before. */
 const earlierRelease = Effect.fnUntraced(function*({ ann, dan, east, south, watched }: World) {
-  yield* rows(south, "CREATE OR REPLACE FUNCTION earlier_process_runs() RETURNS boolean LANGUAGE sql AS 'SELECT true'")
+  yield* rows(south, "INSERT INTO machine_leases (machine, holder, expires_at) VALUES (1023, 'of 0.3', 9e15)")
   // An answer that south gave before may still be on its way, so this is repeated until it holds.
   const forget = rows(east, "UPDATE gossip_datacenters SET answers_reads = false WHERE name = 'south'")
   const search = Effect.gen(function*() {

@@ -115,6 +115,10 @@ describe.each(PreviousVersion.runningBeside)("a datacenter of $version", ({ comm
         yield* Effect.all(exchanges, { concurrency: 2 })
       }
 
+      const status = yield* Program.run("rookery", ["datacenters", "status"], datacenter("current").env())
+      const level = { "0.2": "unknown", "0.3": "0 (0.3 or earlier)" }[version as string] ?? `(${version})`
+      assert.include(/^ {2}datacenter released has .*/m.exec(status.output)?.[0], level)
+
       for (const { opsUrl } of datacenters.flatMap(({ cluster }) => cluster()!.members())) {
         const metrics = yield* Effect.promise(async () => (await fetch(`${opsUrl}/metrics`)).text())
         assert.include(metrics, "rookery_link_up")

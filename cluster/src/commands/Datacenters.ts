@@ -10,6 +10,7 @@ import * as Cells from "../admin/datacenters/Cells.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
+import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
@@ -48,7 +49,8 @@ const show = Effect.gen(function*() {
     `to be sent: ${number(backlog.rows)} changes, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
     `contents of remote posts: ${
       cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`
-    }`
+    }`,
+    ...LevelReport.describe(yield* LevelReport.read)
   ].join("\n"))
 })
 

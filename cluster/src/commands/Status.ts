@@ -4,6 +4,7 @@ import { Clock, Console, Effect } from "effect"
 import { Command } from "effect/cli"
 import * as adminLayer from "../admin/AdminLayer.ts"
 import * as JobStatus from "../admin/JobStatus.ts"
+import * as LevelReport from "../admin/LevelReport.ts"
 import * as ReadReplicas from "../admin/ReadReplicas.ts"
 import * as status from "../admin/Status.ts"
 
@@ -68,6 +69,7 @@ const show = Effect.gen(function*() {
   const totals = yield* status.totals
   yield* Console.log([
     ...(processes.length === 0 ? ["nothing serves this database"] : processes.map(({ line }) => line)),
+    ...LevelReport.describe(yield* LevelReport.read),
     ...(yield* ReadReplicas.describe),
     `fan-out backlog: ${number(backlog.rows)} rows, the oldest ${(backlog.oldestMillis / 1000).toFixed(1)} s old`,
     `${number(totals.accounts)} accounts, ${number(totals.posts)} posts`,

@@ -4,6 +4,7 @@
  * were skipped do not come back.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
@@ -54,30 +55,26 @@ export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setti
   const from = Snowflake.floorAt(Math.max(Snowflake.epochMillis, (yield* Clock.currentTimeMillis) - Math.ceil(millis)))
   yield* sql`
     UPDATE gossip_datacenters SET rows_from = ${from}, raised_at = now()
-    WHERE own AND (rows_from IS NULL OR rows_from < ${from} AND expired_to >= rows_from) AND NOT earlier_process_runs()`
+    WHERE own AND (rows_from IS NULL OR rows_from < ${from} AND expired_to >= rows_from)
+      AND ${allHereSql(sql, "sparseRows")}`
 })
 
-/** What a datacenter says about itself. One of an earlier version says nothing. */
-export interface Abilities {
+/** What another datacenter has said about itself. */
+interface Abilities {
   /** Whether all its runners answer the requests of `ReadRequests.ts`. */
-  readonly answersReads?: boolean
-  readonly isSparse?: boolean
+  readonly answersReads: boolean
+  readonly isSparse: boolean
 }
 
-export const abilities = (sql: SqlClient.SqlClient): Sql<Required<Abilities>> =>
-  Effect.map(
-    sql<Required<Abilities>>`
-      SELECT NOT earlier_process_runs() AS "answersReads",
-        EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL) AS "isSparse"`,
-    ([row]) => row!
-  )
+export const isSparse = (sql: SqlClient.SqlClient): Sql<boolean> =>
+  Effect.map(sql`SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL`, (rows) => rows.length > 0)
 
 export const sendsCounts = (sql: SqlClient.SqlClient): Sql<boolean> =>
   Effect.map(sql<{ sends: boolean }>`SELECT gossip_sends_counts() AS sends`, ([row]) => row!.sends)
 
 /** Saves what another datacenter has said. If it needs counters that nobody got any more, all are sent again. */
 export const save = Effect.fnUntraced(
-  function*(sql: SqlClient.SqlClient, datacenter: number, { answersReads = false, isSparse = false }: Abilities) {
+  function*(sql: SqlClient.SqlClient, datacenter: number, { answersReads, isSparse }: Abilities) {
     const [change] = yield* sql<{ didSend: boolean }>`
       SELECT gossip_sends_counts() AS "didSend" FROM gossip_datacenters WHERE number = ${datacenter}
         AND (gets_all_counts = ${isSparse} OR answers_reads IS NULL OR ${answersReads} AND NOT answers_reads)`

@@ -1,5 +1,6 @@
 /** What a cell stores about itself, and about the e-mail addresses that it decides. */
 import { operations } from "@rookery/store/internal/db/Statement"
+import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -54,7 +55,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     isKnownByAll: (datacenter: number) =>
       Effect.map(
         sql<{ byAll: boolean }>`
-          SELECT NOT earlier_process_runs() AND NOT EXISTS (
+          SELECT ${allHereSql(sql, "growingTopology")} AND NOT EXISTS (
             SELECT FROM topology_readers WHERE datacenters <= ${datacenter} AND seen_at >= ${readersSince}) AS "byAll"`,
         ([row]) => row!.byAll
       ),

@@ -1,23 +1,34 @@
 /**
  * Copies the replicated tables of the other datacenters, and answers theirs (docs/development/replicated-tables.md).
  */
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { answer, ask, askPatiently } from "../links/DatacenterCalls.ts"
 import * as TableRequests from "../messages/requests/TableRequests.ts"
 import * as Retention from "../rows/Retention.ts"
 import * as Topology from "../Topology.ts"
+import * as Signals from "./Signals.ts"
 import * as TableRows from "./TableRows.ts"
 
 const idleMillis = 1_000
 
+interface Stores {
+  readonly sql: SqlClient.SqlClient
+  readonly rows: TableRows.TableRows
+  readonly levels: FeatureLevelStore["Service"]
+}
+
 /** Copies one page of each table that has changed in a datacenter. A table that fails does not hold up the others. */
-const round = (topology: Topology.Linked, sql: SqlClient.SqlClient, rows: TableRows.TableRows, from: number) =>
+const round = (topology: Topology.Linked, { levels, rows, sql }: Stores, from: number) =>
   Effect.gen(function*() {
-    const { positions, readsReferences = false, ...abilities } = yield* ask(topology, from, TableRequests.positions, {})
-    yield* rows.saveReadsReferences(from, readsReferences)
-    yield* Retention.save(sql, from, abilities)
+    const { isSparse = false, positions, ...signals } = yield* ask(topology, from, TableRequests.positions, {})
+    const level = Signals.levelOf(signals)
+    yield* levels.saveOther(from, level)
+    yield* rows.saveReadsReferences(from, FeatureLevels.has(level, "referencesWithPosts"))
+    yield* Retention.save(sql, from, { answersReads: FeatureLevels.has(level, "sparseRows"), isSparse })
     const behind = (yield* rows.cursors(from)).filter(({ name, position }) =>
       BigInt(positions[name] ?? 0) > BigInt(position)
     )
@@ -62,14 +73,15 @@ export const start = (topology: Topology.Linked) =>
   Effect.gen(function*() {
     const rows = yield* TableRows.make
     const sql = yield* SqlClient.SqlClient
+    const levels = yield* FeatureLevelStore.make
     yield* answer(
       topology,
       TableRequests.positions,
       () =>
         Effect.zipWith(
-          Effect.all({ positions: rows.positions, readsReferences: rows.readsReferences }),
-          Retention.abilities(sql),
-          (tables, abilities) => ({ ...tables, ...abilities })
+          Effect.all({ positions: rows.positions, isSparse: Retention.isSparse(sql) }),
+          levels.read,
+          (tables, { here }) => ({ ...tables, ...Signals.of(here) })
         )
     )
     yield* answer(
@@ -86,6 +98,6 @@ export const start = (topology: Topology.Linked) =>
         retryMillis: "backoff",
         failure
       }
-      return Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, sql, rows, from)))
+      return Jobs.onOneRunner(`gossip-tables-${name}`, Jobs.run(job, round(topology, { sql, rows, levels }, from)))
     })
   })

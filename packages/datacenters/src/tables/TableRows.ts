@@ -1,6 +1,7 @@
 /** Reads and applies the changes of replicated tables. The migration `0057_replicated_tables` records them. */
 import { quoted } from "@rookery/store/internal/backup/Layout"
 import { operation } from "@rookery/store/internal/db/Statement"
+import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import * as Secrets from "@rookery/store/internal/secrets/Secrets"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -12,9 +13,7 @@ const pageBytesMax = 150_000
 
 export interface TableRows {
   readonly positions: Effect.Effect<Readonly<Record<string, string>>, StoreError>
-  /** False while a process of an earlier version runs in this datacenter. */
-  readonly readsReferences: Effect.Effect<boolean, StoreError>
-  /** Saves what a datacenter has said about that. Unless both say yes, quotes and links are copied as rows. */
+  /** Saves whether a datacenter has `referencesWithPosts`. Unless both have it, quotes and links are copied as rows. */
   readonly saveReadsReferences: (datacenter: number, said: boolean) => Effect.Effect<void, StoreError>
   /** For each table of this version, the position up to which the changes of a datacenter are applied. */
   readonly cursors: (datacenter: number) => Effect.Effect<ReadonlyArray<Cursor>, StoreError>
@@ -117,16 +116,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql): TableRows => {
         (rows) => Object.fromEntries(rows.map(({ name, position }) => [name, position]))
       )
     ),
-    readsReferences: operation(
-      "TableRows.readsReferences",
-      Effect.map(sql`SELECT WHERE NOT earlier_process_runs()`, (rows) => rows.length > 0)
-    ),
     saveReadsReferences: (datacenter, said) =>
       operation(
         "TableRows.saveReadsReferences",
         Effect.asVoid(sql`
           UPDATE gossip_datacenters SET reads_references = reads_references IS NOT TRUE
-          WHERE number = ${datacenter} AND (reads_references IS TRUE) <> (${said} AND NOT earlier_process_runs())`)
+          WHERE number = ${datacenter}
+            AND (reads_references IS TRUE) <> (${said} AND ${allHereSql(sql, "referencesWithPosts")})`)
       ),
     cursors: (datacenter) =>
       operation(

@@ -5,6 +5,7 @@ import { idMax } from "@rookery/domain/internal/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { QuoteStore } from "@rookery/store/internal/quotes/QuoteStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
@@ -118,7 +119,7 @@ it.live("they travel as rows before an upgrade has ended, and again after a roll
     yield* query(south, "INSERT INTO machine_leases (machine) VALUES (20)")
     yield* query(south, "UPDATE machine_leases SET holder = 'earlier', expires_at = 9e15")
     assert.isEmpty(yield* query(south, "SELECT name FROM gossip_datacenters WHERE reads_references"))
-    assert.isFalse(yield* south.run(Effect.flatMap(TableRows.make, (rows) => rows.readsReferences)))
+    assert.strictEqual((yield* south.run(Effect.flatMap(FeatureLevelStore.make, (levels) => levels.read))).here, 0)
     yield* hears(south, true)
     const last = yield* quote
     assert.sameMembers(yield* copied, [first, last])

@@ -41,6 +41,7 @@ import { PushStore } from "../push/PushStore.ts"
 import { QuoteStore } from "../quotes/QuoteStore.ts"
 import { FollowStore } from "../relations/FollowStore.ts"
 import { RelationStore } from "../relations/RelationStore.ts"
+import { FeatureLevelStore } from "../releases/FeatureLevelStore.ts"
 import { SearchStore } from "../search/SearchStore.ts"
 import { SignUpStore } from "../signUp/SignUpStore.ts"
 import { StreamEventStore } from "../streaming/StreamEventStore.ts"
@@ -66,6 +67,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(RuleStore, RuleStore.make),
   Layer.effect(ConversionStore, ConversionStore.make),
   Layer.effect(AuthorStore, AuthorStore.make),
+  Layer.effect(FeatureLevelStore, FeatureLevelStore.make),
   Layer.effect(FilterStore, FilterStore.make),
   Layer.effect(FollowedTagStore, FollowedTagStore.make),
   Layer.effect(FeaturedTagStore, FeaturedTagStore.make),

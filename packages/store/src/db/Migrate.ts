@@ -71,6 +71,7 @@ import apps from "./migrations/0094_apps.ts"
 import externalIds from "./migrations/0096_external_ids.ts"
 import webhooks from "./migrations/0097_webhooks.ts"
 import mergedKinds from "./migrations/0098_merged_kinds.ts"
+import featureLevels from "./migrations/0099_feature_levels.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -143,7 +144,8 @@ const migrations = {
   "0094_apps": apps,
   "0096_external_ids": externalIds,
   "0097_webhooks": webhooks,
-  "0098_merged_kinds": mergedKinds
+  "0098_merged_kinds": mergedKinds,
+  "0099_feature_levels": featureLevels
 }
 
 const table = "rookery_migrations"

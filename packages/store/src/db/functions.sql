@@ -122,7 +122,7 @@ BEGIN
   INSERT INTO replicated_rows AS r VALUES (of_table, row_key, coalesce(stamp, micros), source, 0)
   ON CONFLICT (table_name, key) DO UPDATE SET
     changed_at = coalesce(stamp, greatest(micros, r.changed_at + 1)), origin = source, position = 0;
-  IF earlier_process_runs() THEN PERFORM replicated_number(of_table); END IF;
+  IF NOT processes_have_level(1) THEN PERFORM replicated_number(of_table); END IF;
 END $function$;
 
 -- Numbers the committed changes of a table. Its lock makes positions visible in order.
@@ -157,14 +157,33 @@ BEGIN
   RETURN QUERY SELECT * FROM replicated_tables;
 END $function$;
 
--- Whether a process of 86ea595e or earlier holds a machine number.
+-- The running processes, which are those that hold a machine number, with their feature levels.
+CREATE FUNCTION process_levels()
+ RETURNS TABLE(holder text, level integer)
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT m.holder, coalesce(l.level, CASE WHEN m.holder = m.marked_holder THEN 1 ELSE 0 END)
+  FROM machine_leases m LEFT JOIN lease_levels l USING (machine, holder)
+  WHERE m.holder <> 'shared' AND m.expires_at > millis_of(now())
+$function$;
+
+-- Whether every running process has at least this feature level.
+CREATE FUNCTION processes_have_level(wanted integer)
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+AS $function$
+  SELECT NOT EXISTS (SELECT FROM process_levels() WHERE level < wanted)
+$function$;
+
+-- Whether a process of 0.3 or earlier runs. Only processes of 0.4 call it.
 CREATE FUNCTION earlier_process_runs()
  RETURNS boolean
  LANGUAGE sql
  STABLE
 AS $function$
-  SELECT EXISTS (
-    SELECT FROM machine_leases WHERE holder <> coalesce(marked_holder, '') AND expires_at > millis_of(now()))
+  SELECT NOT processes_have_level(1)
 $function$;
 
 -- Prepares for a process of an earlier version: numbers the waiting changes, and copies quotes and links as rows again.

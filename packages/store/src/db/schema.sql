@@ -355,6 +355,12 @@ ALTER TABLE custom_emoji ADD CONSTRAINT custom_emoji_pkey PRIMARY KEY (shortcode
 CREATE INDEX custom_emoji_key ON custom_emoji USING btree (key);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON custom_emoji DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('shortcode');
 
+CREATE TABLE datacenter_levels (
+  number smallint NOT NULL,
+  level smallint NOT NULL
+);
+ALTER TABLE datacenter_levels ADD CONSTRAINT datacenter_levels_pkey PRIMARY KEY (number);
+
 CREATE TABLE dismissed_suggestions (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -775,6 +781,13 @@ CREATE TABLE late_posts (
   lowest bigint NOT NULL
 );
 ALTER TABLE late_posts ADD CONSTRAINT late_posts_pkey PRIMARY KEY (until, lowest);
+
+CREATE TABLE lease_levels (
+  machine integer NOT NULL,
+  holder text NOT NULL,
+  level smallint NOT NULL
+);
+ALTER TABLE lease_levels ADD CONSTRAINT lease_levels_pkey PRIMARY KEY (machine);
 
 CREATE TABLE likes (
   account bigint NOT NULL,

@@ -1,6 +1,7 @@
 /** Leases of machine ids, which are part of minted ids. All times are by the database's clock. */
 import { parts } from "@rookery/domain/internal/ids/IdGenerator"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
@@ -90,7 +91,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /**
    * Leases a free or expired machine id of the block, or a part of one. Returns undefined if all are in use.
-   * `marked_holder` tells this process from those of `86ea595e`, which do not set it.
+   * Records the feature level of this process. Those of 0.4 read only `marked_holder`.
    */
   const acquire = (
     block: Block,
@@ -105,6 +106,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           WITH ${free(first, last)}, above AS (
             SELECT max(high_water) AS water FROM free, machine_leases
             WHERE machine IN (free, CASE WHEN free >= ${machines} THEN (free - ${machines}::int) / ${parts}::int END)
+          ), leveled AS (
+            INSERT INTO lease_levels SELECT free, ${holder}, ${FeatureLevels.current}::smallint FROM free
+            ON CONFLICT (machine) DO UPDATE SET holder = excluded.holder, level = excluded.level
           )
           UPDATE machine_leases SET holder = ${holder}, marked_holder = ${holder},
             expires_at = clock.now + ${leaseMillis}::bigint, start_above = greatest(high_water, water),

@@ -23,10 +23,11 @@ export const positions = kind(
   {},
   {
     positions: Schema.Record(Schema.String, Id),
-    /** Whether all of its processes take quotes and links from the announcements of posts. */
+    /** The lowest of its processes. The next two keys repeat it for 0.4 (tables/Signals.ts). */
+    featureLevel: Schema.optionalKey(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 32_767 }))),
     readsReferences: Schema.optionalKey(Schema.Boolean),
-    /** See `Abilities` in rows/Retention.ts. */
     answersReads: Schema.optionalKey(Schema.Boolean),
+    /** Whether it needs no copies of counters. */
     isSparse: Schema.optionalKey(Schema.Boolean)
   }
 )

@@ -1,0 +1,18 @@
+/** How a datacenter says its feature level. Releases before the level say single features, and read only those. */
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+
+export interface Signals {
+  readonly featureLevel?: number
+  readonly readsReferences?: boolean
+  readonly answersReads?: boolean
+}
+
+export const of = (level: number): Required<Signals> => ({
+  featureLevel: level,
+  readsReferences: FeatureLevels.has(level, "referencesWithPosts"),
+  answersReads: FeatureLevels.has(level, "sparseRows")
+})
+
+/** The level that the signals prove. A datacenter of 0.4 says both features, unless an earlier process runs there. */
+export const levelOf = ({ answersReads, featureLevel, readsReferences }: Signals): number =>
+  featureLevel ?? (readsReferences === true && answersReads === true ? FeatureLevels.features.sparseRows : 0)

@@ -1,0 +1,32 @@
+/**
+ * The feature level: one increasing number that tells processes and datacenters what the others understand
+ * (docs/development/compatibility.md#the-feature-level).
+ */
+
+/**
+ * The level that added each feature. A released level never changes: give a new feature the level of the version that
+ * is being made, and add that to `releases` if it is the first.
+ */
+export const features = {
+  /** Takes quotes and links from the announcements of posts, and numbers the changes of replicated tables on reading. */
+  referencesWithPosts: 1,
+  /** Lives without old remote rows, and answers the reads of datacenters that do. */
+  sparseRows: 1,
+  /** Takes in datacenters that are added while it runs, and records how many it knows. */
+  growingTopology: 1,
+  /** Records its level, and tells other datacenters. */
+  featureLevels: 2
+} as const
+
+export type Feature = keyof typeof features
+
+/** The first release with each level. */
+const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5"]
+
+/** The level of this program. */
+export const current: number = Math.max(...Object.values(features))
+
+export const has = (level: number, feature: Feature): boolean => level >= features[feature]
+
+/** For operators, such as "1 (0.4)". */
+export const describe = (level: number): string => `${level} (${releases[level] ?? "a later release"})`
