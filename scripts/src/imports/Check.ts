@@ -1,7 +1,8 @@
 /** Checks every source file and package.json of the project against the import rules. */
-import { readdir, readFile, writeFile } from "node:fs/promises"
+import { glob, readdir, readFile, writeFile } from "node:fs/promises"
 import { dirname, join, posix, relative, sep } from "node:path"
 import { isDeepStrictEqual } from "node:util"
+import { bareVisibilityProblems } from "./BareVisibilities.ts"
 import { cycleProblems } from "./Cycles.ts"
 import { datacenterProblems } from "./Datacenters.ts"
 import { readHistory, withExports } from "./Exports.ts"
@@ -59,6 +60,7 @@ export const checkSource = (
     ...wrongImports,
     ...datacenters,
     ...rawFieldProblems(path, text),
+    ...bareVisibilityProblems(path, text),
     ...reads.map(({ line, text: what }) => `${path}:${line}: packages never read the environment (${what})`)
   ]
 }
@@ -101,6 +103,14 @@ const checkExports = async (root: string, files: ReadonlyArray<ProjectFile>, sav
   return problems
 }
 
+const checkSqlFunctions = async (root: string): Promise<Array<string>> => {
+  const problems: Array<string> = []
+  for await (const file of glob("packages/*/src/**/functions.sql", { cwd: root })) {
+    problems.push(...bareVisibilityProblems(file.split(sep).join("/"), await readFile(join(root, file), "utf8")))
+  }
+  return problems
+}
+
 /** Returns all problems of the project under `root`, and the number of checked files. */
 export const checkProject = async (
   root: string,
@@ -123,6 +133,7 @@ export const checkProject = async (
       ...problems,
       ...folderProblems([...paths]),
       ...cycleProblems(imports),
+      ...await checkSqlFunctions(root),
       ...await checkExports(root, files, save)
     ]
   }

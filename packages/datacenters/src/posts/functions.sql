@@ -7,10 +7,10 @@ CREATE FUNCTION gossip_destinations(visibility smallint, mentions jsonb)
  LANGUAGE sql
  STABLE
 AS $function$
-  SELECT -1::smallint WHERE visibility < 3
+  SELECT -1::smallint WHERE is_open_to_followers(visibility)
   UNION ALL
   SELECT DISTINCT home_of((m->>'id')::bigint) FROM jsonb_array_elements(mentions) m
-  WHERE visibility = 3 AND is_remote((m->>'id')::bigint) AND home_of((m->>'id')::bigint) IS NOT NULL
+  WHERE is_message_or_in_private_group(visibility) AND is_remote((m->>'id')::bigint) AND home_of((m->>'id')::bigint) IS NOT NULL
 $function$;
 
 -- Returns the announcement of a post.
@@ -43,7 +43,7 @@ AS $function$
 BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
-    n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND t.visibility < 3), n.media IS NOT NULL)
+    n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND is_open_to_followers(t.visibility)), n.media IS NOT NULL)
     || gossip_group(n.parts)
   FROM new_rows n CROSS JOIN LATERAL gossip_recipients(n.visibility, n.mentions, n.parts) d
   WHERE NOT is_remote(n.author) ORDER BY n.id;
@@ -58,7 +58,7 @@ AS $function$
 BEGIN
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT d, 3, n.id, gossip_post(n.id, n.author, n.version, n.visibility, n.sensitive, n.reply_to, n.reply_to_author,
-    n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND t.visibility < 3), n.media IS NOT NULL)
+    n.repost_of, n.conversation, n.edited_at, n.mentions, (SELECT jsonb_agg(t.tag ORDER BY t.tag) FROM post_tags t WHERE t.post_id = n.id AND is_open_to_followers(t.visibility)), n.media IS NOT NULL)
     || gossip_group(n.parts)
   FROM new_rows n JOIN old_rows o ON o.id = n.id
   CROSS JOIN LATERAL (
@@ -187,7 +187,7 @@ AS $function$
 BEGIN
   RETURN coalesce((SELECT jsonb_build_object('quoted', quoted::text) FROM quotes WHERE post_id = post), '{}') || coalesce(
     (SELECT jsonb_build_object('link', jsonb_build_object('id', link::text, 'host', host)) FROM post_links WHERE post_id = post),
-    CASE WHEN version > 1 AND visibility = 0 THEN '{"link": null}' ELSE '{}' END::jsonb) || coalesce(
+    CASE WHEN version > 1 AND is_public(visibility) THEN '{"link": null}' ELSE '{}' END::jsonb) || coalesce(
     (SELECT '{"imported": true}'::jsonb FROM posts WHERE id = post AND parts -> 'createdAt' IS NOT NULL), '{}');
 END $function$;
 
@@ -222,5 +222,5 @@ CREATE FUNCTION gossip_recipients(visibility smallint, mentions jsonb, parts jso
 AS $function$
   SELECT gossip_destinations FROM gossip_destinations(visibility, mentions)
   UNION ALL
-  SELECT number FROM gossip_datacenters WHERE visibility = 3 AND parts -> 'group' IS NOT NULL AND NOT own AND answers_reads
+  SELECT number FROM gossip_datacenters WHERE is_in_private_group(visibility, parts) AND NOT own AND answers_reads
 $function$;

@@ -94,5 +94,6 @@ export type Post = typeof Post.Type
 export const isVisibleToAnyone = (visibility: Visibility): boolean =>
   visibility === "public" || visibility === "unlisted"
 
-/** Whether followers find the post in their home timelines. A direct post reaches its author only. */
-export const reachesFollowers = (visibility: Visibility): boolean => visibility !== "direct"
+/** Whether followers find a post outside groups in their home timelines. For any post, ask Audience.ts. */
+export const reachesFollowers = (visibility: Visibility): boolean =>
+  isVisibleToAnyone(visibility) || visibility === "private"

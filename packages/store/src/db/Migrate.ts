@@ -72,6 +72,7 @@ import externalIds from "./migrations/0096_external_ids.ts"
 import webhooks from "./migrations/0097_webhooks.ts"
 import mergedKinds from "./migrations/0098_merged_kinds.ts"
 import featureLevels from "./migrations/0099_feature_levels.ts"
+import audiences from "./migrations/0100_audiences.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -145,7 +146,8 @@ const migrations = {
   "0096_external_ids": externalIds,
   "0097_webhooks": webhooks,
   "0098_merged_kinds": mergedKinds,
-  "0099_feature_levels": featureLevels
+  "0099_feature_levels": featureLevels,
+  "0100_audiences": audiences
 }
 
 const table = "rookery_migrations"

@@ -21,17 +21,18 @@ DECLARE
   target bigint := NEW.parts ->> 'group';
   task smallint := CASE WHEN TG_OP = 'INSERT' THEN 0 WHEN NEW.deleted_at IS NOT NULL THEN 1 ELSE 2 END;
 BEGIN
-  IF NEW.visibility = 3 AND task = 1 THEN
+  IF is_in_private_group(NEW.visibility, NEW.parts) AND task = 1 THEN
     UPDATE media SET group_id = target WHERE id IN (SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(NEW.media) m);
-  ELSIF NEW.visibility = 3 THEN
+  ELSIF is_in_private_group(NEW.visibility, NEW.parts) THEN
     DELETE FROM post_mentions WHERE post_id = NEW.id;
-    UPDATE post_tags SET visibility = 3 WHERE post_id = NEW.id AND visibility <> 3;
+    UPDATE post_tags SET visibility = NEW.visibility WHERE post_id = NEW.id AND visibility <> NEW.visibility;
   END IF;
   IF task <> 0 THEN
     INSERT INTO post_changes (post_id, author, kind) VALUES (NEW.id, target, CASE task WHEN 1 THEN 2 ELSE 3 END);
   END IF;
   INSERT INTO outbox (owner, kind, post_id, payload, claimed_until)
-  SELECT account, task, NEW.id, '{"replyTo": null, "repostOf": null, "visibility": 2}', clock_timestamp()
+  SELECT account, task, NEW.id,
+    jsonb_build_object('replyTo', NULL, 'repostOf', NULL, 'visibility', visibility_number('private')), clock_timestamp()
   FROM authors WHERE account = target;
   RETURN NULL;
 END $function$;
@@ -51,7 +52,7 @@ BEGIN
     FROM jsonb_array_elements(NEW.mentions) m JOIN groups g ON g.account = (m ->> 'id')::bigint AND g.private
     WHERE lower(m ->> 'username') = lower(substring(NEW.text FROM '^\s*.([A-Za-z0-9_]+)'));
     IF NOT FOUND THEN RETURN NEW; END IF;
-    NEW.visibility := 3;
+    NEW.visibility := visibility_number('direct');
     IF TG_OP = 'INSERT' AND NEW.reply_to IS NULL
       AND EXISTS (SELECT FROM follows WHERE follower = NEW.author AND followee = target AND active) THEN
       NEW.parts := coalesce(NEW.parts, '{}') || jsonb_build_object('group', target::text);
@@ -61,4 +62,4 @@ BEGIN
   RETURN NEW;
 END $function$;
 CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.text ~ '^\s*[@\uff20]'::text AND (new.parts -> 'group'::text) IS NULL) EXECUTE FUNCTION group_post_kept_private();
-CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.visibility = 3 AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
+CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();

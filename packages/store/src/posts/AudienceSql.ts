@@ -1,6 +1,7 @@
 /**
  * The questions of domain/posts/Audience.ts as SQL conditions. No other module knows the numbers in the column
- * `visibility`. They are literals, not parameters, so that the planner can match partial indexes.
+ * `visibility`. They are literals, not parameters, so that the planner can match partial indexes. SQL functions
+ * and triggers have the same conditions in `audience/functions.sql`.
  *
  * All arguments are SQL. `row` names a row with that column, in `posts`, `post_tags` or `post_search`, and may be left
  * out if the statement has only one. `post` must also have `parts`, as jsonb or as text.

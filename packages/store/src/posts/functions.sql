@@ -39,8 +39,8 @@ BEGIN
   END IF;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility = 2 AND new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
-CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (new.visibility = 2 AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
+CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (is_followers_only(new.visibility) AND new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
+CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (is_followers_only(new.visibility) AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
 
 -- Takes private posts out of the counters again, since one cached number serves every viewer.
 CREATE FUNCTION uncount_private()
@@ -62,5 +62,5 @@ BEGIN
   END IF;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
-CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.visibility >= 2 AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION uncount_private();
+CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
+CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION uncount_private();

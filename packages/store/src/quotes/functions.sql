@@ -51,13 +51,13 @@ CREATE FUNCTION notify_of_quotes(ids bigint[])
 AS $function$
 BEGIN
   LOCK TABLE quotes IN ROW EXCLUSIVE MODE;
-  PERFORM quote_notify_each(11, array_agg(p.author), array_agg(p.visibility = 3), array_agg(o.author), array_agg(q.post_id))
+  PERFORM quote_notify_each(11, array_agg(p.author), array_agg(is_message_or_in_private_group(p.visibility)), array_agg(o.author), array_agg(q.post_id))
   FROM quotes q
   CROSS JOIN LATERAL (SELECT author, visibility FROM posts WHERE id = q.post_id AND deleted_at IS NULL LIMIT 1) p
   CROSS JOIN LATERAL (SELECT author FROM posts WHERE id = q.quoted AND deleted_at IS NULL LIMIT 1) o
-  WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (p.visibility <= 1
+  WHERE q.post_id = ANY (ids) AND NOT q.revoked AND (is_open(p.visibility)
     OR EXISTS (SELECT FROM post_mentions m WHERE m.account = o.author AND m.post_id = q.post_id OFFSET 0)
-    OR (p.visibility = 2
+    OR (is_followers_only(p.visibility)
       AND EXISTS (SELECT FROM follows f WHERE f.follower = o.author AND f.followee = p.author AND f.active OFFSET 0)))
   HAVING count(*) > 0;
 END $function$;
@@ -71,9 +71,9 @@ BEGIN
   PERFORM quote_notify(12, NEW.author, false, array_agg(q.author), array_agg(q.post_id)) FROM (
     SELECT post_id, (SELECT author FROM posts p WHERE p.id = post_id AND p.deleted_at IS NULL) AS author FROM quotes
     WHERE quoted = NEW.id AND NOT revoked AND NOT is_remote(post_id) ORDER BY post_id DESC LIMIT 10000
-  ) q WHERE q.author IS NOT NULL AND (NEW.visibility <= 1
+  ) q WHERE q.author IS NOT NULL AND (is_open(NEW.visibility)
   OR EXISTS (SELECT FROM post_mentions m WHERE m.account = q.author AND m.post_id = NEW.id)
-  OR (NEW.visibility = 2
+  OR (is_followers_only(NEW.visibility)
     AND EXISTS (SELECT FROM follows f WHERE f.follower = q.author AND f.followee = NEW.author AND f.active))) HAVING count(*) > 0;
   RETURN NULL;
 END $function$;

@@ -96,7 +96,7 @@ CREATE FUNCTION webhook_posted()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  PERFORM queue_webhooks('status.created', visibility > 1, author, id) FROM added
+  PERFORM queue_webhooks('status.created', NOT is_open(visibility), author, id) FROM added
   WHERE deleted_at IS NULL AND NOT is_remote(id);
   RETURN NULL;
 END $function$;
@@ -108,7 +108,7 @@ CREATE FUNCTION webhook_post_changed()
 AS $function$
 BEGIN
   PERFORM queue_webhooks(CASE WHEN NEW.deleted_at IS NULL THEN 'status.updated' ELSE 'status.deleted' END,
-    NEW.visibility > 1, NEW.author, NEW.id)
+    NOT is_open(NEW.visibility), NEW.author, NEW.id)
   WHERE NOT is_remote(NEW.id);
   RETURN NULL;
 END $function$;
