@@ -8,6 +8,7 @@ import * as NodeBuild from "../programs/NodeBuild.ts"
 import { describeVersion } from "../programs/Version.ts"
 import { type Check, failure, type Group, ok } from "./Check.ts"
 import * as FolderChecks from "./FolderChecks.ts"
+import * as ForYouChecks from "./ForYouChecks.ts"
 import * as KeyChecks from "./KeyChecks.ts"
 import * as LinkChecks from "./LinkChecks.ts"
 import * as MailChecks from "./MailChecks.ts"
@@ -49,6 +50,7 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration) {
     isCluster ? [] : FolderChecks.dataFolder(configuration.dataDir, postgresUrl === undefined),
     ...(postgresUrl === undefined ? [] : PostgresChecks.make(configuration, postgresUrl, isCluster)),
     KeyChecks.make(configuration, postgresUrl),
+    ForYouChecks.make(configuration, postgresUrl),
     redisUrl === undefined ? [] : RedisChecks.make(redisUrl),
     natsUrl === undefined ? [] : NatsChecks.make(natsUrl),
     ...LinkChecks.make(configuration),

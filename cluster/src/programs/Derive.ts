@@ -94,7 +94,7 @@ const pauseMax = (configuration: Configuration): number =>
     0.6 * (configuration.shardLockExpirationMillis - configuration.shardLockRefreshMillis)
   )
 
-const forYou = (configuration: Configuration): Score.Settings => ({
+export const forYou = (configuration: Configuration): Score.Settings => ({
   weights: {
     followed_account: configuration.forYouFollowedAccount,
     followed_hashtag: configuration.forYouFollowedHashtag,

@@ -2,6 +2,7 @@
  * Keeps a runner's engagement log in step with Postgres. The log is loaded for the first reader, and again when the
  * runner's shards change. It is dropped when nobody has read "For you" for an hour.
  */
+import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -37,8 +38,8 @@ interface Memory {
   readonly shards: string
   readonly log: EngagementLog.EngagementLog
   candidates: Candidates.Candidates
-  /** When the tuning was last read, and when the one in use was made. */
-  readonly tuning: { readAt: number; at: number | undefined }
+  /** When the tuning was last read, and which one is in use. */
+  readonly tuning: { readAt: number; version: string }
   /** The log has everything up to here. Undefined until it is loaded. */
   position?: LogPosition
   /** An update that is under way, or that failed and continues. */
@@ -84,20 +85,26 @@ export const start = (
 
     const memoryOf = (shards: string): Memory => {
       const log = EngagementLog.make(settings.engagementBytesMax, fadeMillis)
-      return { shards, log, candidates: Candidates.make(log, settings.forYou), tuning: { readAt: -Infinity, at: -1 } }
+      return {
+        shards,
+        log,
+        candidates: Candidates.make(log, settings.forYou),
+        tuning: { readAt: -Infinity, version: "" }
+      }
     }
 
     const tune = (own: Memory, shards: number) =>
-      Effect.map(store.tuning, (tuning) => {
-        own.tuning.readAt = performance.now()
-        if (tuning?.at === own.tuning.at) return
-        own.tuning.at = tuning?.at
-        own.candidates = Candidates.make(
-          own.log,
-          Tuning.apply(settings.forYou, tuning),
-          shards / (shardCount ?? shards)
-        )
-      })
+      Effect.zipWith(
+        RelatedPosts.resolve(settings.forYou, store.areRelatedPostsTied),
+        store.tuning,
+        (given, tuning) => {
+          own.tuning.readAt = performance.now()
+          const version = `${tuning?.at} ${given.weights.related_posts}`
+          if (version === own.tuning.version) return
+          own.tuning.version = version
+          own.candidates = Candidates.make(own.log, Tuning.apply(given, tuning), shards / (shardCount ?? shards))
+        }
+      )
 
     const update = Effect.gen(function*() {
       const shards = ownShards()

@@ -1,4 +1,5 @@
 /** Learns from the latest engagement once an hour, on one runner. It only looks whether there is any while nobody acts. */
+import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { EngagementStore, engagementWords } from "@rookery/store/internal/forYou/EngagementStore"
@@ -72,7 +73,8 @@ export const round = Effect.fnUntraced(function*(settings: Score.Settings, shard
   }
   const history = yield* historyOf(found.pages)
   if (history.length === 0) return Jobs.after(everyMillis)
-  yield* store.saveTuning(yield* learn(history, settings, last, now))
+  const given = yield* RelatedPosts.resolve(settings, store.areRelatedPostsTied)
+  yield* store.saveTuning(yield* learn(history, given, last, now))
   return Jobs.after(everyMillis)
 })
 

@@ -73,6 +73,7 @@ import webhooks from "./migrations/0097_webhooks.ts"
 import mergedKinds from "./migrations/0098_merged_kinds.ts"
 import featureLevels from "./migrations/0099_feature_levels.ts"
 import audiences from "./migrations/0100_audiences.ts"
+import relatedPostsTied from "./migrations/0101_related_posts_tied.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -147,7 +148,8 @@ const migrations = {
   "0097_webhooks": webhooks,
   "0098_merged_kinds": mergedKinds,
   "0099_feature_levels": featureLevels,
-  "0100_audiences": audiences
+  "0100_audiences": audiences,
+  "0101_related_posts_tied": relatedPostsTied
 }
 
 const table = "rookery_migrations"

@@ -11,18 +11,27 @@ import { makeOperatorLayer } from "../Database.ts"
 const empty = runAll(["DROP SCHEMA public CASCADE", "CREATE SCHEMA public"])
 
 /** The version 0 loses against every choice of an owner, in any datacenter. */
-const off = (name: string) => [{ name, value: "false", version: 0n }]
+const off = (name: string) => ({ name, value: "false", version: 0n })
+const tied = { name: "related_posts_tied", value: "true", version: 0n }
 
 const options = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
   SELECT name, value::text, changed_at AS version
-  FROM server_options LEFT JOIN replicated_rows ON table_name = 'server_options' AND key->>'name' = name`)
+  FROM server_options LEFT JOIN replicated_rows ON table_name = 'server_options' AND key->>'name' = name
+  ORDER BY name`)
 
-it.live.each([["0053_account_moves", off("confirm_emails")], ["0068_for_you", off("for_you_learning")]] as const)(
+it.live.each(
+  [
+    [["0053_account_moves"], [off("confirm_emails"), tied]],
+    [["0068_for_you"], [off("for_you_learning"), tied]],
+    [["0068_for_you", "0097_webhooks"], [off("for_you_learning")]]
+  ] as const
+)(
   "a database and a backup of %s keep their behaviour",
-  ([schema, expected]) =>
+  ([schemas, expected]) =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
-      yield* Effect.andThen(empty, sql.withTransaction(migrateTo(schema)))
+      yield* empty
+      for (const schema of schemas) yield* sql.withTransaction(migrateTo(schema))
       const { layout, rows } = yield* Dump.read(({ layout, rows }) =>
         Effect.map(Stream.runCollect(rows), (rows) => ({ layout, rows }))
       )

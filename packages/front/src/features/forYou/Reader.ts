@@ -1,5 +1,6 @@
 /** What the steps of "For you" know about the person who reads, and which posts they leave out. */
 import * as Controls from "@rookery/domain/internal/forYou/Controls"
+import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
@@ -48,17 +49,18 @@ export const load = (deps: Needs, me: Account, willRank = false): Effect.Effect<
       deps.blocksAndMutes.of(me, () => []),
       WithoutDatabase.orElse(deps.blocksAndMutes.followees(me.id), () => false),
       deps.commonLists.rejected,
+      RelatedPosts.resolve(deps.scoring, WithoutDatabase.orElse(deps.commonLists.areRelatedPostsTied, true)),
       WithoutDatabase.orElse(deps.commonLists.tuning, null),
       Clock.currentTimeMillis
     ]),
-    ([own, bits, follows, rejected, tuning, now]) => ({
+    ([own, bits, follows, rejected, given, tuning, now]) => ({
       controls: own.controls,
       showLess: own.showLess,
       me,
       bits,
       follows,
       rejected,
-      scoring: Tuning.apply(deps.scoring, tuning ?? undefined),
+      scoring: Tuning.apply(given, tuning ?? undefined),
       history: "seen" in own ? Effect.succeed(own) : Effect.suspend(() => deps.forYou.start(me.id, me.no)),
       now
     })

@@ -1,4 +1,5 @@
 /** Tells the owner what "For you" has learned, and how well it does. */
+import * as RelatedPosts from "@rookery/domain/internal/forYou/RelatedPosts"
 import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
 import { Effect } from "effect"
@@ -43,4 +44,9 @@ export const route = (deps: Pick<Deps, "accounts"> & Pick<Reader.Needs, "forYou"
   AdminAccess.administrative(deps, "GET", "for_you", "admin:read", {
     summary: 'What "For you" has learned from this server',
     answer: ForYouSchemas.ForYouTuning
-  }, () => Effect.map(deps.forYou.tuning, (tuning) => Answer.json(entity(Tuning.apply(deps.scoring), tuning))))
+  }, () =>
+    Effect.zipWith(
+      RelatedPosts.resolve(deps.scoring, deps.forYou.areRelatedPostsTied),
+      deps.forYou.tuning,
+      (given, tuning) => Answer.json(entity(Tuning.apply(given), tuning))
+    ))
