@@ -14,11 +14,11 @@ import { Effect } from "effect"
 import { join } from "node:path"
 import { until } from "../bench/cluster/Metrics.ts"
 import { tokenOf } from "../bench/load/Tokens.ts"
-import * as People from "../datacenters/People.ts"
 import * as Balancer from "../faults/Balancer.ts"
 import * as Traffic from "../faults/Traffic.ts"
 import * as PrivateGroups from "../releases/PrivateGroups.ts"
 import * as QuotesAndLinks from "../releases/QuotesAndLinks.ts"
+import { isAtLeast } from "../releases/Releases.ts"
 import * as PreviousVersion from "./PreviousVersion.ts"
 import * as Program from "./Program.ts"
 
@@ -85,12 +85,13 @@ const keysInUse = (postgresUrl: string) =>
   )
 
 /**
- * Released runners interrupt a post whose shard moves during its commit, and released fronts do not repeat it
+ * Before 0.4, runners interrupt a post whose shard moves during its commit, and fronts do not repeat it
  * (docs/operations/upgrade.md). The old front is the balancer's first.
  */
 const isFaultOfReleases = (error: string) => /^503 from front1 for \S+\/statuses .*took too long/.test(error)
 
-describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit, version }) => {
+describe.each(PreviousVersion.runningBeside)("a cluster of $version", (release) => {
+  const { commit, version } = release
   it.live("is upgraded under load, and clients see no error", ({ skip }) =>
     Effect.scoped(Effect.gen(function*() {
       if (!(yield* PreviousVersion.hasCommit(commit))) {
@@ -116,7 +117,10 @@ describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit,
         onLine: (member, line) => lines.push(`${version} ${member}: ${line}`)
       })
 
-      const old = yield* LocalCluster.make({ ...optionsOf("old"), checkout: yield* PreviousVersion.checkoutOf(commit) })
+      const old = yield* LocalCluster.make({
+        ...optionsOf("old"),
+        checkout: yield* PreviousVersion.programsOf(release)
+      })
       const graph = yield* Traffic.populate(postgresUrl, plan)
       const [oldRunner, oldFront] = yield* Effect.all([
         old.startRunner(),
@@ -151,6 +155,9 @@ describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit,
       const group = yield* PrivateGroups.make(at(newFront, 6), "class", at(newFront, 7))
       const writers = [{ ...at(newFront, 6), editsAt: oldFront.url }, at(oldFront, 7)]
       const postToGroup = PrivateGroups.staysPrivate(group, writers, at(oldFront, 8))
+      // An earlier front takes the post of somebody who is only invited, and an earlier runner cannot admit them.
+      const knowsGroups = isAtLeast(version, "0.4")
+      if (knowsGroups) yield* PrivateGroups.join(group, at(oldFront, 7))
       yield* postToGroup
       // Runners of this release cannot rank.
       if (version === "0.2") assert.strictEqual(yield* forYou(newFront), "200 popular")
@@ -161,10 +168,8 @@ describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit,
       yield* oldRunner.stop
       yield* use(oldFront, newFront)
       yield* exchange(oldFront, newFront)
-      yield* People.at(at(newFront, 7)).follow(group.id)
-      const posts = yield* postToGroup
-      const inGroup = People.at(at(newFront, 6)).api<ReadonlyArray<People.Status>>(`/accounts/${group.id}/statuses`)
-      yield* People.until("the posts", inGroup, (all) => posts.every((id) => all.some((one) => one.id === id)))
+      if (!knowsGroups) yield* PrivateGroups.join(group, at(newFront, 7))
+      yield* PrivateGroups.shows(group, at(newFront, 6), yield* postToGroup)
       const isPersonal = (answer: string) => answer === "200 personal"
       assert.strictEqual(yield* Effect.repeat(forYou(newFront), { until: isPersonal, times: 50 }), "200 personal")
       // Secrets are encrypted only when no process is left that could not read them.
@@ -183,7 +188,7 @@ describe.each(PreviousVersion.runningBeside)("a cluster of $version", ({ commit,
       const { errors, requests } = traffic.between(0)
       console.log(`${requests.length} requests during the upgrade`, errors)
       assert.isAbove(requests.length, plan.rate)
-      assert.deepStrictEqual(errors.filter((error) => !isFaultOfReleases(error)), [])
+      assert.deepStrictEqual(errors.filter((error) => isAtLeast(version, "0.4") || !isFaultOfReleases(error)), [])
       assert.isBelow(errors.length, 3)
     })), 240_000)
 })

@@ -36,33 +36,27 @@ export const callOn =
     return JSON.parse(text)
   }
 
+/** Registers an app. Returns a function that signs somebody up through it, and returns their token. */
+export const signUpOn = async (url: string, scope: string) => {
+  const call = callOn(url)
+  const app = { client_name: "test", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
+  const { client_id, client_secret } = await call(undefined, "POST", "/api/v1/apps", app)
+  const grant = { grant_type: "client_credentials", client_id, client_secret, scope }
+  const { access_token } = await call(undefined, "POST", "/oauth/token", grant)
+  return async (username: string): Promise<string> => {
+    const form = { username, email: `${username}@example.org`, password: "correct horse battery", agreement: true }
+    return (await call(access_token, "POST", "/api/v1/accounts", { ...form, locale: "en" })).access_token
+  }
+}
+
 const search = `/api/v2/search?type=statuses&q=${encodeURIComponent("中秋")}`
 
 export const fill = (url: string) =>
   Effect.promise(async (): Promise<Filled> => {
     const call = callOn(url)
-    const scope = "read write follow"
-    const app = await call(undefined, "POST", "/api/v1/apps", {
-      client_name: "test",
-      redirect_uris: "urn:ietf:wg:oauth:2.0:oob",
-      scopes: scope
-    })
-    const { client_id, client_secret } = app
-    const granted = await call(undefined, "POST", "/oauth/token", {
-      grant_type: "client_credentials",
-      client_id,
-      client_secret,
-      scope
-    })
+    const newToken = await signUpOn(url, "read write follow")
     const signUp = async (username: string): Promise<Person> => {
-      const form = {
-        username,
-        email: `${username}@example.org`,
-        password: "correct horse battery",
-        agreement: true,
-        locale: "en"
-      }
-      const { access_token: token } = await call(granted.access_token, "POST", "/api/v1/accounts", form)
+      const token = await newToken(username)
       return { token, id: (await call(token, "GET", "/api/v1/accounts/verify_credentials")).id }
     }
     const [ada, bob, eve] = [await signUp("ada"), await signUp("bob"), await signUp("eve")]

@@ -52,7 +52,8 @@ export const readAndUnsuspend = (url: string, { mallory }: Filled, { token }: Mo
       suspended: await get("v2/admin/accounts?status=suspended"),
       open: await get("v1/admin/reports"),
       resolved: await get("v1/admin/reports?resolved=true"),
-      log: await get("x/admin/log")
+      log: await get("x/admin/log?limit=2"),
+      weights: (await get("x/admin/for_you")).weights
     }
     const before = await mayRead()
     await call(token, "POST", `/api/v1/admin/accounts/${mallory.id}/unsuspend`)

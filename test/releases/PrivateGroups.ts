@@ -2,7 +2,7 @@
 import { assert } from "@effect/vitest"
 import { Effect } from "effect"
 import * as EventStream from "../datacenters/EventStream.ts"
-import { at, type Person, soon, until } from "../datacenters/People.ts"
+import { at, type Person, soon, type Status, until } from "../datacenters/People.ts"
 
 type Caller = Pick<Person, "frontsUrl" | "token">
 
@@ -15,7 +15,7 @@ const accountOf = (one: Caller) =>
 const textAt = ({ frontsUrl, token }: Caller, path: string) =>
   Effect.promise(async () => (await fetch(frontsUrl + path, { headers: { authorization: `Bearer ${token}` } })).text())
 
-/** Makes a private group at a current front, and invites the others. */
+/** Makes a private group at a front that knows groups, and invites the others. */
 export const make = Effect.fnUntraced(function*(owner: Caller, username: string, ...invited: ReadonlyArray<Caller>) {
   const { id } = yield* at(owner).api<{ id: string }>("/../x/groups", { body: { username, visibility: "private" } })
   for (const one of invited) {
@@ -24,6 +24,22 @@ export const make = Effect.fnUntraced(function*(owner: Caller, username: string,
   }
   return { id, username }
 })
+
+/** Accepts the invitation, and waits until the caller's datacenter knows the membership. */
+export const join = Effect.fnUntraced(function*(group: { readonly id: string }, invited: Caller) {
+  yield* soon("the group is known", at(invited).follow(group.id))
+  const path = `/accounts/relationships?id[]=${group.id}`
+  const relations = at(invited).api<ReadonlyArray<{ readonly following: boolean }>>(path)
+  yield* until("the membership", relations, ([relation]) => relation!.following)
+})
+
+/** Waits until a member finds these posts in the group. */
+export const shows = (group: { readonly id: string }, member: Caller, posts: ReadonlyArray<string>) =>
+  until(
+    "the posts",
+    at(member).api<ReadonlyArray<Status>>(`/accounts/${group.id}/statuses`),
+    (all) => posts.every((id) => all.some((one) => one.id === id))
+  )
 
 /**
  * Each writer posts to the group, and then edits the post through `editsAt`. The outsider follows them all and is

@@ -9,6 +9,7 @@ import * as Program from "../cluster/Program.ts"
 import { at, call, type Person, signUp, soon, type Status, until } from "../datacenters/People.ts"
 import * as PrivateGroups from "./PrivateGroups.ts"
 import * as QuotesAndLinks from "./QuotesAndLinks.ts"
+import { isAtLeast } from "./Releases.ts"
 
 const env = { RATE_LIMITS: "off", REQUEST_WAIT_MILLIS_MAX: "0", WEB_APP: "false", POST_TEXT_MAX: "2000" }
 
@@ -23,7 +24,7 @@ const follows = Effect.fnUntraced(function*(reader: Person, author: Person) {
     body: { status: "Tea? #茶", ...draft }
   })
   yield* seesAtHome(reader, id)
-  // The current datacenter is new, and so sparse. The release cannot answer its searches, and sends none.
+  // The current datacenter is new, and so sparse. Releases before 0.4 cannot answer its searches, and send none.
   const search = call(`${reader.frontsUrl}/api/v2/search?q=tea`, { token: reader.token })
   const { isPartial } = yield* until(
     "search finds it",
@@ -79,14 +80,24 @@ const staysOutside = Effect.fnUntraced(function*(outsider: Person, owner: Person
   yield* PrivateGroups.staysPrivate(group, [owner], outsider)
 })
 
-describe.each(PreviousVersion.runningBeside)("a datacenter of $version", ({ commit, version }) => {
+/** Both post to a private group of `owner`, and read it. Somebody in the datacenter of `member` finds nothing of it. */
+const shareGroup = Effect.fnUntraced(function*(owner: Person, member: Person) {
+  const group = yield* PrivateGroups.make(owner, `class_of_${owner.name}`, member)
+  yield* PrivateGroups.join(group, member)
+  const outsider = yield* signUp(member.frontsUrl, `near_${member.name}`)
+  const posts = yield* PrivateGroups.staysPrivate(group, [owner, member], outsider)
+  for (const reader of [owner, member]) yield* PrivateGroups.shows(group, reader, posts)
+})
+
+describe.each(PreviousVersion.runningBeside)("a datacenter of $version", (release) => {
+  const { commit, version } = release
   it.live("and a current one work together", ({ skip }) =>
     Effect.gen(function*() {
       skip(
         !(yield* PreviousVersion.hasCommit(commit)),
         `NOT tested: git does not have commit ${commit}. Use a full clone`
       )
-      const checkout = yield* PreviousVersion.checkoutOf(commit)
+      const checkout = yield* PreviousVersion.programsOf(release)
       const lines: Array<string> = []
       yield* Effect.addFinalizer((exit) => Effect.sync(() => exit._tag === "Failure" && console.log(lines.join("\n"))))
       const { datacenter, datacenters } = yield* LocalDatacenters.make({
@@ -103,7 +114,9 @@ describe.each(PreviousVersion.runningBeside)("a datacenter of $version", ({ comm
 
       yield* Effect.all([follows(ann, bob), follows(bob, ann)], { concurrency: 2 })
       yield* readsLongTexts(bob, ann)
-      yield* staysOutside(bob, ann)
+      yield* isAtLeast(version, "0.4")
+        ? Effect.all([shareGroup(ann, bob), shareGroup(bob, ann)], { concurrency: 2 })
+        : staysOutside(bob, ann)
       const site = yield* QuotesAndLinks.site
       if (version === "0.2") {
         // It knows neither quotes nor cards, and must get such posts all the same.

@@ -4,62 +4,79 @@ import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as SingleProcessFile from "@rookery/cluster/internal/local/SingleProcessFile"
 import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { join } from "node:path"
 import { ask, startOne } from "../cluster/One.ts"
-import { checkoutOf, hasCommit } from "../cluster/PreviousVersion.ts"
+import { hasCommit, programsOf } from "../cluster/PreviousVersion.ts"
 import * as Program from "../cluster/Program.ts"
 import { fill, type Filled, read } from "./Community.ts"
+import { publicUrl } from "./Credentials.ts"
+import * as Features from "./Features.ts"
 import { moderate, type Moderated, readAndUnsuspend } from "./Moderated.ts"
-import { type Release, releases } from "./Releases.ts"
+import * as Receiver from "./Receiver.ts"
+import { isAtLeast, type Release, releases } from "./Releases.ts"
 import { onDatabase, schemaText, writtenSchema } from "./SchemaText.ts"
 
-/** Links in answers must be the same in all versions, so the servers have a public address. */
 const settingsFor = (port: number) => ({
   PORT: String(port),
   OPS_PORT: "0",
-  PUBLIC_URL: "https://rookery.example",
+  PUBLIC_URL: publicUrl,
   WEB_APP: "false",
-  RATE_LIMITS: "off"
+  RATE_LIMITS: "off",
+  FOR_YOU_WEIGHT_SIMILAR_LIKES: "0",
+  ...Receiver.env
 })
 
 const succeeds = (ended: Program.Ended) => assert.strictEqual(ended.code, 0, ended.output)
 
 /** Returns what the release showed of its data. A release without a command for backups is backed up by today's. */
-const runRelease = Effect.fnUntraced(function*(release: Release, dataDir: string, backup: string) {
-  const checkout = yield* checkoutOf(release.commit)
-  const port = yield* findFreePort
-  const [url, env] = [`http://127.0.0.1:${port}`, { ...settingsFor(port), DATA_DIR: dataDir }]
-  const start = (file: string, ...args: ReadonlyArray<string>) =>
-    Program.startCommand(process.execPath, [join(checkout, file), ...args], env)
-  const server = yield* start(release.start)
-  yield* server.says(/is running at/, 120_000)
-  const filled = yield* fill(url)
-  const rookery = Effect.fnUntraced(function*(...args: ReadonlyArray<string>) {
-    const ended = yield* (yield* start("cluster/src/rookery.ts", ...args)).ended
-    succeeds(ended)
-    return ended.stdout
-  })
-  const moderated = yield* moderate(url, filled, rookery)
-  const shown = yield* read(url, filled)
-  if (release.hasBackup) yield* rookery("backup", backup)
-  else succeeds(yield* Program.run("rookery", ["backup", backup], { DATA_DIR: dataDir }))
-  server.kill("SIGTERM")
-  succeeds(yield* server.ended)
-  return { filled, moderated, shown }
-}, Effect.scoped)
+const runRelease = Effect.fnUntraced(
+  function*(release: Release, dataDir: string, backup: string, receiver: Receiver.Receiver) {
+    const checkout = yield* programsOf(release)
+    const port = yield* findFreePort
+    const [url, env] = [`http://127.0.0.1:${port}`, { ...settingsFor(port), DATA_DIR: dataDir }]
+    const start = (file: string, ...args: ReadonlyArray<string>) =>
+      Program.startCommand(process.execPath, [join(checkout, file), ...args], env)
+    const server = yield* start(release.start)
+    yield* server.says(/is running at/, 120_000)
+    const filled = yield* fill(url)
+    const embedded = yield* Effect.promise(() => SingleProcessFile.read(dataDir))
+    const probes = yield* Features.fill(release.version, url, embedded!.postgresUrl, receiver)
+    const rookery = Effect.fnUntraced(function*(...args: ReadonlyArray<string>) {
+      const ended = yield* (yield* start("cluster/src/rookery.ts", ...args)).ended
+      succeeds(ended)
+      return ended.stdout
+    })
+    const moderated = yield* moderate(url, filled, rookery)
+    const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
+    if (release.hasBackup) yield* rookery("backup", backup)
+    else succeeds(yield* Program.run("rookery", ["backup", backup], { DATA_DIR: dataDir }))
+    server.kill("SIGTERM")
+    succeeds(yield* server.ended)
+    return { stored: { filled, moderated, probes }, shown }
+  },
+  Effect.scoped
+)
+
+/** The webhook of `Features.ts` has added it, and a new database lacks it. */
+const dropTriggerOfHook = Effect.flatMap(
+  SqlClient.SqlClient,
+  (sql) => sql`DROP TRIGGER IF EXISTS webhook_posted ON posts`
+)
 
 /** Starts today's server, and returns what it shows of the data, its schema, and the status of a new post. */
 const open = Effect.fnUntraced(function*(
   settings: Readonly<Record<string, string>> & { readonly DATA_DIR: string },
-  filled: Filled,
-  moderated: Moderated
+  { filled, moderated, probes }: { filled: Filled; moderated: Moderated; probes: Features.Probes }
 ) {
   const port = yield* findFreePort
   const url = `http://127.0.0.1:${port}`
   const { one } = yield* startOne(settings.DATA_DIR, { ...settingsFor(port), ...settings })
   const embedded = yield* Effect.promise(() => SingleProcessFile.read(settings.DATA_DIR))
-  const shown = yield* read(url, filled)
-  const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(schemaText)
+  const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
+  const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(
+    Effect.andThen(dropTriggerOfHook, schemaText)
+  )
   const { status } = yield* ask(`${url}/api/v1/statuses`, filled.ada.token, { status: "still here" })
   const moderation = yield* readAndUnsuspend(url, filled, moderated)
   one.kill("SIGTERM")
@@ -77,10 +94,14 @@ describe.each(releases)("what $version stored", (release) => {
         }
         const [dataDir, other] = [yield* Program.folder, yield* Program.folder]
         const backup = join(other, "backup")
-        const { filled, moderated, shown } = yield* runRelease(release, dataDir, backup)
+        const { shown, stored } = yield* runRelease(release, dataDir, backup, yield* Receiver.start)
+        const { filled, moderated } = stored
         const [account, mallory] = [{ id: filled.bob.id }, { id: filled.mallory.id }]
         const moderation = {
-          staff: [{ username: "grace", role: { name: "Admin" } }],
+          staff: [
+            { username: "grace", role: { name: "Admin" } },
+            ...isAtLeast(release.version, "0.3") ? [{ username: "olga", role: { name: "Owner" } }] : []
+          ],
           suspended: [{ ...mallory, suspended: true }],
           open: [{
             id: moderated.open,
@@ -103,16 +124,21 @@ describe.each(releases)("what $version stored", (release) => {
             { report_id: moderated.resolved, reason: "suspended" },
             { action: "suspend", account_id: mallory.id, reason: "spam" }
           ],
+          weights: expect.arrayContaining([
+            isAtLeast(release.version, "0.4")
+              ? { source: "related_posts", weight: 5, origin: "default" }
+              : { source: "related_posts", weight: 0, origin: "setting" }
+          ]),
           mayRead: { before: false, after: true }
         }
         // Today's answers may have more fields.
         const whole = { shown, schema: writtenSchema(), status: 200, moderation }
-        expect(yield* open({ DATA_DIR: dataDir }, filled, moderated)).toMatchObject(whole)
+        expect(yield* open({ DATA_DIR: dataDir }, stored)).toMatchObject(whole)
 
         const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
         const restored = { DATA_DIR: other, DATABASE_URL: yield* TestDatabase.make(empty) }
         succeeds(yield* Program.run("rookery", ["restore", backup], restored))
-        expect(yield* open(restored, filled, moderated)).toMatchObject(whole)
+        expect(yield* open(restored, stored)).toMatchObject(whole)
       }))),
     300_000
   )

@@ -3,17 +3,43 @@ import { vi } from "@effect/vitest"
 import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { pathIn, type ReceivedMail } from "@rookery/testkit/internal/servers/SmtpSink"
 import { Effect } from "effect"
+import { allScopes, makeOwner } from "../Credentials.ts"
+import type { Receiver } from "../Receiver.ts"
+import { isAtLeast, type Version } from "../Releases.ts"
 
 /** Sends "METHOD path", and records the answer as `step`. Without a step, the request only prepares another. */
 // oxlint-disable-next-line typescript/no-explicit-any -- an answer of any release
 type Send = (step: string | undefined, request: string, body?: object) => Promise<any>
 
-export interface Session {
+interface Surroundings {
+  /** Begins each username. Put it into all names that two runs on one database must not share. */
+  readonly word: string
+  /** The URL of a site whose pages have a title. */
+  readonly site: string
+  readonly receiver: Receiver
+}
+
+interface Server extends Surroundings {
+  readonly url: string
+  readonly databaseUrl: string
+  readonly mails: Array<ReceivedMail>
+}
+
+interface Session extends Surroundings {
   readonly ada: Send
   readonly bob: Send
   readonly nobody: Send
-  /** Begins each username. Put it into all names that two runs on one database must not share. */
-  readonly word: string
+  /** A member before release 0.3, which brought the role. */
+  readonly owner: Send
+  readonly as: (token: string) => Send
+  /** Records JSON that the server sent by itself. */
+  readonly record: (step: string, json: string) => void
+}
+
+export interface Scenario {
+  /** The first release that could do it. */
+  readonly since: Version
+  readonly run: (session: Session) => Promise<unknown>
 }
 
 /** Counters follow in the background. */
@@ -26,16 +52,18 @@ const normalised = (text: string, word: string): unknown =>
     if (typeof value !== "string") return value
     // Default avatars depend on the id.
     if (value.includes("/avatars/")) return "DEFAULT AVATAR"
+    if (key === "secret" || key === "code" || value.includes("/invite/")) return "SECRET"
     if (key === "id" || key === "access_token" || key === "group_key") return "ID"
     return /^\d{4}-\d\d-\d\dT/.test(value) ? "TIME" : value.replaceAll(/\d{10,20}/g, "ID")
   })
 
-/** Returns the answers by "scenario/step". */
+/** Runs the scenarios that `release` could do, and returns the answers by "scenario/step". */
 export const replay = async (
-  server: { readonly url: string; readonly word: string; readonly mails: Array<ReceivedMail> },
-  scenarios: ReadonlyArray<readonly [string, (session: Session) => Promise<unknown>]>
+  server: Server,
+  release: Version,
+  scenarios: Readonly<Record<string, Scenario>>
 ): Promise<Record<string, unknown>> => {
-  const { mails, url, word } = server
+  const { databaseUrl, mails, url, word } = server
   const answers: Record<string, unknown> = {}
   let scenario = "sign-up"
   const as = (token?: string): Send => async (step, request, body) => {
@@ -53,7 +81,8 @@ export const replay = async (
     return JSON.parse(text)
   }
 
-  const scope = "read write follow"
+  const hasOwner = isAtLeast(release, "0.3")
+  const scope = hasOwner ? allScopes : "read write follow"
   const app = { client_name: "test", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
   const { client_id, client_secret } = await as()(undefined, "POST v1/apps", app)
   const grant = { grant_type: "client_credentials", client_id, client_secret, scope }
@@ -62,17 +91,20 @@ export const replay = async (
     const username = word + name
     const form = { username, email: `${username}@example.org`, password: "correct horse battery", agreement: true }
     const send = as((await as(access_token)(name, "POST v1/accounts", { ...form, locale: "en" })).access_token)
+    if (name === "owner") await makeOwner(databaseUrl, username)
     if ("error" in await send(`${name} reads at once`, "GET v1/timelines/home")) {
       const browser = makeBrowser(url)
-      const mail = await vi.waitUntil(() => mails.shift(), { timeout: 60_000 })
+      const mail = await vi.waitUntil(() => mails.find(({ to }) => to.includes(form.email)), { timeout: 60_000 })
       await Effect.runPromise(Effect.flatMap(browser.visit(pathIn(mail)), (page) => browser.submit(page, {})))
     }
     return send
   }
-  const session = { ada: await signUp("ada"), bob: await signUp("bob"), nobody: as(), word }
-  for (const [name, run] of scenarios) {
+  const [ada, bob] = [await signUp("ada"), await signUp("bob")]
+  const record = (step: string, json: string) => void (answers[`${scenario}/${step}`] = normalised(json, word))
+  const session = { ...server, ada, bob, nobody: as(), owner: hasOwner ? await signUp("owner") : ada, as, record }
+  for (const [name, { run, since }] of Object.entries(scenarios)) {
     scenario = name
-    await run(session)
+    if (isAtLeast(release, since)) await run(session)
   }
   return answers
 }

@@ -1,12 +1,7 @@
 /** What clients of the releases send. To cover more, add a step or a scenario: the release supplies the answers. */
-import type { Version } from "../Releases.ts"
-import type { Session } from "./Replay.ts"
-
-interface Scenario {
-  /** The first release that could do it. */
-  readonly since: Version
-  readonly run: (session: Session) => Promise<unknown>
-}
+import * as AppRequests from "./AppRequests.ts"
+import * as CommunityRequests from "./CommunityRequests.ts"
+import type { Scenario } from "./Replay.ts"
 
 const poll = { options: ["yes", "no"], expires_in: 3_600 }
 
@@ -91,5 +86,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       await ada("policy", "GET v2/notifications/policy")
       await ada("preferences", "GET v1/preferences")
     }
-  }
+  },
+  ...CommunityRequests.scenarios,
+  ...AppRequests.scenarios
 }

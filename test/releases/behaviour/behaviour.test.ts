@@ -9,10 +9,13 @@ import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
 import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
 import { ConfigProvider, Effect, Redacted } from "effect"
 import { join } from "node:path"
-import { checkoutOf } from "../../cluster/PreviousVersion.ts"
+import { programsOf } from "../../cluster/PreviousVersion.ts"
 import * as Program from "../../cluster/Program.ts"
+import { publicUrl } from "../Credentials.ts"
 import { current, type Load as Version, released } from "../MessageVersions.ts"
-import { isAtLeast, releases } from "../Releases.ts"
+import * as QuotesAndLinks from "../QuotesAndLinks.ts"
+import * as Receiver from "../Receiver.ts"
+import { releases } from "../Releases.ts"
 import { surprises } from "./Differences.ts"
 import { replay } from "./Replay.ts"
 import { scenarios } from "./Requests.ts"
@@ -52,7 +55,8 @@ const effective = async (version: Version, release: Version) => {
   )
 }
 
-describe.each(releases)("release $version", ({ commit, start, version }) => {
+describe.each(releases)("release $version", (release) => {
+  const { commit, start, version } = release
   const old = released(commit)
 
   it("and today's code give its settings the same values", async () => {
@@ -63,7 +67,7 @@ describe.each(releases)("release $version", ({ commit, start, version }) => {
 
   it.live("answers the same requests in the same way after an upgrade", () =>
     Effect.gen(function*() {
-      const [port, smtp, checkout] = [yield* findFreePort, yield* smtpSink, yield* checkoutOf(commit)]
+      const [port, smtp, checkout] = [yield* findFreePort, yield* smtpSink, yield* programsOf(release)]
       const empty = { serverUrl: inject("postgresUrl"), template: "empty", migrate: () => Effect.void }
       const env = {
         DATA_DIR: yield* Program.folder,
@@ -71,19 +75,25 @@ describe.each(releases)("release $version", ({ commit, start, version }) => {
         SMTP_URL: smtp.url,
         PORT: String(port),
         OPS_PORT: "0",
-        PUBLIC_URL: "https://rookery.example",
+        PUBLIC_URL: publicUrl,
         WEB_APP: "false",
         RATE_LIMITS: "off",
-        REQUEST_WAIT_MILLIS_MAX: "0"
+        REQUEST_WAIT_MILLIS_MAX: "0",
+        ...QuotesAndLinks.env,
+        ...Receiver.env
       }
-      const known = Object.entries(scenarios)
-        .filter(([, { since }]) => isAtLeast(version, since))
-        .map(([name, { run }]) => [name, run] as const)
+      const [site, receiver] = [yield* QuotesAndLinks.site, yield* Receiver.start]
+      const around = {
+        url: `http://127.0.0.1:${port}`,
+        databaseUrl: env.DATABASE_URL,
+        mails: smtp.mails,
+        site,
+        receiver
+      }
       const answersOf = Effect.fnUntraced(function*(word: string, started: ReturnType<typeof Program.start>) {
         const server = yield* started
         yield* server.says(/is running at/, 180_000)
-        const url = `http://127.0.0.1:${port}`
-        const answers = yield* Effect.promise(() => replay({ url, word, mails: smtp.mails }, known))
+        const answers = yield* Effect.promise(() => replay({ ...around, word }, version, scenarios))
         server.kill("SIGTERM")
         yield* server.ended
         return answers

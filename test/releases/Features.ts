@@ -1,0 +1,194 @@
+/** Stores what each later release added, and reads it back. To cover a feature, add an entry to `features`. */
+import { assert, vi } from "@effect/vitest"
+import { Effect } from "effect"
+import { createHash } from "node:crypto"
+import { png } from "../cluster/Pictures.ts"
+import { callOn, signUpOn } from "./Community.ts"
+import { allScopes, makeOwner, signedToken } from "./Credentials.ts"
+import type { Receiver } from "./Receiver.ts"
+import { isAtLeast, type Version } from "./Releases.ts"
+
+/** Sends "METHOD path", where the path begins after `/api/`. */
+// oxlint-disable-next-line typescript/no-explicit-any -- an answer of any release
+type Send = (token: string, request: string, body?: object) => Promise<any>
+
+interface Server {
+  readonly send: Send
+  /** Returns the checksum of a file, by the URL that an answer has for it. */
+  readonly download: (fileUrl: string) => Promise<string>
+}
+
+/** Asks the release, and later today's code. Both must give the same answer. */
+export type Probe = (server: Server) => Promise<unknown>
+
+interface Context extends Server {
+  /** Tokens. These people have nothing to do with those of `Community.ts`. */
+  readonly ivy: string
+  readonly joe: string
+  readonly owner: string
+  readonly receiver: Receiver
+  readonly upload: (token: string, path: string, form: Record<string, string | Blob>) => ReturnType<Send>
+}
+
+const get = (token: string, ...paths: ReadonlyArray<string>): Array<Probe> =>
+  paths.map((path) => ({ send }) => send(token, `GET ${path}`))
+
+/** A second of silence as MP3, which needs no conversion: frames of 417 bytes at 128 kbit/s and 44.1 kHz. */
+const silence = new Blob(
+  Array.from({ length: 40 }, () => Uint8Array.from({ ...[0xff, 0xfb, 0x90, 0xc4], length: 417 }))
+)
+
+const features: Record<string, { since: Version; store: (context: Context) => Promise<ReadonlyArray<Probe>> }> = {
+  "polls, lists, filters and scheduled posts": {
+    since: "0.2",
+    store: async ({ ivy, joe, send }) => {
+      const draft = { status: "Tea?", poll: { options: ["yes", "no"], expires_in: 3_600 } }
+      const { account, poll } = await send(ivy, "POST v1/statuses", draft)
+      await send(joe, `POST v1/polls/${poll.id}/votes`, { choices: [1] })
+      await send(joe, `POST v1/accounts/${account.id}/follow`)
+      const list = await send(joe, "POST v1/lists", { title: "Near" })
+      await send(joe, `POST v1/lists/${list.id}/accounts`, { account_ids: [account.id] })
+      const keywords_attributes = [{ keyword: "crow" }]
+      await send(joe, "POST v2/filters", { title: "Crows", context: ["home"], keywords_attributes })
+      await send(joe, "POST v1/statuses", { status: "Later", scheduled_at: "2099-01-01T00:00:00Z" })
+      return get(joe, `v1/polls/${poll.id}`, `v1/lists/${list.id}/accounts`, "v2/filters", "v1/scheduled_statuses")
+    }
+  },
+  "quotes and the controls of For you": {
+    since: "0.3",
+    store: async ({ ivy, joe, send }) => {
+      const { id } = await send(ivy, "POST v1/statuses", { status: "Quote me" })
+      const quote = await send(joe, "POST v1/statuses", { status: "Look", quoted_status_id: id })
+      await send(joe, "PUT x/timelines/for-you/controls", { strangers: 20, languages: ["de"] })
+      return get(joe, `v1/statuses/${quote.id}`, "x/timelines/for-you/controls")
+    }
+  },
+  "rules, documents, announcements, emoji and invitations": {
+    since: "0.3",
+    store: async ({ owner, send, upload }) => {
+      await send(owner, "POST x/admin/rules", { text: "Be kind" })
+      await send(owner, "POST x/admin/documents/about", { text: "Rooks are *social*." })
+      await send(owner, "POST x/admin/announcements", { text: "Tea at five" })
+      await send(owner, "POST x/invitations", { max_uses: 2 })
+      const emoji = await upload(owner, "x/admin/emoji", { shortcode: "rook", image: new Blob([png]) })
+      const lists = ["rules", "documents/about", "announcements", "emoji"].map((name) => `x/admin/${name}`)
+      return [...get(owner, ...lists, "x/invitations"), ({ download }) => download(emoji.url)]
+    }
+  },
+  "audio, which gives the backup format 2": {
+    since: "0.3",
+    store: async ({ ivy, send, upload }) => {
+      const { id } = await upload(ivy, "v1/media", { file: silence })
+      const post = await send(ivy, "POST v1/statuses", { status: "Listen", media_ids: [id] })
+      return [...get(ivy, `v1/statuses/${post.id}`), ({ download }) => download(post.media_attachments[0].url)]
+    }
+  },
+  groups: {
+    since: "0.4",
+    store: async ({ ivy, joe, owner, send }) => {
+      const probes: Array<Probe> = []
+      for (const visibility of ["public", "private"]) {
+        const group = { username: `${visibility}_club`, visibility, joining: "open", rules: "No engines" }
+        const { id } = await send(ivy, "POST x/groups", group)
+        const path = `x/groups/${id}`
+        await send(joe, `POST ${path}/join`)
+        const post = await send(joe, "POST v1/statuses", { status: "e4", group_id: id })
+        await send(ivy, `PUT ${path}/members/${post.account.id}`, { role: "moderator" })
+        await send(ivy, `PUT ${path}/pins/${post.id}`)
+        probes.push(...get(joe, path, `${path}/members`, `${path}/timeline`, `${path}/timeline?pinned=true`))
+        if (visibility === "public") continue
+        // The status with which an outsider is refused.
+        probes.push(({ send }) => send(owner, `GET v1/statuses/${post.id}`).then(assert.fail, (error) => error.actual))
+      }
+      return probes
+    }
+  },
+  "apps, their keys, and own fields": {
+    since: "0.4",
+    store: async ({ owner, send }) => {
+      const { id } = await send(owner, "POST x/admin/apps", { name: "Recipes" })
+      const { secret } = await send(owner, `POST x/admin/apps/${id}/keys`, { kind: "server" })
+      const signed = await signedToken(await send(owner, `POST x/admin/apps/${id}/keys`, { kind: "signing" }), "guest")
+      await send(secret, "POST x/app/accounts", { external_id: "42", username: "cook" })
+      const draft = { status: "Soup", custom: { minutes: 40 }, external_id: "recipe/17" }
+      return [
+        ...get(owner, "x/admin/apps"),
+        ...get(secret, "x/app/accounts/42"),
+        ...get(signed, "v1/accounts/verify_credentials"),
+        // Only the first request creates the post.
+        ({ send }) => send(`${secret}:42`, "POST v1/statuses", draft)
+      ]
+    }
+  },
+  webhooks: {
+    since: "0.4",
+    store: async ({ owner, receiver, send }) => {
+      const hook = { url: receiver.url, events: ["status.created"] }
+      const { id, secret } = await send(owner, "POST x/admin/webhooks", hook)
+      // This event needs a trigger that exists only while a hook wants it.
+      const delivers: Probe = async ({ send }) => {
+        const post = await send(owner, "POST v1/statuses", { status: "Hook me" })
+        const isNext = async () => JSON.parse(await receiver.take("status.created", secret)).data.id === post.id
+        return vi.waitUntil(isNext, { timeout: 60_000, interval: 1 })
+      }
+      return [...get(owner, `x/admin/webhooks/${id}`), delivers]
+    }
+  }
+}
+
+const serverAt = (url: string): Server => ({
+  send: (token, request, body) => {
+    const [method, path] = request.split(" ") as [string, string]
+    return callOn(url)(token, method, `/api/${path}`, body)
+  },
+  download: async (fileUrl) => {
+    const response = await fetch(url + new URL(fileUrl).pathname)
+    assert.strictEqual(response.status, 200, fileUrl)
+    return createHash("sha256").update(await response.bytes()).digest("hex")
+  }
+})
+
+export type Probes = Readonly<Record<string, ReadonlyArray<Probe>>>
+
+/** Stores all that the release can. From 0.3 on, the server gets the owner `olga`. */
+export const fill = (version: Version, url: string, databaseUrl: string, receiver: Receiver) =>
+  Effect.promise(async (): Promise<Probes> => {
+    const known = Object.entries(features).filter(([, { since }]) => isAtLeast(version, since))
+    if (known.length === 0) return {}
+    const hasOwner = isAtLeast(version, "0.3")
+    const signUp = await signUpOn(url, hasOwner ? allScopes : "read write follow")
+    const [ivy, joe, owner] = [await signUp("ivy"), await signUp("joe"), await signUp("olga")]
+    if (hasOwner) await makeOwner(databaseUrl, "olga")
+    const upload: Context["upload"] = async (token, path, form) => {
+      const body = new FormData()
+      for (const [name, value] of Object.entries(form)) body.set(name, value)
+      const headers = { authorization: `Bearer ${token}` }
+      const response = await fetch(`${url}/api/${path}`, { method: "POST", body, headers })
+      assert.strictEqual(response.status, 200, await response.clone().text())
+      return response.json()
+    }
+    const context = { ...serverAt(url), ivy, joe, owner, receiver, upload }
+    const probes: Record<string, ReadonlyArray<Probe>> = {}
+    for (const [name, feature] of known) probes[name] = await feature.store(context)
+    return probes
+  })
+
+/** Counters follow in the background. The others depend on the version, as in `Community.ts`. */
+const isLeftOut = (key: string): boolean =>
+  key.endsWith("_count") && !key.startsWith("vote") || key.startsWith("avatar") || key.startsWith("header") ||
+  ["last_status_at", "quote_approval", "role", "roles"].includes(key)
+
+/** Returns the answers by feature. */
+export const read = (url: string, probes: Probes) =>
+  Effect.promise(async () => {
+    const answers: Record<string, Array<unknown>> = {}
+    for (const [name, some] of Object.entries(probes)) {
+      answers[name] = []
+      for (const probe of some) {
+        const text = JSON.stringify(await probe(serverAt(url)), (key, value) => isLeftOut(key) ? undefined : value)
+        assert.notInclude(["[]", "{}"], text, name)
+        answers[name].push(JSON.parse(text))
+      }
+    }
+    return answers
+  })
