@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Expiry from "@rookery/datacenters/internal/rows/Expiry"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
 import { Effect, References, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
@@ -59,22 +60,41 @@ const setUp = Effect.gen(function*() {
 })
 
 describe("sparse datacenters", () => {
-  it.live("list a notification under each type that it stands for", () =>
-    Effect.gen(function*() {
-      const { ann, bob } = yield* setUp
-      const own = yield* ann.post("mine")
-      yield* ann.api(`/accounts/${bob.id}/follow`, { body: { notify: true } })
-      yield* becomes("bob's followers", bob.list(`/accounts/${bob.id}/followers`), [ann.id])
-      const post = yield* bob.post("@ann look", { quoted_status_id: own.id })
-      const types = Effect.forEach(
-        ["", "types[]=quote", "types[]=status"],
-        (query) =>
-          Effect.map(ann.api<Array<{ type: string }>>(`/notifications?${query}`), (all) => all.map(({ type }) => type))
-      )
-      yield* becomes("the types", types, [["mention"], ["quote"], ["status"]])
-      yield* bob.edit(post.id, "look")
-      yield* becomes("the types without the mention", types, [["quote"], ["quote"], ["status"]])
-    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
+  it.live(
+    "list a notification under each of its types, and page through a long thread of another",
+    () =>
+      Effect.gen(function*() {
+        const { ann, bob, cat, east } = yield* setUp
+        const own = yield* ann.post("mine")
+        yield* ann.api(`/accounts/${bob.id}/follow`, { body: { notify: true } })
+        yield* becomes("bob's followers", bob.list(`/accounts/${bob.id}/followers`), [ann.id])
+        const post = yield* bob.post("@ann look", { quoted_status_id: own.id })
+        const types = Effect.forEach(
+          ["", "types[]=quote", "types[]=status"],
+          (query) =>
+            Effect.map(
+              ann.api<Array<{ type: string }>>(`/notifications?${query}`),
+              (all) => all.map(({ type }) => type)
+            )
+        )
+        yield* becomes("the types", types, [["mention"], ["quote"], ["status"]])
+        yield* bob.edit(post.id, "look")
+        yield* becomes("the types without the mention", types, [["quote"], ["quote"], ["status"]])
+
+        const theirs = yield* bob.post("an answer", { in_reply_to_id: own.id })
+        const many = yield* east.run(ManyReplies.insert({ by: ann.id, to: own.id, count: 205 }))
+        const direct = yield* cat.post("only for me", { in_reply_to_id: own.id, visibility: "direct" })
+        const replies = (query: string) =>
+          Effect.map(
+            cat.api<{ descendants: Statuses }>(`/statuses/${own.id}/context?${query}`),
+            (one) => idsOf(one.descendants)
+          )
+        yield* becomes("the thread", replies(""), [...many, theirs.id, direct.id])
+        assert.deepStrictEqual(yield* replies(`page_size=2&cursor=0-${many[203]}`), [many[204], theirs.id])
+        assert.deepStrictEqual(yield* replies(`cursor=${theirs.id}-${theirs.id}`), [direct.id])
+      }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+    180_000
+  )
 
   it.live("store only what their people need, and read the rest from the owners", () =>
     Effect.gen(function*() {

@@ -1,6 +1,7 @@
 /** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, and video. */
 import { assert, describe, it } from "@effect/vitest"
 import type { Clips } from "@rookery/testkit/internal/Clips"
+import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
 import { Effect } from "effect"
 import { readFile } from "node:fs/promises"
 import type { Page } from "playwright-core"
@@ -8,7 +9,7 @@ import sharp from "sharp"
 import { sendFile } from "../cluster/Pictures.ts"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
-import { callAs, postWith, soon, until, useSite, visit, visitAs } from "./Site.ts"
+import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 let clips: Clips
 const site = useSite({ more: Effect.map(makeClips, (made) => (clips = made).settings) })
@@ -53,6 +54,57 @@ describe("a thread", () => {
     assert.strictEqual(new Set(lefts).size, 1)
     assert.strictEqual(await page.locator(".post-joined:visible").count(), 2)
     await close()
+  })
+})
+
+describe("a long thread", () => {
+  const open = async (count: number): Promise<string> => {
+    const to = await write("ada", "What did you see today?")
+    await runSql(site(), () => ManyReplies.insert({ by: site().seeded.people.get("lena")!.id, to, count }))
+    return `/@ada/${to}`
+  }
+  const shown = (page: Page) => page.locator(".replies .post-text").allInnerTexts()
+
+  it("loads as the reader scrolls, and says so where there are no scripts", async () => {
+    const path = await open(205)
+    const texts = Array.from({ length: 205 }, (_, i) => `Reply ${i + 1}`)
+    const { close, page } = await visitAs(site(), "sam", path)
+    await page.locator(".reply-box").waitFor()
+    await soon(async () => assert.deepStrictEqual(await shown(page), texts.slice(0, 200)))
+    await page.getByText("Reply 200", { exact: true }).scrollIntoViewIfNeeded()
+    await soon(async () => assert.deepStrictEqual(await shown(page), texts))
+    assert.strictEqual(await page.locator(".thread-gap").count(), 0)
+    await close()
+
+    const plain = await visit(site(), path, { javaScriptEnabled: false })
+    assert.deepStrictEqual(await shown(plain.page), texts.slice(0, 200))
+    assert.include(await plain.page.locator(".thread-gap").innerText(), "only some of the replies")
+    await plain.close()
+  })
+
+  it("says in each language that replies are on no page", async () => {
+    const path = await open(1)
+    const notes = {
+      en: "some of the replies",
+      de: "Teil der",
+      es: "una parte",
+      ar: "بعض الردود",
+      ja: "一部",
+      zh: "部分"
+    }
+    const first = await visitAs(site(), "sam", "/about")
+    const storageState = await first.page.context().storageState()
+    await first.close()
+    for (const [locale, note] of Object.entries(notes)) {
+      const { close, page } = await visit(site(), "/robots.txt", { locale, storageState })
+      await page.route("**/context?*", async (route) => {
+        const response = await route.fetch()
+        await route.fulfill({ response, json: { ...await response.json(), truncated: true } })
+      })
+      await page.goto(path)
+      await page.locator(".thread-gap").getByText(note).waitFor()
+      await close()
+    }
   })
 })
 

@@ -55,6 +55,18 @@ describe("the replies to an opened post", () => {
     ["branch where several people answer", "bob2>1 cy3>2 di4>2", "1 (2 (3) (4))"],
     ["include those whose parent is gone", "bob3>2", "1 (3)"]
   ])("%s", (_, replies, expected) => assert.strictEqual(outline(columnsOf(post("ada1"), posts(replies))), expected))
+
+  it("are nested only a few levels deep, however deep the thread branches", () => {
+    const levels = Array.from({ length: 10_000 }, (_, i) => {
+      const parent = i === 0 ? 1 : 2 * i
+      return `${i % 2 === 0 ? "bob" : "cy"}${2 * i + 2}>${parent} di${2 * i + 3}>${parent}`
+    })
+    const depthOf = ({ branches }: Column): number => 1 + Math.max(0, ...branches.map(depthOf))
+    const countOf = ({ branches, posts }: Column): number =>
+      branches.reduce((sum, one) => sum + countOf(one), posts.length)
+    const column = columnsOf(post("ada1"), posts(levels.join(" ")))
+    assert.deepStrictEqual([depthOf(column), countOf(column)], [10, 20_001])
+  })
 })
 
 describe("a timeline", () => {

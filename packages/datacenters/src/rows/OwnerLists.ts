@@ -1,8 +1,9 @@
 /** Completes pages, threads and lists of people with what their owners have. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Replies from "@rookery/domain/internal/posts/Replies"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import * as LoadingCache from "@rookery/front/internal/cache/LoadingCache"
-import { type Completed, type Owners, type Source, whole } from "@rookery/front/internal/read/Owners"
+import { type Completed, type Owners, type Source, type Thread, whole } from "@rookery/front/internal/read/Owners"
 import * as WithoutDatabase from "@rookery/front/internal/read/WithoutDatabase"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
 import { operation } from "@rookery/store/internal/db/Statement"
@@ -14,6 +15,7 @@ import { ownerOf } from "../Datacenters.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
+import * as ReplyList from "../messages/requests/ReplyList.ts"
 import { type Linked, nameOf, others } from "../Topology.ts"
 import type { Patience } from "./Patience.ts"
 import type { PostStates } from "./PostStates.ts"
@@ -21,6 +23,7 @@ import type { Retention } from "./Retention.ts"
 import type { RetentionWatch } from "./RetentionWatch.ts"
 
 type Ids = ReadonlyArray<bigint>
+type ThreadAnswer = typeof ReadRequests.thread.answer.Type
 
 /** Lifetimes of answers, in milliseconds. Old pages hardly change, and short timelines need them for every read. */
 const currentMillis = 500
@@ -29,14 +32,21 @@ const cacheBytes = 4 * 1024 * 1024
 const requestsAtOnce = 48
 
 /** Returns a function that asks an owner. Equal requests share an answer for `millis`. Undefined if there is none. */
-const cached = <Q, A>(topology: Linked, patiently: Patience, kind: RequestKind<Q, A>, millis: number) => {
+const cached = <Q, A>(
+  topology: Linked,
+  patiently: Patience,
+  kind: RequestKind<Q, A>,
+  millis: number,
+  extraBytes: (answer: A) => number = () => 0
+) => {
   const [encode, decode] = [Schema.encodeSync(kind.request), Schema.decodeSync(kind.request)]
   const load = ([key = ""]: ReadonlyArray<string>) => {
     const owner = Number.parseInt(key)
     const request = DatacenterCalls.ask(topology, owner, kind, decode(key.slice(key.indexOf(" ") + 1)))
     return Effect.map(
       patiently(owner, request),
-      (answer) => new Map(answer === undefined ? [] : [[key, { answer, bytes: key.length + 8_000 }]])
+      (answer) =>
+        new Map(answer === undefined ? [] : [[key, { answer, bytes: key.length + 8_000 + extraBytes(answer) }]])
     )
   }
   return Effect.map(
@@ -68,6 +78,16 @@ const merged = (
     isPartial: answers.includes(undefined)
   }
 }
+
+/** Direct posts, and replies that have not reached the owner yet, come from the local rows. */
+const mergedThread = (local: Thread, { ancestors, branches, descendants }: ThreadAnswer): Thread => ({
+  ...local,
+  // Both are chains that end at the parent.
+  ancestors: ancestors.length > local.ancestors.length ? ancestors : local.ancestors,
+  descendants: ascending([...local.descendants, ...descendants]),
+  ...branches && local.branches &&
+    { branches: Replies.merge(local.branches, { ...branches, replies: ReplyList.decode(branches.replies) }) }
+})
 
 const boundsFor = (query: PageQuery, below = boundsOf(query).below) => ({
   maxId: below,
@@ -107,7 +127,13 @@ export const make = Effect.fnUntraced(
       followed: yield* cached(topology, patiently, ReadRequests.followed, oldMillis),
       profile: yield* cached(topology, patiently, ReadRequests.profile, currentMillis),
       quotes: yield* cached(topology, patiently, ReadRequests.quotes, currentMillis),
-      thread: yield* cached(topology, patiently, ReadRequests.thread, currentMillis),
+      thread: yield* cached(
+        topology,
+        patiently,
+        ReadRequests.thread,
+        currentMillis,
+        ({ branches }) => branches?.replies.length ?? 0
+      ),
       people: yield* cached(topology, patiently, ReadRequests.people, currentMillis)
     }
 
@@ -188,32 +214,13 @@ export const make = Effect.fnUntraced(
       )
     }
 
-    /** Direct posts, and replies that have not reached the owner yet, come from the local rows. */
     const thread: Owners["thread"] = (post, limits, local) =>
-      Effect.flatMap(
-        firstPostOf(post),
-        (first) =>
-          atOwnerOf(
-            first,
-            local,
-            (owner) =>
-              Effect.map(
-                ask.thread(owner, { post, ...limits }),
-                (answer) =>
-                  answer === undefined ? { value: local, isPartial: true } : {
-                    isPartial: false,
-                    value: {
-                      // Both are chains that end at the parent.
-                      ancestors: answer.ancestors.length > local.ancestors.length ? answer.ancestors : local.ancestors,
-                      descendants: ascending([...local.descendants, ...answer.descendants]).slice(
-                        0,
-                        limits.descendantsMax
-                      )
-                    }
-                  }
-              )
-          )
-      )
+      Effect.flatMap(firstPostOf(post), (first) =>
+        atOwnerOf(first, local, (owner) =>
+          Effect.map(
+            ask.thread(owner, { post, ...limits }),
+            (answer) => ({ value: answer === undefined ? local : mergedThread(local, answer), isPartial: !answer })
+          )))
 
     const people: Owners["people"] = (which, post, { after = null, before = null, limit, upwards = false }, local) =>
       atOwnerOf(post, local, (owner) =>

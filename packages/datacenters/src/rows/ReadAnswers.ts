@@ -19,6 +19,7 @@ import type { GossipContext } from "../gossip/GossipContext.ts"
 import { answer } from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import { encodeChanges } from "../messages/requests/ReplicationRequests.ts"
+import * as ReplyList from "../messages/requests/ReplyList.ts"
 import { changeOf, pollKind, type StoredChange } from "../postgres/Settings.ts"
 import { nameOf } from "../Topology.ts"
 
@@ -101,11 +102,12 @@ export const start = Effect.fnUntraced(function*(context: GossipContext) {
   yield* answer(
     context,
     ReadRequests.thread,
-    ({ ancestorsMax, descendantsMax, post }) =>
-      Effect.all({
-        ancestors: posts.ancestors(post, ancestorsMax),
-        descendants: posts.descendants(post, descendantsMax)
-      })
+    Effect.fnUntraced(function*({ ancestorsMax, branches, descendantsMax, post }) {
+      const ancestors = yield* posts.ancestors(post, ancestorsMax)
+      if (branches === undefined) return { ancestors, descendants: yield* posts.descendants(post, descendantsMax) }
+      const found = yield* posts.branches(post, branches)
+      return { ancestors, descendants: [], branches: { ...found, replies: ReplyList.encode(found.replies) } }
+    })
   )
   yield* answer(
     context,

@@ -3,6 +3,7 @@
  * people follow or have acted on, and no counters of remote posts and accounts. Their owners have the rest.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { InteractingAccount } from "@rookery/store/internal/posts/PostStore"
@@ -41,12 +42,15 @@ export type Completion = (
 /** Both lists have the oldest post first. */
 export interface Thread {
   readonly ancestors: ReadonlyArray<PostId>
+  /** Replies that are not in `branches`. An owner of release 0.4 names only these. */
   readonly descendants: ReadonlyArray<PostId>
+  readonly branches?: Branches
 }
 
 export interface ThreadLimits {
   readonly ancestorsMax: number
   readonly descendantsMax: number
+  readonly branches?: BranchQuery
 }
 
 /** Each read takes what the local rows give as `local`, and adds what the owners have. */

@@ -5,6 +5,7 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
@@ -28,6 +29,7 @@ import {
   type ViewerStateRow
 } from "./PostTypes.ts"
 import * as RecentInteractions from "./RecentInteractions.ts"
+import * as ReplyBranches from "./ReplyBranches.ts"
 import type { ShownTo } from "./ShownTo.ts"
 import { onlyVisible } from "./ShownToSql.ts"
 
@@ -85,9 +87,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
 
   /**
-   * Returns the ids of all direct and indirect replies, oldest first; at most `limit`. With `to`, leaves out hidden
-   * replies and those below them. Reads replies at all depths, also those below a deleted reply. With `to`, it leaves
-   * out hidden replies and everything below them.
+   * For datacenters of earlier releases: the ids of all direct and indirect replies, oldest first; at most `limit`.
+   * It includes those below a deleted reply. With `to`, it leaves out hidden replies and everything below them.
    */
   const descendants = (id: PostId, limit: number, to?: ShownTo): Sql<ReadonlyArray<PostId>> => {
     const shown = to === undefined
@@ -198,6 +199,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       history: (id: PostId): Sql<ReadonlyArray<PostEdit>> => history(sql, id),
       ancestors,
       descendants,
+      /** Returns ids of replies with their parents, also of deleted and hidden ones. */
+      branches: (id: PostId, query: BranchQuery): Sql<Branches> => ReplyBranches.read(sql, id, query),
       /** Returns the people who liked the post, latest first. */
       likedBy: (id: PostId, query: CursorQuery): Sql<ReadonlyArray<InteractingAccount>> =>
         interactingAccounts(`SELECT id, cursor FROM (${allLikes}) l`, id, query),

@@ -4,8 +4,8 @@
  */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
-import type { Api, Post } from "./Api.ts"
-import { type Cursor, type Page, readObject, readPage } from "./Pages.ts"
+import type { Api, Post, Thread } from "./Api.ts"
+import { type Cursor, type MayBePartial, nextOf, type Page, readObject, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
 
 type Source =
@@ -80,11 +80,36 @@ export const timelineQuery = (api: Api, name: TimelineName) =>
 export const postQuery = (api: Api, id: string) =>
   queryOptions({ queryKey: ["posts", "one", id], queryFn: () => api.v1.statuses.$select(id).fetch() })
 
+/** Replies in one page. All that are loaded are in the document. */
+const repliesPageSize = 200
+
+const readThread = async (api: Api, id: string, cursor?: Cursor) => {
+  const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize: repliesPageSize, ...cursor } as never)
+  const thread: Thread & MayBePartial & { readonly truncated?: true } = await readObject(Promise.resolve(answer))
+  return { ...thread, next: nextOf(answer.headers.get("link")) }
+}
+
+/** The posts above a post, and the first page of its replies. */
 export const threadQuery = (api: Api, id: string) =>
-  queryOptions({
-    queryKey: ["posts", "thread", id],
-    queryFn: () => readObject(api.v1.statuses.$select(id).context.fetch.$raw())
+  queryOptions({ queryKey: ["posts", "thread", id], queryFn: () => readThread(api, id) })
+
+/** The replies from `next` on. The first page needs no request. It has only those that the viewer writes meanwhile. */
+export const laterRepliesQuery = (api: Api, id: string, next: Cursor | undefined) => {
+  const first: Page<Post> & { readonly truncated?: true } = { items: [], next }
+  return infiniteQueryOptions({
+    queryKey: ["posts", "later-replies", id, next],
+    queryFn: async ({ pageParam }): Promise<typeof first> => {
+      if (pageParam === undefined) return first
+      const { ancestors: _ancestors, descendants, ...page } = await readThread(api, id, pageParam)
+      return { ...page, items: descendants }
+    },
+    initialData: { pages: [first], pageParams: [undefined] },
+    initialPageParam: undefined as Cursor | undefined,
+    getNextPageParam: (page) => page.next,
+    staleTime: Infinity,
+    structuralSharing: false
   })
+}
 
 export const pinnedQuery = (api: Api, id: string) =>
   queryOptions({

@@ -17,10 +17,13 @@ export const treeOf = (root: Post, descendants: ReadonlyArray<Post>): ReadonlyAr
     ({ inReplyToId }) => inReplyToId && known.has(inReplyToId) ? inReplyToId : root.id
   )
   const isByAuthor = (post: Post): boolean => post.account.id === root.account.id
+  // Without recursion, since a chain can be thousands deep.
+  const nodes = new Map(descendants.map((post) => [post.id, { post, replies: [] as ReadonlyArray<Reply> }]))
   const repliesTo = (id: string): ReadonlyArray<Reply> =>
     (children.get(id) ?? [])
       .toSorted((a, b) => Number(isByAuthor(b)) - Number(isByAuthor(a)))
-      .map((post) => ({ post, replies: repliesTo(post.id) }))
+      .map((post) => nodes.get(post.id)!)
+  for (const [id, node] of nodes) node.replies = repliesTo(id)
   return repliesTo(root.id)
 }
 
@@ -34,7 +37,7 @@ const byAuthorOf = (post: Post, replies: ReadonlyArray<Reply>): Reply | undefine
   replies.find((reply) => reply.post.account.id === post.account.id)
 
 /** A column goes on with the author's own next post. If `mayTakeTurns`, it also goes on with an only reply. */
-const columnOf = (first: Reply, mayTakeTurns: boolean): Column => {
+const follow = (first: Reply, mayTakeTurns: boolean) => {
   const posts: Array<Post> = []
   const branches: Array<ReadonlyArray<Reply>> = []
   for (let at: Reply | undefined = first; at !== undefined;) {
@@ -45,9 +48,29 @@ const columnOf = (first: Reply, mayTakeTurns: boolean): Column => {
     branches.push(replies.filter((reply) => reply !== next))
     at = next
   }
-  return { posts, branches: branches.flat().map((reply) => columnOf(reply, true)) }
+  return { posts, others: branches.flat() }
+}
+
+/** Branches are nested at most this deep. Styles stop indenting earlier, and browsers fail on very deep documents. */
+const depthMax = 8
+
+/** Returns the columns of these replies and of all below them, in the order of reading. */
+const sideBySide = (replies: ReadonlyArray<Reply>): ReadonlyArray<Column> => {
+  const columns: Array<Column> = []
+  const waiting = replies.toReversed()
+  for (let at = waiting.pop(); at !== undefined; at = waiting.pop()) {
+    const { others, posts } = follow(at, true)
+    columns.push({ posts, branches: [] })
+    waiting.push(...others.toReversed())
+  }
+  return columns
+}
+
+const columnOf = (first: Reply, depth: number): Column => {
+  const { others, posts } = follow(first, depth > 0)
+  return { posts, branches: depth < depthMax ? others.map((reply) => columnOf(reply, depth + 1)) : sideBySide(others) }
 }
 
 /** Returns the column that begins with `root`: its author's thread. All other replies are branches. */
 export const columnsOf = (root: Post, descendants: ReadonlyArray<Post>): Column =>
-  columnOf({ post: root, replies: treeOf(root, descendants) }, false)
+  columnOf({ post: root, replies: treeOf(root, descendants) }, 0)

@@ -1,16 +1,19 @@
 /** One post with everything before it and all replies, the author's own thread first. */
-import { useQuery, useQueryClient } from "@tanstack/react-query"
+import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useEffect, useRef } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
-import { postQuery, threadQuery } from "../api/Queries.ts"
+import { itemsOf } from "../api/Pages.ts"
+import { laterRepliesQuery, postQuery, threadQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Guard } from "../parts/Late.tsx"
+import { ListEnd } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
+import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
 import { nameOf } from "./Addresses.ts"
 import { PostView } from "./PostView.tsx"
@@ -70,16 +73,22 @@ const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: 
 
 const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const { data, isError, refetch } = useQuery(threadQuery(useApi(), post.id))
+  const api = useApi()
+  const { data, isError, refetch } = useQuery(threadQuery(api, post.id))
+  const later = useInfiniteQuery(laterRepliesQuery(api, post.id, data?.next))
   // A reply waits for the posts above it, which would push it down.
   if (data === undefined && !isError && post.inReplyToId) return <Loading />
   const { ancestors = [], descendants = [] } = data ?? {}
+  const pages = [{ ...data, items: descendants, next: undefined }, ...later.data.pages]
+  const replies = itemsOf({ pages })
+  // A page without scripts cannot load more.
+  const lacksReplies = later.hasNextPage ? isServer : pages.some(({ truncated }) => truncated)
   const lacksEarlier = data !== undefined &&
     [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
-  const column = columnsOf(post, descendants)
+  const column = columnsOf(post, replies)
   return (
     <>
-      <PartialNote of={[data]} />
+      <PartialNote of={pages} />
       {lacksEarlier && <p className="thread-gap">{words.earlierMissing}</p>}
       <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
       <MainPost post={post} isJoined={column.posts.length > 1} />
@@ -88,7 +97,11 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
         <Branches column={column} above={post.id} />
       </div>
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
-      {data?.descendants.length === 0 && !data.isPartial && <Empty title={words.noReplies} />}
+      {later.hasNextPage && <ListEnd query={later} />}
+      {lacksReplies && <p className="thread-gap">{words.repliesMissing}</p>}
+      {data !== undefined && replies.length === 0 && !data.isPartial && !later.hasNextPage && !lacksReplies && (
+        <Empty title={words.noReplies} />
+      )}
     </>
   )
 }

@@ -1,6 +1,8 @@
 /** Requests with which a sparse datacenter reads what it has no rows for. The owner of the posts or accounts answers. */
+import * as Replies from "@rookery/domain/internal/posts/Replies"
 import { Schema } from "effect"
 import { Account, kind, Post } from "../JsonMessage.ts"
+import * as ReplyList from "./ReplyList.ts"
 
 /** Most posts in a request for states, and most ids in a page. */
 export const postsMax = 200
@@ -74,11 +76,22 @@ export const profile = kind("profile-posts", {
 
 export const quotes = kind("quoting-posts", { ...page, post: Post }, ids)
 
-/** Goes to the owner of the thread's first post, who has rows for all replies. Both lists have the oldest first. */
+const BranchQuery = Schema.Struct({
+  author: Account,
+  from: Bound,
+  size: Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: Replies.readMax }))
+})
+
+const Branches = Schema.Struct({ replies: ReplyList.Bytes, next: Schema.NullOr(Post), isCut: Schema.Boolean })
+
+/**
+ * Goes to the owner of the thread's first post, who has rows for all replies. Both lists have the oldest first. An
+ * owner that is asked for `branches` sends them instead of `descendants`; release 0.4 does not know the key.
+ */
 export const thread = kind(
   "thread",
-  { post: Post, ancestorsMax: Limit, descendantsMax: Limit },
-  { ancestors: list(Post, postsMax), descendants: list(Post, postsMax) }
+  { post: Post, ancestorsMax: Limit, descendantsMax: Limit, branches: Schema.optionalKey(BranchQuery) },
+  { ancestors: list(Post, postsMax), descendants: list(Post, postsMax), branches: Schema.optionalKey(Branches) }
 )
 
 export const people = kind(

@@ -1,19 +1,19 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Replies from "@rookery/domain/internal/posts/Replies"
 import type { PostEdit, PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"
 import * as Answer from "../../http/Answer.ts"
+import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
-import * as Presentation from "../../read/Presentation.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
-import type { Account } from "../auth/Identity.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as MediaJson from "../media/MediaJson.ts"
@@ -22,70 +22,56 @@ import * as PartsJson from "./PartsJson.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
+import * as ThreadPages from "./ThreadPages.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly posts: PostStore["Service"]
 }
 
-const ancestorsMax = 100
-const descendantsMax = 200
-/** Maximum size of the ancestors, and of the descendants, in bytes. Ordinary posts reach a sixth of it. */
-const threadBytesMax = 2 * 1024 * 1024
 const peopleDefault = 40
 const peopleMax = 80
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
-/** Reads the replies that the viewer may see, so that hidden ones do not use up the limit in a long thread. */
-const repliesTo = (deps: Needs, viewer: Account | undefined, id: PostId) =>
-  Effect.flatMap(deps.posts.descendants(id, descendantsMax), (ids) =>
-    ids.length < descendantsMax
-      ? Effect.succeed(ids)
-      : deps.posts.descendants(id, descendantsMax, { viewer: viewer?.id, context: "offered" }))
+const decodeThread = Input.decoder(Schema.Struct({
+  cursor: Input.maybe(Input.shortText(40)),
+  page_size: Input.maybe(Input.WholeNumber)
+}))
 
-/** Returns the posts that fit into the limit, together with those that they quote. */
-const firstOf = (deps: Needs, viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => {
-  const ids = items.flatMap(({ rendered }) => rendered.quoteOf ?? [])
-  if (ids.length === 0) return Effect.succeed(Presentation.within(items, threadBytesMax))
-  return Effect.map(deps.reader.visible(viewer, ids, "named"), (found) => {
-    const quoted = new Map<bigint | null, Hydrated>(found.map((one) => [one.rendered.id, one]))
-    const all = items.flatMap((item) => [quoted.get(item.rendered.quoteOf) ?? [], item].flat())
-    const fitting = new Set(Presentation.within(all, threadBytesMax))
-    return items.filter((item) => fitting.has(item))
-  })
+const cursorText = ({ after, from }: ThreadPages.Cursor): string => after === undefined ? `${from}` : `${from}-${after}`
+
+const cursorOf = (text: string): Effect.Effect<ThreadPages.Cursor, ApiError> => {
+  const [first = "", second = ""] = text.split("-")
+  const cursor = { from: Snowflake.parse(first) ?? 0n, after: Snowflake.parse(second) }
+  return cursorText(cursor) === text
+    ? Effect.succeed(cursor)
+    : Effect.fail(invalid("Validation failed: cursor is not one from a Link header of this route"))
 }
 
 const context = (deps: Needs) =>
   route("GET", "/api/v1/statuses/:id/context", optional("read:statuses"), (request) =>
     Effect.gen(function*() {
       const viewer = viewerOf(request)
+      const input = yield* decodeThread(request.fields)
+      const cursor = input.cursor ? yield* cursorOf(input.cursor) : undefined
+      const most = Replies.pageMax[viewer === undefined ? "visitor" : "member"]
+      const limit = Math.max(1, Math.min(Number(input.page_size ?? most), most))
       const { post } = (yield* targetOf(deps, request)).rendered
-      const local = yield* Effect.all(
-        { ancestors: deps.posts.ancestors(post.id, ancestorsMax), descendants: repliesTo(deps, viewer, post.id) },
+      const page = yield* ThreadPages.read(deps, { viewer, post, cursor, limit })
+      const [ancestors, descendants] = yield* Effect.all(
+        [page.ancestors, page.descendants].map((items) => deps.reader.present(viewer, items)),
         { concurrency: 2 }
       )
-      const { isPartial, value } = yield* deps.reader.owners.thread(post.id, { ancestorsMax, descendantsMax }, local)
-      const [older, newer] = yield* Effect.all(
-        [value.ancestors, value.descendants].map((ids) => deps.reader.visible(viewer, ids, "offered", "thread")),
-        { concurrency: 2 }
-      )
-      const nearest = [
-        (yield* firstOf(deps, viewer, older!.toReversed())).toReversed(),
-        yield* firstOf(deps, viewer, newer!)
-      ]
-      const [ancestors, descendants] = yield* Effect.all(nearest.map((items) => deps.reader.present(viewer, items)), {
-        concurrency: 2
-      })
-      return Answer.partial(
-        Answer.bytes(Buffer.concat([
-          Buffer.from('{"ancestors":'),
-          ancestors!,
-          Buffer.from(',"descendants":'),
-          descendants!,
-          Buffer.from("}")
-        ])),
-        isPartial
-      )
+      const body = Buffer.concat([
+        Buffer.from('{"ancestors":'),
+        ancestors!,
+        Buffer.from(',"descendants":'),
+        descendants!,
+        Buffer.from(page.isCut ? ',"truncated":true}' : "}")
+      ])
+      const link = page.next &&
+        `<${addressOf(deps, request)}?page_size=${limit}&cursor=${cursorText(page.next)}>; rel="next"`
+      return Answer.partial(Answer.bytes(body, link), page.isPartial)
     }))
 
 /** The `StatusEdit` entity. */
@@ -145,8 +131,19 @@ const people = (deps: Needs, name: string, which: "likedBy" | "repostedBy") =>
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(context(deps), {
-    summary: "The thread of a post",
-    answer: Output.partial(Output.object(Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status))))
+    summary: "The thread of a post: its author's own replies, then the others depth first",
+    input: decodeThread,
+    fields: {
+      cursor: "From the `Link` header, which names the next page of a long thread. Later pages have no ancestors",
+      page_size:
+        `Most replies. Default and maximum: ${Replies.pageMax.member}, or ${Replies.pageMax.visitor} without a login`
+    },
+    answer: Output.partial(Output.linked(Output.object({
+      ...Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status)),
+      truncated: Output.optional(
+        Output.about(Output.Flag, "Some replies are on no page. Ask for the thread of a reply")
+      )
+    })))
   }),
   documented(history(deps), {
     summary: "The versions of a post, oldest first",

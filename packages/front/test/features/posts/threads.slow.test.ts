@@ -1,0 +1,136 @@
+/** The order of replies, and pages of long threads. */
+import { assert, it } from "@effect/vitest"
+import * as Replies from "@rookery/domain/internal/posts/Replies"
+import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
+import { Effect } from "effect"
+import * as ThreadPages from "../../../src/features/posts/ThreadPages.ts"
+import { type Client, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+
+const idsOf = (posts) => posts.map(({ id }) => id)
+
+const setUp = Effect.fnUntraced(function*(client: Client) {
+  const [ann, bob, cat] = [yield* client.signUp("ann"), yield* client.signUp("bob"), yield* client.signUp("cat")]
+  const root = yield* client.post(ann, "root")
+  /** Follows the links to the end. */
+  const pages = Effect.fnUntraced(function*(viewer: Someone | undefined, query = "", id = root.id) {
+    const bodies: Array<any> = []
+    for (let path: string | undefined = `/api/v1/statuses/${id}/context?${query}`; path !== undefined;) {
+      const { body, headers } = yield* client.call("GET", path, viewer && { token: viewer.token })
+      bodies.push(body)
+      path = /(\/api\/[^>]+)>; rel="next"/.exec(headers.get("link") ?? "")?.[1]
+    }
+    return bodies
+  })
+  return {
+    ann,
+    bob,
+    cat,
+    root,
+    pages,
+    replies: (viewer: Someone | undefined, query = "") =>
+      Effect.map(pages(viewer, query), (all) => all.map(({ descendants }) => idsOf(descendants))),
+    reply: (by: Someone, to: { id: string }, more = {}) => client.post(by, "reply", { in_reply_to_id: to.id, ...more })
+  }
+})
+
+it.live("replies come depth first below the author's thread, in pages of any size, also below hidden ones", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const { ann, bob, cat, pages, replies, reply, root } = yield* setUp(client)
+      const a = yield* reply(bob, root)
+      const own = yield* reply(ann, root)
+      const b = yield* reply(cat, root)
+      const toOwn = yield* reply(bob, own)
+      const toA = yield* reply(ann, a)
+      const moreOwn = yield* reply(ann, own)
+      const toB = yield* reply(bob, b)
+      const expected = idsOf([own, moreOwn, a, toA, toOwn, b, toB])
+      assert.deepStrictEqual(yield* replies(ann), [expected])
+      for (const size of [1, 2, 3]) assert.deepStrictEqual((yield* replies(ann, `page_size=${size}`)).flat(), expected)
+      assert.deepStrictEqual(idsOf((yield* pages(ann, "", toA.id))[0].ancestors), idsOf([root, a]))
+
+      yield* client.ok("DELETE", `/api/v1/statuses/${a.id}`, { token: bob.token })
+      yield* client.ok("POST", `/api/v1/accounts/${cat.id}/block`, { token: ann.token })
+      assert.deepStrictEqual(yield* replies(ann, "page_size=3"), [idsOf([own, moreOwn, toA]), idsOf([toOwn, toB])])
+      for (const cursor of ["x", "1-", "1-2-3", "99999999999999999999"]) {
+        const { body, status } = yield* client.call("GET", `/api/v1/statuses/${root.id}/context?cursor=${cursor}`)
+        assert.deepStrictEqual([status, body.error.includes("cursor")], [422, true], cursor)
+      }
+    })
+  ))
+
+it.live(
+  "members get a thread of 205 whole, and everybody can page through a longer one",
+  () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { ann, bob, cat, pages, replies, reply, root } = yield* setUp(client)
+        const first = yield* ManyReplies.insert({ by: bob.id, to: root.id, count: 205 })
+        assert.deepStrictEqual(yield* replies(ann), [first])
+        assert.deepStrictEqual(yield* replies(undefined, "page_size=1000"), [first.slice(0, 200), first.slice(200)])
+
+        const more = yield* ManyReplies.insert({ by: cat.id, to: root.id, count: Replies.readMax })
+        const [own, last] = [yield* reply(ann, root), yield* reply(bob, root)]
+        const all = yield* pages(ann)
+        assert.deepStrictEqual(all.flatMap(({ descendants }) => idsOf(descendants)), [
+          own.id,
+          ...first,
+          ...more,
+          last.id
+        ])
+        for (const page of all) assert.isBelow(JSON.stringify(page).length, 2.1 * 1024 * 1024)
+        assert.isFalse(all.some(({ truncated }) => truncated))
+        // Hidden replies take no place.
+        yield* client.ok("POST", `/api/v1/accounts/${cat.id}/mute`, { token: ann.token })
+        assert.deepStrictEqual(yield* replies(ann), [[own.id, ...first, last.id]])
+      })
+    ),
+  180_000
+)
+
+it.live(
+  "a chain that is too deep for one read says so, and goes on at its last reply",
+  () =>
+    withFront((client) =>
+      Effect.gen(function*() {
+        const { ann, bob, cat, pages, reply, root } = yield* setUp(client)
+        const chain = yield* ManyReplies.insert({ by: bob.id, to: root.id, count: Replies.readMax + 2, isChain: true })
+        const beside = yield* reply(cat, root)
+        const all = yield* pages(ann)
+        const shown = chain.slice(0, Replies.readMax)
+        assert.deepStrictEqual(all.flatMap(({ descendants }) => idsOf(descendants)), [...shown, beside.id])
+        assert.isTrue(all[0].truncated)
+        assert.deepStrictEqual(idsOf((yield* pages(ann, "", shown.at(-1)))[0].descendants), chain.slice(-2))
+      })
+    ),
+  180_000
+)
+
+it.live("an owner of release 0.4 is asked for no more than it allows, and its replies are put in order", () =>
+  Effect.gen(function*() {
+    // The post is 1. Its first reply, 2, is answered by the last one.
+    const ids = Array.from({ length: 200 }, (_, i) => BigInt(i + 2))
+    const hydrated = (id) => ({
+      rendered: { id, quoteOf: null, post: { id, author: 8n, replyTo: id === 201n ? 2n : 1n }, head: "", tail: "" },
+      author: { json: "" }
+    })
+    const deps: any = {
+      posts: {
+        ancestors: () => Effect.succeed([]),
+        branches: () => Effect.succeed({ replies: [], next: null, isCut: false })
+      },
+      reader: {
+        visible: (_viewer, wanted) => Effect.succeed(wanted.map(hydrated)),
+        owners: {
+          thread: (_post, { descendantsMax }, local) => {
+            assert.isAtMost(descendantsMax, 200)
+            return Effect.succeed({ isPartial: false, value: { ...local, descendants: ids } })
+          }
+        }
+      }
+    }
+    const post: any = { id: 1n, author: 7n }
+    const page = yield* ThreadPages.read(deps, { viewer: undefined, post, cursor: undefined, limit: 4_096 })
+    assert.deepStrictEqual(page.descendants.map(({ rendered }) => rendered.id), [2n, 201n, ...ids.slice(1, -1)])
+    assert.isTrue(page.isCut)
+  }))
