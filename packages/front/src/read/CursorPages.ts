@@ -15,17 +15,16 @@ export interface List<Row, Item> {
   readonly cursorOf: (row: Row) => bigint
   /** Returns what the viewer may see, in order. */
   readonly show: (rows: ReadonlyArray<Row>) => Effect.Effect<ReadonlyArray<Item>, StoreError>
+  /** Maximum number of extra reads to fill one page. Default: 64. */
+  readonly refillsMax?: number
 }
-
-/** Maximum number of extra reads to fill one page. */
-const refillsMax = 64
 
 /**
  * Returns one page, newest first. It is short only at the end of the list: if some rows cannot be shown, it reads more.
  * After the first read the database leaves out hidden posts.
  */
 export const page = <Row, Item>(
-  { cursorOf, read, show }: List<Row, Item>,
+  { cursorOf, read, refillsMax = 64, show }: List<Row, Item>,
   viewer: Account,
   query: CursorQuery
 ): Effect.Effect<ReadonlyArray<Item>, StoreError> => {

@@ -44,6 +44,8 @@ export interface Unread {
   readonly group: AccountId
   /** Posts of others since the marker, or since they joined. At most `Groups.unreadMax`. */
   readonly count: number
+  /** The newest of them, newest first. They may be more than `count`, since the reader's filters may hide some. */
+  readonly posts: ReadonlyArray<PostId>
   readonly lastReadId: bigint | null
   readonly newestId: PostId | null
 }
@@ -73,6 +75,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const where = (condition: Statement.Fragment) =>
     sql<Group>`SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} WHERE ${condition}`
 
+  const isListedFor = (account: AccountId) => sql`a.disabled_at IS NULL AND g.account IN (
+        SELECT followee FROM follows WHERE follower = ${account} AND active
+        UNION ALL SELECT target FROM follow_requests WHERE account = ${account}
+        UNION ALL SELECT group_id FROM group_invitations WHERE account = ${account})`
+
   const memberships = (account: AccountId, groups: ReadonlyArray<AccountId>) => sql<Membership>`
     SELECT i.id AS "group", CASE WHEN f.active THEN 'member'
         WHEN EXISTS (SELECT FROM blocks WHERE account = i.id AND target = ${account}) THEN 'banned'
@@ -88,14 +95,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const unread = (account: AccountId, groups: ReadonlyArray<AccountId>) => {
     const posts = sql.literal(`posts p WHERE ${groupOf("p")} = f.followee AND p.deleted_at IS NULL`)
     return sql<Unread>`
-      SELECT f.followee AS "group", m.last_read_id AS "lastReadId", (SELECT max(p.id) FROM ${posts}) AS "newestId", (
-          SELECT count(*)::int FROM (
-            SELECT FROM ${posts} AND p.id > greatest(m.last_read_id, ${sql.literal(idAt("f.created_at"))})
-              AND p.author <> ${account} ${onlyVisible(sql, { viewer: account, context: "offered" }, "p.id")}
-            LIMIT ${Groups.unreadMax}
-          ) newer
-        ) AS count
+      SELECT f.followee AS "group", m.last_read_id AS "lastReadId", (SELECT max(p.id) FROM ${posts}) AS "newestId",
+        newer.posts, least(cardinality(newer.posts), ${Groups.unreadMax}::int) AS count
       FROM follows f LEFT JOIN group_markers m ON m.account = f.follower AND m.group_id = f.followee
+      CROSS JOIN LATERAL (SELECT ARRAY(
+        SELECT p.id FROM ${posts} AND p.id > greatest(m.last_read_id, ${sql.literal(idAt("f.created_at"))})
+          AND p.author <> ${account} ${onlyVisible(sql, { viewer: account, context: "profile" }, "p.id")}
+        ORDER BY p.id DESC LIMIT ${2 * Groups.unreadMax}
+      ) OFFSET 0) newer (posts)
       WHERE f.follower = ${account} AND f.followee = ANY(${int8s(groups)}) AND f.active`
   }
 
@@ -153,11 +160,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     byUsername: (username: string): Sql<Group | undefined> =>
       Effect.map(where(sql`a.username_key = ${usernameKey(username)}`), ([group]) => group),
     /** The groups that a person is in, has asked to join or is invited to. */
-    ofPerson: (account: AccountId) =>
-      where(sql`a.disabled_at IS NULL AND g.account IN (
-        SELECT followee FROM follows WHERE follower = ${account} AND active
-        UNION ALL SELECT target FROM follow_requests WHERE account = ${account}
-        UNION ALL SELECT group_id FROM group_invitations WHERE account = ${account})`),
+    ofPerson: (account: AccountId) => where(isListedFor(account)),
     /** The largest group first. */
     directory,
     /** A datacenter knows this of its own people, and of its own groups. */
@@ -176,7 +179,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       >`SELECT account AS id, role FROM group_roles WHERE group_id = ${group}`,
     ownedCount: (account: AccountId): Sql<number> =>
       Effect.map(
-        where(sql`g.account IN (SELECT group_id FROM group_roles WHERE account = ${account} AND role = 'owner')`),
+        where(sql`${isListedFor(account)}
+          AND g.account IN (SELECT group_id FROM group_roles WHERE account = ${account} AND role = 'owner')`),
         (groups) => groups.length
       ),
     unread,

@@ -12,6 +12,7 @@ import { int8s, operations, type Sql, storable, type Stored } from "../db/Statem
 import { isOpen } from "../posts/AudienceSql.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import type { AccountPage, CursorQuery } from "../relations/FollowStore.ts"
+import { isSuspended } from "../relations/RelationLimits.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
 import type { List, ListSettings } from "./ListTimelinePages.ts"
@@ -126,11 +127,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const dropDeleted = (list: bigint) =>
     sql`DELETE FROM list_members m USING accounts a WHERE m.list = ${list} AND a.id = m.account AND a.gone`
 
+  /** Neither does anybody see suspended members. They stay until their place is needed, the earliest first. */
+  const dropSuspended = (list: bigint, added: number) => sql`
+    DELETE FROM list_members WHERE list = ${list} AND id IN (
+      SELECT m.id FROM list_members m WHERE m.list = ${list} AND ${sql.literal(isSuspended("m.account"))} ORDER BY m.id
+      LIMIT greatest((SELECT count(*) FROM list_members WHERE list = ${list}) - ${Lists.membersMax - added}::int, 0))`
+
   const refusal = (list: bigint, accounts: ReadonlyArray<AccountId>): Sql<MemberRefusal | undefined> =>
     Effect.map(
       sql<{ known: bigint; present: bigint; members: bigint }>`
         SELECT (SELECT count(*) FROM accounts WHERE id = ANY(${int8s(accounts)}) AND NOT gone) AS known,
-          count(*) FILTER (WHERE account = ANY(${int8s(accounts)})) AS present, count(*) AS members
+          count(*) FILTER (WHERE account = ANY(${int8s(accounts)})) AS present,
+          count(*) FILTER (WHERE NOT ${sql.literal(isSuspended("list_members.account"))}) AS members
         FROM list_members WHERE list = ${list}`,
       ([counts]) => {
         const { known, members, present } = counts!
@@ -152,6 +160,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         yield* dropDeleted(list)
         const refused = yield* refusal(list, accounts)
         if (refused !== undefined) return refused
+        yield* dropSuspended(list, accounts.length)
         yield* sql`
           INSERT INTO list_members (list, account, account_no, owner, exclusive)
           SELECT ${list}, a.id, a.no, ${owner}, ${exclusive}

@@ -10,7 +10,17 @@ import type { SqlClient, Statement } from "effect/sql"
 import { idMax } from "../db/Paging.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as MergedKinds from "./MergedKinds.ts"
-import { kindNumbers, matchesFilter, objectOf, subjectOf, visibleCondition } from "./NotificationRows.ts"
+import {
+  allowedCondition,
+  columnsAbout,
+  kindNumbers,
+  matchesFilter,
+  notificationOf,
+  objectOf,
+  type StoredNotification,
+  subjectOf,
+  visibleCondition
+} from "./NotificationRows.ts"
 import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationTypes.ts"
 
 interface GroupRow {
@@ -43,10 +53,16 @@ const keyOf = (
 }) THEN n.group_key
     ELSE 'ungrouped-' || n.id END`
 
+const inGroup = (sql: SqlClient.SqlClient, account: AccountId, includeFiltered: boolean): Statement.Fragment =>
+  sql`n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed AND (${includeFiltered} OR NOT n.filtered)`
+
+/** So many notifications of a group are checked for its count. A lookup for each of a hundred thousand costs too much. */
+const checkedMax = 100
+
 /**
- * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples leave out
- * people whom the owner blocked or muted, and those whom their policy filtered, unless `includeFiltered`. The count
- * includes them, since a lookup for each would cost too much. The page begins at the id `from`.
+ * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples and the
+ * count leave out people whom the owner blocked or muted, and those whom their policy filtered, unless
+ * `includeFiltered`. The page begins at the id `from`.
  */
 const described = (
   sql: SqlClient.SqlClient,
@@ -54,13 +70,21 @@ const described = (
   from: Statement.Fragment,
   includeFiltered: boolean
 ): Statement.Fragment => sql`
-    SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", whole.count, newest.sample,
+    SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", newest.sample,
+      greatest(whole.count - hidden.count, 1) AS count,
       page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt"
     FROM reps
     CROSS JOIN LATERAL (
-      SELECT coalesce(max(n.id), reps.id) AS "newestId", greatest(count(*), 1) AS count FROM notifications n
-      WHERE n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed
+      SELECT coalesce(max(n.id), reps.id) AS "newestId", count(*) AS count FROM notifications n
+      WHERE ${inGroup(sql, account, includeFiltered)}
     ) whole
+    CROSS JOIN LATERAL (
+      SELECT count(*) AS count FROM (
+        SELECT * FROM notifications n WHERE ${
+          inGroup(sql, account, includeFiltered)
+        } ORDER BY n.id DESC LIMIT ${checkedMax}
+      ) n WHERE NOT ${sql.literal(allowedCondition)}
+    ) hidden
     CROSS JOIN LATERAL (
       SELECT coalesce(array_agg(s.from_account ORDER BY s.id DESC), ARRAY[reps.from_account]) AS sample FROM (
         SELECT n.id, n.from_account FROM notifications n
@@ -79,10 +103,10 @@ const described = (
 const rememberedMax = 200
 
 /**
- * Reads the groups whose newest notification, their head, is within the bounds. The walk stops at the first
- * notification of each group and at its head. Only heads count for the page.
+ * CTEs that give `reps`: the newest notification of each group, its head, if that is within the bounds. The walk stops
+ * at the first notification of each group and at its head. Only heads count for the page.
  */
-export const groups = (
+const walk = (
   sql: SqlClient.SqlClient,
   account: AccountId,
   filter: NotificationFilter,
@@ -104,11 +128,7 @@ export const groups = (
   const isNext = sql`
     n.id ${sql.literal(upwards ? ">" : "<")} walk.id AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads))`
   const remembered = sql.literal(`[1:${rememberedMax}]`)
-  // Clients continue below `page_min_id`, so a page must not reach below a group that it leaves out.
-  const bound = sql`${above < idMax ? above + 1n : idMax}::bigint`
-  const lowest = upwards ? bound : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM reps)`
-  return Effect.map(
-    sql<GroupRow>`
+  return sql`
       WITH RECURSIVE walk AS (
         SELECT step.*, ARRAY[step.key] AS seen, ARRAY[step.head] AS heads, (step.id = step.head)::int AS found
         FROM (${step(sql`true`)}) step
@@ -117,11 +137,43 @@ export const groups = (
           walk.found + (step.id = step.head)::int
         FROM walk CROSS JOIN LATERAL (${step(isNext)}) step
         WHERE walk.found < ${limit}
-      ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)
-      ${described(sql, account, lowest, filter.includeFiltered)}`,
+      ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)`
+}
+
+export const groups = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  filter: NotificationFilter,
+  query: CursorQuery,
+  grouped: ReadonlyArray<NotificationKind>
+) => {
+  const { after: above = 0n, limit, upwards = false } = query
+  // Clients continue below `page_min_id`, so a page must not reach below a group that it leaves out.
+  const bound = sql`${above < idMax ? above + 1n : idMax}::bigint`
+  const lowest = upwards ? bound : sql`(SELECT CASE WHEN count(*) < ${limit} THEN ${bound} ELSE min(id) END FROM reps)`
+  return Effect.map(
+    sql<GroupRow>`${walk(sql, account, filter, query, grouped)} ${
+      described(sql, account, lowest, filter.includeFiltered)
+    }`,
     (rows) => rows.map(groupOf)
   )
 }
+
+export const heads = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  filter: NotificationFilter,
+  query: CursorQuery,
+  grouped: ReadonlyArray<NotificationKind>
+) =>
+  Effect.map(
+    sql<StoredNotification>`
+      ${walk(sql, account, filter, query, grouped)}
+      SELECT ${sql.literal(columnsAbout("reps"))} FROM reps
+      CROSS JOIN LATERAL (SELECT * FROM notifications WHERE account = ${account} AND id = reps.id LIMIT 1) n
+      ORDER BY n.id DESC`,
+    (rows) => rows.map(notificationOf)
+  )
 
 /** Condition: the notification `n` has this group key, alone or in a group. */
 const keyed = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string): Statement.Fragment => {

@@ -9,6 +9,14 @@ import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as Markers from "./Markers.ts"
+import {
+  hasVisiblePost,
+  notificationColumns,
+  notificationOf,
+  type StoredNotification,
+  visibleCondition
+} from "./NotificationRows.ts"
+import type { NotificationRow } from "./NotificationTypes.ts"
 import * as Presence from "./Presence.ts"
 
 /** What happens to notifications from strangers, by kind of stranger. */
@@ -60,12 +68,23 @@ const requestOf = (row: RequestRow): NotificationRequest => ({
   updatedAt: row.updatedAt.getTime()
 })
 
-/**
- * Condition for `notification_requests r`: the request waits for a decision, and the account neither blocks nor mutes
- * its sender.
- */
-const pending = "NOT r.accepted AND NOT r.dismissed AND hears(r.account, r.from_account)"
-const summaryMax = 100
+/** Selects the notifications that the request `r` holds back, without those that the database knows to be hidden. */
+const heldBy = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`
+    SELECT n.* FROM notifications n WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered
+      AND ${sql.literal(visibleCondition)} AND ${hasVisiblePost(sql, { viewer: account, context: "named" })}`
+
+/** Condition for `notification_requests r`: the request waits for a decision, and holds something back. */
+const pending = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
+  sql`r.account = ${account} AND NOT r.accepted AND NOT r.dismissed AND EXISTS (${heldBy(sql, account)} OFFSET 0)`
+
+/** Counts end here: of the requests in a summary, and of the notifications in a request. */
+export const summaryMax = 100
+const heldMax = 1_000
+
+const heldCount = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment => sql`CROSS JOIN LATERAL (
+      SELECT count(*) AS count, max(nullif(n.object, 0)) AS last
+      FROM (${heldBy(sql, account)} ORDER BY n.id DESC LIMIT ${heldMax}) n
+    ) held`
 
 const makePolicy = (sql: SqlClient.SqlClient) => {
   const policy = (account: AccountId): Effect.Effect<PolicySummary, SqlError.SqlError> =>
@@ -73,15 +92,12 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
       sql<Numbers & { pendingRequests: bigint; pendingNotifications: bigint }>`
         SELECT p.not_following AS "notFollowing", p.not_followers AS "notFollowers", p.new_accounts AS "newAccounts",
           p.private_mentions AS "privateMentions", p.limited_accounts AS "limitedAccounts",
-          count(DISTINCT w.from_account) AS "pendingRequests", count(n.id) AS "pendingNotifications"
-        FROM (SELECT ${account}::bigint AS account) me LEFT JOIN notification_policies p ON p.account = me.account
-        LEFT JOIN (
-          SELECT r.from_account FROM notification_requests r
-          WHERE r.account = ${account} AND ${sql.literal(pending)} ORDER BY r.id DESC LIMIT ${summaryMax}
-        ) w ON true
-        LEFT JOIN notifications n ON n.account = me.account AND n.from_account = w.from_account AND n.filtered
-          AND NOT n.dismissed
-        GROUP BY p.account`,
+          w.requests AS "pendingRequests", w.notifications AS "pendingNotifications"
+        FROM (
+          SELECT count(*) AS requests, coalesce(sum(held.count), 0)::bigint AS notifications FROM (
+            SELECT * FROM notification_requests r WHERE ${pending(sql, account)} ORDER BY r.id DESC LIMIT ${summaryMax}
+          ) r ${heldCount(sql, account)}
+        ) w LEFT JOIN notification_policies p ON p.account = ${account}`,
       ([row]) => ({
         notFollowing: verdictOf(row!.notFollowing),
         notFollowers: verdictOf(row!.notFollowers),
@@ -125,11 +141,17 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
   const select = (account: AccountId, where: Statement.Fragment) => sql<RequestRow>`
     SELECT r.id, r.from_account AS "from", r.created_at AS "createdAt", r.updated_at AS "updatedAt",
       held.count AS notifications, held.last AS "lastPost"
-    FROM notification_requests r CROSS JOIN LATERAL (
-      SELECT count(*) AS count, max(nullif(n.object, 0)) AS last FROM notifications n
-      WHERE n.account = r.account AND n.from_account = r.from_account AND n.filtered AND NOT n.dismissed
-    ) held
-    WHERE r.account = ${account} AND ${sql.literal(pending)} AND ${where}`
+    FROM notification_requests r ${heldCount(sql, account)}
+    WHERE ${pending(sql, account)} AND ${where}`
+
+  const held = (account: AccountId, ids: ReadonlyArray<bigint>, limit: number) =>
+    Effect.map(
+      sql<StoredNotification>`
+        SELECT ${sql.literal(notificationColumns)} FROM notification_requests r
+        CROSS JOIN LATERAL (${heldBy(sql, account)} ORDER BY n.id DESC LIMIT ${limit}) n
+        WHERE r.account = ${account} AND r.id = ANY(${int8s(ids)}) ORDER BY n.id DESC`,
+      (rows) => rows.map(notificationOf)
+    )
 
   const requests = (account: AccountId, query: CursorQuery) =>
     Effect.map(select(account, pageBy(sql, "r.id", query)), (rows) => newestFirst(query, rows).map(requestOf))
@@ -149,12 +171,12 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
       (rows) => rows.length
     )
   }
-  return { select, requests, settle }
+  return { held, select, requests, settle }
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const { policy, setPolicy } = makePolicy(sql)
-  const { requests, select, settle } = makeRequests(sql)
+  const { held, requests, select, settle } = makeRequests(sql)
   return {
     ...operations("NotificationPolicyStore", {
       policy: (account: AccountId): Sql<PolicySummary> => policy(account),
@@ -166,6 +188,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         requests(account, query),
       request: (account: AccountId, id: bigint): Sql<NotificationRequest | undefined> =>
         Effect.map(select(account, sql`r.id = ${id}`), ([row]) => row && requestOf(row)),
+      /** Returns what these requests hold back, newest first, at most `limit` notifications of each. */
+      held: (account: AccountId, ids: ReadonlyArray<bigint>, limit: number): Sql<ReadonlyArray<NotificationRow>> =>
+        held(account, ids, limit),
       /**
        * Accepts these senders from now on, and shows their notifications that were held back. Returns the number of
        * senders.

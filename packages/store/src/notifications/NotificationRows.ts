@@ -3,6 +3,8 @@ import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Id
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { int2s } from "../db/Statement.ts"
+import type { ShownTo } from "../posts/ShownTo.ts"
+import { onlyVisible } from "../posts/ShownToSql.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import type { NotificationFilter, NotificationRow } from "./NotificationTypes.ts"
 
@@ -60,6 +62,10 @@ export const allowedCondition =
 
 /** The person may see `n` in their list. */
 export const visibleCondition = `NOT n.dismissed AND ${allowedCondition}`
+
+/** `n` is about no post, or about one that the viewer may see. */
+export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment =>
+  sql`(n.object <= 0 OR (true ${onlyVisible(sql, to, "n.object")}))`
 
 /** `n` belongs to the account and matches the filter. */
 export const matchesFilter = (

@@ -12,13 +12,13 @@ import { uniqueLookup } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
-import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import * as NotificationGroups from "./NotificationGroups.ts"
 import {
   allowedCondition,
   columnsAbout,
+  hasVisiblePost,
   matchesFilter,
   notificationColumns,
   notificationOf,
@@ -48,7 +48,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           ${
             query.shownTo === undefined
               ? sql``
-              : sql`AND (n.object <= 0 OR (true ${onlyVisible(sql, query.shownTo, "n.object")}))`
+              : sql`AND ${hasVisiblePost(sql, query.shownTo)}`
           }
           AND ${pageBy(sql, "n.id", query)}`,
       (rows) => newestFirst(query, rows).map(notificationOf)
@@ -84,7 +84,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const readUpTo = (account: AccountId) =>
     sql`coalesce((SELECT last_read_id FROM markers WHERE account = ${account} AND timeline = ${markerOf}), 0)`
 
-  /** Counts notifications above the person's marker, up to `limit`. */
+  /** For programs of earlier releases, like `unreadGroups`. Both also count what only a front can tell is hidden. */
   const unread = (account: AccountId, filter: NotificationFilter, limit: number): Sql<number> =>
     Effect.map(
       sql<{ count: bigint }>`
@@ -119,6 +119,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       query: CursorQuery,
       grouped: ReadonlyArray<NotificationKind>
     ): Sql<ReadonlyArray<NotificationGroup>> => NotificationGroups.groups(sql, account, filter, query, grouped),
+    /** Returns only the newest notification of each of these groups, which costs less. */
+    heads: (
+      account: AccountId,
+      filter: NotificationFilter,
+      query: CursorQuery,
+      grouped: ReadonlyArray<NotificationKind>
+    ): Sql<ReadonlyArray<NotificationRow>> => NotificationGroups.heads(sql, account, filter, query, grouped),
+    /** The id of the newest notification that the person has read, or 0. */
+    marker: (account: AccountId): Sql<bigint> =>
+      Effect.map(sql<{ id: bigint }>`SELECT ${readUpTo(account)} AS id`, ([row]) => row!.id),
     group: (account: AccountId, groupKey: string): Sql<NotificationGroup | undefined> =>
       NotificationGroups.group(sql, account, groupKey),
     /** Returns the people who caused a group, newest first. */

@@ -120,7 +120,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
       const [counts] = yield* sql<{ early: boolean; total: bigint; onDay: bigint }>`
         SELECT ${at}::timestamptz < clock_timestamp() + ${leadMillis}::int * interval '1 millisecond' AS early, count(*) AS total,
           count(*) FILTER (WHERE date_trunc('day', scheduled_at, 'UTC') = date_trunc('day', ${at}::timestamptz, 'UTC')) AS "onDay"
-        FROM scheduled_posts WHERE account = ${account} AND id <> ${except}`
+        FROM scheduled_posts WHERE account = ${account} AND id <> ${except} AND NOT begun`
       const { early, onDay, total } = counts!
       return early
         ? "TooSoon"

@@ -11,6 +11,7 @@ import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
+import { countedFollows } from "./RelationLimits.ts"
 import { blockedBetween } from "./RelationRules.ts"
 import type { EdgeRow, FollowFlags } from "./RelationTypes.ts"
 
@@ -103,7 +104,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         AND (NOT ${input.following} OR (b.disabled_at IS NULL AND NOT ${sql.literal(mustAsk)} AND NOT ${
           blockedBetween(sql, "a.id", "b.id")
         }
-          AND fence.following < ${Limits.followeesMax}))
+          AND ${sql.literal(countedFollows("fence"))} < ${Limits.followeesMax}))
         AND EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active) <> ${input.following}
     ), invitation_used AS (
       DELETE FROM group_invitations i USING pair
@@ -161,7 +162,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   }
 
   const state = (input: Change) => sql<StateRow>`
-    SELECT r.follow_version AS "followVersion", r.following, a.disabled_at IS NULL AS enabled,
+    SELECT r.follow_version AS "followVersion", ${
+      sql.literal(countedFollows("r"))
+    } AS following, a.disabled_at IS NULL AS enabled,
       (SELECT disabled_at IS NULL FROM accounts WHERE id = ${input.followee}) AS "followeeEnabled",
       EXISTS (SELECT FROM follows WHERE follower = a.id AND followee = ${input.followee} AND active) AS active,
       ${blockedBetween(sql, "a.id", sql`${input.followee}::bigint`)} AS blocked,

@@ -12,6 +12,7 @@ import { deleteNotifications, notificationKind } from "../notifications/Notifica
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns } from "./EdgeChange.ts"
 import type { EdgeRow, FollowFlags } from "./FollowStore.ts"
+import { countedFollows, isSuspended } from "./RelationLimits.ts"
 import { blockedBetween, inExclusiveListText, isMuteActive } from "./RelationRules.ts"
 import {
   blocksAndMutesMax,
@@ -81,7 +82,9 @@ const setEdge = (
           SELECT a.id AS follower, a.no AS follower_no, a.shard, b.id AS followee, b.no AS followee_no,
             ${flagColumns(sql, flags)}
           FROM accounts a JOIN readers r ON r.account = a.id JOIN accounts b ON b.id = ${followee}
-          WHERE a.id = ${follower} AND (NOT ${following} OR r.following < ${Limits.followeesMax})
+          WHERE a.id = ${follower} AND (NOT ${following} OR ${
+            sql.literal(countedFollows("r"))
+          } < ${Limits.followeesMax})
             AND EXISTS (SELECT FROM follows f WHERE f.follower = a.id AND f.followee = b.id AND f.active) <> ${following}
         ), ${edgeChange(sql, following, input.claimMillis)}`,
       (rows) => ({
@@ -96,9 +99,9 @@ const setEdge = (
  */
 const fits = (sql: SqlClient.SqlClient, table: "blocks" | "mutes", { account, other }: Input): Sql<boolean> =>
   Effect.map(
-    sql<{ count: bigint }>`SELECT count(*) AS count FROM ${
-      sql(table)
-    } WHERE account = ${account} AND target <> ${other}`,
+    sql<{ count: bigint }>`
+      SELECT count(*) AS count FROM ${sql(table)} m WHERE account = ${account} AND target <> ${other}
+        AND ${sql.literal(table === "mutes" ? isMuteActive : "true")} AND NOT ${sql.literal(isSuspended("m.target"))}`,
     ([row]) => Number(row!.count) < blocksAndMutesMax
   )
 

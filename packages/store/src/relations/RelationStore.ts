@@ -9,6 +9,7 @@ import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int4s, int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import type { AccountPage, CursorQuery } from "./FollowStore.ts"
 import { change } from "./RelationChange.ts"
+import { isSuspended } from "./RelationLimits.ts"
 import { isMuteActive } from "./RelationRules.ts"
 import {
   type BlockOrMute,
@@ -163,7 +164,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const standing: Readonly<Record<RelationList, string>> = {
     blocks: "true",
-    follow_requests: "true",
+    follow_requests: `NOT ${isSuspended("m.account")}`,
     mutes: isMuteActive,
     // An endorsement lasts as long as its follow.
     endorsements: "EXISTS (SELECT FROM follows f WHERE f.follower = m.account AND f.followee = m.target AND f.active)"
@@ -181,7 +182,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /** Counts follow requests that wait for an answer. */
   const requestCount = (account: AccountId): Sql<number> =>
     Effect.map(
-      sql<{ count: bigint }>`SELECT count(*) AS count FROM follow_requests WHERE target = ${account}`,
+      sql<{ count: bigint }>`SELECT count(*) AS count FROM follow_requests m WHERE target = ${account} AND ${
+        sql.literal(standing.follow_requests)
+      }`,
       ([row]) => Number(row!.count)
     )
 

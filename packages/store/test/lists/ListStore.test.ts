@@ -5,6 +5,7 @@ import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type AccountRow, AccountStore } from "../../src/accounts/AccountStore.ts"
+import { int8s } from "../../src/db/Statement.ts"
 import { type ListSettings, ListStore } from "../../src/lists/ListStore.ts"
 import { OutboxStore } from "../../src/outbox/OutboxStore.ts"
 import { FollowStore } from "../../src/relations/FollowStore.ts"
@@ -63,6 +64,18 @@ layer(Database.layer, { excludeTestServices: true })("ListStore", (it) => {
       yield* sql`UPDATE accounts SET gone = true, disabled_at = now() WHERE id IN (9000001, 9000002)`
       const left = pairs[results.indexOf("Full")]!
       assert.deepStrictEqual(yield* lists.addMembers(ann!.id, id, idsOf(left)), { outboxId: undefined })
+      // Suspended members give way too, but only as many as needed.
+      const suspend = (disabled: boolean) => sql`
+        WITH named AS (UPDATE accounts SET disabled_at = CASE WHEN ${disabled} THEN now() END WHERE id = ANY(${
+          int8s(page.accounts.slice(0, 3).map((one) => one.id))
+        }) RETURNING id)
+        UPDATE authors SET disabled = ${disabled} WHERE account IN (SELECT id FROM named)`
+      yield* suspend(true)
+      const last = pairs[results.lastIndexOf("Full")]!
+      assert.deepStrictEqual(yield* lists.addMembers(ann!.id, id, idsOf(last)), { outboxId: undefined })
+      yield* suspend(false)
+      const after = yield* lists.members(id, { before: undefined, after: undefined, limit: 1_000 })
+      assert.lengthOf(after.accounts, Lists.membersMax)
     }))
 
   it.effect("keeps members of exclusive lists out of the owner's window, whatever else changes between them", () =>

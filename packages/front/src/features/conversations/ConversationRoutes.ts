@@ -10,6 +10,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
+import * as CursorPages from "../../read/CursorPages.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf } from "../RouteSteps.ts"
@@ -26,10 +27,17 @@ const list = (deps: Needs) =>
   personal("GET", "/api/v1/conversations", "read:statuses", (request, me) =>
     Effect.gen(function*() {
       const query = Input.cursorQuery(yield* decodePage(request.fields))
-      const rows = yield* deps.conversations.list(me.id, query)
-      const cursors = LinkHeader.cursorsOf(rows.map((row) => ({ cursor: row.lastPost })))
-      const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
-      return { ...Answer.json(yield* ConversationJson.entities(deps, me, rows)), link }
+      const found = yield* CursorPages.page(
+        {
+          read: (bounds) => deps.conversations.list(me.id, bounds),
+          cursorOf: (row) => row.lastPost,
+          show: (rows) => ConversationJson.entities(deps, me, rows)
+        },
+        me,
+        query
+      )
+      const cursors = LinkHeader.cursorsOf(found.map((one) => ({ cursor: BigInt(one.last_status.id) })))
+      return { ...Answer.json(found), link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors) }
     }))
 
 /** Parses the id of a conversation; 404 if it is not a number. */

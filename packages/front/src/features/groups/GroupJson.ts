@@ -6,8 +6,9 @@ import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as UnreadPosts from "./UnreadPosts.ts"
 
-export type Needs = Pick<Deps, "accounts" | "groups" | "settings">
+export type Needs = Pick<Deps, "accounts" | "groups" | "reader" | "settings">
 
 const membershipOf = ({ inHome, notifies, role, state }: Membership, unread: Unread | undefined) => ({
   state,
@@ -28,7 +29,7 @@ export const entities = (deps: Needs, viewer: Account | undefined, groups: Reado
     const own = viewer === undefined ? [] : yield* deps.groups.store.memberships(viewer.id, ids)
     const isInAny = viewer !== undefined && own.some(({ state }) => state === "member")
     const unread = new Map(
-      (isInAny ? yield* deps.groups.store.unread(viewer.id, ids) : []).map((one) => [one.group, one])
+      (isInAny ? yield* UnreadPosts.of(deps, viewer, ids) : []).map((one) => [one.group, one])
     )
     const memberships = new Map(own.map((one) => [one.group, membershipOf(one, unread.get(one.group))]))
     return groups.flatMap(({ id, joining, rules, visibility }) => {

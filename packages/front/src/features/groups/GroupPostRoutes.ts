@@ -13,6 +13,7 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { actOf, moderating } from "../moderation/AdminAccess.ts"
 import * as ReportJson from "../moderation/reports/ReportJson.ts"
+import * as HiddenPins from "../posts/HiddenPins.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { idIn, linkOf, viewerOf } from "../RouteSteps.ts"
@@ -80,6 +81,10 @@ const pin = (deps: Needs, isPinned: boolean) =>
           const { group } = yield* isPinned
             ? moderatedPost(deps, request, me, "pin")
             : GroupAccess.actorIn(deps, request, "moderator", `unpin ${post}`)
+          const hidden = isPinned
+            ? yield* HiddenPins.givingWay(deps, reviewing(me, group.id), group.pins, post)
+            : undefined
+          if (hidden !== undefined) yield* deps.groups.run(group.id, { _tag: "Pin", post: hidden, isPinned: false })
           yield* deps.groups.run(group.id, { _tag: "Pin", post, isPinned })
           return Answer.json({})
         })

@@ -185,12 +185,11 @@ const unread = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const input = yield* decodePage(request.fields)
-      const limit = countLimit(input)
-      const count = yield* deps.notifications.unreadGroups(
-        me.id,
-        filterOf(input),
-        groupedOf(input.grouped_types),
-        limit
+      const count = yield* Notifications.unread(
+        deps,
+        me,
+        (query) => deps.notifications.heads(me.id, filterOf(input), query, groupedOf(input.grouped_types)),
+        countLimit(input)
       )
       return Answer.json({ count })
     }))

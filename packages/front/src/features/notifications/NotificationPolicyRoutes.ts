@@ -17,6 +17,7 @@ import { documented, personal, type Route } from "../../http/Route.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf } from "../RouteSteps.ts"
+import * as NotificationRequests from "./NotificationRequests.ts"
 import { pageOf, pathId } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
 import * as NotificationSchemas from "./NotificationSchemas.ts"
@@ -38,21 +39,28 @@ const decodePolicy = Input.decoder(Schema.Struct({
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, idsMax)) }))
 
-const entity = (policy: PolicySummary) => ({
-  for_not_following: policy.notFollowing,
-  for_not_followers: policy.notFollowers,
-  for_new_accounts: policy.newAccounts,
-  for_private_mentions: policy.privateMentions,
-  for_limited_accounts: policy.limitedAccounts,
-  summary: { pending_requests_count: policy.pendingRequests, pending_notifications_count: policy.pendingNotifications }
-})
+const policyAnswer = (deps: Needs, me: Account, policy: PolicySummary) =>
+  Effect.map(
+    policy.pendingRequests === 0
+      ? Effect.succeed({ pending_requests_count: 0, pending_notifications_count: 0 })
+      : NotificationRequests.summary(deps, me),
+    (summary) =>
+      Answer.json({
+        for_not_following: policy.notFollowing,
+        for_not_followers: policy.notFollowers,
+        for_new_accounts: policy.newAccounts,
+        for_private_mentions: policy.privateMentions,
+        for_limited_accounts: policy.limitedAccounts,
+        summary
+      })
+  )
 
 const policy = (deps: Needs) =>
   personal(
     "GET",
     "/api/v2/notifications/policy",
     "read:notifications",
-    (_, me) => Effect.map(deps.notificationPolicies.policy(me.id), (found) => Answer.json(entity(found)))
+    (_, me) => Effect.flatMap(deps.notificationPolicies.policy(me.id), (found) => policyAnswer(deps, me, found))
   )
 
 const setPolicy = (deps: Needs, method: "PUT" | "PATCH") =>
@@ -69,7 +77,7 @@ const setPolicy = (deps: Needs, method: "PUT" | "PATCH") =>
       const given = Object.fromEntries(
         Object.entries(change).filter(([, value]) => value !== undefined && value !== null)
       ) as Partial<NotificationPolicy>
-      return Answer.json(entity(yield* deps.notificationPolicies.setPolicy(me.id, given)))
+      return yield* policyAnswer(deps, me, yield* deps.notificationPolicies.setPolicy(me.id, given))
     }))
 
 /** Renders notification requests, each with its sender and last post. It leaves out requests by deleted accounts. */
@@ -100,7 +108,7 @@ const present = (deps: Needs, me: Account, requests: ReadonlyArray<NotificationR
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/requests", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const found = yield* deps.notificationPolicies.requests(me.id, pageOf(yield* decodePage(request.fields)))
+      const found = yield* NotificationRequests.page(deps, me, pageOf(yield* decodePage(request.fields)))
       const [first, last] = [found[0]?.id, found[found.length - 1]?.id]
       const cursors = first === undefined || last === undefined ? undefined : { first, last }
       const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
@@ -111,7 +119,9 @@ const read = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/requests/:id", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const found = yield* deps.notificationPolicies.request(me.id, yield* pathId(request.params[0]!))
-      const [shown] = found === undefined ? [] : yield* present(deps, me, [found])
+      const [shown] = found === undefined
+        ? []
+        : yield* present(deps, me, yield* NotificationRequests.shown(deps, me, [found]))
       return shown === undefined ? yield* Effect.fail(notFound()) : Answer.json(shown)
     }))
 

@@ -110,7 +110,13 @@ const unread = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
       const input = yield* decodePage(request.fields)
-      return Answer.json({ count: yield* deps.notifications.unread(me.id, filterOf(input), countLimit(input)) })
+      const count = yield* Notifications.unread(
+        deps,
+        me,
+        (query) => deps.notifications.page(me.id, filterOf(input), query),
+        countLimit(input)
+      )
+      return Answer.json({ count })
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

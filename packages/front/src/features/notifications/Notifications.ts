@@ -11,8 +11,9 @@ import type {
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import * as Counts from "../../read/Counts.ts"
 import * as CursorPages from "../../read/CursorPages.ts"
-import type { Hydration } from "../../read/Hydration.ts"
+import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
 import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
@@ -35,6 +36,16 @@ export interface VisibleNotification {
   readonly fields?: object
 }
 
+const presented = ({ reader }: Pick<NotificationDeps, "reader">, viewer: Account, items: Iterable<Hydrated>) =>
+  Effect.map(
+    Effect.forEach(
+      items,
+      (item) => Effect.map(reader.presentOne(viewer, item), (json) => [item.rendered.id, json] as const),
+      { concurrency: "unbounded" } // they share one query for viewer states
+    ),
+    (entries): ReadonlyMap<bigint, Buffer> => new Map(entries)
+  )
+
 /**
  * Returns the `Status` JSON of those posts that the viewer may see. With null as the filter context, the viewer's
  * filters hide none of them.
@@ -46,20 +57,52 @@ export const statuses = (
   filterContext: FilterContext | null = "notifications"
 ): Effect.Effect<ReadonlyMap<bigint, Buffer>, StoreError> => {
   if (ids.length === 0) return Effect.succeed(new Map())
-  const visible = Effect.flatMap(
+  return Effect.flatMap(
     deps.reader.visible(viewer, [...new Set(ids)], "named", filterContext),
-    (items) =>
-      Effect.forEach(
-        items,
-        (item) =>
-          Effect.map(deps.reader.presentOne(viewer, item), (json) => [item.rendered.id as bigint, json] as const),
-        {
-          concurrency: "unbounded" // they share one query for viewer states
-        }
-      )
+    (items) => presented(deps, viewer, items)
   )
-  return Effect.map(visible, (entries) => new Map(entries))
 }
+
+/** A notification that the viewer may see, before its post is presented. */
+export interface AllowedNotification {
+  readonly row: NotificationRow
+  readonly from: RenderedAccount
+  readonly post: Hydrated | undefined
+}
+
+/** Leaves out the notifications whose sender or post the viewer does not see. Lists and counts both rely on it. */
+export const allowed = Effect.fnUntraced(function*(
+  deps: Pick<NotificationDeps, "hydration" | "reader">,
+  viewer: Account,
+  rows: ReadonlyArray<NotificationRow>,
+  filterContext: FilterContext | null = "notifications"
+) {
+  const senders = yield* deps.hydration.accounts(rows.map((row) => row.fromNo))
+  const ids = [...new Set(rows.flatMap((row) => row.object ?? []))]
+  const items = ids.length === 0 ? [] : yield* deps.reader.visible(viewer, ids, "named", filterContext)
+  const posts = new Map(items.map((item) => [item.rendered.id, item]))
+  return rows.flatMap((row, i): ReadonlyArray<AllowedNotification> => {
+    const from = senders[i]
+    const post = row.object === null ? undefined : posts.get(row.object)
+    if (from === undefined || (row.object !== null && post === undefined)) return []
+    // The staff still needs to know of a report whose sender was suspended since.
+    return from.row.disabledAt !== null && row.subject === undefined ? [] : [{ row, from, post }]
+  })
+})
+
+/** Like `allowed`, also without those whose report or warning is missing. */
+const listed = Effect.fnUntraced(function*(
+  deps: NotificationDeps,
+  viewer: Account,
+  rows: ReadonlyArray<NotificationRow>,
+  filterContext?: FilterContext | null
+) {
+  const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, rows)
+  return (yield* allowed(deps, viewer, rows, filterContext)).flatMap((one) => {
+    const fields = fieldsOf(one.row)
+    return fields === undefined ? [] : [{ ...one, fields }]
+  })
+})
 
 /**
  * Returns the notifications that can be shown, in order. Notifications without their sender or their post are left out.
@@ -71,18 +114,26 @@ export const show = (
   filterContext?: FilterContext | null
 ): Effect.Effect<ReadonlyArray<VisibleNotification>, StoreError> =>
   Effect.gen(function*() {
-    const senders = yield* deps.hydration.accounts(rows.map((row) => row.fromNo))
-    const posts = yield* statuses(deps, viewer, rows.flatMap((row) => row.object ?? []), filterContext)
-    const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, rows)
-    return rows.flatMap((row, i): ReadonlyArray<VisibleNotification> => {
-      const from = senders[i]
-      const status = row.object === null ? undefined : posts.get(row.object)
-      const fields = fieldsOf(row)
-      if (from === undefined || fields === undefined || (row.object !== null && status === undefined)) return []
-      // The staff still needs to know of a report whose sender was suspended since.
-      return from.row.disabledAt !== null && row.subject === undefined ? [] : [{ row, from, status, fields }]
-    })
+    const found = yield* listed(deps, viewer, rows, filterContext)
+    const posts = yield* presented(deps, viewer, new Set(found.flatMap(({ post }) => post ?? [])))
+    return found.map(({ post, ...rest }) => ({ ...rest, status: post && posts.get(post.rendered.id) }))
   })
+
+/** Counts what a list shows above the viewer's marker, up to `limit`. `read` gives one row for each entry. */
+export const unread = (
+  deps: NotificationDeps & { readonly notifications: NotificationStore["Service"] },
+  viewer: Account,
+  read: CursorPages.List<NotificationRow, unknown>["read"],
+  limit: number
+): Effect.Effect<number, StoreError> =>
+  Effect.flatMap(
+    deps.notifications.marker(viewer.id),
+    (after) =>
+      Counts.ofList({ read, cursorOf: (row) => row.id, show: (rows) => listed(deps, viewer, rows) }, viewer, {
+        after,
+        limit
+      })
+  )
 
 /** The `Notification` entity. */
 export const json = ({ fields, from, row, status }: VisibleNotification): string => {

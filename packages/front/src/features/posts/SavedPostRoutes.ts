@@ -17,6 +17,7 @@ import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { addressOf, changedAnswer, targetOf } from "../RouteSteps.ts"
+import * as HiddenPins from "./HiddenPins.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
@@ -45,6 +46,13 @@ const unbookmark = (deps: Needs) =>
       return yield* undoneAnswer(deps, me, target)
     }))
 
+const makeRoom = Effect.fnUntraced(function*(deps: Needs, me: Account, post: PostId) {
+  const hidden = yield* HiddenPins.givingWay(deps, me, yield* deps.savedPosts.pins(me.id), post)
+  if (hidden === undefined) return
+  yield* deps.savedPosts.setPin(me.id, hidden, false)
+  yield* PostChanges.saved(deps, me, hidden)
+})
+
 const setPin = (deps: Needs, wanted: boolean) =>
   personal(
     "POST",
@@ -62,6 +70,7 @@ const setPin = (deps: Needs, wanted: boolean) =>
             invalid("Validation failed: Posts that are only visible to mentioned people cannot be pinned")
           )
         }
+        if (wanted) yield* makeRoom(deps, me, target.id)
         const result = yield* deps.savedPosts.setPin(me.id, target.id, wanted)
         if (result === "NotFound") return yield* Effect.fail(notFound())
         if (result === "Full") {
