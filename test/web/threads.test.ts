@@ -102,7 +102,7 @@ describe("a long thread", () => {
         await route.fulfill({ response, json: { ...await response.json(), truncated: true } })
       })
       await page.goto(path)
-      await page.locator(".thread-gap").getByText(note).waitFor()
+      assert.include(await page.locator(".thread-gap").innerText(), note)
       await close()
     }
   })

@@ -4,8 +4,8 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Unread } from "@rookery/store/internal/groups/GroupStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import * as Counts from "../../read/Counts.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as Counts from "../Counts.ts"
 
 /** Leaves out the groups that the viewer is not in. */
 export const of = Effect.fnUntraced(

@@ -7,9 +7,9 @@ import {
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import * as Counts from "../../read/Counts.ts"
 import * as CursorPages from "../../read/CursorPages.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as Counts from "../Counts.ts"
 import * as Notifications from "./Notifications.ts"
 
 export interface Needs extends Pick<Deps, "hydration" | "reader"> {

@@ -11,13 +11,13 @@ import type {
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import * as Counts from "../../read/Counts.ts"
 import * as CursorPages from "../../read/CursorPages.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
 import type { Reader } from "../../read/Reader.ts"
 import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as Counts from "../Counts.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
 
 export interface NotificationDeps {

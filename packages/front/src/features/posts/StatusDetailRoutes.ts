@@ -22,7 +22,7 @@ import * as PartsJson from "./PartsJson.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import { namesOf } from "./StatusJson.ts"
 import * as TextHtml from "./TextHtml.ts"
-import * as ThreadPages from "./ThreadPages.ts"
+import * as ThreadPages from "./threads/ThreadPages.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "reader" | "remotePosts" | "settings"> {
   readonly posts: PostStore["Service"]

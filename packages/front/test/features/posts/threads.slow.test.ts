@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
 import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
 import { Effect } from "effect"
-import * as ThreadPages from "../../../src/features/posts/ThreadPages.ts"
+import * as ThreadPages from "../../../src/features/posts/threads/ThreadPages.ts"
 import { type Client, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 
 const idsOf = (posts) => posts.map(({ id }) => id)
@@ -13,7 +13,7 @@ const setUp = Effect.fnUntraced(function*(client: Client) {
   const root = yield* client.post(ann, "root")
   /** Follows the links to the end. */
   const pages = Effect.fnUntraced(function*(viewer: Someone | undefined, query = "", id = root.id) {
-    const bodies: Array<any> = []
+    const bodies = []
     for (let path: string | undefined = `/api/v1/statuses/${id}/context?${query}`; path !== undefined;) {
       const { body, headers } = yield* client.call("GET", path, viewer && { token: viewer.token })
       bodies.push(body)
@@ -114,7 +114,7 @@ it.live("an owner of release 0.4 is asked for no more than it allows, and its re
       rendered: { id, quoteOf: null, post: { id, author: 8n, replyTo: id === 201n ? 2n : 1n }, head: "", tail: "" },
       author: { json: "" }
     })
-    const deps: any = {
+    const deps = {
       posts: {
         ancestors: () => Effect.succeed([]),
         branches: () => Effect.succeed({ replies: [], next: null, isCut: false })
@@ -129,7 +129,7 @@ it.live("an owner of release 0.4 is asked for no more than it allows, and its re
         }
       }
     }
-    const post: any = { id: 1n, author: 7n }
+    const post = { id: 1n, author: 7n }
     const page = yield* ThreadPages.read(deps, { viewer: undefined, post, cursor: undefined, limit: 4_096 })
     assert.deepStrictEqual(page.descendants.map(({ rendered }) => rendered.id), [2n, 201n, ...ids.slice(1, -1)])
     assert.isTrue(page.isCut)

@@ -2,8 +2,8 @@
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import type { Account } from "../features/auth/Identity.ts"
-import * as CursorPages from "./CursorPages.ts"
+import * as CursorPages from "../read/CursorPages.ts"
+import type { Account } from "./auth/Identity.ts"
 
 /** Rows that one count reads at most, about as many as one page of a list, and at least in one step. */
 const rowsMax = 5_000

@@ -5,11 +5,11 @@ import * as Replies from "@rookery/domain/internal/posts/Replies"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arrays, Effect } from "effect"
-import type { Deps } from "../../Deps.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
-import type { Thread } from "../../read/Owners.ts"
-import * as Presentation from "../../read/Presentation.ts"
-import type { Account } from "../auth/Identity.ts"
+import type { Deps } from "../../../Deps.ts"
+import type { Hydrated } from "../../../read/Hydration.ts"
+import type { Thread } from "../../../read/Owners.ts"
+import * as Presentation from "../../../read/Presentation.ts"
+import type { Account } from "../../auth/Identity.ts"
 
 export interface Needs extends Pick<Deps, "reader"> {
   readonly posts: PostStore["Service"]
