@@ -33,6 +33,7 @@ import * as HomeRoutes from "../src/features/timelines/HomeRoutes.ts"
 import * as MarkerRoutes from "../src/features/timelines/MarkerRoutes.ts"
 import type { Route } from "../src/http/Route.ts"
 import * as AuthorizeRoutes from "./AuthorizeRoutes.ts"
+import { completed, type Without } from "./defaults/Defaults.ts"
 import * as AccountTimelineRoutes from "./defaults/routes/AccountTimelineRoutes.ts"
 import * as AdminAccountRoutes from "./defaults/routes/AdminAccountRoutes.ts"
 import * as DirectoryRoutes from "./defaults/routes/DirectoryRoutes.ts"
@@ -100,7 +101,6 @@ const modules = [
   AdminReportRoutes,
   AdminAccountRoutes,
   AdminFigureRoutes,
-  AdminSettingsRoutes,
   InstanceRoutes,
   PageFileRoutes,
   WellKnownRoutes,
@@ -108,10 +108,24 @@ const modules = [
   ServerStatusRoutes
 ]
 
-type Module = (typeof modules)[number] | typeof RecoveryRoutes | typeof SetupRoutes | typeof WebLogInRoutes
+type Module = (typeof modules)[number] | typeof RecoveryRoutes | typeof WebLogInRoutes
+
+type NeedsOf<Some extends { routes: unknown }> = Some["routes"] extends (deps: infer All, hasWebApp: never) => unknown
+  ? All
+  : never
+
+type OwnerNeeds = NeedsOf<typeof AdminSettingsRoutes | typeof SetupRoutes>
 
 /** The record that satisfies every module. */
-export type Needs = Module["routes"] extends (deps: infer All, hasWebApp: never) => unknown ? All : never
+export type Needs = NeedsOf<Module> & Without<OwnerNeeds, "instance" | "joining">
+
+/** 0.2 had no `instance`, and none of these routes. */
+const ownerRoutes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => {
+  const { instance, joining } = deps
+  if (instance === undefined) return []
+  const all = completed<OwnerNeeds, "instance" | "joining">(deps, { instance, joining })
+  return [...AdminSettingsRoutes.routes(all), ...SetupRoutes.routes(all, hasWebApp)]
+}
 
 const api = (deps: Needs): ReadonlyArray<Route> =>
   modules.flatMap((module) => module.routes(deps)).concat(UnsupportedRoutes.routes, UnsupportedRoutes.withoutCommunity)
@@ -120,6 +134,6 @@ const api = (deps: Needs): ReadonlyArray<Route> =>
 export const routes = (deps: Needs, hasWebApp = false): ReadonlyArray<Route> => {
   const recovery = RecoveryRoutes.routes(deps, hasWebApp ? logInPath : undefined)
   const pages = hasWebApp ? WebLogInRoutes.routes(deps) : WelcomeRoutes.routes(deps)
-  const described = [...api(deps), ...recovery, ...SetupRoutes.routes(deps, hasWebApp), ...pages]
+  const described = [...api(deps), ...recovery, ...ownerRoutes(deps, hasWebApp), ...pages]
   return [...described, ...OpenApiRoutes.routes(deps.settings, () => described)]
 }

@@ -64,7 +64,7 @@ export interface MediaUpload {
 
 export interface Stores {
   readonly attachments: AttachmentStore["Service"]
-  readonly objects: MediaStore["Service"]
+  readonly objects: Pick<MediaStore["Service"], "put">
   readonly ids: IdSource["Service"]
 }
 

@@ -18,7 +18,7 @@ import type { LoginThrottle } from "./LoginThrottle.ts"
 import * as Passwords from "./Passwords.ts"
 
 interface Needs extends Pick<Deps, "accounts"> {
-  readonly settings: Deps["settings"] | undefined
+  readonly settings: Pick<Deps["settings"], "secretPrefix"> | undefined
   readonly joining: Joining | undefined
   readonly loginHashes: FairQueue
   readonly loginThrottle: LoginThrottle
