@@ -191,3 +191,57 @@ it.live(
   () => story.pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
   180_000
 )
+
+const moderation = Effect.gen(function*() {
+  const { all } = yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 2, datacenters: 2 })
+  const urls = yield* Effect.forEach(all, (at) => Fronts.serve(at, { limits }))
+  const [owner, rude, mod, ann] = yield* Effect.forEach(
+    [[0, "olga"], [0, "rudi"], [1, "max"], [1, "ann"]],
+    ([at, name]) => signUp(urls[at], name),
+    { concurrency: 4 }
+  )
+  const statusOf = ({ frontsUrl, token }: People.Person, path: string, body = {}) =>
+    Effect.map(People.call(`${frontsUrl}/api${path}`, { token, body }), ({ status }) => status)
+  const { id } = yield* owner.groups("POST", "", { username: "chess", visibility: "public" })
+  for (const one of [rude, mod, ann]) yield* one.groups("POST", `/${id}/join`, { notify: one === ann })
+  yield* owner.groups("PUT", `/${id}/members/${ann.id}`, { role: "moderator" })
+
+  // A block hides nothing from a moderator, and passes no invitation.
+  yield* People.soon("the block", rude.api(`/accounts/${mod.id}/block`, { body: {} }))
+  const insult = yield* rude.post("@chess Fools")
+  yield* becomes("ann's notifications", ann.notified, [`status ${insult.id}`])
+  yield* becomes("max's timeline", mod.list(`/accounts/${id}/statuses`), [])
+  yield* owner.groups("PUT", `/${id}/members/${mod.id}`, { role: "moderator" })
+  yield* becomes("max's timeline", mod.list(`/accounts/${id}/statuses`), [insult.id])
+  assert.deepStrictEqual([yield* mod.homeIds, yield* statusOf(mod, `/v1/statuses/${insult.id}/favourite`)], [[], 403])
+  assert.strictEqual(yield* statusOf(mod, `/x/groups/${id}/invitations`, { account_id: rude.id }), 422)
+
+  // A mute silences posts of other datacenters.
+  yield* ann.api(`/accounts/${id}/mute`, { body: {} })
+  const unheard = yield* owner.post("@chess @ann Hello")
+  yield* becomes("ann's timeline", ann.list(`/accounts/${id}/statuses`), [unheard.id, insult.id])
+  assert.deepStrictEqual([yield* ann.list("/timelines/public"), yield* ann.notified], [[], []])
+  yield* ann.api(`/accounts/${id}/unmute`, { body: {} })
+  assert.deepStrictEqual(yield* ann.notified, [`status ${insult.id}`])
+
+  // A ban reaches the person's datacenter, and ends their pin.
+  const pinned = yield* ann.post("@chess Mine")
+  yield* owner.groups("PUT", `/${id}/pins/${pinned.id}`)
+  yield* owner.groups("POST", `/${id}/bans`, { account_id: ann.id })
+  yield* becomes("ann's like", statusOf(ann, `/v1/statuses/${unheard.id}/favourite`), 403)
+  assert.include(String(yield* Effect.flip(ann.edit(pinned.id, "@chess Ha"))), "banned")
+  assert.deepStrictEqual(yield* owner.list(`/accounts/${id}/statuses?pinned=true`), [])
+
+  // The group passes to its moderator in the other datacenter, and back.
+  const roleOf = (one: typeof ann) => Effect.map(one.groups("GET", `/${id}`), ({ membership }) => membership.role)
+  for (const [leaving, heir] of [[owner, mod], [mod, rude]]) {
+    yield* leaving.api("/../x/account/delete", { body: { password: "correct-horse" } })
+    yield* becomes("the heir", roleOf(heir), "owner")
+  }
+})
+
+it.live(
+  "blocks, mutes, bans and the loss of an owner count in every datacenter",
+  () => moderation.pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  120_000
+)

@@ -5,7 +5,7 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { int8s } from "@rookery/store/internal/db/Statement"
-import { notifyMembers } from "@rookery/store/internal/groups/GroupWrites"
+import { notifyMembers, unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
 import {
   announceTogether,
   createNotifications,
@@ -44,7 +44,7 @@ const ofPosts = (sql: SqlClient.SqlClient, posts: ReadonlyArray<PostId>, fresh: 
     : notifyNamedPeople(sql)
   return posts.length === 0
     ? Effect.void
-    : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, notified)} SELECT`
+    : sql`WITH ${acceptedOf(sql, posts)}, ${insertNotifications(sql, unlessSilenced(sql, "accepted", notified))} SELECT`
 }
 
 const favourites = (sql: SqlClient.SqlClient) =>

@@ -33,7 +33,12 @@ export const Command = Schema.Union([
   }),
   /** Lists the account if it is a member. */
   Schema.TaggedStruct("FindMember", { account: AccountId }),
-  Schema.TaggedStruct("Act", { action: Schema.Literals(personActions), account: AccountId }),
+  /** `by` is the moderator who acts. */
+  Schema.TaggedStruct("Act", {
+    action: Schema.Literals(personActions),
+    account: AccountId,
+    by: Schema.optionalKey(AccountId)
+  }),
   Schema.TaggedStruct("SetRole", { account: AccountId, role: Schema.Literals(roles) }),
   Schema.TaggedStruct("Change", { change: Change }),
   Schema.TaggedStruct("Pin", { post: PostId, isPinned: Schema.Boolean }),

@@ -3,6 +3,7 @@
  * decide inside their transaction (publish, like, vote, notify), or leave hidden posts out of long pages
  * (ShownToSql.ts). Tests check that both agree.
  */
+import type { AccountId } from "../ids/Ids.ts"
 import * as Audience from "./Audience.ts"
 import { isVisibleToAnyone, type Visibility } from "./Post.ts"
 
@@ -32,13 +33,19 @@ export const self: Relationship = { ...nothing, self: true }
 /**
  * Where a post is shown:
  * - `named`: the viewer opened this post.
- * - `profile`: the viewer opened the author's profile.
+ * - `profile`: the viewer opened the profile of its author or its group.
  * - `offered`: the server chose the post, for a thread, a timeline, a search, a stream or a notification.
  * - `home`: the home timeline, because the viewer follows the author or a hashtag.
  * - `list`: a list of accounts. It has the rules of the home timeline, but followed hashtags do not matter.
  */
 export const displayContexts = ["named", "profile", "offered", "home", "list"] as const
 export type DisplayContext = (typeof displayContexts)[number]
+
+/**
+ * Whose profile the viewer reads, or in which group they read a stream or a thread. Groups have rules of their own
+ * there. `everyGroup` is for counting the unread posts of several at once.
+ */
+export type Visited = AccountId | "everyGroup"
 
 /** The facts about the group of a post. */
 export interface ViewedGroup {
@@ -48,6 +55,13 @@ export interface ViewedGroup {
   readonly relationship: Relationship
   /** The viewer may read the post without being a member: for the staff's review, or the download of their own data. */
   readonly isOpened: boolean
+  /** The viewer is reading the group itself: see {@link Visited}. */
+  readonly isVisited?: boolean
+  /** The viewer is one of its moderators or owners. Needed only if something else would hide the post. */
+  readonly moderates?: boolean
+  /** The viewer blocks the group. `relationship.blocked` is also true for a ban, which hides nothing. */
+  readonly isBlocked?: boolean
+  readonly isBanned?: boolean
 }
 
 /**
@@ -80,7 +94,7 @@ export interface ViewedPost {
 /** The rule that hides a post from a viewer. */
 export type HidingRule =
   | "author_suspended"
-  /** One of the two blocks the other. */
+  /** The viewer and the author have a block between them, or the viewer blocks the group. */
   | "blocked"
   /** The post is only for followers or for the people whom it mentions. */
   | "visibility"
@@ -100,8 +114,19 @@ export type HidingRule =
 const audienceOf = ({ group, visibility }: ViewedPost): Audience.Audience =>
   Audience.from(visibility, group !== undefined)
 
+/**
+ * In their own group, moderators see everything, whoever blocks or mutes whom. `isNamed`: they opened this very post.
+ * Elsewhere they are readers like any other.
+ */
+const oversees = ({ group }: ViewedPost, isNamed: boolean): boolean =>
+  group?.moderates === true && (isNamed || group.isVisited === true)
+
+/** A muted group shows its posts only to those who visit it, as a muted person's profile does. */
+const mutesGroupOf = ({ group, relationship }: ViewedPost): boolean =>
+  group?.relationship.mutes === true && group.isVisited !== true && !relationship.self
+
 /** Returns the rule that forbids the viewer to see the post anywhere. Undefined if they may see it. */
-const forbiddenBy = (post: ViewedPost): HidingRule | undefined => {
+const forbiddenBy = (post: ViewedPost, isNamed: boolean): HidingRule | undefined => {
   const { disabled, group, mentioned, relationship } = post
   if (disabled) return "author_suspended"
   if (group?.isOpened === true) return undefined
@@ -109,7 +134,7 @@ const forbiddenBy = (post: ViewedPost): HidingRule | undefined => {
   const audience = audienceOf(post)
   if (Audience.isPrivateGroup(audience) && group?.relationship.follows !== true) return "not_member"
   if (relationship.self) return undefined
-  if (relationship.blocked) return "blocked"
+  if (group?.isBlocked === true || (relationship.blocked && !oversees(post, isNamed))) return "blocked"
   if (Audience.isMessage(audience)) return mentioned ? undefined : "visibility"
   return Audience.isFollowersOnly(audience) && !mentioned && !relationship.follows ? "visibility" : undefined
 }
@@ -127,7 +152,6 @@ export const isOwnTimeline = (context: DisplayContext): boolean => context === "
 /** A post comes by its group, so the viewer's choices for the group count, and not those for its author. */
 const unwantedGroupBy = (context: DisplayContext, { relationship }: ViewedGroup): HidingRule | undefined => {
   if (!relationship.follows) return "not_member"
-  if (relationship.mutes) return "muted"
   return context === "home" && relationship.withoutReposts ? "group_not_in_home" : undefined
 }
 
@@ -160,10 +184,11 @@ const unwantedBy = (
   post: ViewedPost,
   reposted: ViewedPost | undefined
 ): HidingRule | undefined => {
-  if (context === "named") return undefined
-  if (reposted !== undefined && reposted.relationship.mutes) return "muted"
+  if (context === "named" || oversees(post, false)) return undefined
+  if (reposted !== undefined && (reposted.relationship.mutes || mutesGroupOf(reposted))) return "muted"
+  if (mutesGroupOf(post)) return "muted"
   // The profile of a group has posts of many authors.
-  if (context === "profile" && post.group === undefined) return undefined
+  if (context === "profile" && post.group?.isVisited !== true) return undefined
   if (post.relationship.mutes) return "muted"
   if (context === "offered" && isWithheld(post)) return "author_limited"
   return isOwnTimeline(context) ? unwantedInOwnBy(context, post, reposted) : undefined
@@ -178,12 +203,35 @@ export const hiddenBy = (
   post: ViewedPost,
   reposted: ViewedPost | undefined
 ): HidingRule | undefined =>
-  forbiddenBy(post) ?? (reposted === undefined ? undefined : forbiddenBy(reposted)) ??
+  forbiddenBy(post, context === "named") ?? (reposted === undefined ? undefined : forbiddenBy(reposted, false)) ??
     unwantedBy(context, post, reposted)
 
 /** Whether to show the post. */
 export const isShown = (context: DisplayContext, post: ViewedPost, reposted: ViewedPost | undefined): boolean =>
   hiddenBy(context, post, reposted) === undefined
+
+/** How a post appears inside one that quotes it. Its group counts as visited if the quoting post is in it too. */
+export const asQuoted = (post: ViewedPost): "shown" | "muted" | "hidden" => {
+  if (forbiddenBy(post, false) !== undefined) return "hidden"
+  return (post.relationship.mutes || mutesGroupOf(post)) && !oversees(post, false) ? "muted" : "shown"
+}
+
+/**
+ * What somebody does with a post that they can see. Deleting, taking back, bookmarking and reporting are always allowed.
+ * - `react`: like, vote, repost, quote, answer, or pin it to their profile.
+ * - `change`: edit their post, or say who may quote it. In a group that needs a member, as a new post does.
+ */
+export type Act = "react" | "change"
+
+export type ActRefusal = "banned" | "blocked" | "not_member"
+
+/** Returns why the viewer may not do this. Outside groups, whoever can see a post may act on it. */
+export const refusedBy = (act: Act, { group, relationship }: ViewedPost): ActRefusal | undefined => {
+  if (group === undefined) return undefined
+  if (group.isBanned === true) return "banned"
+  if (relationship.blocked || group.isBlocked === true) return "blocked"
+  return act === "change" && !group.relationship.follows ? "not_member" : undefined
+}
 
 /**
  * Whether {@link isShown} is true in every context for the author, for strangers, and for followers without special

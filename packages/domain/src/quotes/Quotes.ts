@@ -49,7 +49,7 @@ export type QuoteState =
 export interface QuoteFacts {
   readonly isRevoked: boolean
   readonly quoted: "visible" | "hidden" | "unavailable" | "gone"
-  /** Whether the viewer blocks, or mutes, the author of the quoted post. */
+  /** Whether the viewer blocks, or mutes, the author or the group of the quoted post. */
   readonly blocks: boolean
   readonly mutes: boolean
 }

@@ -4,7 +4,12 @@
  * the page to `present`.
  */
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
-import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
+import {
+  type Act,
+  type ActRefusal,
+  type DisplayContext,
+  isOwnTimeline
+} from "@rookery/domain/internal/posts/VisibilityRules"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -13,7 +18,7 @@ import type { Account } from "../features/auth/Identity.ts"
 import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
-import { type ApiError, notFound, unavailable } from "../http/Errors.ts"
+import { type ApiError, bannedFromGroup, forbidden, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Owners from "./Owners.ts"
 import * as Presentation from "./Presentation.ts"
@@ -42,6 +47,10 @@ export interface Reader {
   readonly one: (viewer: Account | undefined, id: bigint) => Effect.Effect<Hydrated, ApiError | StoreError>
   /** Like `one`, before a write that refers to the post: it has a row afterwards, and so has the post that it reposts. */
   readonly toActOn: Reader["one"]
+  /** Fails with 403 and the reason if the viewer may see the post, but not do this with it. */
+  readonly checkAct: (viewer: Account, item: Hydrated, act: Act) => Effect.Effect<void, ApiError | StoreError>
+  /** Whether the post is in a group that the viewer moderates. */
+  readonly moderates: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<boolean, StoreError>
   readonly owners: Owners.Owners
   readonly present: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<Buffer, StoreError>
   /** `committed` has what the viewer did with the post, if a write has just returned that. */
@@ -128,7 +137,9 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
   const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number) {
     const { belongs, context, readsRepliesTo, skeleton, viewer } = timeline
     const ids = yield* skeleton(
-      refills <= plainRefillsMax ? query : { ...query, shownTo: { viewer: viewer?.id, context } }
+      refills <= plainRefillsMax
+        ? query
+        : { ...query, shownTo: { viewer: viewer?.id, context, visits: viewer?.visits } }
     )
     const posts = yield* hydration.posts(ids)
     const shown = yield* Rules.visible(relations, viewer, posts, context, usualContexts[context], readsRepliesTo)
@@ -221,6 +232,15 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     visible,
     one,
     toActOn: owners === Owners.none ? one : (viewer, id) => Effect.tap(one(viewer, id), keep),
+    checkAct: (viewer, item, act) =>
+      Effect.flatMap(
+        Rules.refusedBy(relations, viewer, item, act),
+        (refusal) => refusal === undefined ? Effect.void : Effect.fail(actRefusals[refusal])
+      ),
+    moderates: (viewer, { group }) =>
+      viewer === undefined || group === undefined
+        ? Effect.succeed(false)
+        : Effect.map(relations.follows.moderatedAmong(viewer.id, [group.row.id]), (ids) => ids.length > 0),
     owners,
     present,
     presentOne: (viewer, item, committed) =>
@@ -242,6 +262,12 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     isRepeat: (viewer, item, skeleton) =>
       Effect.map(hideRepeats({ viewer, skeleton, context: "home" }, [item]), (shown) => shown.length === 0)
   }
+}
+
+const actRefusals: Readonly<Record<ActRefusal, ApiError>> = {
+  banned: bannedFromGroup,
+  blocked: forbidden("A block stands between you and the author or the group of this post"),
+  not_member: forbidden("Only members can change their posts in this group")
 }
 
 const ownerUnreachable = unavailable(

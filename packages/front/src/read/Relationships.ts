@@ -5,7 +5,9 @@ import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
+import type { Hydrated } from "./Hydration.ts"
 import * as ViewerContext from "./ViewerContext.ts"
+import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /** The sources of relations between people. */
 export interface Relations {
@@ -24,12 +26,18 @@ export interface Viewpoint {
   readonly readsRepliesTo: ReadsRepliesTo
   /** Whether `follows` has all groups that the viewer is in, of those that matter. */
   readonly loadsMemberships?: boolean
+  /** The groups that the viewer moderates, of those where that matters. */
+  readonly moderated?: ReadonlySet<AccountId>
 }
 
 /** Whether the viewer reads replies to this person. In the home timeline these are the people whom they follow. */
 export type ReadsRepliesTo = (account: AccountId) => boolean
 
 export const nobody: Follows = new Set()
+
+/** The viewer while they read a profile, or something inside a group. */
+export const visiting = <V extends Account | undefined>(viewer: V, place: VisibilityRules.Visited | undefined): V =>
+  viewer === undefined || place === undefined ? viewer : { ...viewer, visits: place }
 
 /** The viewer's relationship to a person. */
 export const relationshipTo = (
@@ -79,3 +87,23 @@ export const peopleFor = <P extends Person>(
       blocksAndMutes.of(viewer, () => people.map((person) => person.no)),
       (bits) => people.filter((person) => rule({ viewer, follows: nobody, blocksAndMutes: bits }, person))
     )
+
+/**
+ * Adds the groups that the viewer moderates. Roles are not cached, so a change counts at once. That costs a query only
+ * if a block, a mute or a limit is about to hide a post of one of the viewer's groups.
+ */
+export const withRoles = (
+  { follows }: Pick<Relations, "follows">,
+  viewpoint: Viewpoint,
+  items: ReadonlyArray<Hydrated | undefined>
+): Effect.Effect<Viewpoint, StoreError> => {
+  const { blocksAndMutes, viewer } = viewpoint
+  const groups = new Set<AccountId>()
+  for (const item of items) {
+    if (item?.group === undefined || !ViewerContext.isMember(blocksAndMutes.get(item.group.row.no) ?? 0)) continue
+    if (item.author.row.limited === true || !isListed(viewpoint, item.author.row)) groups.add(item.group.row.id)
+  }
+  return viewer === undefined || groups.size === 0 || WithoutDatabase.graceMillis() > 0
+    ? Effect.succeed(viewpoint)
+    : Effect.map(follows.moderatedAmong(viewer.id, [...groups]), (ids) => ({ ...viewpoint, moderated: new Set(ids) }))
+}

@@ -20,7 +20,9 @@ import {
   type ReadsRepliesTo,
   type Relations,
   relationshipTo,
-  type Viewpoint
+  type Viewpoint,
+  visiting,
+  withRoles
 } from "./Relationships.ts"
 import * as ViewerContext from "./ViewerContext.ts"
 import * as WithoutDatabase from "./WithoutDatabase.ts"
@@ -67,7 +69,7 @@ const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsR
  */
 const viewedGroup = (viewpoint: Viewpoint, { author, group }: Hydrated): VisibilityRules.ViewedGroup | undefined => {
   if (group === undefined) return undefined
-  const { blocksAndMutes, follows, loadsMemberships, viewer } = viewpoint
+  const { blocksAndMutes, follows, loadsMemberships, moderated, viewer } = viewpoint
   const { row } = group
   const bits = blocksAndMutes.get(row.no) ?? 0
   const isMember = follows.has(row.id) || (loadsMemberships !== true && ViewerContext.isMember(bits))
@@ -78,7 +80,11 @@ const viewedGroup = (viewpoint: Viewpoint, { author, group }: Hydrated): Visibil
       ? plain
       : { ...relationshipTo(viewpoint, row), follows: isMember },
     isOpened: viewer !== undefined &&
-      (viewer.reviews === row.id || (viewer.isDownloading === true && viewer.id === author.row.id))
+      (viewer.reviews === row.id || (viewer.isDownloading === true && viewer.id === author.row.id)),
+    isVisited: viewer?.visits === row.id || viewer?.visits === "everyGroup",
+    moderates: moderated?.has(row.id) === true,
+    isBlocked: (bits & relationBits.blocking) !== 0,
+    isBanned: (bits & relationBits.blockedBy) !== 0
   }
 }
 
@@ -318,10 +324,49 @@ export const visible = (
     }
     return shown
   }
-  return viewer === undefined
-    ? Effect.sync(() => among(anonymous))
-    : Effect.map(viewpointOn(relations, viewer, items, context, readsRepliesTo), among)
+  if (viewer === undefined) return Effect.sync(() => among(anonymous))
+  const loaded = viewpointOn(relations, viewer, items, context, readsRepliesTo)
+  const mayBeInGroup = context === "named" || viewer.visits !== undefined
+  return Effect.map(
+    mayBeInGroup ? Effect.flatMap(loaded, (known) => withRoles(relations, known, items)) : loaded,
+    among
+  )
 }
+
+/** Returns what the viewer gets of each quoted post. `quoted[i]` is the one that `quoting[i]` quotes, if it exists. */
+export const asQuoted = Effect.fnUntraced(function*(
+  relations: Relations,
+  viewer: Account | undefined,
+  quoting: ReadonlyArray<Hydrated>,
+  quoted: ReadonlyArray<Hydrated | undefined>
+) {
+  const viewpoint = viewer === undefined
+    ? anonymous
+    : yield* withRoles(relations, yield* viewpointOn(relations, viewer, quoted, "named", undefined), quoted)
+  const isBlockedByViewer = (no: number): boolean =>
+    ((viewpoint.blocksAndMutes.get(no) ?? 0) & relationBits.blocking) !== 0
+  return quoted.map((item, i) => {
+    if (item === undefined) return undefined
+    const there = { ...viewpoint, viewer: visiting(viewer, quoting[i]!.group?.row.id) }
+    return {
+      as: VisibilityRules.asQuoted(new ViewedPost(there, item)),
+      blocks: authorsOf(item).some(isBlockedByViewer)
+    }
+  })
+})
+
+/** Returns why the viewer may not do this with a post that they can see. */
+export const refusedBy = (
+  relations: Relations,
+  viewer: Account,
+  item: Hydrated,
+  act: VisibilityRules.Act
+): Effect.Effect<VisibilityRules.ActRefusal | undefined, StoreError> =>
+  item.group === undefined ? Effect.undefined : Effect.map(
+    // In the context of lists, the membership comes from Postgres.
+    viewpointOn(relations, viewer, [item], act === "change" ? "list" : "home", never),
+    (viewpoint) => VisibilityRules.refusedBy(act, new ViewedPost(viewpoint, item))
+  )
 
 /**
  * Whether a person gets a live event for the post now. The shard that sent the event has already checked that they

@@ -3,6 +3,7 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
+import * as GroupCreation from "../groups/GroupCreation.ts"
 import { isGroup, isPerson } from "../groups/GroupSql.ts"
 import { activityOf } from "../instance/Activity.ts"
 import * as SecondFactorState from "../logIn/SecondFactorState.ts"
@@ -108,9 +109,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       INSERT INTO readers (account) SELECT id FROM made`
   }
 
+  const write = (account: NewAccount): Sql<unknown> =>
+    account.group === undefined
+      ? insert(account)
+      : GroupCreation.create(sql, account.id, account.group, insert(account))
+
   /** Creates the account with its author and reader rows. Returns the new row, or the field that is already taken. */
   const create = (account: NewAccount): Sql<AccountRow | TakenField> =>
-    insert(account).pipe(
+    write(account).pipe(
       Effect.andThen(Effect.map(byIds([account.id]), (rows): AccountRow | TakenField => rows[0]!)),
       Effect.catch((error) => {
         const taken = takenBy(error)

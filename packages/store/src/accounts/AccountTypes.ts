@@ -5,6 +5,7 @@ import type { Restricted } from "@rookery/domain/internal/moderation/Sanctions"
 import type { Visibility } from "@rookery/domain/internal/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
+import type { NewGroup } from "../groups/GroupCreation.ts"
 
 export interface ProfileField {
   readonly name: string
@@ -92,6 +93,8 @@ export interface NewAccount {
   /** The app that makes the account, and its id for it. If that id is in use, the username counts as taken. */
   readonly ofApp?: { readonly app: bigint; readonly externalId: string }
   readonly displayName?: string
+  /** Makes the account a group. Only for an account of this datacenter. */
+  readonly group?: NewGroup
 }
 
 /** Unless both `isApproved` and `isConfirmed` are true, the account is pending: hidden, and unable to do anything. */

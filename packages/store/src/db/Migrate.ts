@@ -74,6 +74,7 @@ import mergedKinds from "./migrations/0098_merged_kinds.ts"
 import featureLevels from "./migrations/0099_feature_levels.ts"
 import audiences from "./migrations/0100_audiences.ts"
 import relatedPostsTied from "./migrations/0101_related_posts_tied.ts"
+import groupModeration from "./migrations/0102_group_moderation.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -149,7 +150,8 @@ const migrations = {
   "0098_merged_kinds": mergedKinds,
   "0099_feature_levels": featureLevels,
   "0100_audiences": audiences,
-  "0101_related_posts_tied": relatedPostsTied
+  "0101_related_posts_tied": relatedPostsTied,
+  "0102_group_moderation": groupModeration
 }
 
 const table = "rookery_migrations"

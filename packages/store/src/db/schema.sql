@@ -111,6 +111,7 @@ CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN 
 CREATE TRIGGER app_account_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
+CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone)) EXECUTE FUNCTION group_owner_away('id');
 CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
@@ -279,6 +280,7 @@ ALTER TABLE blocks ADD CONSTRAINT blocks_pkey PRIMARY KEY (account, target);
 ALTER TABLE blocks ADD CONSTRAINT blocks_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX blocks_list ON blocks USING btree (account, id DESC) INCLUDE (target, target_no);
 CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (account_no);
+CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
 
 CREATE TABLE bookmarks (
   account bigint NOT NULL,
@@ -490,6 +492,7 @@ CREATE INDEX follows_of_followee ON follows USING btree (followee, id DESC) INCL
 CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCLUDE (followee, followee_no) WHERE active;
 CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
 CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
+CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
 CREATE TRIGGER webhook_follow AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_follow();
 
 CREATE TABLE for_you_controls (
@@ -617,7 +620,8 @@ ALTER TABLE graph_scores ADD CONSTRAINT graph_scores_pkey PRIMARY KEY (run, acco
 CREATE TABLE group_invitations (
   group_id bigint NOT NULL,
   account bigint NOT NULL,
-  id bigint DEFAULT global_id() NOT NULL
+  id bigint DEFAULT global_id() NOT NULL,
+  inviter bigint
 );
 ALTER TABLE group_invitations ADD CONSTRAINT group_invitations_pkey PRIMARY KEY (group_id, account);
 CREATE INDEX group_invitations_of_account ON group_invitations USING btree (account);
@@ -1594,6 +1598,7 @@ CREATE TABLE restrictions (
 );
 ALTER TABLE restrictions ADD CONSTRAINT restrictions_pkey PRIMARY KEY (account);
 CREATE INDEX restrictions_due ON restrictions USING btree (review_at) WHERE review_at IS NOT NULL;
+CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
 
 CREATE TABLE retired_usernames (
   key text NOT NULL,

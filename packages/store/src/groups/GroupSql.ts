@@ -39,3 +39,7 @@ export const deliveredBy = (sql: SqlClient.SqlClient, { reader, rest, source }: 
     WHERE ${isGroup(source)} AND ${groupOf("p")} = ${source} AND p.deleted_at IS NULL AND NOT (${isOwn})`
   return sql`(${sql.literal(ofPerson)} ${rest}) UNION ALL (${sql.literal(ofGroup)} ${rest})`
 }
+
+/** Condition: the account takes notifications about the row `post`, as far as a block or a mute of its group decides. */
+export const hearsGroupOf = (account: string, post: string): string =>
+  `(${post}.author = ${account} OR silences_group(${account}, ${groupOf(post)}) IS NOT TRUE)`

@@ -8,14 +8,15 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
-import { SqlClient, type Statement } from "effect/sql"
+import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
-import { groupOf, isMember } from "../posts/AudienceSql.ts"
+import { groupOf } from "../posts/AudienceSql.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import * as GroupCreation from "./GroupCreation.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupReports from "./GroupReports.ts"
 
@@ -39,6 +40,9 @@ export interface Membership {
   readonly inHome: boolean
   readonly notifies: boolean
 }
+
+/** `CannotAct`: they are suspended or frozen. `LastOwner`: no other owner can act. */
+export type RoleRefusal = "NotMember" | "CannotAct" | "LastOwner"
 
 export interface Unread {
   readonly group: AccountId
@@ -100,7 +104,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       FROM follows f LEFT JOIN group_markers m ON m.account = f.follower AND m.group_id = f.followee
       CROSS JOIN LATERAL (SELECT ARRAY(
         SELECT p.id FROM ${posts} AND p.id > greatest(m.last_read_id, ${sql.literal(idAt("f.created_at"))})
-          AND p.author <> ${account} ${onlyVisible(sql, { viewer: account, context: "profile" }, "p.id")}
+          AND p.author <> ${account} ${
+            onlyVisible(sql, { viewer: account, context: "profile", visits: "everyGroup" }, "p.id")
+          }
         ORDER BY p.id DESC LIMIT ${2 * Groups.unreadMax}
       ) OFFSET 0) newer (posts)
       WHERE f.follower = ${account} AND f.followee = ANY(${int8s(groups)}) AND f.active`
@@ -124,18 +130,29 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       rules = coalesce(${rules === undefined ? null : storable(rules)}, rules)
     WHERE account = ${id}`
 
-  /** The lock on the group keeps two owners from leaving it to each other. */
-  const setRole = Effect.fnUntraced(function*(group: AccountId, account: AccountId, role: Groups.GroupRole) {
+  /**
+   * The lock on the group keeps two owners from leaving it to each other. The one on the follow makes somebody who
+   * leaves at this moment lose the new role too (`group_left`).
+   */
+  const changeRole = Effect.fnUntraced(function*(
+    group: AccountId,
+    account: AccountId,
+    role: Groups.GroupRole
+  ): Effect.fn.Return<RoleRefusal | undefined, SqlError.SqlError> {
+    const follow =
+      yield* sql`SELECT FROM follows WHERE follower = ${account} AND followee = ${group} AND active FOR SHARE`
     yield* sql`SELECT 1 FROM groups WHERE account = ${group} FOR UPDATE`
-    const owners = yield* sql<{ id: AccountId }>`
-      SELECT r.account AS id FROM group_roles r
-      WHERE r.group_id = ${group} AND r.role = 'owner' AND ${sql.literal(isMember("r.account", "r.group_id"))}`
-    if (role !== "owner" && owners.length === 1 && owners[0]!.id === account) return false
+    const [state] = yield* sql<{ canAct: boolean; isLastOwner: boolean | null }>`
+      SELECT can_act_in_group(${account}, ${group}) AS "canAct",
+        bool_or(account = ${account}) AND NOT bool_or(account <> ${account} AND can_act_in_group(account, group_id)) AS "isLastOwner"
+      FROM group_roles WHERE group_id = ${group} AND role = 'owner'`
+    if (role !== "member" && !state!.canAct) return follow.length === 0 ? "NotMember" : "CannotAct"
+    if (role !== "owner" && follow.length > 0 && state!.isLastOwner === true) return "LastOwner"
     yield* role === "member"
       ? sql`DELETE FROM group_roles WHERE group_id = ${group} AND account = ${account}`
       : sql`INSERT INTO group_roles VALUES (${group}, ${account}, ${role})
           ON CONFLICT (group_id, account) DO UPDATE SET role = excluded.role`
-    return true
+    return undefined
   })
 
   /** Pins of deleted posts give way. */
@@ -189,10 +206,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.asVoid(sql`
         INSERT INTO group_markers AS m VALUES (${account}, ${group}, ${id})
         ON CONFLICT (account, group_id) DO UPDATE SET last_read_id = greatest(m.last_read_id, excluded.last_read_id)`),
-    /**
-     * Call it before the account is made, so that it never exists as a person. The owner is invited, and joins like
-     * everybody else.
-     */
+    /** Release 0.4 exports `reserve`, `release` and `silence`. `AccountStore.create` now makes a whole group. */
     reserve: ({ id, joining, rules, visibility }: Omit<Group, "pins">, owner: AccountId) =>
       Effect.asVoid(sql`
         WITH made AS (INSERT INTO groups VALUES (${id}, ${visibility === "private"}, ${joining}, ${storable(rules)})),
@@ -203,19 +217,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.asVoid(sql`
         WITH unmade AS (DELETE FROM groups WHERE account = ${id}), unowned AS (DELETE FROM group_roles WHERE group_id = ${id})
         DELETE FROM group_invitations WHERE group_id = ${id}`),
-    /** A group follows nobody, so this policy drops all its notifications. Nobody would read them. */
-    silence: (id: AccountId) =>
-      Effect.asVoid(
-        sql`INSERT INTO notification_policies (account, not_following) VALUES (${id}, 2) ON CONFLICT DO NOTHING`
-      ),
+    silence: (id: AccountId) => GroupCreation.silence(sql, id),
     change: (id: AccountId, wanted: Change) => Effect.asVoid(change(id, wanted)),
-    /** Returns false, and changes nothing, if the group would lose its last owner. */
+    /** Returns why it has changed nothing. Undefined if they have the role now. */
+    changeRole: (group: AccountId, account: AccountId, role: Groups.GroupRole): Sql<RoleRefusal | undefined> =>
+      sql.withTransaction(changeRole(group, account, role)),
+    /** `changeRole` as release 0.4 exports it: false for a refusal. */
     setRole: (group: AccountId, account: AccountId, role: Groups.GroupRole): Sql<boolean> =>
-      sql.withTransaction(setRole(group, account, role)),
-    setInvited: (group: AccountId, account: AccountId, isInvited: boolean) =>
+      Effect.map(sql.withTransaction(changeRole(group, account, role)), (refusal) => refusal === undefined),
+    /** A later block between the person and the group or the `inviter` ends the invitation (`group_blocked`). */
+    setInvited: (group: AccountId, account: AccountId, isInvited: boolean, inviter?: AccountId) =>
       Effect.asVoid(
         isInvited
-          ? sql`INSERT INTO group_invitations (group_id, account) VALUES (${group}, ${account}) ON CONFLICT DO NOTHING`
+          ? sql`INSERT INTO group_invitations (group_id, account, inviter) VALUES (${group}, ${account}, ${
+            inviter ?? null
+          }) ON CONFLICT DO NOTHING`
           : sql`DELETE FROM group_invitations WHERE group_id = ${group} AND account = ${account}`
       ),
     invitations: (group: AccountId, query: CursorQuery): Sql<People> =>

@@ -1,5 +1,8 @@
-/** Deletes what deleted groups leave behind, and the pictures that groups no longer show. Each datacenter has its part. */
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+/**
+ * Deletes what deleted groups leave behind, and the pictures that groups no longer show. Finds owners for groups that
+ * had no heir when they lost theirs. Each datacenter has its part.
+ */
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -10,7 +13,7 @@ import { remove } from "../posts/PostChanges.ts"
 /** Each deletion is a transaction of its own. */
 const postsPerStep = 100
 
-/** A group is made in several steps, and its account comes second. */
+/** Release 0.4 makes a group in several steps, and its account comes second. */
 const creationMillis = 60_000
 
 /** A datacenter may be cut off for days, and then does not know which picture a group shows. */
@@ -38,5 +41,10 @@ export const sweepGroups = (sql: SqlClient.SqlClient): Sql<number> => Effect.gen
     UPDATE media m SET expires_at = now() FROM groups g LEFT JOIN accounts a ON a.id = g.account AND NOT a.gone
     WHERE m.account = g.account AND m.expires_at IS NULL AND m.id < ${Snowflake.floorAt(now - pictureMillis)}
       AND NOT m.objects && ARRAY[a.avatar, a.header] RETURNING 1`
-  return posts.length + pictures.length
+  const ownerless = yield* sql<{ id: AccountId }>`
+    SELECT g.account AS id FROM groups g JOIN authors w ON w.account = g.account AND w.followers + w.followers_elsewhere > 0
+    WHERE NOT is_remote(g.account) AND NOT EXISTS (
+      SELECT FROM group_roles r WHERE r.group_id = g.account AND r.role = 'owner' AND can_act_in_group(r.account, g.account))`
+  const inherited = yield* Effect.forEach(ownerless, ({ id }) => sql`SELECT WHERE keep_group_owner(${id})`)
+  return posts.length + pictures.length + inherited.flat().length
 })

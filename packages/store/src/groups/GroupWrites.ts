@@ -7,6 +7,7 @@ import { notificationKind, notifiedMax } from "../notifications/NotificationWrit
 import { groupOf, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
 import { unprunedMatch } from "../posts/PostRows.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
+import { hearsGroupOf } from "./GroupSql.ts"
 
 export const isInGroup = ({ draft }: PublishRow): boolean => draft.repostOf === null && Groups.of(draft) !== null
 
@@ -50,3 +51,12 @@ export const notifyMembers = (sql: SqlClient.SqlClient): Statement.Fragment => s
         SELECT follower FROM follows WHERE followee = ${sql.literal(group)} AND active AND notify LIMIT ${notifiedMax}
       ) f
       WHERE a.answered IS NULL AND a.parts IS NOT NULL`
+
+/** Leaves out the candidates of notifications who have silenced the group of their post, a row of the CTE `posts`. */
+export const unlessSilenced = (
+  sql: SqlClient.SqlClient,
+  posts: string,
+  candidates: Statement.Fragment
+): Statement.Fragment => sql`
+      SELECT n.* FROM (${candidates}) AS n (account, kind, from_account, object, private)
+      LEFT JOIN ${sql.literal(posts)} a ON a.id = n.object WHERE ${sql.literal(hearsGroupOf("n.account", "a"))}`

@@ -63,3 +63,114 @@ BEGIN
 END $function$;
 CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.text ~ '^\s*[@\uff20]'::text AND (new.parts -> 'group'::text) IS NULL) EXECUTE FUNCTION group_post_kept_private();
 CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
+
+-- Whether a person is in a group, and neither suspended, frozen nor deleted.
+CREATE FUNCTION can_act_in_group(who bigint, target bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM follows WHERE follower = who AND followee = target AND active)
+    AND EXISTS (SELECT FROM accounts WHERE id = who AND disabled_at IS NULL AND NOT gone)
+    AND NOT EXISTS (SELECT FROM restrictions WHERE account = who AND (frozen OR suspended_at IS NOT NULL));
+END $function$;
+
+-- If a group of this datacenter has no owner who can act, appoints its oldest moderator, or else member. Returns whether it did.
+CREATE FUNCTION keep_group_owner(target bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  heir bigint;
+BEGIN
+  PERFORM FROM groups g JOIN accounts a ON a.id = g.account AND NOT a.remote
+  WHERE g.account = target AND NOT EXISTS (SELECT FROM account_removals WHERE account = target) FOR UPDATE OF g;
+  IF NOT FOUND OR EXISTS (
+    SELECT FROM group_roles WHERE group_id = target AND role = 'owner' AND can_act_in_group(account, target)
+  ) THEN RETURN false; END IF;
+  SELECT r.account INTO heir FROM group_roles r JOIN follows f ON f.follower = r.account AND f.followee = target
+  WHERE r.group_id = target AND can_act_in_group(r.account, target) ORDER BY f.id LIMIT 1;
+  IF heir IS NULL AND NOT EXISTS (
+    SELECT FROM group_roles r JOIN restrictions x ON x.account = r.account JOIN accounts a ON a.id = r.account
+    WHERE r.group_id = target AND r.role = 'owner' AND (x.frozen OR x.suspended_at IS NOT NULL) AND x.review_at IS NOT NULL
+      AND NOT a.gone AND NOT EXISTS (SELECT FROM account_removals WHERE account = r.account)
+  ) THEN
+    SELECT follower INTO heir FROM follows WHERE followee = target AND active AND can_act_in_group(follower, target)
+    ORDER BY id LIMIT 1;
+  END IF;
+  IF heir IS NULL THEN RETURN false; END IF;
+  INSERT INTO group_roles VALUES (target, heir, 'owner') ON CONFLICT (group_id, account) DO UPDATE SET role = 'owner';
+  RETURN true;
+END $function$;
+
+-- Passes on the groups of a suspended, frozen or deleted owner. Argument: the column with the account's id.
+CREATE FUNCTION group_owner_away()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  who bigint := to_jsonb(NEW) ->> TG_ARGV[0];
+BEGIN
+  PERFORM keep_group_owner(group_id)
+  FROM (SELECT group_id FROM group_roles WHERE account = who AND role = 'owner' ORDER BY group_id) owned;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone)) EXECUTE FUNCTION group_owner_away('id');
+CREATE TRIGGER group_owner_away AFTER UPDATE OF frozen, suspended_at ON restrictions FOR EACH ROW WHEN (new.frozen OR new.suspended_at IS NOT NULL) EXECUTE FUNCTION group_owner_away('account');
+
+-- Ends the role of somebody who has left a group.
+CREATE FUNCTION group_left()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(NEW.followee)
+    OR NOT EXISTS (SELECT FROM group_roles WHERE group_id = NEW.followee AND account = NEW.follower) THEN
+    RETURN NULL;
+  END IF;
+  PERFORM keep_group_owner(NEW.followee);
+  DELETE FROM group_roles WHERE group_id = NEW.followee AND account = NEW.follower;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
+
+-- Ends the invitations that a new block stands against. A ban also ends those that the person sent, and their pins.
+CREATE FUNCTION group_blocked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  theirs bigint[];
+BEGIN
+  IF EXISTS (SELECT FROM group_invitations
+    WHERE (account = NEW.account AND NEW.target IN (group_id, inviter))
+      OR (account = NEW.target AND NEW.account IN (group_id, inviter))
+      OR (group_id = NEW.account AND inviter = NEW.target)) THEN
+    DELETE FROM group_invitations
+    WHERE (account = NEW.account AND NEW.target IN (group_id, inviter))
+      OR (account = NEW.target AND NEW.account IN (group_id, inviter))
+      OR (group_id = NEW.account AND inviter = NEW.target);
+  END IF;
+  SELECT array_agg(u.id) INTO theirs FROM groups g, unnest(g.pins) AS u (id)
+  WHERE g.account = NEW.account AND NOT is_remote(g.account) AND (SELECT author FROM posts p WHERE p.id = u.id) = NEW.target;
+  IF theirs IS NOT NULL THEN
+    UPDATE groups SET pins = ARRAY(
+      SELECT u.id FROM unnest(pins) WITH ORDINALITY AS u (id, place) WHERE u.id <> ALL (theirs) ORDER BY u.place
+    ) WHERE account = NEW.account;
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
+
+-- Whether a person blocks a group, or mutes it with its notifications. Null without a group.
+CREATE FUNCTION silences_group(hearer bigint, place bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE STRICT
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM blocks WHERE account = hearer AND target = place)
+    OR EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = place AND m.notifications
+      AND (m.expires_at IS NULL OR m.expires_at > now()));
+END $function$;

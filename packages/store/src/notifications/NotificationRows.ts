@@ -3,6 +3,7 @@ import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Id
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
 import { int2s } from "../db/Statement.ts"
+import { hearsGroupOf } from "../groups/GroupSql.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import * as MergedKinds from "./MergedKinds.ts"
@@ -46,9 +47,10 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
 export const kindNumbers = (kinds: ReadonlyArray<Notification.NotificationKind>) =>
   int2s(kinds.map(Notification.numberOf))
 
-/** The post of `n` still exists, and the owner had not muted its conversation before. */
-const hasObject =
-  `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.object AND p.deleted_at IS NULL AND NOT EXISTS (
+/** The post of `n` still exists, its group is not silenced, and the owner had not muted its conversation before. */
+const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.object AND p.deleted_at IS NULL AND ${
+  hearsGroupOf("n.account", "p")
+} AND NOT EXISTS (
   SELECT FROM conversation_mutes q
   WHERE q.account = n.account AND q.thread = coalesce(p.conversation, p.id) AND q.created_at <= n.created_at)))`
 

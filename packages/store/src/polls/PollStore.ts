@@ -7,6 +7,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int4s, int8s, operation, operations, type Stored } from "../db/Statement.ts"
+import { hearsGroupOf } from "../groups/GroupSql.ts"
 import { insertNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 
@@ -130,7 +131,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         insertNotifications(
           sql,
           sql`
-        SELECT account, ${notificationKind.poll}::int, author, post_id, false FROM voters
+        SELECT account, ${notificationKind.poll}::int, author, post_id, false FROM voters v
+        WHERE (SELECT ${sql.literal(hearsGroupOf("v.account", "p"))} FROM posts p WHERE p.id = v.post_id) IS NOT FALSE
         UNION ALL SELECT author, ${notificationKind.poll}::int, author, post_id, false FROM ended WHERE notified_to = 0 AND NOT is_remote(author)`
         )
       }

@@ -52,6 +52,13 @@ const follows = (account: string, followee: string): string =>
 /** The members of a group are the followers of its account. */
 export const isMember = (account: string, group: string): string => follows(account, group)
 
+/** The account is a moderator or an owner of the group. */
+export const moderates = (
+  account: string,
+  group: string
+): string => `(EXISTS (SELECT FROM group_roles given WHERE given.group_id = ${group} AND given.account = ${account})
+    AND ${isMember(account, group)})`
+
 /** The row `post` of `posts` is written for the account. Blocks, mutes and suspensions are the caller's business. */
 export const isInAudience = (
   account: string,

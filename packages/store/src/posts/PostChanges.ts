@@ -8,7 +8,7 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
 import { int8s, storable, texts } from "../db/Statement.ts"
-import { mentionedMembers } from "../groups/GroupWrites.ts"
+import { mentionedMembers, unlessSilenced } from "../groups/GroupWrites.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
 import { changeText, states } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
@@ -146,7 +146,11 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
       ), ${changePoll(sql, change.poll)} ${updateMentionsAndTags(sql, tags)}, ${
         insertNotifications(
           sql,
-          sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)} UNION ALL ${mentionedMembers(sql, "changed")}`
+          unlessSilenced(
+            sql,
+            "changed",
+            sql`${repostersOfEdit(sql)} UNION ALL ${mentionedInEdit(sql)} UNION ALL ${mentionedMembers(sql, "changed")}`
+          )
         )
       }
       ${insertOutboxRow(sql, taskKinds.Edited, changeKinds.edit, editPayload)}`

@@ -20,7 +20,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { authorColumns, authorOf, type StoredAuthor } from "../author/AuthorRows.ts"
 import { storable } from "../db/Statement.ts"
-import { isInGroup, notifyMembers, outsidersAmong } from "../groups/GroupWrites.ts"
+import { isInGroup, notifyMembers, outsidersAmong, unlessSilenced } from "../groups/GroupWrites.ts"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
 import { attachMedia, lockMedia } from "../media/PublishMedia.ts"
 import { insertNotifications, notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
@@ -135,11 +135,13 @@ const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>, rules
   const columns = columnsOf(rows)
   const nothing = sql.literal("")
   const hasOthers = rows.some(refersToOthers)
-  const notified = sql.join(" UNION ALL ", false)([
+  const hasGroups = rows.some(isInGroup)
+  const concerned = sql.join(" UNION ALL ", false)([
     ...hasOthers ? [notifyNamedPeople(sql)] : [],
     notifySubscribers(sql),
-    ...rows.some(isInGroup) ? [notifyMembers(sql)] : []
+    ...hasGroups ? [notifyMembers(sql)] : []
   ])
+  const notified = hasGroups ? unlessSilenced(sql, "accepted", concerned) : concerned
   return sql<PublishedRow>`
     WITH input AS MATERIALIZED (
       SELECT * FROM unnest(${columns.ids}, ${columns.authors}, ${columns.versions}, ${columns.keys},

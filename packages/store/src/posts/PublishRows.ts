@@ -4,7 +4,7 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import { visibilityNumber } from "@rookery/domain/internal/posts/Post"
 import { bools, int2s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { blockedText } from "../relations/RelationRules.ts"
-import { isFollowersOnly, isInAudience, isOpen } from "./AudienceSql.ts"
+import { groupOf, isFollowersOnly, isInAudience, isInGroup, isOpen } from "./AudienceSql.ts"
 import { unprunedMatch } from "./PostRows.ts"
 import type { PublishRow } from "./PostTypes.ts"
 
@@ -47,7 +47,10 @@ export const target = `
   JOIN posts p ON ${unprunedMatch("p.id", "coalesce(t.repost_of, t.id)")} AND p.deleted_at IS NULL
   JOIN authors o ON o.account = p.author AND NOT o.disabled`
 
-const unblocked = `NOT ${blockedText("c.author", "p.author")}`
+/** A ban is the group's block. */
+const unblocked = `NOT ${blockedText("c.author", "p.author")} AND (NOT ${isInGroup("p")} OR NOT ${
+  blockedText("c.author", groupOf("p"))
+})`
 
 export const mayRepost = `((${isOpen("p")} OR (${isFollowersOnly("p")} AND p.author = c.author)) AND ${unblocked})`
 

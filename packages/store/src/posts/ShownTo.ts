@@ -3,12 +3,13 @@
  * hide.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { DisplayContext } from "@rookery/domain/internal/posts/VisibilityRules"
+import type { DisplayContext, Visited } from "@rookery/domain/internal/posts/VisibilityRules"
 
 export interface ShownTo {
   /** Undefined if the reader is not signed in. */
   readonly viewer: AccountId | undefined
   readonly context: DisplayContext
+  readonly visits?: Visited | undefined
 }
 
 /**

@@ -8,35 +8,57 @@ import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/pos
 import type { SqlClient, Statement } from "effect/sql"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
-import { groupOf, isInAudience, isMember, isMessageOrInPrivateGroup, isOpen, isPublic } from "./AudienceSql.ts"
+import {
+  groupOf,
+  isInAudience,
+  isInGroup,
+  isMember,
+  isMessageOrInPrivateGroup,
+  isOpen,
+  isPublic,
+  moderates
+} from "./AudienceSql.ts"
 import type { ShownTo } from "./ShownTo.ts"
 
-/** Selects the local numbers of authors who are hidden from the viewer: a small set, which a statement reads once. */
-const hiddenFrom = (sql: SqlClient.SqlClient, viewer: AccountId, withMuted: boolean): Statement.Fragment => sql`
-    SELECT target_no FROM blocks WHERE account = ${viewer}
-    UNION ALL SELECT account_no FROM blocks WHERE target = ${viewer}
-    ${
-      withMuted
-        ? sql`UNION ALL SELECT target_no FROM mutes m WHERE account = ${viewer} AND ${sql.literal(isMuteActive)}`
-        : sql``
-    }`
+/** Selects the accounts that the viewer mutes, by id or by local number. Like those below, a statement reads it once. */
+const mutedBy = (sql: SqlClient.SqlClient, viewer: AccountId, column: "target" | "target_no"): Statement.Fragment =>
+  sql`SELECT ${sql.literal(column)} FROM mutes m WHERE account = ${viewer} AND ${sql.literal(isMuteActive)}`
+
+/** Selects the local numbers of the accounts that the viewer blocks or is blocked by. */
+const blockedWith = (sql: SqlClient.SqlClient, viewer: AccountId): Statement.Fragment => sql`
+    SELECT target_no FROM blocks WHERE account = ${viewer} UNION ALL SELECT account_no FROM blocks WHERE target = ${viewer}`
 
 const enabled = (post: string) =>
   `${post}.deleted_at IS NULL AND ${post}.author NOT IN (SELECT account FROM authors WHERE disabled)`
 
-/**
- * Condition: the viewer may see the row `post` of `posts`. With `withMuted` it also excludes authors whom the viewer
- * mutes.
- */
-const readable = (
-  sql: SqlClient.SqlClient,
-  viewer: AccountId | undefined,
-  post: string,
-  withMuted: boolean
-): Statement.Fragment => {
+/** Condition: the viewer reads the row `post` inside its group. */
+const isVisited = ({ visits }: ShownTo, post: string): string =>
+  visits === "everyGroup" ? isInGroup(post) : `coalesce(${groupOf(post)} = viewer.visits, false)`
+
+/** Returns `OR …`: the viewer reads the row `shown` inside a group that they moderate. */
+const orOversees = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment => {
+  const isModerator = moderates("viewer.id", groupOf("shown"))
+  if (to.context === "named") return sql.literal(`OR ${isModerator}`)
+  return sql.literal(to.visits === undefined ? "" : `OR (${isVisited(to, "shown")} AND ${isModerator})`)
+}
+
+/** Condition: the viewer may see a row of `posts`, and no mute hides it here. `original` is what `shown` reposts. */
+const readable = (sql: SqlClient.SqlClient, to: ShownTo, post: "shown" | "original"): Statement.Fragment => {
+  const { context, viewer } = to
   if (viewer === undefined) return sql.literal(`${enabled(post)} AND ${isOpen(post)}`)
-  return sql`
-    ${sql.literal(`${enabled(post)} AND ${post}.author_no`)} NOT IN (${hiddenFrom(sql, viewer, withMuted)})
+  const [authorNo, group] = [sql.literal(`${post}.author_no`), sql.literal(groupOf(post))]
+  // A person's profile shows their posts although they are muted.
+  const isOwnProfile = context === "profile" && post === "shown" ? `NOT ${isVisited(to, post)}` : "false"
+  const [authorUnmuted, groupUnmuted] = context === "named" ? [sql``, sql``] : [
+    sql`AND (${sql.literal(isOwnProfile)} OR ${authorNo} NOT IN (${mutedBy(sql, viewer, "target_no")}))`,
+    sql`AND (${sql.literal(isVisited(to, post))} OR ${group} NOT IN (${mutedBy(sql, viewer, "target")}))`
+  ]
+  return sql`${sql.literal(enabled(post))}
+    AND ((${authorNo} NOT IN (${blockedWith(sql, viewer)}) ${authorUnmuted}) ${
+      post === "shown" ? orOversees(sql, to) : sql``
+    })
+    AND (${group} IS NULL OR ${sql.literal(`${post}.author`)} = ${viewer}
+      OR (${group} NOT IN (SELECT target FROM blocks WHERE account = ${viewer}) ${groupUnmuted}))
     AND ${sql.literal(isInAudience("viewer.id", post))}`
 }
 
@@ -94,12 +116,14 @@ const belongsInOwn = (
     }))`
 
 /** Returns `AND …`: the author is not limited, or the post is for this viewer all the same. */
-const notWithheld = (sql: SqlClient.SqlClient, viewer: AccountId | undefined): Statement.Fragment =>
+const notWithheld = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment =>
   sql`AND (NOT ${sql.literal(isLimited("shown.author"))} ${
-    viewer === undefined ?
+    to.viewer === undefined ?
       sql`` :
-      sql`OR shown.author = ${viewer} OR ${sql.literal(isMessageOrInPrivateGroup("shown"))} OR EXISTS (
-      SELECT FROM follows f WHERE f.follower = ${viewer} AND f.followee = shown.author AND f.active)`
+      sql`${orOversees(sql, to)} OR shown.author = viewer.id OR ${
+        sql.literal(isMessageOrInPrivateGroup("shown"))
+      } OR EXISTS (
+      SELECT FROM follows f WHERE f.follower = viewer.id AND f.followee = shown.author AND f.active)`
   })`
 
 /**
@@ -109,16 +133,16 @@ const notWithheld = (sql: SqlClient.SqlClient, viewer: AccountId | undefined): S
  */
 export const onlyVisible = (sql: SqlClient.SqlClient, to: ShownTo | undefined, id: string): Statement.Fragment => {
   if (to === undefined) return sql``
-  const { context: place, viewer } = to
+  const { context: place, viewer, visits } = to
   const isOwn = isOwnTimeline(place)
   return sql`AND (
-    SELECT ${readable(sql, viewer, "shown", isOwn || place === "offered")} ${
-      isOwn && viewer !== undefined ? belongsInOwn(sql, viewer, place) : sql``
-    }
-      ${place === "offered" ? notWithheld(sql, viewer) : sql``}
+    SELECT ${readable(sql, to, "shown")} ${isOwn && viewer !== undefined ? belongsInOwn(sql, viewer, place) : sql``}
+      ${place === "offered" ? notWithheld(sql, to) : sql``}
       AND (shown.repost_of IS NULL OR coalesce((SELECT ${
-        readable(sql, viewer, "original", place !== "named")
+        readable(sql, to, "original")
       } FROM posts original WHERE original.id = shown.repost_of), is_remote(shown.repost_of)))
-    FROM posts shown, (SELECT ${viewer ?? null}::bigint AS id) viewer WHERE shown.id = ${sql.literal(id)}
+    FROM posts shown, (SELECT ${viewer ?? null}::bigint AS id, ${
+      visits === "everyGroup" ? null : visits ?? null
+    }::bigint AS visits) viewer WHERE shown.id = ${sql.literal(id)}
   )`
 }

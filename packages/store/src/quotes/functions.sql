@@ -103,7 +103,9 @@ BEGIN
     CROSS JOIN LATERAL (SELECT greatest(usual.verdict, CASE
       WHEN what = 11 AND EXISTS (SELECT FROM restrictions r WHERE r.account = c.other AND r.limited)
       THEN limited_verdict(c.account, c.other) END)) AS v (verdict)
-    WHERE v.verdict < 2 ORDER BY c.account, c.object
+    WHERE v.verdict < 2 AND (what = 12
+      OR silences_group(c.account, (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = c.object LIMIT 1)) IS NOT TRUE)
+    ORDER BY c.account, c.object
     ON CONFLICT (account, kind, object, from_account) DO UPDATE
       SET id = excluded.id, created_at = now(), arrived = pg_current_xact_id(), dismissed = false
       WHERE n.kind = 12

@@ -10,6 +10,7 @@ import { type CursorQuery, newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
+import { moderates } from "../posts/AudienceSql.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns, languagesOf } from "./EdgeChange.ts"
 import { countedFollows } from "./RelationLimits.ts"
 import { blockedBetween } from "./RelationRules.ts"
@@ -232,6 +233,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     set,
     followees,
     relations,
+    /** Returns those of the groups that a person of this datacenter moderates or owns. */
+    moderatedAmong: (account: AccountId, groups: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AccountId>> =>
+      Effect.map(
+        sql<{ id: AccountId }>`
+          SELECT i.id FROM (SELECT ${account}::bigint AS account, unnest(${int8s(groups)}) AS id) i
+          WHERE ${sql.literal(moderates("i.account", "i.id"))}`,
+        (rows) => rows.map(({ id }) => id)
+      ),
     /** Returns the newest edge first. */
     followers: (account: AccountId, query: CursorQuery): Sql<AccountPage> => followers(account, query),
     following: (account: AccountId, query: CursorQuery): Sql<AccountPage> => following(account, query)

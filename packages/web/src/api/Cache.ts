@@ -1,6 +1,7 @@
 /** Changes posts in all loaded timelines at once, so that a like shows everywhere. */
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import type { InfiniteData, QueryClient, QueryFilters } from "@tanstack/react-query"
+import { groupOf } from "../groups/Group.ts"
 import { quotedIn } from "../quotes/Quoted.ts"
 import type { Post, SearchResults, Thread } from "./Api.ts"
 import type { Page } from "./Pages.ts"
@@ -96,15 +97,18 @@ export const removeIfHidden = (queries: QueryClient, { filtered, id }: Post): vo
   }
 }
 
-/** Removes a person's posts and reposts from one timeline, or from all lists. Their profile keeps them. */
+/**
+ * Removes the posts and reposts of a person or a group from one timeline, or from all lists. Profiles and the pages of
+ * groups keep them.
+ */
 export const removeAuthor = (queries: QueryClient, author: string, name?: TimelineName): void =>
   changeAll(
     queries,
     {
       queryKey: name === undefined ? ["posts"] : ["posts", name],
-      predicate: ({ queryKey }) => (queryKey[1] as Partial<TimelineName>).kind !== "account"
+      predicate: ({ queryKey }) => !["account", "group"].includes((queryKey[1] as Partial<TimelineName>).kind ?? "")
     },
-    ({ account }) => account.id === author,
+    (post) => post.account.id === author || groupOf(post)?.id === author,
     () => undefined,
     true
   )

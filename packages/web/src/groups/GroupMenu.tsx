@@ -15,7 +15,7 @@ import { useGroupTexts } from "./Texts.ts"
 import { useChange } from "./useChange.ts"
 
 /** These items of a person's menu are about following, which a group's page does in its own words. */
-const notForGroups: ReadonlySet<string> = new Set(["notify", "reposts", "feature", "note", "block"])
+const notForGroups: ReadonlySet<string> = new Set(["notify", "reposts", "feature", "note"])
 
 export default function GroupMenu({ group, ...frame }: MenuFrame & { readonly group: Group }): ReactNode {
   const words = useWords()

@@ -1,6 +1,9 @@
 /** A group, with its posts or its members. */
 import "../styles/groups.css"
+import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense } from "react"
+import { useApi } from "../api/ApiContext.ts"
+import { relationshipQuery } from "../api/Queries.ts"
 import { Name } from "../community/CustomEmoji.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Guard } from "../parts/Late.tsx"
@@ -8,7 +11,7 @@ import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
-import { type Group, mayRead, moderates, pathOfGroup } from "./Group.ts"
+import { type Group, isMember, mayRead, moderates, pathOfGroup } from "./Group.ts"
 import { GroupCard } from "./GroupCard.tsx"
 import { GroupPosts } from "./GroupPosts.tsx"
 import { Members } from "./Members.tsx"
@@ -21,6 +24,11 @@ const Content = ({ group, showsMembers }: { readonly group: Group; readonly show
   const words = useWords()
   const texts = useGroupTexts()
   const path = pathOfGroup(group)
+  const { data: relation } = useQuery({
+    ...relationshipQuery(useApi(), group.id),
+    enabled: group.membership !== null && !isMember(group)
+  })
+  if (relation?.blocking === true) return <Empty title={words.relations.done.blocked(nameOf(group))} />
   if (!mayRead(group)) {
     return (
       <Empty title={texts.closed}>

@@ -1,17 +1,15 @@
 /** Changes a group, or what somebody is to it. */
 import { useQueryClient } from "@tanstack/react-query"
-import { MastoHttpError } from "masto"
 import { type CallAdmin, useAdmin } from "../api/Admin.ts"
 import { say } from "../parts/Messages.tsx"
-import { reasonOf } from "../parts/ReasonOf.ts"
+import { prohibitionOf, reasonOf } from "../parts/ReasonOf.ts"
 import { useWords } from "../words/Words.ts"
 import type { GroupName } from "./Group.ts"
 
 export const groupsRoute = "/api/x/groups"
 
 /** Groups also explain a 403, such as a ban or a missing role. */
-export const refusalOf = (error: unknown): string | undefined =>
-  error instanceof MastoHttpError && error.statusCode === 403 ? `${error.message}.` : reasonOf(error)
+export const refusalOf = (error: unknown): string | undefined => prohibitionOf(error) ?? reasonOf(error)
 
 /** `path` is below the group's route, such as `/join`. Shows a refusal, and then returns false. */
 export type Change = (...request: Parameters<CallAdmin>) => Promise<boolean>

@@ -6,3 +6,7 @@ const prefix = "Validation failed: "
 /** Returns the server's reason, for people. Undefined if it has none, or could not be reached. */
 export const reasonOf = (error: unknown): string | undefined =>
   error instanceof MastoHttpError && error.statusCode === 422 ? `${error.message.replace(prefix, "")}.` : undefined
+
+/** Returns why the server does not allow something, such as a ban from a group. Undefined for other failures. */
+export const prohibitionOf = (error: unknown): string | undefined =>
+  error instanceof MastoHttpError && error.statusCode === 403 ? `${error.message}.` : undefined

@@ -7,6 +7,7 @@ import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { WithEmoji } from "../community/CustomEmoji.tsx"
 import { say } from "../parts/Messages.tsx"
+import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { useNow } from "../parts/Time.tsx"
 import { isServer } from "../Platform.ts"
 import { directionOf } from "../posts/Direction.ts"
@@ -65,7 +66,7 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
     setSending(true)
     api.v1.polls.$select(poll.id).votes.create({ choices }).then(
       (result) => changePost(queries, post.id, (current) => ({ ...current, poll: result }), true),
-      () => say(words.notDone)
+      (error: unknown) => say(prohibitionOf(error) ?? words.notDone)
     ).finally(() => setSending(false))
   }
   return (

@@ -13,6 +13,7 @@ import { MatchContext } from "../navigation/Page.ts"
 import { ask } from "../parts/Ask.tsx"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
+import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useWords, type Words } from "../words/Words.ts"
 import { draftOf } from "../write/drafts/Draft.ts"
@@ -59,7 +60,7 @@ const editItems = ({ api, post, queries, words: { notDone, write: words } }: Con
         id: "pin",
         icon: "pin" as const,
         label: isPinned ? words.unpin : words.pin,
-        run: () => void pin().catch(() => say(notDone))
+        run: () => void pin().catch((error: unknown) => say(prohibitionOf(error) ?? notDone))
       }])
   ]
 }

@@ -5,6 +5,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { saveInOrder } from "../api/Saving.ts"
 import { say } from "../parts/Messages.tsx"
+import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { useWords } from "../words/Words.ts"
 
 type Mark = "favourited" | "reblogged" | "bookmarked"
@@ -39,6 +40,6 @@ export const useToggle = (post: Post): (mark: Mark) => void => {
     const show = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet), true)
     show(!wasSet)
     const change = { key: [mark, post.id], before: wasSet, send: () => send(api, post, mark).then(() => !wasSet), show }
-    saveInOrder(queries, change).catch(() => say(words.notDone))
+    saveInOrder(queries, change).catch((error: unknown) => say(prohibitionOf(error) ?? words.notDone))
   }
 }

@@ -9,6 +9,7 @@ import { ask } from "../parts/Ask.tsx"
 import { openDialog } from "../parts/Dialogs.tsx"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
+import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { pathOfPost } from "../posts/Addresses.ts"
 import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"
@@ -35,7 +36,7 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
     routesOf(api, post).interactionPolicy.update({ quoteApprovalPolicy }).then(({ quoteApproval }) => {
       changePost(queries, post.id, (current) => ({ ...current, quoteApproval }), true)
       say(words.saved)
-    }, () => say(words.notDone))
+    }, (error: unknown) => say(prohibitionOf(error) ?? words.notDone))
     onClose()
   }
   return (

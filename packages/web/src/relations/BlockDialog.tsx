@@ -25,7 +25,7 @@ export default function BlockDialog({ account, onClose }: PersonDialogProps): Re
   }
   return (
     <div className="dialog-body">
-      <p>{words.relations.blockHint(name)}</p>
+      <p>{account.group ? words.relations.blockGroupHint(name) : words.relations.blockHint(name)}</p>
       <p className="form-actions">
         <button type="button" className="button button-destroy" onClick={block}>{words.relations.blockNow}</button>
         <button type="button" className="button" onClick={onClose}>{words.cancel}</button>

@@ -9,6 +9,7 @@ import { removeAuthor } from "../api/Cache.ts"
 import { home, relationshipQuery } from "../api/Queries.ts"
 import { saveQuery } from "../api/Saving.ts"
 import { say } from "../parts/Messages.tsx"
+import { reasonOf } from "../parts/ReasonOf.ts"
 import { catchUpWithFollow } from "../timelines/CatchUp.ts"
 import { useWords } from "../words/Words.ts"
 
@@ -31,11 +32,16 @@ export const useChangeRelation = (account: Pick<Account, "id">): ChangeRelation 
       if (expected.blocking === true || expected.muting === true) removeAuthor(queries, account.id)
       else if (expected.following === false) removeAuthor(queries, account.id, home)
       else if (expected.following === true || expected.muting === false) catchUpWithFollow(api, queries)
+      // A block ends a membership or an invitation, and a group's own page has other rules than the other timelines.
+      if (expected.blocking !== undefined || expected.muting !== undefined) {
+        void queries.invalidateQueries({ queryKey: ["groups"] })
+        void queries.invalidateQueries({ queryKey: ["posts", { kind: "group" }] })
+      }
       // The numbers of followers may have changed.
       void queries.invalidateQueries({ queryKey: ["account"] })
       // Lists of people load again at their next visit. An open one keeps its rows, so that a slip can be undone.
       void queries.invalidateQueries({ queryKey: ["people"], refetchType: "none" })
       onDone?.()
-    }, () => say(words.notDone))
+    }, (error: unknown) => say(reasonOf(error) ?? words.notDone))
   }
 }

@@ -1,5 +1,6 @@
 /** The caller of a request, as the token proves it. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import type { Visited } from "@rookery/domain/internal/posts/VisibilityRules"
 import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
 import type { Key } from "../apps/Keys.ts"
 
@@ -12,6 +13,8 @@ export interface Account {
   readonly isDownloading?: true
   /** Set only while they read a group as its moderator or as the staff. All its posts are shown to them. */
   readonly reviews?: AccountId
+  /** Set only for one read. */
+  readonly visits?: Visited
 }
 
 export interface Identity {

@@ -4,10 +4,12 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { Group, Membership } from "@rookery/store/internal/groups/GroupStore"
+import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, forbidden, notFound } from "../../http/Errors.ts"
+import { type ApiError, bannedFromGroup, forbidden, notFound } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -93,11 +95,25 @@ export const actorIn = (deps: Needs, request: Request, needed: Groups.GroupRole,
 export const checkJoining = (deps: Pick<Deps, "groups">, me: Account, id: AccountId): Result<void> =>
   Effect.gen(function*() {
     const { state } = yield* membershipOf(deps, me, id)
-    if (state === "banned") return yield* Effect.fail(forbidden("You are banned from this group"))
+    if (state === "banned") return yield* Effect.fail(bannedFromGroup)
     if (state === "none" && (yield* deps.groups.find(id))?.joining === "invitation") {
       return yield* Effect.fail(forbidden("You need an invitation to join this group"))
     }
   })
+
+/** Fails with 422 if a block is between a person and their inviter, which is a moderator or the group itself. */
+export const checkInviting = (
+  { relations }: { readonly relations: RelationStore["Service"] },
+  inviter: AccountId,
+  invited: AccountId
+): Result<void> =>
+  Effect.flatMap(
+    relations.between(inviter, [invited]),
+    ([known]) =>
+      known?.blocking === true || known?.blockedBy === true
+        ? refuse("This person cannot be invited, because of a block")
+        : Effect.void
+  )
 
 /** Call it before somebody leaves. Their role ends, and the last owner cannot leave. */
 export const beforeLeaving = (deps: Pick<Deps, "groups">, me: Account, id: AccountId): Result<void> =>

@@ -2,6 +2,7 @@
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
+import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -12,7 +13,7 @@ import * as GroupPostRoutes from "./GroupPostRoutes.ts"
 import * as GroupRoutes from "./GroupRoutes.ts"
 import * as MemberRoutes from "./MemberRoutes.ts"
 
-type Stores = IdSource | ModerationStore | PublicTimelineStore | SavedPostStore
+type Stores = IdSource | ModerationStore | PublicTimelineStore | RelationStore | SavedPostStore
 
 export const make = (
   deps: Deps & MediaFeature.Shared & TimelineFeature.Shared
@@ -23,6 +24,7 @@ export const make = (
       ids: yield* IdSource,
       moderation: yield* ModerationStore,
       publicTimelines: yield* PublicTimelineStore,
+      relations: yield* RelationStore,
       savedPosts: yield* SavedPostStore
     }
     return { routes: [GroupRoutes, MemberRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs)) }

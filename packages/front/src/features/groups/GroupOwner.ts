@@ -1,9 +1,9 @@
 /** Carries out commands in the datacenter that owns a group. The group's actors write its follows and blocks. */
-import type { Change, Command, PersonAction } from "@rookery/domain/internal/groups/Commands"
+import type { Change, Command } from "@rookery/domain/internal/groups/Commands"
 import type { GroupRole } from "@rookery/domain/internal/groups/Groups"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
-import type { GroupStore } from "@rookery/store/internal/groups/GroupStore"
+import type { GroupStore, RoleRefusal } from "@rookery/store/internal/groups/GroupStore"
 import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import { Effect, Struct } from "effect"
@@ -11,6 +11,7 @@ import type { Deps } from "../../Deps.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { anyAccount } from "../RouteSteps.ts"
+import * as GroupAccess from "./GroupAccess.ts"
 import type { Run } from "./GroupLookup.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "follows" | "hydration"> {
@@ -28,13 +29,20 @@ const list = (deps: Needs, group: AccountId, command: Extract<Command, { _tag: "
   return Effect.map(page, ({ accounts }) => accounts)
 }
 
+const roleRefusals: Readonly<Record<RoleRefusal, string>> = {
+  NotMember: "Only members of the group can get a role in it",
+  CannotAct: "A suspended or frozen account cannot get a role",
+  LastOwner: "A group needs an owner who can act: appoint another one first, or delete the group"
+}
+
 const setRole = (deps: Needs, group: AccountId, account: AccountId, role: GroupRole) =>
   Effect.flatMap(
-    deps.store.setRole(group, account, role),
-    (isDone) => isDone ? Effect.void : refuse("A group needs an owner: appoint another one first, or delete the group")
+    deps.store.changeRole(group, account, role),
+    (refusal) => refusal === undefined ? Effect.void : refuse(roleRefusals[refusal])
   )
 
-const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, account: AccountId, action: PersonAction) {
+const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: Extract<Command, { _tag: "Act" }>) {
+  const { account, action, by } = command
   const { calls, store } = deps
   switch (action) {
     case "admit":
@@ -45,9 +53,10 @@ const act = Effect.fnUntraced(function*(deps: Needs, group: AccountId, account: 
       if (known?.state === "banned") return yield* refuse("This person is banned from the group")
       if (known?.state === "requested") return yield* calls.answerFollow(group, account, true)
       if (known?.state === "member") return
-      // Somebody who left by a block does not get their old role back.
+      yield* GroupAccess.checkInviting(deps, group, account)
+      // Release 0.4 may have left the role of an earlier membership.
       yield* setRole(deps, group, account, "member")
-      return yield* store.setInvited(group, account, true)
+      return yield* store.setInvited(group, account, true, by)
     }
     case "uninvite":
       return yield* store.setInvited(group, account, false)
@@ -78,13 +87,10 @@ const remove = Effect.fnUntraced(function*(deps: Needs, group: AccountId) {
 
 const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command: Command) {
   if (command._tag === "Act") {
-    yield* act(deps, group, command.account, command.action)
+    yield* act(deps, group, command)
     deps.blocksAndMutes.drop(command.account)
     deps.hydration.dropAccount(group)
   } else if (command._tag === "SetRole") {
-    if (command.role !== "member" && (yield* deps.store.membersAmong(group, [command.account])).length === 0) {
-      return yield* refuse("Only members of the group can get a role in it")
-    }
     yield* setRole(deps, group, command.account, command.role)
   } else if (command._tag === "Pin") {
     const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)

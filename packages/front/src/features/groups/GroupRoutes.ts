@@ -4,6 +4,7 @@ import * as Usernames from "@rookery/domain/internal/accounts/Usernames"
 import type { Change } from "@rookery/domain/internal/groups/Commands"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Limits from "@rookery/domain/internal/Limits"
 import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { Effect, Schema, Struct } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -79,17 +80,28 @@ const changeOf = Effect.fnUntraced(function*({ joining, rules, ...profile }: Sch
 
 /** Returns why the person cannot make a group; undefined if they can. */
 const refusalFor = Effect.fnUntraced(function*(deps: Needs, me: Account) {
-  const role = Roles.of(yield* anyAccount(deps, me.id))
+  const row = yield* anyAccount(deps, me.id)
+  const role = Roles.of(row)
   const lowest = optionsOf(deps.settings).groups_by
   if (!Groups.mayCreate(role, lowest)) return forbidden(`Creating a group needs at least the role ${lowest}`)
+  if (row.following >= Limits.followeesMax) return forbidden("You follow the maximum number of accounts and groups")
   return role === "none" && (yield* deps.groups.store.ownedCount(me.id)) >= Groups.ownedMax
     ? forbidden(`You own ${Groups.ownedMax} groups already`)
     : undefined
 })
 
+/**
+ * Makes this front and the owner's home timeline know a new group at once. The group is whole without that, and the
+ * outbox and the watch of tables do the same a moment later.
+ */
+const announce = (deps: Needs, me: Account, id: AccountId) =>
+  Effect.andThen(deps.groups.created, deps.calls.setFollow(me.id, id, true)).pipe(
+    Effect.catch((error) => Effect.logWarning("a new group could not be announced; the outbox will do it", error)),
+    Effect.map(() => RelationChanges.between(deps, me, id))
+  )
+
 const create = (deps: Needs) => {
   const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
-  const { store } = deps.groups
   return personal("POST", path, "write:accounts", (request, me) =>
     Effect.gen(function*() {
       const refusal = yield* refusalFor(deps, me)
@@ -98,28 +110,24 @@ const create = (deps: Needs) => {
       const problem = usernameProblem(username, isReserved)
       if (problem !== undefined) return yield* refuse(`Username ${problem.description}`)
       const isPrivate = visibility === "private"
-      const { joining = isPrivate ? "invitation" : "open", rules = "", ...profile } = yield* changeOf(input)
+      const change = yield* changeOf(input)
+      const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change
+      const { discoverable = joining !== "invitation" } = change
       const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
-      const group = { id, visibility, joining, rules, pins: [] }
-      const account = { id, shard: deps.directory.shardOf(String(id)), username, locked: joining !== "open" }
-      yield* store.reserve(group, me.id)
-      const made = yield* makeAccount(deps, { ...account, email: null, passwordHash: null, admin: false })
-      if (typeof made === "string") {
-        return yield* Effect.andThen(store.release(id), refuse("Username has already been taken"))
-      }
-      yield* deps.accounts.update(id, {
-        discoverable: joining !== "invitation",
-        ...profile,
-        hideCollections: isPrivate
+      const made = yield* makeAccount(deps, {
+        id,
+        shard: deps.directory.shardOf(String(id)),
+        username,
+        displayName,
+        locked: joining !== "open",
+        email: null,
+        passwordHash: null,
+        admin: false,
+        group: { owner: me.id, visibility, joining, rules, note, discoverable }
       })
-      yield* store.silence(id)
-      yield* deps.groups.created
-      yield* deps.calls.setFollow(me.id, id, true)
-      // A runner of an earlier version ignores the owner's invitation, and makes a request of the follow.
-      if ((yield* GroupAccess.membershipOf(deps, me, id)).state === "requested") {
-        yield* Effect.andThen(deps.calls.answerFollow(id, me.id, true), store.setInvited(id, me.id, false))
-      }
-      RelationChanges.between(deps, me, id)
+      if (typeof made === "string") return yield* refuse("Username has already been taken")
+      yield* announce(deps, me, id)
+      const group = { id, visibility, joining, rules, pins: [] }
       return yield* GroupJson.answer(deps, me, group)
     }))
 }

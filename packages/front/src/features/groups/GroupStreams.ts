@@ -10,6 +10,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { notFound } from "../../http/Errors.ts"
+import { visiting, withRoles } from "../../read/Relationships.ts"
 import * as Rules from "../../read/Rules.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
@@ -18,7 +19,7 @@ import * as Frames from "../streaming/Frames.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
 import * as Subscriptions from "../streaming/Subscriptions.ts"
 
-interface Needs extends Pick<Deps, "blocksAndMutes" | "groups" | "hydration"> {
+interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "groups" | "hydration"> {
   readonly subscriptions: Subscriptions.Subscriptions
   readonly viewerStates: ViewerStates
   readonly bufferMax: number
@@ -67,7 +68,8 @@ const send = Effect.fnUntraced(function*(deps: Needs, group: AccountId, event: E
   const sendToPerson = Effect.fnUntraced(function*(own: ReadonlyArray<Client.Client>) {
     const viewer = own[0]!.account
     const blocksAndMutes = yield* deps.blocksAndMutes.of(viewer, () => Rules.authorsOf(item))
-    if (!Rules.isShown("profile", { viewer, follows, blocksAndMutes, readsRepliesTo: () => true }, item)) return
+    const viewpoint = { viewer: visiting(viewer, group), follows, blocksAndMutes, readsRepliesTo: () => true }
+    if (!Rules.isShown("profile", yield* withRoles(deps, viewpoint, [item]), item)) return
     const states = yield* deps.viewerStates.of(viewer, [item])
     sendTo(own, states.size === 0 ? shared : Frames.status(event, item, states))
   })

@@ -2,6 +2,7 @@
 import type { Command, peopleLists, PersonAction } from "@rookery/domain/internal/groups/Commands"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -21,7 +22,9 @@ import * as GroupJson from "./GroupJson.ts"
 import { path } from "./GroupRoutes.ts"
 import * as GroupSchemas from "./GroupSchemas.ts"
 
-type Needs = GroupJson.Needs & Pick<Deps, "blocksAndMutes" | "calls" | "hydration">
+interface Needs extends GroupJson.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "hydration"> {
+  readonly relations: RelationStore["Service"]
+}
 
 const decodeChoices = Input.decoder(Schema.Struct({ home: Input.maybe(Input.Flag), notify: Input.maybe(Input.Flag) }))
 const decodeMarker = Input.decoder(Schema.Struct({ last_read_id: Input.MaybeId }))
@@ -131,7 +134,7 @@ const run = (deps: Needs, { id }: GroupAccess.Found, command: Command) =>
 
 const act = (deps: Needs, method: Route["method"], pattern: string, action: PersonAction, summary: string) =>
   documented(
-    personal(method, `${path}/:id/${pattern}`, "write:follows", (request) =>
+    personal(method, `${path}/:id/${pattern}`, "write:follows", (request, me) =>
       Effect.gen(function*() {
         const { id: account, username } = yield* personOf(deps, request)
         const { group, role } = yield* GroupAccess.actorIn(deps, request, "moderator", `${action} @${username}`)
@@ -141,7 +144,9 @@ const act = (deps: Needs, method: Route["method"], pattern: string, action: Pers
             return yield* Effect.fail(forbidden(`@${username} is a ${theirs} of this group`))
           }
         }
-        return yield* run(deps, group, { _tag: "Act", action, account })
+        // The group's datacenter may not know the blocks of these two.
+        if (action === "invite") yield* GroupAccess.checkInviting(deps, me.id, account)
+        return yield* run(deps, group, { _tag: "Act", action, account, by: me.id })
       })),
     {
       summary: `${summary}. For its moderators`,

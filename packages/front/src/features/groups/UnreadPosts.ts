@@ -4,6 +4,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Unread } from "@rookery/store/internal/groups/GroupStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { visiting } from "../../read/Relationships.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Counts from "../Counts.ts"
 
@@ -14,7 +15,9 @@ export const of = Effect.fnUntraced(
     const each = Counts.checkedOfEach(found.filter(({ count }) => count > 0).length)
     const hidden = new Set(found.flatMap(({ posts }) => posts.slice(0, each)))
     if (hidden.size === 0) return found
-    for (const { rendered } of yield* deps.reader.visible(viewer, [...hidden], "profile")) hidden.delete(rendered.id)
+    for (const { rendered } of yield* deps.reader.visible(visiting(viewer, "everyGroup"), [...hidden], "profile")) {
+      hidden.delete(rendered.id)
+    }
     return found.map((one): Unread => ({
       ...one,
       count: Math.min(one.posts.filter((id) => !hidden.has(id)).length, Groups.unreadMax)

@@ -37,7 +37,7 @@ const vote = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
   personal("POST", "/api/v1/polls/:id/votes", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const choices = Input.asList<string | number>((yield* decodeVote(request.fields)).choices).map(Number)
-      const before = yield* popularPosts.targetOf(request, me)
+      const before = yield* popularPosts.toReactTo(request, me)
       if (choices.length === 0) return yield* Effect.fail(invalid("Validation failed: Choices can't be blank"))
       if (choices.some((choice) => choice < 0 || choice >= Limits.pollOptionsMax)) {
         return yield* Effect.fail(invalid("Validation failed: The chosen vote option does not exist"))

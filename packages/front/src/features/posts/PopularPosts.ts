@@ -18,6 +18,8 @@ type Needs = Pick<Deps, "blocksAndMutes" | "follows" | "reader">
 export interface PopularPosts {
   /** Returns the status in the path; 404 if the caller may not see it. For a repost, this is the reposted status. */
   readonly targetOf: (request: Request, me: Account) => Effect.Effect<Hydrated, ApiError | StoreError>
+  /** The same for a new like or vote: 403 if its group does not allow that to the caller. */
+  readonly toReactTo: PopularPosts["targetOf"]
 }
 
 /**
@@ -50,8 +52,18 @@ export const make = (deps: Needs): PopularPosts => {
       known.delete(id)
       return Effect.tap(deps.reader.toActOn(me, id), (item) => Effect.sync(() => remember(id, item)))
     })
+  const allowed = (me: Account, item: Hydrated): Effect.Effect<Hydrated, ApiError | StoreError> =>
+    item.group === undefined ? Effect.succeed(item) : Effect.as(deps.reader.checkAct(me, item, "react"), item)
   return {
     targetOf: (request, me) =>
-      Effect.flatMap(Input.postId(request.params[0]!), (id) => Effect.map(itemOf(id, me), (item) => item.inner ?? item))
+      Effect.flatMap(
+        Input.postId(request.params[0]!),
+        (id) => Effect.map(itemOf(id, me), (item) => item.inner ?? item)
+      ),
+    toReactTo: (request, me) =>
+      Effect.flatMap(
+        Input.postId(request.params[0]!),
+        (id) => Effect.flatMap(itemOf(id, me), (item) => allowed(me, item.inner ?? item))
+      )
   }
 }

@@ -65,6 +65,7 @@ const setPin = (deps: Needs, wanted: boolean) =>
         if (target.author !== me.id) {
           return yield* Effect.fail(invalid("Validation failed: Someone else's post cannot be pinned"))
         }
+        if (wanted) yield* deps.reader.checkAct(me, before, "react")
         if (wanted && !Audience.isOpenToFollowers(Audience.of(target))) {
           return yield* Effect.fail(
             invalid("Validation failed: Posts that are only visible to mentioned people cannot be pinned")

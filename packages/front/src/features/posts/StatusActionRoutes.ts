@@ -46,7 +46,7 @@ const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
     "POST",
     "/api/v1/statuses/:id/favourite",
     "write:favourites",
-    (request, me) => Effect.flatMap(popularPosts.targetOf(request, me), (before) => setLike(deps, me, before, true))
+    (request, me) => Effect.flatMap(popularPosts.toReactTo(request, me), (before) => setLike(deps, me, before, true))
   )
 
 const unfavourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
@@ -64,6 +64,7 @@ const reblog = (deps: Needs) =>
     Effect.gen(function*() {
       const { visibility } = yield* decodeReblog(request.fields)
       const before = yield* targetOf(deps, request)
+      yield* deps.reader.checkAct(me, before, "react")
       const target = before.rendered.post
       const audience = Audience.of(target)
       if (!Audience.mayRepost(audience, target.author === me.id)) {

@@ -13,6 +13,7 @@ import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Route, route } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
+import { visiting } from "../../read/Relationships.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
@@ -56,8 +57,8 @@ const context = (deps: Needs) =>
       const cursor = input.cursor ? yield* cursorOf(input.cursor) : undefined
       const most = Replies.pageMax[viewer === undefined ? "visitor" : "member"]
       const limit = Math.max(1, Math.min(Number(input.page_size ?? most), most))
-      const { post } = (yield* targetOf(deps, request)).rendered
-      const page = yield* ThreadPages.read(deps, { viewer, post, cursor, limit })
+      const { group, rendered: { post } } = yield* targetOf(deps, request)
+      const page = yield* ThreadPages.read(deps, { viewer: visiting(viewer, group?.row.id), post, cursor, limit })
       const [ancestors, descendants] = yield* Effect.all(
         [page.ancestors, page.descendants].map((items) => deps.reader.present(viewer, items)),
         { concurrency: 2 }
@@ -118,11 +119,17 @@ const source = (deps: Needs) =>
 const people = (deps: Needs, name: string, which: "likedBy" | "repostedBy") =>
   route("GET", `/api/v1/statuses/:id/${name}`, optional("read:statuses"), (request) =>
     Effect.gen(function*() {
-      const { post } = (yield* targetOf(deps, request)).rendered
+      const item = yield* targetOf(deps, request)
+      const { post } = item.rendered
+      const viewer = viewerOf(request)
       const query = Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax)
       const local = yield* deps.posts[which](post.id, query)
       const { isPartial, value: markers } = yield* deps.reader.owners.people(which, post.id, query, local)
-      const list = yield* accountList(deps, markers.map((marker) => marker.id), viewerOf(request))
+      const list = yield* accountList(
+        deps,
+        markers.map((marker) => marker.id),
+        (yield* deps.reader.moderates(viewer, item)) ? undefined : viewer
+      )
       return {
         ...Answer.partial(Answer.json(list), isPartial),
         link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, LinkHeader.cursorsOf(markers))

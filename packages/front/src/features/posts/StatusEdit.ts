@@ -51,8 +51,10 @@ const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: b
 
 const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, input: StatusInput.StatusInput) {
   const { postCharactersMax, publicUrl } = deps.settings
-  const current = (yield* deps.reader.one(me, id)).rendered.post
+  const item = yield* deps.reader.one(me, id)
+  const current = item.rendered.post
   if (current.author !== me.id) return yield* Effect.fail(notFound())
+  yield* deps.reader.checkAct(me, item, "change")
   const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
   const hasMedia = (media ?? current.media).length > 0
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll

@@ -63,10 +63,15 @@ const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.lis
 
 const decodeRemoval = Input.decoder(Schema.Struct({ delete_media: Schema.optionalKey(Input.Flag) }))
 
-/** Returns the post that a field names, or its original if it is a repost. 404 if the author may not see it. */
+/** Returns the post that a field names, or its original if it is a repost. 404 if the author may not see it, 403 if they may not react to it. */
 const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefined) => {
   const id = Input.idOf(field)
-  return id === undefined ? Effect.undefined : Effect.map(deps.reader.toActOn(me, id), (item) => item.inner ?? item)
+  return id === undefined
+    ? Effect.undefined
+    : deps.reader.toActOn(me, id).pipe(
+      Effect.map((item) => item.inner ?? item),
+      Effect.tap((item) => deps.reader.checkAct(me, item, "react"))
+    )
 }
 
 const deletedBefore = new ApiError({ status: 410, error: "The post with this external_id was deleted" })

@@ -15,6 +15,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import type { Page } from "../../read/Reader.ts"
+import { visiting } from "../../read/Relationships.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -53,12 +54,12 @@ const pageForAuthor = Effect.fnUntraced(function*(deps: Needs, me: Account, quot
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/statuses/:id/quotes", "read:statuses", (request, me) =>
     Effect.gen(function*() {
-      const { author, rendered: { id } } = yield* targetOf(deps, request)
+      const { author, group, rendered: { id } } = yield* targetOf(deps, request)
       const bounds = Input.pageBounds(yield* decodePage(request.fields))
       const page: Page = author.row.id === me.id
         ? yield* pageForAuthor(deps, me, id, bounds)
         : yield* deps.reader.readPage({
-          viewer: me,
+          viewer: visiting(me, group?.row.id),
           context: "offered",
           source: { _tag: "Quotes", post: id },
           skeleton: (query) => deps.quotes.page(id, query)
@@ -70,9 +71,9 @@ const list = (deps: Needs) =>
 
 /** Returns the status in the path; 403 if it is somebody else's. */
 const ownTargetOf = (deps: Needs, request: Request, me: Account) =>
-  Effect.flatMap(targetOf(deps, request), ({ author, rendered }) =>
-    author.row.id === me.id
-      ? Effect.succeed(rendered)
+  Effect.flatMap(targetOf(deps, request), (item) =>
+    item.author.row.id === me.id
+      ? Effect.succeed(item)
       : Effect.fail(forbidden("This action is not allowed")))
 
 const notArrived = unavailable("The quote has not reached this datacenter yet, try again shortly", 1)
@@ -85,7 +86,7 @@ const revoke = (deps: Needs) =>
     "write:statuses",
     (request, me) =>
       Effect.gen(function*() {
-        const quoted = (yield* ownTargetOf(deps, request, me)).id
+        const quoted = (yield* ownTargetOf(deps, request, me)).rendered.id
         const id = yield* Input.postId(request.params[1]!)
         const isRevoked = yield* deps.quotes.revoke(quoted, id)
         if (isRevoked) yield* QuoteChanges.revoked(deps, quoted, id)
@@ -100,7 +101,9 @@ const setPolicy = (deps: Needs) =>
   personal("PUT", "/api/v1/statuses/:id/interaction_policy", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const { quote_approval_policy: given } = yield* decodePolicy(request.fields)
-      const { id, visibility } = yield* ownTargetOf(deps, request, me)
+      const item = yield* ownTargetOf(deps, request, me)
+      yield* deps.reader.checkAct(me, item, "change")
+      const { id, visibility } = item.rendered
       const [account] = yield* deps.hydration.accounts([me.no])
       const quotePolicy = Quotes.storedPolicy(given ?? account?.row.defaultQuotePolicy ?? "public", visibility)
       const parts = Result.getOrThrow(Parts.patchOf({ quotePolicy }))

@@ -4,7 +4,6 @@
  */
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import { relationBits } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
@@ -37,18 +36,15 @@ const resolve = Effect.fnUntraced(
   function*({ hydration, relations }: Needs, viewer: Account | undefined, quoting: ReadonlyArray<Hydrated>) {
     const ids = quoting.map(({ rendered }) => rendered.quoteOf!)
     const found = yield* hydration.posts(ids)
-    const visible = new Set(yield* Rules.visible(relations, viewer, found, "named"))
-    const authors = () => found.flatMap((one) => one?.author.row.no ?? [])
-    const bits = viewer === undefined ? undefined : yield* relations.blocksAndMutes.of(viewer, authors)
+    const seen = yield* Rules.asQuoted(relations, viewer, quoting, found)
     return quoting.map((item, i): Resolved => {
-      const quoted = found[i]
-      const relation = (quoted && bits?.get(quoted.author.row.no)) ?? 0
+      const [quoted, view] = [found[i], seen[i]]
       const missing = hydration.isUnavailable(ids[i]!) ? "unavailable" : "gone"
       const state = Quotes.stateOf({
         isRevoked: item.rendered.isQuoteRevoked,
-        quoted: quoted === undefined ? missing : visible.has(quoted) ? "visible" : "hidden",
-        blocks: (relation & relationBits.blocking) !== 0,
-        mutes: (relation & relationBits.muting) !== 0
+        quoted: view === undefined ? missing : view.as === "hidden" ? "hidden" : "visible",
+        blocks: view?.blocks === true,
+        mutes: view?.as === "muted"
       })
       return { item, state, quoted: Quotes.showsPost(state) ? quoted : undefined }
     })

@@ -14,6 +14,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Request, type Route, route } from "../../http/Route.ts"
 import type { Page } from "../../read/Reader.ts"
+import { visiting } from "../../read/Relationships.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -83,7 +84,7 @@ export const answer = Effect.fnUntraced(
       // The rules decide later whether this viewer may see private posts.
       includePrivate: viewer !== undefined
     }
-    const page = yield* pageOf(deps, author, viewer, input, filter)
+    const page = yield* pageOf(deps, author, visiting(viewer, author), input, filter)
     // An empty page may mean that the account does not exist, so check that.
     if (page.items.length === 0) yield* anyAccount(deps, author)
     const bytes = yield* deps.reader.present(viewer, page.items)

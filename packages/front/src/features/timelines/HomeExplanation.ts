@@ -104,7 +104,7 @@ export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, rea
     not_followed: `${reader} follows neither ${by} nor a hashtag of the post`,
     author_suspended: "its author is suspended",
     author_limited: "its author is limited",
-    blocked: `${reader} and its author have a block between them`,
+    blocked: `${reader} and its author or its group have a block between them`,
     visibility: `${by} wrote it for followers, or for the people whom it mentions`,
     muted: `${reader} mutes its author or its group`,
     exclusive_list: `${reader} has ${by} in a list that keeps posts out of the home timeline`,

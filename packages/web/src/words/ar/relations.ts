@@ -92,6 +92,8 @@ export const relations: Words["relations"] = {
   muteNow: "كتم",
   blockHint: (name) =>
     `لن يعود بإمكان ${isolated(name)} متابعتك أو مراسلتك، ولا قراءة منشوراتك بعد تسجيل الدخول. ولن يرى أي منكما الآخر.`,
+  blockGroupHint: (name) =>
+    `ستنتهي عضويتك في ${isolated(name)} إن وُجدت. لن تظهر لك منشورات المجموعة، ولن تصلك دعواتها.`,
   blockNow: "حظر",
   noteAbout: (name) => `ملاحظة عن ${isolated(name)}`,
   noteHint: "لا يراها أحد غيرك.",

@@ -76,6 +76,8 @@ export const relations = {
   muteNow: "Stummschalten",
   blockHint: (name: string) =>
     `${name} kann dir nicht mehr folgen, dir nicht mehr schreiben und angemeldet deine Beiträge nicht mehr lesen. Ihr seht einander nicht mehr.`,
+  blockGroupHint: (name: string) =>
+    `Du verlässt ${name}, falls du Mitglied bist. Du siehst die Beiträge der Gruppe nicht mehr, und sie kann dich nicht einladen.`,
   blockNow: "Blockieren",
   noteAbout: (name: string) => `Notiz über ${name}`,
   noteHint: "Nur du siehst sie.",

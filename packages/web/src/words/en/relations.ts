@@ -77,6 +77,8 @@ export const relations = {
   muteNow: "Mute",
   blockHint: (name: string) =>
     `${name} won’t be able to follow you, message you or read your posts while logged in. You won’t see each other.`,
+  blockGroupHint: (name: string) =>
+    `You’ll leave ${name} if you’re a member. You won’t see its posts, and it can’t invite you.`,
   blockNow: "Block",
   noteAbout: (name: string) => `Note about ${name}`,
   noteHint: "Only you can see it.",

@@ -77,6 +77,8 @@ export const relations = {
   muteNow: "Silenciar",
   blockHint: (name: string) =>
     `${name} ya no podrá seguirte, escribirte ni leer lo que publicas con su sesión iniciada. Tampoco verás lo que publique.`,
+  blockGroupHint: (name: string) =>
+    `Saldrás de ${name} si eres miembro. No verás sus publicaciones y el grupo no podrá invitarte.`,
   blockNow: "Bloquear",
   noteAbout: (name: string) => `Nota sobre ${name}`,
   noteHint: "Solo la ves tú.",

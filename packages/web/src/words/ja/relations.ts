@@ -75,6 +75,8 @@ export const relations: Words["relations"] = {
   muteNow: "ミュート",
   blockHint: (name) =>
     `${name}は、あなたのフォロー、ログイン中の投稿の閲覧、あなたへのメッセージの送信ができなくなります。お互いの投稿も表示されません。`,
+  blockGroupHint: (name) =>
+    `メンバーの場合は${name}から退出します。グループの投稿は表示されず、招待も届かなくなります。`,
   blockNow: "ブロック",
   noteAbout: (name) => `${name}についてのメモ`,
   noteHint: "あなただけに見えます。",

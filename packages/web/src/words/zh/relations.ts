@@ -75,6 +75,7 @@ export const relations: Words["relations"] = {
   muteNotifications: "同时静音通知",
   muteNow: "静音",
   blockHint: (name) => `${name} 将无法关注你、给你发私信，或在登录状态下查看你的帖子。你们将互相看不到对方。`,
+  blockGroupHint: (name) => `如果你是成员，将退出 ${name}。你不会再看到该群组的帖子，也不会收到它的邀请。`,
   blockNow: "屏蔽",
   noteAbout: (name) => `对 ${name} 的备注`,
   noteHint: "只有你能看到。",

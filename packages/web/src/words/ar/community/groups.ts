@@ -119,7 +119,8 @@ export const groups: AreaTexts["groups"] = {
   remove: "إزالة من المجموعة",
   removeQuestion: (name) => `إزالة ${isolated(name)} من المجموعة؟ تبقى المنشورات.`,
   ban: "منع",
-  banQuestion: (name) => `منع ${isolated(name)}؟ تنتهي العضوية ولا يمكن الانضمام مجددًا حتى رفع المنع.`,
+  banQuestion: (name) =>
+    `منع ${isolated(name)}؟ تنتهي العضوية ويُلغى تثبيت منشورات الحساب، ولا يمكن الانضمام مجددًا أو المشاركة حتى رفع المنع.`,
   unban: "رفع المنع",
   pin: "تثبيت في المجموعة",
   unpin: "إلغاء التثبيت في المجموعة",

@@ -106,7 +106,7 @@ export const groups: AreaTexts["groups"] = {
   removeQuestion: (name) => `${name} aus der Gruppe entfernen? Die Beiträge bleiben.`,
   ban: "Ausschließen",
   banQuestion: (name) =>
-    `${name} ausschließen? Die Person verlässt die Gruppe und kann erst wieder beitreten, wenn du das aufhebst.`,
+    `${name} ausschließen? Die Person verlässt die Gruppe, und ihre Beiträge sind nicht mehr angeheftet. Sie kann erst wieder beitreten oder mitmachen, wenn du das aufhebst.`,
   unban: "Aufheben",
   pin: "In der Gruppe anheften",
   unpin: "In der Gruppe lösen",

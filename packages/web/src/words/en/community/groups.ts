@@ -104,7 +104,8 @@ export const groups = {
   remove: "Remove from group",
   removeQuestion: (name: string) => `Remove ${name} from the group? Their posts stay.`,
   ban: "Ban",
-  banQuestion: (name: string) => `Ban ${name}? They leave the group and can’t join again until you lift the ban.`,
+  banQuestion: (name: string) =>
+    `Ban ${name}? They leave the group, and their posts are unpinned. They can’t join or take part until you lift the ban.`,
   unban: "Lift ban",
   pin: "Pin in group",
   unpin: "Unpin from group",

@@ -106,7 +106,8 @@ export const groups: AreaTexts["groups"] = {
   remove: "Quitar del grupo",
   removeQuestion: (name) => `¿Quitar a ${name} del grupo? Sus publicaciones se quedan.`,
   ban: "Vetar",
-  banQuestion: (name) => `¿Vetar a ${name}? Saldrá del grupo y no podrá volver hasta que levantes el veto.`,
+  banQuestion: (name) =>
+    `¿Vetar a ${name}? Saldrá del grupo y sus publicaciones dejarán de estar fijadas. No podrá volver ni participar hasta que levantes el veto.`,
   unban: "Levantar veto",
   pin: "Fijar en el grupo",
   unpin: "Desfijar del grupo",

@@ -105,7 +105,8 @@ export const groups: AreaTexts["groups"] = {
   remove: "グループから外す",
   removeQuestion: (name) => `${name}をグループから外しますか？投稿は残ります。`,
   ban: "参加を禁止",
-  banQuestion: (name) => `${name}の参加を禁止しますか？グループから外れ、解除するまで再参加できません。`,
+  banQuestion: (name) =>
+    `${name}の参加を禁止しますか？グループから外れ、投稿の固定も解除されます。禁止を解除するまで、再参加も投稿への反応もできません。`,
   unban: "禁止を解除",
   pin: "グループに固定",
   unpin: "グループの固定を解除",

@@ -105,7 +105,7 @@ export const groups: AreaTexts["groups"] = {
   remove: "移出群组",
   removeQuestion: (name) => `将${name}移出群组？其帖子会保留。`,
   ban: "禁止加入",
-  banQuestion: (name) => `禁止${name}加入？对方将被移出群组，解除前无法再加入。`,
+  banQuestion: (name) => `禁止${name}加入？对方将被移出群组，其帖子会被取消置顶，解除前无法再加入或参与互动。`,
   unban: "解除",
   pin: "在群组中置顶",
   unpin: "取消群组置顶",

@@ -1,0 +1,57 @@
+/** Creates a group in one transaction, so that a crash leaves all of it or nothing. */
+import type { GroupVisibility, Joining } from "@rookery/domain/internal/groups/Groups"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { type Sql, storable } from "../db/Statement.ts"
+import { edgeChange, flagColumns } from "../relations/EdgeChange.ts"
+
+/** What a group has in addition to a new account. */
+export interface NewGroup {
+  /** A person of this datacenter. */
+  readonly owner: AccountId
+  readonly visibility: GroupVisibility
+  readonly joining: Joining
+  readonly rules: string
+  readonly note: string
+  readonly discoverable: boolean
+}
+
+/** A group follows nobody, so this policy drops all its notifications. Nobody would read them. */
+export const silence = (sql: SqlClient.SqlClient, id: AccountId): Sql<void> =>
+  Effect.asVoid(
+    sql`INSERT INTO notification_policies (account, not_following) VALUES (${id}, 2) ON CONFLICT DO NOTHING`
+  )
+
+/** The owner's actor finds its version stale and loads it again. Any runner delivers the edge from the outbox. */
+const addOwner = (sql: SqlClient.SqlClient, id: AccountId, owner: AccountId) =>
+  Effect.andThen(
+    sql`SELECT FROM readers WHERE account = ${owner} FOR UPDATE`,
+    sql`
+      WITH pair AS (
+        SELECT a.id AS follower, a.no AS follower_no, a.shard, b.id AS followee, b.no AS followee_no, ${
+          flagColumns(sql, {})
+        }
+        FROM accounts a, accounts b WHERE a.id = ${owner} AND b.id = ${id}
+      ), owned AS (INSERT INTO group_roles VALUES (${id}, ${owner}, 'owner')), ${edgeChange(sql, true, 0)}`
+  )
+
+/** `insertAccount` writes the account `id`. It comes second, so that its triggers do not take it for a person. */
+export const create = (
+  sql: SqlClient.SqlClient,
+  id: AccountId,
+  group: NewGroup,
+  insertAccount: Sql<unknown>
+): Sql<void> =>
+  sql.withTransaction(Effect.gen(function*() {
+    const isPrivate = group.visibility === "private"
+    yield* sql`INSERT INTO groups VALUES (${id}, ${isPrivate}, ${group.joining}, ${storable(group.rules)})`
+    yield* insertAccount
+    yield* sql`
+      UPDATE accounts SET note = ${
+        storable(group.note)
+      }, discoverable = ${group.discoverable}, hide_collections = ${isPrivate}
+      WHERE id = ${id}`
+    yield* silence(sql, id)
+    yield* addOwner(sql, id, group.owner)
+  }))
