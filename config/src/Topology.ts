@@ -31,12 +31,20 @@ const addressesMax = 32
 
 const Name = Schema.String.check(Schema.isPattern(/^[\w-]{1,32}$/))
 
+const Time = Schema.String.check(
+  Schema.makeFilter((text) =>
+    (text.endsWith("Z") && Date.parse(text) > 0) || "Expected a time in UTC, such as 2027-01-31T12:00:00Z"
+  )
+)
+
 export const Datacenter = Schema.Struct({
   name: Name,
   /** Datacenters with the same site are its cells. They share new accounts, and look like one to members. */
   site: Schema.optionalKey(Name),
   /** The machine ids, both ends inclusive. */
   machines: Schema.Struct({ first: Machine, last: Machine }),
+  /** Machine ids that it has used and given up. The ids that they made until that time stay its own. */
+  formerMachines: Schema.optionalKey(Schema.Struct({ first: Machine, last: Machine, until: Time })),
   /**
    * Its NATS server, or several. Its own processes connect to `url`; the NATS servers of other datacenters connect to
    * `leafUrl` as leaf nodes.
@@ -90,6 +98,17 @@ const machineConflict = (topology: Topology): string | undefined => {
   return undefined
 }
 
+const formerConflict = ({ datacenters }: Topology): string | undefined => {
+  const sorted = datacenters.flatMap(({ formerMachines, name }) => formerMachines ? [{ ...formerMachines, name }] : [])
+    .sort((a, b) => a.first - b.first)
+  for (const [i, { first, last, name }] of sorted.entries()) {
+    if (first > last) return `the first former machine of ${name} is above its last`
+    const next = sorted[i + 1]
+    if (next !== undefined && next.first <= last) return `${name} and ${next.name} share former machines`
+  }
+  return undefined
+}
+
 const slotConflict = ({ datacenters }: Topology): string | undefined => {
   const given = datacenters.map(({ slots }) => slots)
   const without = datacenters.find(({ slots }) => slots === undefined)
@@ -113,12 +132,12 @@ const addressConflict = ({ datacenters }: Topology): string | undefined => {
 
 /** Checks the datacenters against each other. Returns what is wrong, or undefined. */
 export const conflict = (topology: Topology): string | undefined =>
-  machineConflict(topology) ?? slotConflict(topology) ?? addressConflict(topology)
+  machineConflict(topology) ?? formerConflict(topology) ?? slotConflict(topology) ?? addressConflict(topology)
 
 const format = {
   setting: "TOPOLOGY",
   schema: Topology,
-  keys: [...Object.keys(Topology.fields), ...Object.keys(Datacenter.fields), "first", "last", "url", "leafUrl"]
+  keys: [...Object.keys(Topology.fields), ...Object.keys(Datacenter.fields), "first", "last", "until", "url", "leafUrl"]
 }
 
 /** Reads and checks the text of a topology file. */

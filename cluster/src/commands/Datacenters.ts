@@ -7,6 +7,7 @@ import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as AddDatacenters from "../admin/datacenters/AddDatacenters.ts"
 import * as Cells from "../admin/datacenters/Cells.ts"
+import * as FirstCell from "../admin/datacenters/FirstCell.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
@@ -151,13 +152,22 @@ const describeAdded = ({ folder, names }: AddDatacenters.Wanted, { datacenters }
         site === undefined ? "no site" : `a cell of ${site}`
       }, machine numbers ${machines.first} to ${machines.last}`
     ),
+    ...datacenters.flatMap(({ formerMachines: former, name }) =>
+      former
+        ? `${name} keeps the ids that the numbers ${former.first} to ${former.last} made until ${former.until}`
+        : []
+    ),
     `the files are in ${folder}. Next:`,
     `1. start ${
       names.join(", ")
     }, with TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf`,
     ...datacenters.length === names.length ? [] : [
       "2. give the NATS servers of the others their nats-accounts.conf and nats-remotes.conf, and restart them one by one",
-      "3. give the others their links.json and topology.json. Their processes read them while they run",
+      "3. give the others their links.json and topology.json. " + (
+        datacenters.length === names.length + 1
+          ? "A server that was alone needs a restart"
+          : "Their processes read them while they run"
+      ),
       'a new cell takes accounts when "rookery datacenters cells" shows it as open'
     ]
   ].join("\n")
@@ -182,7 +192,11 @@ const add = Command.make(
       Flag.withDescription("how many of the 1,024 machine numbers it gets; each serves one process, or 16 in a cell")
     )
   },
-  (wanted) => Effect.flatMap(AddDatacenters.add(wanted), (topology) => Console.log(describeAdded(wanted, topology)))
+  (wanted) =>
+    Effect.flatMap(
+      AddDatacenters.add(wanted, FirstCell.findUsage),
+      (topology) => Console.log(describeAdded(wanted, topology))
+    )
 ).pipe(Command.withDescription("Add cells or datacenters: write the topology, credentials and NATS configuration"))
 
 export const command = Command.make("datacenters").pipe(

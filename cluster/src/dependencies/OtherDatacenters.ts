@@ -8,6 +8,7 @@ import * as GossipContext from "@rookery/datacenters/internal/gossip/GossipConte
 import * as GossipStore from "@rookery/datacenters/internal/gossip/GossipStore"
 import * as SecretOwner from "@rookery/datacenters/internal/http/SecretOwner"
 import * as RemotePostCacheMemory from "@rookery/datacenters/internal/memory/RemotePostCacheMemory"
+import * as MachineNumbers from "@rookery/datacenters/internal/postgres/MachineNumbers"
 import * as Copies from "@rookery/datacenters/internal/posts/RemotePostCache"
 import * as Restored from "@rookery/datacenters/internal/rejoin/Restored"
 import type { Linked } from "@rookery/datacenters/internal/Topology"
@@ -16,6 +17,7 @@ import * as FrontPorts from "@rookery/front/internal/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { Context, Effect, Layer, Redacted, Scope } from "effect"
+import { AdminError } from "../admin/AdminError.ts"
 import { awaitDependency, type RetryPolicy } from "./AwaitDependency.ts"
 import { PREFIX } from "./Prefix.ts"
 import * as TopologyWatch from "./TopologyWatch.ts"
@@ -132,6 +134,12 @@ export const make = (configuration: Configuration, processName: string, retryPol
   })
 
 export type OtherDatacenters = Effect.Success<ReturnType<typeof make>>
+
+/** Fails if the topology would take ids from this database. Those accounts and posts would be lost. */
+export const requireOwnIds = Effect.fnUntraced(function*(configuration: Configuration) {
+  const problem = configuration.links && (yield* MachineNumbers.problemOf(datacentersOf(configuration)))
+  if (problem !== undefined) return yield* new AdminError({ message: problem })
+})
 
 /**
  * Tells the database about the other datacenters, if there are any. From then on, the database records changes for

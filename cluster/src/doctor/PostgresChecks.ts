@@ -23,6 +23,7 @@ import * as Derive from "../programs/Derive.ts"
 import { type Check, clientName, failure, type Finding, type Group, ok, warning } from "./Check.ts"
 import * as ConnectionLimits from "./ConnectionLimits.ts"
 import * as Encryption from "./Encryption.ts"
+import * as MachineChecks from "./MachineChecks.ts"
 import * as UpgradeChecks from "./UpgradeChecks.ts"
 
 export type Query = Effect.Effect<Finding, unknown, SqlClient.SqlClient | Scope.Scope>
@@ -204,7 +205,8 @@ export const make = (configuration: Configuration, url: string, isCluster: boole
     check("Postgres durability", durability),
     check("Postgres limits", limits, poolerName),
     check("Postgres schema", schema(configuration, isCluster), "Postgres permissions"),
-    check("Feature level", UpgradeChecks.featureLevel, "Postgres schema")
+    check("Feature level", UpgradeChecks.featureLevel, "Postgres schema"),
+    check("Machine numbers", MachineChecks.check(configuration), "Postgres schema")
   ]
   return [primary, ...configuration.databaseReplicaUrls.map((replica, i) => replicaChecks(url, replica, i))]
 }

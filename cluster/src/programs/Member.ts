@@ -96,7 +96,8 @@ export const run = <E>(
       orElse: () =>
         Effect.fail(new AdminError({ message: `the cluster could not be joined within ${REGISTER_LIMIT_S} s` }))
     }))
-    const others = yield* OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy).pipe(
+    const others = yield* OtherDatacenters.requireOwnIds(configuration).pipe(
+      Effect.andThen(OtherDatacenters.make(configuration, storage.processName, storage.retryPolicy)),
       Effect.provideService(SqlClient.SqlClient, Context.get(infrastructure, SqlClient.SqlClient))
     )
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)

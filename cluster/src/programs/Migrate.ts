@@ -16,7 +16,7 @@ import { AdminError } from "../admin/AdminError.ts"
 import * as database from "../admin/Database.ts"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
-import { enableReplication } from "../dependencies/OtherDatacenters.ts"
+import { enableReplication, requireOwnIds } from "../dependencies/OtherDatacenters.ts"
 import * as Derive from "./Derive.ts"
 
 export const program = Effect.scoped(Effect.gen(function*() {
@@ -26,10 +26,11 @@ export const program = Effect.scoped(Effect.gen(function*() {
     found.url,
     Derive.retryPolicy(configuration),
     configuration.shardsPerGroup,
-    Effect.andThen(
+    Effect.all([
+      requireOwnIds(configuration),
       replaceSharedSettings(Derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
       enableReplication(configuration)
-    )
+    ], { discard: true })
   )
   yield* Console.log(`${found.what} is up to date`)
 }))

@@ -5,6 +5,7 @@
 import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
+import { isDeepStrictEqual } from "node:util"
 
 /**
  * Datacenters are numbered by their position in the topology. Positions never change: new datacenters are added at the
@@ -16,6 +17,8 @@ export interface Datacenters {
   readonly own: number
   /** For each machine, the number of its datacenter, or -1. */
   readonly machineOwners: Int16Array
+  /** Exceptions from `machineOwners`, by the number of their datacenter. Nearly always there are none. */
+  readonly former?: ReadonlyArray<Former>
   /** For each username slot, the number of its datacenter. */
   readonly slotOwners: Int16Array
   /** The name of this datacenter's site, if it is a cell. */
@@ -26,12 +29,28 @@ export interface Datacenters {
   readonly listeners: Set<(added: number) => Effect.Effect<void>>
 }
 
+/** The ids that these machines made up to a time stay with the datacenter that had them then. */
+interface Former extends UsernameSlots.Range {
+  readonly datacenter: number
+  /** Milliseconds since 1970. */
+  readonly until: number
+  /** The first id after that time. */
+  readonly below: bigint
+}
+
 export interface Datacenter {
   readonly name: string
   readonly site?: string | undefined
   readonly machines: UsernameSlots.Range
+  readonly formerMachines?: (UsernameSlots.Range & { readonly until: string }) | undefined
   /** If no datacenter names its slots, they are split evenly, in the topology's order. */
   readonly slots?: ReadonlyArray<UsernameSlots.Range> | undefined
+}
+
+const formerOf = ({ formerMachines }: Datacenter, datacenter: number): ReadonlyArray<Former> => {
+  if (formerMachines === undefined) return []
+  const until = Date.parse(formerMachines.until)
+  return [{ ...formerMachines, datacenter, until, below: Snowflake.floorAt(until + 1) }]
 }
 
 /** Throws `RangeError` if the topology has no datacenter named `own`. */
@@ -45,6 +64,7 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
     names,
     own: names.indexOf(own),
     machineOwners,
+    former: topology.flatMap(formerOf),
     slotOwners: UsernameSlots.assign(topology.map((datacenter) => datacenter.slots)),
     site,
     cells: topology.flatMap((one, i) => one.name === own || (site !== undefined && one.site === site) ? [i] : []),
@@ -59,6 +79,7 @@ export const make = (topology: ReadonlyArray<Datacenter>, own: string): Datacent
 export const isExtendedBy = (known: Datacenters, next: Datacenters): boolean =>
   known.names.every((name, i) => next.names[i] === name) &&
   known.site === next.site &&
+  isDeepStrictEqual(known.former ?? [], next.former ?? []) &&
   known.slotOwners.every((owner, slot) => next.slotOwners[slot] === owner) &&
   next.machineOwners.every((owner, machine) =>
     known.machineOwners[machine] === (owner < known.names.length ? owner : -1)
@@ -74,18 +95,26 @@ export const add = (datacenters: Datacenters, { machines, name, site }: Datacent
     return Effect.forEach([...datacenters.listeners], (listener) => listener(number), { discard: true })
   })
 
+/** The same as `home_of` in SQL, but -1 for none. */
+const numberOf = ({ former, machineOwners }: Datacenters, id: bigint): number => {
+  const machine = Snowflake.machineOf(id)
+  if (former !== undefined) {
+    for (const one of former) if (id < one.below && machine >= one.first && machine <= one.last) return one.datacenter
+  }
+  return machineOwners[machine]!
+}
+
 /** The number of the datacenter that owns an id, or undefined if the id's machine belongs to none. */
 export const ownerOf = (datacenters: Datacenters, id: bigint): number | undefined => {
-  const owner = datacenters.machineOwners[Snowflake.machineOf(id)]!
+  const owner = numberOf(datacenters, id)
   return owner === -1 ? undefined : owner
 }
 
-export const isOwn = (datacenters: Datacenters, id: bigint): boolean =>
-  datacenters.machineOwners[Snowflake.machineOf(id)] === datacenters.own
+export const isOwn = (datacenters: Datacenters, id: bigint): boolean => numberOf(datacenters, id) === datacenters.own
 
 /** Whether this datacenter or another cell of its site owns the id. */
 export const isAtSite = (datacenters: Datacenters, id: bigint): boolean =>
-  datacenters.cells.includes(datacenters.machineOwners[Snowflake.machineOf(id)]!)
+  datacenters.cells.includes(numberOf(datacenters, id))
 
 /** The number of the datacenter that decides who gets a username. `usernameKey` is the name in its normalized form. */
 export const usernameOwnerOf = (datacenters: Datacenters, usernameKey: string): number =>

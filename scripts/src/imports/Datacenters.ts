@@ -17,11 +17,13 @@ const MAY_KNOW = [
   // Commands that exist only with several datacenters.
   "cluster/src/admin/datacenters/AddDatacenters.ts",
   "cluster/src/admin/datacenters/Cells.ts",
+  "cluster/src/admin/datacenters/FirstCell.ts",
   "cluster/src/admin/datacenters/MoveAccount.ts",
   "cluster/src/admin/datacenters/Rejoin.ts",
   "cluster/src/admin/datacenters/LinkStatus.ts",
   "cluster/src/commands/Datacenters.ts",
   "cluster/src/doctor/LinkChecks.ts",
+  "cluster/src/doctor/MachineChecks.ts",
   // Runs several datacenters on one machine.
   "cluster/src/local/",
   "cluster/src/admin/Database.ts",

@@ -15,6 +15,7 @@ import { existsSync } from "node:fs"
 import { join, posix, resolve } from "node:path"
 import * as StateFile from "../../local/StateFile.ts"
 import { AdminError } from "../AdminError.ts"
+import * as FirstCell from "./FirstCell.ts"
 
 /** In the addresses, `{name}` stands for the name of each new datacenter. */
 export interface Wanted {
@@ -37,36 +38,53 @@ type Credentials = LinkCredentials.LinkCredentials
 
 const refuse = (message: string) => new AdminError({ message })
 
-/** Returns the lowest block of `count` machine numbers that no datacenter has. */
-const freeMachines = (datacenters: Datacenters, count: number): UsernameSlots.Range | undefined =>
-  [0, ...datacenters.map(({ machines }) => machines.last + 1)]
+const lowestOutside = (taken: ReadonlyArray<UsernameSlots.Range>, count: number): UsernameSlots.Range | undefined =>
+  [0, ...taken.map(({ last }) => last + 1)]
     .toSorted((a, b) => a - b)
     .map((first) => ({ first, last: first + count - 1 }))
-    .find(({ first, last }) =>
-      last <= machineMax && datacenters.every(({ machines }) => machines.last < first || machines.first > last)
-    )
+    .find(({ first, last }) => last <= machineMax && taken.every((one) => one.last < first || one.first > last))
 
-/** The first datacenters share the username slots. Later ones get none, since the names in a slot are given away. */
-const extend = Effect.fnUntraced(function*(known: Datacenters, wanted: Wanted) {
-  const slots = UsernameSlots.rangesOf(
-    known.length > 0 ? known.map((one) => one.slots) : wanted.names.map(() => undefined)
-  )
+/** Returns a block of `count` machine numbers that no datacenter has, and if possible that none has had. */
+const freeMachines = (datacenters: Datacenters, count: number): UsernameSlots.Range | undefined => {
+  const taken = datacenters.map(({ machines }) => machines)
+  const former = datacenters.flatMap(({ formerMachines }) => formerMachines ?? [])
+  return lowestOutside([...taken, ...former], count) ?? lowestOutside(taken, count)
+}
+
+/** A server that was alone keeps the range of its topology if that has all its ids, and leaves room. */
+const withItsIds = Effect.fnUntraced(function*(alone: Topology.Datacenter, usage: FirstCell.Usage, count: number) {
+  const { formerMachines: _, ...rest } = alone
+  const hasAll = alone.machines.first <= usage.lowest && usage.highest <= alone.machines.last
+  return hasAll && freeMachines([alone], count) ? alone : { ...rest, ...yield* FirstCell.numbersFor(usage, count) }
+})
+
+/**
+ * The first datacenters share the username slots. Later ones get none, since the names in a slot are given away. With
+ * `usage`, the first datacenter is a server that has data already.
+ */
+const extend = Effect.fnUntraced(function*(known: Datacenters, wanted: Wanted, usage: FirstCell.Usage | undefined) {
+  const founders = usage === undefined ? wanted.names : wanted.names.slice(0, 1)
+  const slots = UsernameSlots.rangesOf(known.length > 0 ? known.map((one) => one.slots) : founders.map(() => undefined))
   const site = wanted.site ?? known.at(-1)?.site
-  const all = [...known]
+  const all = usage === undefined
+    ? [...known]
+    : yield* Effect.forEach(known, (alone) => withItsIds(alone, usage, wanted.machines))
   for (const name of wanted.names) {
     if (all.some((one) => one.name === name)) return yield* refuse(`the topology has a datacenter ${name} already`)
     const machines = freeMachines(all, wanted.machines)
     if (machines === undefined) {
       return yield* refuse(
-        `no ${wanted.machines} machine numbers in a row are free for ${name}: ask for fewer with --machines, or take ` +
-          "numbers that were never used out of another datacenter's range"
+        `no ${wanted.machines} machine numbers in a row are free for ${name}: ask for fewer with --machines, or ` +
+          (known.length === 1
+            ? "run this with the settings of the server, so that it can see which numbers are in use"
+            : "take numbers out of another datacenter's range")
       )
     }
     const own = (address: string) => address.replaceAll("{name}", name)
     all.push({
       name,
       ...site === undefined ? {} : { site },
-      machines,
+      ...usage === undefined || all.length > 0 ? { machines } : yield* FirstCell.numbersFor(usage, wanted.machines),
       nats: { url: own(wanted.nats), leafUrl: own(wanted.leaf) },
       fronts: wanted.fronts.map(own),
       ...wanted.media === undefined ? {} : { media: own(wanted.media) }
@@ -128,15 +146,21 @@ const tlsIn = (folder: string) => ({
 
 const jsonOf = (value: object): string => `${JSON.stringify(value, undefined, 2)}\n`
 
-/** Writes nothing unless all is right. Returns the new topology. */
-export const add = Effect.fnUntraced(function*(wanted: Wanted) {
+/**
+ * Writes nothing unless all is right. Returns the new topology. `findUsage` is asked while the topology has no second
+ * datacenter.
+ */
+export const add = Effect.fnUntraced(function*(
+  wanted: Wanted,
+  findUsage: Effect.Effect<FirstCell.Usage | undefined> = Effect.undefined
+) {
   const inFolder = (...path: ReadonlyArray<string>) => resolve(wanted.folder, ...path)
   const topologyFile = inFolder("topology.json")
   const known = existsSync(topologyFile)
     ? (yield* Effect.mapError(Topology.load(topologyFile), ({ reason }) => refuse(`${topologyFile}: ${reason}`)))
       .datacenters
     : []
-  const topology = yield* extend(known, wanted)
+  const topology = yield* extend(known, wanted, known.length < 2 ? yield* findUsage : undefined)
   const all = topology.datacenters
 
   const credentials = new Map<string, Credentials>()

@@ -197,6 +197,16 @@ const writeAll = Effect.fnUntraced(function*<Batch extends { readonly length: nu
   return { lines, written } satisfies Tally
 })
 
+/** Imported ids have past times, and those of `formerMachines` belong to the datacenter that had the number then. */
+const requirePastIds = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, machine: number) {
+  const [other] = yield* sql<{ name: string }>`
+    SELECT name FROM gossip_datacenters WHERE NOT own AND number = home_of(id_at(0, ${machine}::int))`
+  if (other === undefined) return
+  const message = `this datacenter has its machine numbers from ${other.name}, so it cannot make ids for earlier ` +
+    `times: import in ${other.name}`
+  return yield* new AdminError({ message })
+})
+
 export const importData = Effect.fnUntraced(
   function*(options: Options, importAccounts: ImportPeople.ImportAccounts) {
     const [sql, app, people] = [
@@ -209,6 +219,7 @@ export const importData = Effect.fnUntraced(
     // The id has the database's time, and a machine number of this datacenter. Servers begin at sequence 0, and other
     // imports at other numbers, so few of the proposed ids are taken.
     const start = yield* people.ids.mint
+    yield* requirePastIds(sql, Snowflake.machineOf(start))
     const propose = PastIds.make(Snowflake.machineOf(start), randomInt(1_024, 3_072))
     const run: Run = { sql, options, app, people, propose }
     const counts = yield* stage(staging, options, Snowflake.millisOf(start))

@@ -4,7 +4,7 @@
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { removeVotes } from "@rookery/store/internal/accounts/AccountRemoval"
-import { int2s, int8s, operation, operations, type Sql, storable, texts } from "@rookery/store/internal/db/Statement"
+import { int8s, operation, operations, type Sql, storable, texts } from "@rookery/store/internal/db/Statement"
 import { removeReposts } from "@rookery/store/internal/posts/PostChanges"
 import { Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
@@ -12,6 +12,7 @@ import type { Datacenters } from "../Datacenters.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
 import { apply } from "../postgres/Apply.ts"
 import { renewPolls, saveVotes } from "../postgres/ApplyPolls.ts"
+import * as MachineNumbers from "../postgres/MachineNumbers.ts"
 import * as Outgoing from "../postgres/Outgoing.ts"
 import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
@@ -78,10 +79,12 @@ const sweep = (sql: SqlClient.SqlClient, { tombstoneMillis }: Settings) =>
     return gone.length
   }))
 
-const enableOn = (sql: SqlClient.SqlClient, { machineOwners, names, own }: Datacenters) =>
+const enableOn = (sql: SqlClient.SqlClient, datacenters: Datacenters) =>
   operation(
     "GossipStore.enable",
-    Effect.asVoid(sql`SELECT gossip_enable(${texts(names)}, ${own}::smallint, ${int2s([...machineOwners])})`)
+    Effect.asVoid(
+      sql`SELECT gossip_enable(${texts(datacenters.names)}, ${MachineNumbers.argumentsOf(sql, datacenters)})`
+    )
   )
 
 /** Same as `GossipStore.enable`, for the migration command. */

@@ -4,6 +4,7 @@
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import { textLocations } from "@rookery/store/internal/archive/Reader"
 import { int8s } from "@rookery/store/internal/db/Statement"
 import { notificationKind } from "@rookery/store/internal/notifications/NotificationWrites"
 import { groupOf, isMessageOrInPrivateGroup } from "@rookery/store/internal/posts/AudienceSql"
@@ -45,7 +46,8 @@ const reasons = [
   "p.id::text IN (SELECT v #>> '{}' FROM scheduled_posts, LATERAL (VALUES (draft->'replyTo'), ((draft->>'parts')::jsonb->'quote')) AS d (v) WHERE jsonb_typeof(v) = 'string')"
 ]
 
-const isExpendable = `p.deleted_at IS NULL AND ${isAsked("p.id")} AND (${
+/** A row whose content is here is the only copy, also if a wrong topology calls it remote. */
+const isExpendable = `p.deleted_at IS NULL AND p.content = ${textLocations.remote} AND ${isAsked("p.id")} AND (${
   reasons.map((one) => `(${one})`).join(" OR ")
 }) IS NOT TRUE`
 

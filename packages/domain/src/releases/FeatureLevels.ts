@@ -15,7 +15,9 @@ export const features = {
   /** Takes in datacenters that are added while it runs, and records how many it knows. */
   growingTopology: 1,
   /** Records its level, and tells other datacenters. */
-  featureLevels: 2
+  featureLevels: 2,
+  /** Knows that ids of `formerMachines` in the topology stay with their datacenter. */
+  formerMachines: 2
 } as const
 
 export type Feature = keyof typeof features

@@ -75,6 +75,7 @@ import featureLevels from "./migrations/0099_feature_levels.ts"
 import audiences from "./migrations/0100_audiences.ts"
 import relatedPostsTied from "./migrations/0101_related_posts_tied.ts"
 import groupModeration from "./migrations/0102_group_moderation.ts"
+import machineNumbers from "./migrations/0103_machine_numbers.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -151,7 +152,8 @@ const migrations = {
   "0099_feature_levels": featureLevels,
   "0100_audiences": audiences,
   "0101_related_posts_tied": relatedPostsTied,
-  "0102_group_moderation": groupModeration
+  "0102_group_moderation": groupModeration,
+  "0103_machine_numbers": machineNumbers
 }
 
 const table = "rookery_migrations"

@@ -537,6 +537,14 @@ CREATE TABLE for_you_tuning (
 ALTER TABLE for_you_tuning ADD CONSTRAINT for_you_tuning_one_check CHECK (one);
 ALTER TABLE for_you_tuning ADD CONSTRAINT for_you_tuning_pkey PRIMARY KEY (one);
 
+CREATE TABLE former_machines (
+  datacenter smallint NOT NULL,
+  first smallint NOT NULL,
+  last smallint NOT NULL,
+  until bigint NOT NULL
+);
+ALTER TABLE former_machines ADD CONSTRAINT former_machines_pkey PRIMARY KEY (datacenter);
+
 CREATE TABLE gossip_batches (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   destination smallint NOT NULL,

@@ -66,12 +66,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const clock = sql.literal(`(SELECT ${now} AS now) AS clock`)
   const returning = sql.literal(columns)
 
-  /** Locks the row that has been free for the longest time. Its high water has most likely passed. */
+  /**
+   * Locks a free row whose high water has passed, or else the one that is closest to that. Used rows come first, and low
+   * ones, so that the rest stays unused for more datacenters. A number that was given to another datacenter is never
+   * taken, whatever the settings of the process say.
+   */
   const free = (first: number, last: number) => sql`
     free AS (
       SELECT machine AS free FROM machine_leases, ${clock}
       WHERE machine BETWEEN ${first} AND ${last} AND (holder IS NULL OR expires_at <= clock.now)
-      ORDER BY expires_at, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
+        AND NOT is_remote(id_at(clock.now,
+          CASE WHEN machine < ${machines}::int THEN machine ELSE (machine - ${machines}::int) / ${parts}::int END))
+      ORDER BY greatest(high_water, clock.now), high_water = 0, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
     )`
 
   /** Gives a free machine id its parts. Returns false if none is free. */
@@ -146,10 +152,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ([row]) => leaseOf(row)
     )
 
-  /** Releases the machine id. Its high water stays. */
-  const release = (machine: number, holder: string) =>
+  /**
+   * Releases the machine id. Its high water stays, unless the holder says up to which time it has used it: the next one
+   * can then have it at once.
+   */
+  const release = (machine: number, holder: string, usedUntil: number = Number.MAX_SAFE_INTEGER) =>
     Effect.asVoid(sql`
-      UPDATE machine_leases SET holder = NULL, expires_at = ${sql.literal(now)}
+      UPDATE machine_leases SET holder = NULL, expires_at = ${sql.literal(now)},
+        high_water = least(high_water, greatest(start_above, ${usedUntil}::bigint))
       WHERE ${isHeld(machine, holder)}`)
 
   return {

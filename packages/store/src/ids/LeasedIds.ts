@@ -6,6 +6,7 @@
  * processes of a datacenter agree on the time, and changes of the wall clock have no effect.
  */
 import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { idMintRefusals } from "@rookery/observe/internal/Metrics"
@@ -112,9 +113,12 @@ const makeLeasing = (options: LeasedIdsOptions, state: State) =>
       Effect.catchCause((cause) => noteFailure(state, "leaseUnproven", cause))
     )
 
-    const release = Effect.suspend(() =>
-      state.mint.lease === undefined ? Effect.void : store.release(state.mint.lease.machine, holder)
-    ).pipe(
+    const release = Effect.suspend(() => {
+      const { lastMillis, lease } = state.mint
+      if (lease === undefined) return Effect.void
+      IdGenerator.revoke(state.mint)
+      return store.release(lease.machine, holder, lastMillis === Snowflake.epochMillis ? 0 : lastMillis)
+    }).pipe(
       Effect.timeout(options.callMillisMax),
       Effect.catchCause((cause) => noteFailure(state, "leaseUnproven", cause))
     )

@@ -74,10 +74,12 @@ describe("Leased ids on Postgres", () => {
       const url = yield* database
       let last = 0n
       for (const isShared of [false, true]) {
-        const source = open(url, { block: { first: 10, last: 10, isShared }, aheadMillis: 60_000 })
+        const source = open(url, { block: { first: 10, last: 10, isShared } })
         const id = yield* Effect.scoped(Effect.flatMap(source, ({ mint }) => mint))
         assert.isAtLeast(Snowflake.millisOf(id), Snowflake.millisOf(last) + 59_000)
         last = id
+        // As a holder leaves it that has reserved a minute ahead, and then crashed.
+        yield* execute(url, "UPDATE machine_leases SET high_water = high_water + 60000 WHERE machine = 10")
       }
     }))
 

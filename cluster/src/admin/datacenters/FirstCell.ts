@@ -1,0 +1,84 @@
+/** Chooses the machine numbers of a server that was alone, so that it keeps all its ids when others are added. */
+import { load } from "@rookery/config/internal/Load"
+import type * as Topology from "@rookery/config/internal/Topology"
+import { parts } from "@rookery/domain/internal/ids/IdGenerator"
+import { machineMax } from "@rookery/domain/internal/ids/Snowflake"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as Client from "@rookery/store/internal/db/Client"
+import { schemaOf } from "@rookery/store/internal/db/Migrate"
+import { sharedHolder } from "@rookery/store/internal/ids/LeaseStore"
+import { Console, Effect, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
+import { existsSync } from "node:fs"
+import { AdminError } from "../AdminError.ts"
+import * as Database from "../Database.ts"
+
+/** The machine numbers of a server without other datacenters. */
+export interface Usage {
+  readonly lowest: number
+  readonly highest: number
+  /** The highest that may still be used for ids after `now`. */
+  readonly highestActive: number | null
+  readonly now: Date
+}
+
+const machines = machineMax + 1
+
+/** Undefined if the database is unused, or has other datacenters. It may have the schema of any release. */
+export const readUsage = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* schemaOf) === undefined) return undefined
+  const [usage] = yield* sql<Usage>`
+    SELECT min(number) AS lowest, max(number) AS highest, now() AS now, max(number) FILTER (
+      WHERE greatest(high_water, CASE WHEN holder <> ${sharedHolder} THEN expires_at END) >= millis_of(now())) AS "highestActive"
+    FROM machine_leases, LATERAL (
+      SELECT CASE WHEN machine < ${machines}::int THEN machine ELSE (machine - ${machines}::int) / ${parts}::int END) n (number)
+    WHERE high_water > 0 AND NOT EXISTS (SELECT FROM gossip_datacenters) HAVING count(*) > 0`
+  return usage
+})
+
+const readMillis = 15_000
+
+/** Looks where other commands do, but creates no database. The files of a new site can be made without one. */
+export const findUsage: Effect.Effect<Usage | undefined> = Effect.gen(function*() {
+  const configuration = yield* load
+  const running = yield* Database.findRunning(configuration)
+  if (running === undefined && !existsSync(Database.embeddedFolder(configuration.dataDir))) return undefined
+  const { url } = running ?? (yield* Database.find(configuration, true))
+  const pool = Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery cli" })
+  return yield* Effect.timeout(Effect.provide(readUsage, pool), readMillis)
+}).pipe(
+  Effect.scoped,
+  Effect.catch((error) =>
+    Effect.as(
+      Console.warn(`rookery: no database could be read, so all machine numbers count as unused: ${reasonOf(error)}`),
+      undefined
+    )
+  )
+)
+
+type Numbers = Pick<Topology.Datacenter, "formerMachines" | "machines">
+
+/** A server keeps at most half of the numbers, so that 32 cells can follow. */
+const keptMax = machines / 2
+
+/**
+ * Gives the server all numbers that it has used, rounded up to a multiple of `count`. If that is too many, it keeps only
+ * the ids that it has made with them so far.
+ */
+export const numbersFor = (
+  { highest, highestActive, now }: Usage,
+  count: number
+): Effect.Effect<Numbers, AdminError> => {
+  const upTo = (number: number) => ({ first: 0, last: Math.min(machines, Math.ceil((number + 1) / count) * count) - 1 })
+  if (highest < keptMax) return Effect.succeed({ machines: upTo(highest) })
+  if (highestActive !== null && highestActive >= keptMax) {
+    const message = `the server is using the machine number ${highestActive}, which leaves too few for others: ` +
+      "stop it, or restart it with this version, which takes a low one. Then wait 10 seconds and repeat this command"
+    return Effect.fail(new AdminError({ message }))
+  }
+  return Effect.succeed({
+    machines: upTo(highestActive ?? 0),
+    formerMachines: { first: 0, last: highest, until: now.toISOString() }
+  })
+}
