@@ -43,7 +43,7 @@ export const load = Effect.fnUntraced(
     const joined = Date.now() - dayMillis
     const people = Array.from({ length: workload.people }, (_, i): Person => ({
       id: AccountId.make(Snowflake.make(joined + i, machines[cellOf(i)]!, 0)),
-      token: tokenOf(i),
+      token: `${cellOf(i)}.${tokenOf(i)}`,
       cell: cells[cellOf(i)]!
     }))
     const ids = BigInt64Array.from(people, ({ id }) => id)
@@ -52,7 +52,7 @@ export const load = Effect.fnUntraced(
         own === cell ? [{ id, shard: shardOf(id), username: usernameOf(i) }] : []
       )
       yield* inCell(cell)(Import.importAccounts(accounts))
-      yield* insertTokens(cell.sql, ids, (i) => people[i]!.cell === cell ? tokenOf(i) : undefined)
+      yield* insertTokens(cell.sql, ids, (i) => people[i]!.cell === cell ? people[i]!.token : undefined)
     }
     yield* awaitSum(cells, "profiles", cells.length * people.length, "SELECT count(*) AS n FROM accounts")
     yield* analyze(cells)

@@ -1,6 +1,6 @@
 /**
  * Finds the datacenter that stores a secret. Tokens, codes, client ids and log-ins of browsers begin with its number.
- * So do the ids of apps' keys.
+ * So do the ids of apps' keys. Secrets without a number are from the time when the first datacenter was alone.
  */
 import * as KeyFormat from "@rookery/front/internal/features/apps/KeyFormat"
 import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
@@ -30,5 +30,8 @@ export const numberOf = (secret: string): number | undefined => {
   return dot > 0 && dot <= 2 && Secrets.isSecret(secret) ? Number(secret.slice(0, dot)) : undefined
 }
 
+const ownerOf = (secret: string): number | undefined =>
+  numberOf(secret) ?? (Secrets.isSecret(secret) ? 0 : KeyFormat.datacenterOf(secret))
+
 export const ofSecret = (topology: Pick<Topology, "datacenters">, secret: unknown): Destination =>
-  typeof secret === "string" ? onlyRemote(topology, numberOf(secret) ?? KeyFormat.datacenterOf(secret)) : undefined
+  typeof secret === "string" ? onlyRemote(topology, ownerOf(secret)) : undefined

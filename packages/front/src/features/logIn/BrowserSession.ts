@@ -69,7 +69,7 @@ export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSessio
   Effect.suspend((): Effect.Effect<BrowserSession, StoreError> => {
     const cookies = cookiesFor(deps)
     const known = cookieIn(request.headers, cookies.login)
-    const secret = known ?? Secrets.mint()
+    const secret = known ?? Secrets.mintUnstored(deps.settings.secretPrefix)
     const device = cookieIn(request.headers, cookies.device) ?? Secrets.mint()
     if (known === undefined) {
       return Effect.succeed({ secret, device, account: undefined, headers: setLogin(deps, secret) })

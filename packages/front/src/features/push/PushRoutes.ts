@@ -75,8 +75,9 @@ const unsubscribeByKey = ({ push, settings }: Needs): Route =>
   route("DELETE", UnsubscribeUrl.path, open, (request) =>
     Effect.gen(function*() {
       const found = yield* push.byId(yield* idIn(request))
-      const expected = found && Secrets.digest(UnsubscribeUrl.keyOf(found, settings.secretPrefix))
-      if (found === undefined || expected !== Secrets.digest(request.params[1]!)) return yield* Effect.fail(notFound())
+      const keys = found && Secrets.ownPrefixes(settings.secretPrefix).map((one) => UnsubscribeUrl.keyOf(found, one))
+      const isRight = keys?.map(Secrets.digest).includes(Secrets.digest(request.params[1]!))
+      if (found === undefined || !isRight) return yield* Effect.fail(notFound())
       return yield* Effect.as(push.removeGone(found), Answer.json({}))
     }))
 

@@ -21,9 +21,10 @@ const keysOf = ({ instances, settings }: Needs, account: bigint, list: List) =>
   Effect.map(
     instances.secrets("unsubscribe", Secrets.mint),
     (secrets) =>
-      secrets.map((secret) =>
-        (settings.secretPrefix ?? "") + createHmac("sha256", secret).update(`${account} ${list}`).digest("base64url")
-      )
+      secrets.flatMap((secret) => {
+        const signature = createHmac("sha256", secret).update(`${account} ${list}`).digest("base64url")
+        return Secrets.ownPrefixes(settings.secretPrefix).map((prefix) => prefix + signature)
+      })
   )
 
 export const make = (needs: Needs, account: bigint, list: List): Effect.Effect<string, StoreError> =>
