@@ -52,6 +52,8 @@ export default function FilterForm({ filter, onClose }: FilterFormProps): ReactN
   const [problem, setProblem] = useState<string>()
   const finish = async (): Promise<void> => {
     onClose()
+    // Badges count only what filters leave.
+    for (const key of ["notifications", "groups"]) void queries.invalidateQueries({ queryKey: [key] })
     await queries.invalidateQueries({ queryKey: ["filters"] })
   }
   const save = (event: SubmitEvent<HTMLFormElement>): void => {

@@ -22,7 +22,7 @@ export const useChange = ({ id }: Pick<GroupName, "id">): Change => {
   return async (method, path, params) => {
     const isDone = await call(method, `${groupsRoute}/${id}${path}`, params)
       .then(() => true, (error: unknown) => (say(refusalOf(error) ?? notDone), false))
-    await Promise.all(["groups", "admin"].map((key) => queries.invalidateQueries({ queryKey: [key] })))
+    await Promise.all(["groups", "admin", "notifications"].map((key) => queries.invalidateQueries({ queryKey: [key] })))
     return isDone
   }
 }

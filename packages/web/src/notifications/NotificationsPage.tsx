@@ -44,6 +44,8 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
   const api = useApi()
   const queries = useQueryClient()
   const newest = list.pages[0]?.items[0]?.newestId
+  // What the badge counted may have been deleted or hidden since. Then no marker is set that would clear it.
+  useEffect(() => void queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey }), [api, queries])
   useEffect(() => {
     // Other tabs of the page show only a part, so newer notifications may still be unread.
     if (
