@@ -19,10 +19,12 @@ interface Needs extends Omit<LiveNeeds, "objects"> {
 }
 
 /** Such a store is asked for the whole object, which HTTP allows. */
-const withSuffixes = (objects: Objects): LiveNeeds["objects"] =>
-  objects.putFile !== undefined
-    ? objects as LiveNeeds["objects"]
-    : { get: (key, range) => objects.get(key, range !== undefined && "last" in range ? undefined : range) }
+const withSuffixes = (deps: Needs): LiveNeeds => {
+  const { objects } = deps
+  if (objects.putFile !== undefined) return deps as LiveNeeds
+  const get: Get = (key, range) => objects.get(key, range !== undefined && "last" in range ? undefined : range)
+  return { ...deps, objects: { get } }
+}
 
 /** @public */
-export const routes = supply((deps: Needs) => Live.routes({ ...deps, objects: withSuffixes(deps.objects) }), { groups })
+export const routes = supply((deps: Needs) => Live.routes(withSuffixes(deps)), { groups })
