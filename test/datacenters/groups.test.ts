@@ -184,6 +184,27 @@ const story = Effect.gen(function*() {
   yield* teacher.groups("POST", `/${id}/invitations`, { account_id: fan.id })
   yield* fan.groups("POST", `/${id}/join`)
   yield* becomes("the fan's timeline", timelineOf(fan), history)
+
+  // No datacenter lists or counts a private membership, and all remember the name of the deleted group.
+  yield* ann.api(`/accounts/${id}/endorse`, { body: {} })
+  for (const one of [teacher, fan, outsider]) {
+    yield* becomes("the count", Effect.map(one.api(`/accounts/${ann.id}`), (account) => account.following_count), 1)
+    for (const name of ["following", "endorsements"]) {
+      assert.notInclude(yield* one.list(`/accounts/${ann.id}/${name}`), id)
+    }
+  }
+  yield* teacher.groups("DELETE", `/${id}`)
+  const named = "SELECT id FROM accounts WHERE username_key = 'class'"
+  for (const at of all) yield* becomes(at.name, Effect.map(rows(at, named), ({ length }) => length), 0)
+  for (const { frontsUrl, token } of [teacher, ann, ben]) {
+    const request = {
+      method: "POST",
+      headers: { authorization: `Bearer ${token}` },
+      body: new URLSearchParams({ status: "@class Anybody left?" })
+    }
+    const answer = yield* Effect.promise(async () => (await fetch(`${frontsUrl}/api/v1/statuses`, request)).json())
+    assert.deepStrictEqual(answer, { error: "This group is suspended or was deleted" })
+  }
 })
 
 it.live(

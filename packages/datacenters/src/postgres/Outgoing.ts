@@ -137,8 +137,8 @@ const accountCounts = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
     yield* sql`
       WITH kept AS (
         INSERT INTO account_counts AS k (account, version, followers, following, statuses, last_status_at)
-        SELECT w.account, nextval('gossip_versions'), w.followers + w.followers_elsewhere, r.following, w.statuses,
-          coalesce(millis_of(w.last_status_at), 0)
+        SELECT w.account, nextval('gossip_versions'), w.followers + w.followers_elsewhere,
+          r.following - r.private_groups, w.statuses, coalesce(millis_of(w.last_status_at), 0)
         FROM authors w JOIN readers r ON r.account = w.account WHERE w.account = ANY(${ids})
         ON CONFLICT (account) DO UPDATE SET version = excluded.version, followers = excluded.followers,
           following = excluded.following, statuses = excluded.statuses, last_status_at = excluded.last_status_at RETURNING k

@@ -26,7 +26,8 @@ const serve = (topology: Topology.Linked) =>
         const { accounts } = yield* relations.list("endorsements", id, {
           before: undefined,
           after: undefined,
-          limit: IdentityRequests.featuredPeopleMax
+          limit: IdentityRequests.featuredPeopleMax,
+          withoutPrivateGroups: true
         })
         const pins = yield* savedPosts.pins(id)
         return {

@@ -59,7 +59,14 @@ export const shownVisibility = (post: Pick<Post, "parts" | "visibility">): Visib
 export const linkedPeople = (post: Pick<Post, "mentions" | "parts">): ReadonlyArray<Mention> =>
   post.parts === undefined || post.mentions.length > 0 ? post.mentions : Parts.read(post.parts).groupMentions ?? []
 
-/** The username, in lower case, with which a text begins. That is how apps that know no groups post to one. */
+/** Whether an account is a private group's. A group cannot choose to hide its followers: just the private ones do. */
+export const isPrivateAccount = (account: { readonly isGroup?: boolean; readonly hideCollections: boolean }): boolean =>
+  account.isGroup === true && account.hideCollections
+
+/**
+ * The username, in lower case, with which a text plainly begins. Release 0.4 and the database find no other address;
+ * `Addressing.ts` finds all.
+ */
 export const addressedName = (text: string, host: string): string | undefined => {
   const trimmed = text.trimStart()
   if (trimmed[0] !== "@" && trimmed[0] !== "\uff20") return undefined

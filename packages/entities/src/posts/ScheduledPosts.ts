@@ -6,7 +6,11 @@
  * A singleton would take seconds to move after a crash, and all posts due in that time would be late. The database's
  * clock decides when a post is due.
  */
+import * as Addressing from "@rookery/domain/internal/groups/Addressing"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
+import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { scheduledPosts } from "@rookery/observe/internal/Metrics"
 import { type NotFound, Refused } from "@rookery/protocol/internal/Errors"
@@ -41,6 +45,19 @@ const isFinal = (error: unknown): error is NotFound | Refused =>
   typeof error === "object" && error !== null && "_tag" in error &&
   (error._tag === "NotFound" || error._tag === "Refused")
 
+/**
+ * Whether a draft outside of groups begins with the name of a private one. An earlier version may have accepted it, or
+ * the group is newer than the draft. The database itself keeps a post private that plainly addresses a living group.
+ */
+const missesItsGroup = Effect.fnUntraced(function*(store: ScheduledPostStore["Service"], draft: PostDraft) {
+  if (Groups.of(draft) !== null || Audience.meansMessage(draft.visibility)) return false
+  const { first } = Addressing.namesOf(draft, "")
+  if (first.length === 0) return false
+  const { named } = Addressing.resolve({ first, unclear: [] }, yield* store.groupsNamed(first))
+  return named?.visibility === "private" &&
+    (named.isClosed || Groups.addressedName(draft.text, "") !== named.username.toLowerCase())
+})
+
 const publish = (
   runner: Needs,
   send: PostBatches.Sender,
@@ -49,6 +66,7 @@ const publish = (
 ) =>
   Effect.gen(function*() {
     if (isFrozen === true) return yield* new Refused({ reason: "The account is frozen" })
+    if (yield* missesItsGroup(store, draft)) return yield* new Refused({ reason: "The text addresses a private group" })
     return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? `s:${id}`, draft })
   }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),

@@ -42,6 +42,7 @@ export const groups: GroupLookup = {
   store: new Proxy({}, { get: () => refused }) as GroupLookup["store"],
   run: refused,
   find: () => Effect.undefined,
+  addressed: () => Effect.succeed([]),
   named: () => Effect.undefined,
   isMember: () => Effect.succeed(false),
   created: Effect.void

@@ -45,7 +45,8 @@ const columns = `
   a.show_featured AS "showFeatured", a.avatar_description AS "avatarDescription", a.header_description AS "headerDescription",
   a.attribution_domains AS "attributionDomains", ${named} AS named,
   CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere AS followers,
-  coalesce(r.following, w.following_elsewhere) AS following, w.statuses, w.last_status_at AS "lastStatusAt"`
+  coalesce(r.following - r.private_groups, w.following_elsewhere) AS following,
+  coalesce(r.private_groups, 0) AS "privateGroups", w.statuses, w.last_status_at AS "lastStatusAt"`
 
 /** Roles and sanctions have tables of their own, which also hold those of other datacenters' accounts. */
 const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id

@@ -74,7 +74,10 @@ export interface AccountRow extends ProfileSettings, Restricted, Roles.Stored {
   /** Whether its sign-up waits for approval or confirmation. */
   readonly pending?: boolean
   readonly followers: number
+  /** Without private groups, since everybody sees this number. */
   readonly following: number
+  /** How many private groups the person is in. Only their own datacenter knows, and only they may learn it. */
+  readonly privateGroups?: number
   readonly statuses: number
   readonly lastStatusAt: number | null
 }

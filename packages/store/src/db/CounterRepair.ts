@@ -1,6 +1,7 @@
 /** Compares counters with the rows that they count, and corrects them, while people go on writing. */
 import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
 
 const idsPerStep = 1_000
@@ -53,7 +54,10 @@ const all: ReadonlyArray<Counters> = [{
   ids: ownAccounts,
   table: "readers",
   key: "account",
-  columns: { following: countOf("follows WHERE follower = i.id AND active") }
+  columns: {
+    following: countOf("follows WHERE follower = i.id AND active"),
+    private_groups: countOf(`follows WHERE follower = i.id AND active AND ${isPrivateGroup("followee")}`)
+  }
 }, {
   kind: "post",
   ids: "SELECT id FROM posts WHERE deleted_at IS NULL",

@@ -76,6 +76,7 @@ import audiences from "./migrations/0100_audiences.ts"
 import relatedPostsTied from "./migrations/0101_related_posts_tied.ts"
 import groupModeration from "./migrations/0102_group_moderation.ts"
 import machineNumbers from "./migrations/0103_machine_numbers.ts"
+import privateGroups from "./migrations/0104_private_groups.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -153,7 +154,8 @@ const migrations = {
   "0100_audiences": audiences,
   "0101_related_posts_tied": relatedPostsTied,
   "0102_group_moderation": groupModeration,
-  "0103_machine_numbers": machineNumbers
+  "0103_machine_numbers": machineNumbers,
+  "0104_private_groups": privateGroups
 }
 
 const table = "rookery_migrations"

@@ -111,7 +111,9 @@ CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN 
 CREATE TRIGGER app_account_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
+CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
 CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone)) EXECUTE FUNCTION group_owner_away('id');
+CREATE TRIGGER remote_group_name_remembered AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone AND old.username <> ''::text) EXECUTE FUNCTION group_name_remembered();
 CREATE TRIGGER role_given AFTER INSERT ON accounts FOR EACH ROW WHEN (new.admin AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER role_stored AFTER UPDATE OF admin, role ON accounts FOR EACH ROW WHEN ((old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role) AND NOT new.remote) EXECUTE FUNCTION role_stored();
 CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION sign_up_stays_hidden();
@@ -363,6 +365,14 @@ CREATE TABLE datacenter_levels (
 );
 ALTER TABLE datacenter_levels ADD CONSTRAINT datacenter_levels_pkey PRIMARY KEY (number);
 
+CREATE TABLE deleted_private_groups (
+  username_key text NOT NULL,
+  account bigint NOT NULL
+);
+ALTER TABLE deleted_private_groups ADD CONSTRAINT deleted_private_groups_pkey PRIMARY KEY (username_key);
+CREATE INDEX deleted_private_groups_by_id ON deleted_private_groups USING btree (account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON deleted_private_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('username_key');
+
 CREATE TABLE dismissed_suggestions (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -493,6 +503,9 @@ CREATE INDEX follows_of_follower ON follows USING btree (follower, id DESC) INCL
 CREATE INDEX follows_with_languages ON follows USING btree (follower) INCLUDE (followee_no, languages) WHERE active AND languages IS NOT NULL;
 CREATE INDEX follows_without_reblogs ON follows USING btree (follower) INCLUDE (followee_no) WHERE active AND NOT reblogs;
 CREATE TRIGGER group_left AFTER UPDATE OF active ON follows FOR EACH ROW WHEN (old.active AND NOT new.active) EXECUTE FUNCTION group_left();
+CREATE TRIGGER private_members_added AFTER INSERT ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
+CREATE TRIGGER private_members_changed AFTER UPDATE ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
+CREATE TRIGGER private_members_deleted AFTER DELETE ON follows REFERENCING OLD TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
 CREATE TRIGGER webhook_follow AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_follow();
 
 CREATE TABLE for_you_controls (
@@ -680,6 +693,7 @@ CREATE TABLE groups (
 ALTER TABLE groups ADD CONSTRAINT groups_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
+CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
 CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules) EXECUTE FUNCTION webhook_group_changed();
 
 CREATE TABLE imports (
@@ -1457,7 +1471,8 @@ CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS adde
 CREATE TABLE readers (
   account bigint NOT NULL,
   follow_version bigint DEFAULT 1 NOT NULL,
-  following integer DEFAULT 0 NOT NULL
+  following integer DEFAULT 0 NOT NULL,
+  private_groups integer DEFAULT 0 NOT NULL
 ) WITH (fillfactor=60);
 ALTER TABLE readers ADD CONSTRAINT readers_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE readers ADD CONSTRAINT readers_pkey PRIMARY KEY (account);

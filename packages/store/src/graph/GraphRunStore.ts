@@ -12,6 +12,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { float8s, int4s, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
+import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { longRead } from "../replicas/Routing.ts"
 import { StoreError } from "../StoreError.ts"
 import { atOneMoment, eachRange } from "./FollowSnapshot.ts"
@@ -112,7 +113,8 @@ const readEdges = (sql: SqlClient.SqlClient, onEdges: (edges: Int32Array, share:
       yield* eachRange(sql, (range, share) =>
         Effect.flatMap(
           sql<{ edges: Uint8Array | null }>`
-          SELECT string_agg(int4send(f.follower_no) || int4send(f.followee_no), ''::bytea) AS edges FROM follows f WHERE f.active AND ${range}`,
+          SELECT string_agg(int4send(f.follower_no) || int4send(f.followee_no), ''::bytea) AS edges FROM follows f
+          WHERE f.active AND NOT ${sql.literal(isPrivateGroup("f.followee"))} AND ${range}`,
           ([row]) => onEdges(numbersOf(row?.edges ?? new Uint8Array(0)), share)
         ))
       return suspended.map(({ no }) => no)

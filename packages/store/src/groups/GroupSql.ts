@@ -9,6 +9,9 @@ export const isGroup = (account: string): string => `EXISTS (SELECT FROM groups 
 /** Condition: the account is no group. Only people count as members, sign-ups or active users. */
 export const isPerson = (account: string): string => `NOT ${isGroup(account)}`
 
+export const isPrivateGroup = (account: string): string =>
+  `EXISTS (SELECT FROM groups WHERE groups.account = ${account} AND groups.private)`
+
 /**
  * Condition: a change of the post `id` is none of the business of those who follow `source`, its author. The tombstone
  * of a post without a row has version 0, and does not tell who could see the post.

@@ -18,9 +18,11 @@ import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as GroupCreation from "./GroupCreation.ts"
 import * as GroupJoins from "./GroupJoins.ts"
+import * as GroupNames from "./GroupNames.ts"
 import * as GroupReports from "./GroupReports.ts"
 
 export type { GroupJoin } from "./GroupJoins.ts"
+export type { NamedGroup } from "./GroupNames.ts"
 
 export interface Group {
   readonly id: AccountId
@@ -176,6 +178,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     byIds: (ids: ReadonlyArray<AccountId>) => where(sql`g.account = ANY(${int8s(ids)})`),
     byUsername: (username: string): Sql<Group | undefined> =>
       Effect.map(where(sql`a.username_key = ${usernameKey(username)}`), ([group]) => group),
+    /** With suspended groups, and deleted private ones. `names` are in lower case. */
+    byNames: (names: ReadonlyArray<string>) => GroupNames.byNames(sql, names),
     /** The groups that a person is in, has asked to join or is invited to. */
     ofPerson: (account: AccountId) => where(isListedFor(account)),
     /** The largest group first. */

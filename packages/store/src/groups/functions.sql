@@ -174,3 +174,67 @@ BEGIN
     OR EXISTS (SELECT FROM mutes m WHERE m.account = hearer AND m.target = place AND m.notifications
       AND (m.expires_at IS NULL OR m.expires_at > now()));
 END $function$;
+
+-- Keeps the name of a deleted private group, until a later account with that name is deleted. Every datacenter does so,
+-- since the group's own may run an earlier version.
+CREATE FUNCTION group_name_remembered()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF EXISTS (SELECT FROM groups WHERE account = OLD.id AND private) THEN
+    INSERT INTO deleted_private_groups VALUES (lower(OLD.username), OLD.id)
+    ON CONFLICT (username_key) DO UPDATE SET account = excluded.account;
+  ELSE
+    DELETE FROM deleted_private_groups WHERE username_key = lower(OLD.username) AND account < OLD.id;
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
+CREATE TRIGGER remote_group_name_remembered AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone AND old.username <> ''::text) EXECUTE FUNCTION group_name_remembered();
+
+-- Counts the private groups of these people again. The number of their follows is shown without them.
+CREATE FUNCTION count_private_groups(people bigint[])
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  WITH changed AS (
+    UPDATE readers r SET private_groups = c.total
+    FROM (SELECT DISTINCT unnest(people) AS id) p CROSS JOIN LATERAL (
+      SELECT count(*) AS total FROM follows f JOIN groups g ON g.account = f.followee AND g.private
+      WHERE f.follower = p.id AND f.active
+    ) c
+    WHERE r.account = p.id AND r.private_groups <> c.total RETURNING r.account
+  )
+  INSERT INTO gossip_marks (kind, key) SELECT 2, account FROM changed WHERE gossip_sends_counts()
+  ORDER BY 2 ON CONFLICT DO NOTHING;
+END $function$;
+
+-- Counts again for those whose follow of a private group has changed.
+CREATE FUNCTION private_members_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  people bigint[] := ARRAY(
+    SELECT f.follower FROM changed_rows f
+    WHERE (f.active OR TG_OP = 'UPDATE') AND (SELECT g.private FROM groups g WHERE g.account = f.followee));
+BEGIN
+  IF people <> '{}' THEN PERFORM count_private_groups(people); END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER private_members_added AFTER INSERT ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
+CREATE TRIGGER private_members_changed AFTER UPDATE ON follows REFERENCING NEW TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
+CREATE TRIGGER private_members_deleted AFTER DELETE ON follows REFERENCING OLD TABLE AS changed_rows FOR EACH STATEMENT EXECUTE FUNCTION private_members_changed();
+
+-- Counts again for the members of a group whose row comes after their follows, from another datacenter.
+CREATE FUNCTION private_group_arrived()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM count_private_groups(ARRAY(SELECT follower FROM follows WHERE followee = NEW.account AND active));
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();

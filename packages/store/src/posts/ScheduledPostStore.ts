@@ -2,6 +2,7 @@
  * Posts that will be published later. All times are compared with the database's clock, since those of processes
  * differ. Pictures of a scheduled post are kept for it, and no other post can use them.
  */
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import type { Media } from "@rookery/domain/internal/media/Media"
@@ -10,6 +11,7 @@ import { Context, Effect, Exit, Schema } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
+import * as GroupNames from "../groups/GroupNames.ts"
 import { unusedHours } from "../media/AttachmentStore.ts"
 import { mediaOf, states, type StoredMedia } from "../media/MediaRows.ts"
 import { isFree } from "../media/PublishMedia.ts"
@@ -22,6 +24,8 @@ export interface ScheduledPost {
   readonly media: ReadonlyArray<Media>
   /** Milliseconds since 1970. A time in the past means that the post could not be published. */
   readonly scheduledAt: number
+  /** The group of the draft, as long as a name leads to it. */
+  readonly group?: GroupNames.Destination
 }
 
 /**
@@ -97,13 +101,20 @@ export const sweepRefused = (sql: SqlClient.SqlClient, limit: number): Effect.Ef
 
 /** Reads and changes for authors. */
 const forAuthors = (sql: SqlClient.SqlClient) => {
-  const one = (condition: Statement.Fragment) =>
-    Effect.map(
-      sql<Row>`SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE ${condition}`,
-      ([row]) => row && postOf(row)
-    )
+  const where = Effect.fnUntraced(function*(account: AccountId, condition: Statement.Fragment) {
+    const rows = yield* sql<Row>`
+      SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE account = ${account} AND ${condition}`
+    const posts = rows.map(postOf)
+    const ids = posts.flatMap(({ draft }) => Groups.of(draft) ?? [])
+    const groups = ids.length === 0 ? [] : yield* GroupNames.destinations(sql, account, ids)
+    return posts.map((post): ScheduledPost => {
+      const group = groups.find(({ id }) => id === Groups.of(post.draft))
+      return group === undefined ? post : { ...post, group }
+    })
+  })
 
-  const find = (account: AccountId, id: bigint) => one(sql`account = ${account} AND id = ${id} AND NOT begun`)
+  const find = (account: AccountId, id: bigint) =>
+    Effect.map(where(account, sql`id = ${id} AND NOT begun`), ([post]) => post)
 
   /**
    * Locks the account, so that two requests together cannot exceed a limit. `except` is the post that moves to another
@@ -153,7 +164,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
   const create = (post: NewScheduledPost) =>
     sql.withTransaction(Effect.gen(function*() {
       const refusal = yield* refusalOf(post.account, post, 0n)
-      const known = yield* one(sql`account = ${post.account} AND request_key = ${storable(post.requestKey)}`)
+      const [known] = yield* where(post.account, sql`request_key = ${storable(post.requestKey)}`)
       return known ?? refusal ?? (yield* insert(post))
     }))
 
@@ -168,12 +179,7 @@ const forAuthors = (sql: SqlClient.SqlClient) => {
     }))
 
   const page = (account: AccountId, query: CursorQuery) =>
-    Effect.map(
-      sql<Row>`SELECT ${sql.literal(columns)} FROM scheduled_posts s WHERE account = ${account} AND NOT begun AND ${
-        pageBy(sql, "id", query)
-      }`,
-      (rows) => newestFirst(query, rows).map(postOf)
-    )
+    Effect.map(where(account, sql`NOT begun AND ${pageBy(sql, "id", query)}`), (posts) => newestFirst(query, posts))
 
   const remove = (account: AccountId, id: bigint) =>
     Effect.map(
@@ -261,7 +267,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     /** Tries a post again after `millis`. */
     retry: (id: bigint, millis: number) => Effect.asVoid(runners.retry(id, millis)),
     /** Keeps a post that cannot be published, for its author to change or delete. */
-    refuse: (id: bigint) => Effect.asVoid(runners.refuse(id))
+    refuse: (id: bigint) => Effect.asVoid(runners.refuse(id)),
+    /** The groups that a draft's text may address by now. `names` are in lower case. */
+    groupsNamed: (names: ReadonlyArray<string>) => GroupNames.byNames(sql, names)
   })
 })
 

@@ -8,6 +8,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { type CursorQuery, newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
+import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { insertNotifications, notificationKind, withdrawNotifications } from "../notifications/NotificationWrites.ts"
 import { moderates } from "../posts/AudienceSql.ts"
@@ -47,6 +48,11 @@ export interface RelationRow {
 export interface AccountPage {
   /** In list order. Continue after the last `cursor`. */
   readonly accounts: ReadonlyArray<{ readonly id: AccountId; readonly cursor: bigint }>
+}
+
+export interface PeopleQuery extends CursorQuery {
+  /** For readers other than the owner of the list. No gap in a page, and no cursor, tells of a membership then. */
+  readonly withoutPrivateGroups?: boolean
 }
 
 type Change = {
@@ -217,16 +223,17 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     FROM accounts a WHERE a.id = ANY(${int8s(others)})`
 
   const page =
-    (own: "follower" | "followee", other: "follower" | "followee") => (account: AccountId, query: CursorQuery) =>
+    (own: "follower" | "followee", other: "follower" | "followee", condition = "true") =>
+    (account: AccountId, query: CursorQuery) =>
       Effect.map(
         sql<{ id: AccountId; cursor: bigint }>`
-        SELECT ${sql(other)} AS id, id AS cursor FROM follows WHERE ${sql(own)} = ${account} AND active AND ${
-          pageBy(sql, "follows.id", query)
-        }`,
+        SELECT ${sql(other)} AS id, id AS cursor FROM follows WHERE ${sql(own)} = ${account} AND active
+          AND ${sql.literal(condition)} AND ${pageBy(sql, "follows.id", query)}`,
         (rows) => ({ accounts: newestFirst(query, rows) })
       )
   const followers = page("followee", "follower")
   const following = page("follower", "followee")
+  const shownFollowing = page("follower", "followee", `NOT ${isPrivateGroup("followee")}`)
 
   return operations("FollowStore", {
     reader,
@@ -243,7 +250,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ),
     /** Returns the newest edge first. */
     followers: (account: AccountId, query: CursorQuery): Sql<AccountPage> => followers(account, query),
-    following: (account: AccountId, query: CursorQuery): Sql<AccountPage> => following(account, query)
+    /** Only for the follower: it has their private groups, unless `withoutPrivateGroups` is set. */
+    following: (account: AccountId, query: PeopleQuery): Sql<AccountPage> =>
+      (query.withoutPrivateGroups === true ? shownFollowing : following)(account, query)
   })
 })
 

@@ -7,7 +7,8 @@ import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int4s, int8s, operations, type Sql, storable } from "../db/Statement.ts"
-import type { AccountPage, CursorQuery } from "./FollowStore.ts"
+import { isPrivateGroup } from "../groups/GroupSql.ts"
+import type { AccountPage, PeopleQuery } from "./FollowStore.ts"
 import { change } from "./RelationChange.ts"
 import { isSuspended } from "./RelationLimits.ts"
 import { isMuteActive } from "./RelationRules.ts"
@@ -171,11 +172,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   }
 
   /** `follow_requests` returns the people who want to follow `account`. Expired mutes are left out. */
-  const list = (table: RelationList, account: AccountId, query: CursorQuery): Sql<AccountPage> => {
+  const list = (table: RelationList, account: AccountId, query: PeopleQuery): Sql<AccountPage> => {
     const [own, other] = table === "follow_requests" ? ["target", "account"] as const : ["account", "target"] as const
+    const shown = query.withoutPrivateGroups === true ? ` AND NOT ${isPrivateGroup("m.target")}` : ""
     const rows = sql<{ id: AccountId; cursor: bigint }>`
       SELECT ${sql(other)} AS id, m.id AS cursor FROM ${sql(table)} m
-      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table])} AND ${pageBy(sql, "m.id", query)}`
+      WHERE ${sql(own)} = ${account} AND ${sql.literal(standing[table] + shown)} AND ${pageBy(sql, "m.id", query)}`
     return Effect.map(rows, (found) => ({ accounts: newestFirst(query, found) }))
   }
 

@@ -159,12 +159,16 @@ export const withStatuses = (json: string, statuses: number, lastStatusAt: numbe
   return [json.slice(0, from), counts, json.slice(json.indexOf(',"moved":', from))].join("")
 }
 
+/** The `Account` entity for one viewer. People see their private groups among their follows, so they count for them. */
+export const entityFor = (viewer: bigint | undefined, row: AccountRow, addresses: Addresses) =>
+  entity(viewer === row.id ? { ...row, following: row.following + (row.privateGroups ?? 0) } : row, addresses)
+
 /** Profile fields as the person wrote them, without HTML. */
 const rawFields = (row: AccountRow) => row.fields.map(({ name, value }) => ({ name, value, verified_at: null }))
 
 /** The `CredentialAccount` entity: a person's own account, with the number of follow requests. */
 export const credentials = (row: AccountRow, addresses: Addresses, followRequests: number) => ({
-  ...entity(row, addresses),
+  ...entityFor(row.id, row, addresses),
   source: {
     privacy: row.defaultPrivacy,
     sensitive: row.defaultSensitive,

@@ -9,7 +9,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Route, route } from "../../http/Route.ts"
-import { anyAccount } from "../RouteSteps.ts"
+import { anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as AccountJson from "./AccountJson.ts"
 import * as AccountSchemas from "./AccountSchemas.ts"
 
@@ -39,7 +39,7 @@ const lookup = (deps: Needs) => {
       const name = localName(acct, host)
       const row = name === undefined ? undefined : yield* deps.accounts.byUsername(name)
       if (row === undefined || row.pending === true) return yield* Effect.fail(notFound())
-      return Answer.json(AccountJson.entity(row, deps.settings))
+      return Answer.json(AccountJson.entityFor(viewerOf(request)?.id, row, deps.settings))
     }))
 }
 
@@ -51,7 +51,9 @@ const many = (deps: Needs) =>
       const byId = new Map((yield* deps.accounts.byIds(ids)).map((row) => [row.id, row]))
       return Answer.json(ids.flatMap((one) => {
         const row = byId.get(one)
-        return row === undefined || row.pending === true ? [] : [AccountJson.entity(row, deps.settings)]
+        return row === undefined || row.pending === true
+          ? []
+          : [AccountJson.entityFor(viewerOf(request)?.id, row, deps.settings)]
       }))
     }))
 
@@ -61,7 +63,7 @@ const one = (deps: Needs) =>
       const id = yield* Input.accountId(request.params[0]!)
       const row = yield* anyAccount(deps, id)
       if (row.pending === true) return yield* Effect.fail(notFound())
-      const answer = Answer.json(AccountJson.entity(row, deps.settings))
+      const answer = Answer.json(AccountJson.entityFor(viewerOf(request)?.id, row, deps.settings))
       return EdgeCaching.cacheable(request, deps.settings.limits, answer)
     }))
 

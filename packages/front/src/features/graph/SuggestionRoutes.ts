@@ -1,4 +1,5 @@
 /** Suggests people to follow, with the reason. */
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Suggestion } from "@rookery/protocol/internal/Relationships"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
@@ -100,6 +101,8 @@ const find = (deps: Needs, me: Account, limit: number) =>
     const open = new Map([...rows].filter(([, row]) => !row.hideCollections))
     return suggested.flatMap(({ followedBy, no, reason }): ReadonlyArray<Found> => {
       const row = rows.get(no)
+      // The rank and the reason of a private group would tell that the viewer's followees are in it.
+      if (row !== undefined && reason !== "featured" && Groups.isPrivateAccount(row)) return []
       return row === undefined || !row.discoverable || row.limited === true || !strangers.has(row.id)
         ? []
         : [{ row, reason, followedBy: FollowGraph.withAccounts(followedBy, open) }]

@@ -1,15 +1,21 @@
-/** Decides into which group a new post goes, and what that makes of its visibility and its mentions. */
+/**
+ * Decides the audience of what somebody writes: into which group it goes, and what that makes of its visibility and its
+ * mentions. Where the author may mean fewer people than it would reach, the write is refused.
+ */
+import * as Addressing from "@rookery/domain/internal/groups/Addressing"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type * as Parts from "@rookery/domain/internal/posts/Parts"
 import { isVisibleToAnyone, type Post, type Visibility } from "@rookery/domain/internal/posts/Post"
-import type { Group } from "@rookery/store/internal/groups/GroupStore"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import type { Group, NamedGroup } from "@rookery/store/internal/groups/GroupStore"
+import type { ScheduledPost } from "@rookery/store/internal/posts/ScheduledPostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
-import { type ApiError, forbidden } from "../../http/Errors.ts"
+import { ApiError, forbidden } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
@@ -17,14 +23,16 @@ import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "settings"> {
-  readonly groups: Pick<Deps["groups"], "find" | "isMember" | "named">
+  readonly groups: Pick<Deps["groups"], "addressed" | "find" | "isMember">
 }
 
 export const parameters = { group_id: Input.MaybeId }
 
-export interface Wanted {
+const notMember = forbidden("Only members can post in this group")
+const closed = new ApiError({ status: 404, error: "This group is suspended or was deleted" })
+
+export interface Wanted extends Addressing.Written {
   readonly groupId: bigint | undefined
-  readonly text: string
   readonly visibility: Visibility
   /** Usernames in lower case. */
   readonly mentions: ReadonlyArray<string>
@@ -50,13 +58,43 @@ const privateMentions = (deps: Pick<Needs, "accounts">, names: ReadonlyArray<str
     parts: { groupMentions: people.length === 0 ? null : people }
   }))
 
+type Addressed = Addressing.Addressed<NamedGroup>
+
+const nobody: Addressed = { named: undefined, doubted: undefined }
+
+const namesOf = (deps: Pick<Needs, "settings">, written: Addressing.Written): Addressing.Names =>
+  Addressing.namesOf(written, hostOf(deps.settings.publicUrl))
+
+/** Most texts have no such names, and need no query. */
+const resolve = (deps: Needs, me: Account, names: Addressing.Names): Effect.Effect<Addressed, StoreError> =>
+  names.first.length + names.unclear.length === 0 ? Effect.succeed(nobody) : Effect.map(
+    deps.groups.addressed(me, [...names.first, ...names.unclear]),
+    (groups) => Addressing.resolve(names, groups)
+  )
+
+/** Every new or edited text passes here. It is refused if it may be meant for a private group that it does not go to. */
+const checkAudience = (
+  { doubted, named }: Addressed,
+  group: AccountId | undefined,
+  audience: Audience.Audience
+): Effect.Effect<void, ApiError> => {
+  if (named?.visibility === "private" && named.id !== group) {
+    return refuse(`This post cannot move into the private group @${named.username}. Write a new post there instead`)
+  }
+  return doubted === undefined || Audience.isMessage(audience) || Audience.isPrivateGroup(audience)
+    ? Effect.void
+    : refuse(
+      `It is unclear whether this is for the private group @${doubted.username}. ` +
+        "To post there, begin the text with that name and a space. Otherwise leave out the @"
+    )
+}
+
 /** The group that the request itself names. */
-const namedGroup = Effect.fnUntraced(function*(deps: Needs, me: Account, { groupId, text }: Wanted) {
-  const name = Groups.addressedName(text, hostOf(deps.settings.publicUrl))
-  const addressed = name === undefined ? undefined : yield* deps.groups.named(me, name)
-  if (groupId === undefined) return addressed
-  return addressed === undefined || addressed.id === groupId
-    ? yield* found(addressed ?? (yield* deps.groups.find(AccountId.make(groupId))))
+const chosenGroup = Effect.fnUntraced(function*(deps: Needs, named: NamedGroup | undefined, id: bigint | undefined) {
+  if (named?.isClosed === true) return yield* Effect.fail(closed)
+  if (id === undefined) return named
+  return named === undefined || named.id === id
+    ? yield* found(named ?? (yield* deps.groups.find(AccountId.make(id))))
     : yield* refuse("The text begins with the name of another group")
 })
 
@@ -69,7 +107,7 @@ const asMessage = Effect.fnUntraced(function*(deps: Needs, group: AccountId, { m
 const inGroup = Effect.fnUntraced(
   function*(deps: Needs, me: Account, group: Pick<Group, "id" | "visibility">, wanted: Wanted) {
     if (!(yield* deps.groups.isMember(group.id, me.id))) {
-      return yield* Effect.fail(forbidden("Only members can post in this group"))
+      return yield* Effect.fail(notMember)
     }
     if (group.visibility === "private") {
       const { mentions, parts } = yield* privateMentions(deps, wanted.mentions)
@@ -87,33 +125,96 @@ const inGroup = Effect.fnUntraced(
 )
 
 /** A reply stays where its parent is, and the quote of a private group's post in that group. */
+const place = Effect.fnUntraced(function*(
+  deps: Needs,
+  me: Account,
+  chosen: Pick<Group, "id" | "visibility"> | undefined,
+  wanted: Wanted
+): Effect.fn.Return<Placed, ApiError | StoreError> {
+  const { mentions, parent, quoted, visibility } = wanted
+  const source = parent ??
+    (quoted !== undefined && !Audience.isOpenToFollowers(audienceOf(quoted)) ? quoted : undefined)
+  const inherited = source?.group?.row.id
+  if (source !== undefined && chosen !== undefined && chosen.id !== inherited) {
+    return yield* refuse(
+      `A ${parent === undefined ? "quote of a private post" : "reply"} cannot go to another group than its original`
+    )
+  }
+  if (chosen !== undefined) return yield* inGroup(deps, me, chosen, wanted)
+  const outside = { group: undefined, visibility, mentions, parts: {} }
+  if (source === undefined || inherited === undefined) return outside
+  const isPrivate = Audience.isPrivateGroup(audienceOf(source))
+  if (parent !== undefined && Audience.meansMessage(visibility)) {
+    return isPrivate ? { ...outside, mentions: yield* asMessage(deps, inherited, wanted) } : outside
+  }
+  return yield* inGroup(deps, me, { id: inherited, visibility: isPrivate ? "private" : "public" }, wanted)
+})
+
+/** For every new post: also a reply, a quote, a redraft, a scheduled one, and that of a server key. */
 export const ofNew = Effect.fnUntraced(
   function*(deps: Needs, me: Account, wanted: Wanted): Effect.fn.Return<Placed, ApiError | StoreError> {
-    const { mentions, parent, quoted, visibility } = wanted
-    const named = yield* namedGroup(deps, me, wanted)
-    const source = parent ??
-      (quoted !== undefined && !Audience.isOpenToFollowers(audienceOf(quoted)) ? quoted : undefined)
-    const inherited = source?.group?.row.id
-    if (source !== undefined && named !== undefined && named.id !== inherited) {
-      return yield* refuse(
-        `A ${parent === undefined ? "quote of a private post" : "reply"} cannot go to another group than its original`
-      )
-    }
-    if (named !== undefined) return yield* inGroup(deps, me, named, wanted)
-    const outside = { group: undefined, visibility, mentions, parts: {} }
-    if (source === undefined || inherited === undefined) return outside
-    const isPrivate = Audience.isPrivateGroup(audienceOf(source))
-    if (parent !== undefined && Audience.meansMessage(visibility)) {
-      return isPrivate ? { ...outside, mentions: yield* asMessage(deps, inherited, wanted) } : outside
-    }
-    return yield* inGroup(deps, me, { id: inherited, visibility: isPrivate ? "private" : "public" }, wanted)
+    const { parent } = wanted
+    const names = namesOf(deps, wanted)
+    const addressed = yield* resolve(
+      deps,
+      me,
+      parent === undefined || names.unclear.length === 0
+        ? names
+        : Addressing.inReplyTo(names, parent.rendered.post.mentions)
+    )
+    const placed = yield* place(deps, me, yield* chosenGroup(deps, addressed.named, wanted.groupId), wanted)
+    yield* checkAudience(addressed, placed.group, Audience.from(placed.visibility, placed.group !== undefined))
+    return placed
   }
 )
 
-/** Returns where an edit stores its mentions. A post never changes its group. */
-export const ofEdit = (
-  deps: Pick<Needs, "accounts">,
+/** Returns where an edit stores its mentions. A post never changes its audience. */
+export const ofEdit = Effect.fnUntraced(function*(
+  deps: Needs,
+  me: Account,
   post: Post,
-  mentions: ReadonlyArray<string>
-): Effect.Effect<Pick<Placed, "mentions" | "parts">, StoreError> =>
-  Audience.isPrivateGroup(Audience.of(post)) ? privateMentions(deps, mentions) : Effect.succeed({ mentions, parts: {} })
+  edit: Addressing.Written & Pick<Wanted, "mentions">
+): Effect.fn.Return<Pick<Placed, "mentions" | "parts">, ApiError | StoreError> {
+  const audience = Audience.of(post)
+  const addressed = yield* resolve(deps, me, Addressing.addedBy(namesOf(deps, edit), namesOf(deps, post)))
+  yield* checkAudience(addressed, Groups.of(post) ?? undefined, audience)
+  return Audience.isPrivateGroup(audience)
+    ? yield* privateMentions(deps, edit.mentions)
+    : { mentions: edit.mentions, parts: {} }
+})
+
+/** Refuses a new time for a scheduled post that its group would refuse when the time comes. */
+export const checkScheduled = ({ draft, group }: ScheduledPost): Effect.Effect<void, ApiError> => {
+  if (Groups.of(draft) === null) return Effect.void
+  if (group === undefined || group.isClosed) return Effect.fail(closed)
+  return group.isMember ? Effect.void : Effect.fail(notMember)
+}
+
+interface Fields {
+  readonly status?: string | null
+  readonly spoiler_text?: string | null
+  readonly group_id?: bigint | "" | null
+}
+
+/**
+ * A text that we handed back may be too long just by the group's name that we added. That name becomes `group_id`, so
+ * that no stored text exceeds the limit.
+ */
+export const withRoomForName = <Given extends Fields>(
+  deps: Needs,
+  me: Account,
+  given: Given
+): Effect.Effect<Given, StoreError> => {
+  const split = Addressing.splitHandle(given.status ?? "")
+  if (
+    split === undefined ||
+    TextLength.fitsInPost(given.status ?? "", deps.settings.postCharactersMax, given.spoiler_text ?? "")
+  ) return Effect.succeed(given)
+  return Effect.map(
+    deps.groups.addressed(me, [split.name]),
+    ([group]) =>
+      group === undefined || (Input.idOf(given.group_id) ?? group.id) !== group.id
+        ? given
+        : { ...given, status: split.rest, group_id: group.id }
+  )
+}

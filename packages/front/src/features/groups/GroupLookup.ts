@@ -1,7 +1,7 @@
 /** The part of groups that other features share: finding a group, and reaching the datacenter that owns it. */
 import type { Command, People } from "@rookery/domain/internal/groups/Commands"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { Group, GroupStore } from "@rookery/store/internal/groups/GroupStore"
+import type { Group, GroupStore, NamedGroup } from "@rookery/store/internal/groups/GroupStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
 import type { ApiError } from "../../http/Errors.ts"
@@ -27,6 +27,11 @@ export interface GroupLookup {
   readonly find: (id: AccountId) => Effect.Effect<Group | undefined, StoreError>
   /** The group that a person's text addresses. On a server without groups it needs no query. */
   readonly named: (me: Account, username: string) => Effect.Effect<Group | undefined, StoreError>
+  /** The same for several names in lower case, with suspended groups and deleted private ones. */
+  readonly addressed: (
+    me: Account,
+    names: ReadonlyArray<string>
+  ) => Effect.Effect<ReadonlyArray<NamedGroup>, StoreError>
   /** For a person and a group of any datacenter. */
   readonly isMember: (group: AccountId, account: AccountId) => Effect.Effect<boolean, ApiError | StoreError>
   /** Call it after making a group. */

@@ -39,6 +39,7 @@ export const make = (
       find: (id) => Effect.map(store.byIds([id]), ([group]) => group),
       named: (me, username) =>
         Effect.flatMap(mayExist(me), (may) => may ? store.byUsername(username) : Effect.undefined),
+      addressed: (me, names) => Effect.flatMap(mayExist(me), (may) => may ? store.byNames(names) : Effect.succeed([])),
       isMember: (group, account) =>
         Effect.map(
           (deps.remotePosts.isRemote(account) ? run : here)(group, { _tag: "FindMember", account }),

@@ -106,9 +106,15 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
   application: about(orNull(object({ name: Text, website: orNull(Text) })), "Only its author sees it")
 }))
 
+/** The text of a post for writing it again. */
+export const source = (): Fields => ({
+  text: about(Text, "As it was typed. In a group it begins with the group's `@name`, so that it leads there again"),
+  original_text: optional(about(Text, "As it was typed, if the group's `@name` was added to `text`"))
+})
+
 export const DeletedStatus = entity("DeletedStatus", "A post that was just deleted", () => ({
   ...Status.fields(),
-  text: about(Text, "As it was typed, for writing it again")
+  ...source()
 }))
 
 /** The fields of a version that depend on no viewer. */
@@ -127,7 +133,7 @@ export const ScheduledStatus = entity("ScheduledStatus", "A post that the server
   id: Id,
   scheduled_at: Time,
   params: object({
-    text: Text,
+    ...source(),
     spoiler_text: Text,
     sensitive: Flag,
     visibility: oneOf(visibilities),

@@ -1,10 +1,10 @@
 /** Scheduled posts as clients see them. */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
-import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import type { ScheduledPost } from "@rookery/store/internal/posts/ScheduledPostStore"
 import type { Addresses } from "../../http/Addresses.ts"
+import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 
@@ -25,8 +25,9 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text }:
   with_rate_limit: false
 })
 
-const groupParamsOf = (draft: PostDraft) => ({
-  visibility: Audience.shownAs(Audience.of(draft)),
+const groupParamsOf = (draft: PostDraft, group: string | undefined, { publicUrl }: Addresses) => ({
+  ...HandedBack.sourceOf(draft.text, group, publicUrl),
+  visibility: HandedBack.visibilityOf(draft, group),
   group_id: Groups.of(draft)?.toString()
 })
 
@@ -39,13 +40,13 @@ const quoteParamsOf = (draft: PostDraft) => ({
  * The `ScheduledStatus` entity as JSON. The contract wants `in_reply_to_id` as a number, which `JSON.stringify` would
  * round.
  */
-export const json = ({ draft, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
+export const json = ({ draft, group, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
   JSON.stringify({
     id: String(id),
     scheduled_at: new Date(scheduledAt).toISOString(),
     params: {
       ...paramsOf(draft),
-      ...groupParamsOf(draft),
+      ...groupParamsOf(draft, group?.username, addresses),
       ...quoteParamsOf(draft),
       ...PartsJson.ofScheduled(draft.parts, addresses)
     },

@@ -20,6 +20,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as GroupInput from "../groups/GroupInput.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as PostSchemas from "./PostSchemas.ts"
 import * as ScheduledStatusJson from "./ScheduledStatusJson.ts"
@@ -111,10 +112,10 @@ const reschedule = (deps: Needs) =>
     Effect.gen(function*() {
       const id = yield* idOf(request)
       const { scheduled_at } = yield* decodeTime(request.fields)
-      const change = scheduled_at
-        ? deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at))
-        : deps.scheduledPosts.find(me.id, id)
-      return yield* answer(deps, yield* change)
+      const post = yield* deps.scheduledPosts.find(me.id, id)
+      if (post === undefined || !scheduled_at) return yield* answer(deps, post)
+      yield* GroupInput.checkScheduled(post)
+      return yield* answer(deps, yield* deps.scheduledPosts.reschedule(me.id, id, timeOf(deps, scheduled_at)))
     }))
 
 const remove = (deps: Needs) =>
@@ -134,7 +135,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(reschedule(deps), {
     summary: "Change when a post is published",
     input: decodeTime,
-    answer: PostSchemas.ScheduledStatus
+    answer: PostSchemas.ScheduledStatus,
+    errors: { 403: "The author is no longer in the post's group", 404: "The post or its group is gone" }
   }),
   documented(remove(deps), { summary: "Cancel a scheduled post", answer: Output.empty })
 ]

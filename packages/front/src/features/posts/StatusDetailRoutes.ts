@@ -17,6 +17,7 @@ import { visiting } from "../../read/Relationships.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
+import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
@@ -112,7 +113,12 @@ const source = (deps: Needs) =>
     (request) =>
       Effect.map(
         targetOf(deps, request),
-        ({ rendered: { post } }) => Answer.json({ id: String(post.id), text: post.text, spoiler_text: post.spoiler })
+        ({ group, rendered: { post } }) =>
+          Answer.json({
+            id: String(post.id),
+            ...HandedBack.sourceOf(post.text, group?.row.username, deps.settings.publicUrl),
+            spoiler_text: post.spoiler
+          })
       )
   )
 
@@ -158,7 +164,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   }),
   documented(source(deps), {
     summary: "The texts of a post as they were typed, for editing",
-    answer: Output.object({ id: Output.Id, text: Output.Text, spoiler_text: Output.Text })
+    answer: Output.object({ id: Output.Id, ...PostSchemas.source(), spoiler_text: Output.Text })
   }),
   documented(people(deps, "favourited_by", "likedBy"), {
     summary: "Who likes a post",

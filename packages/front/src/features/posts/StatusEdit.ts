@@ -18,6 +18,7 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
+import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
@@ -27,7 +28,10 @@ import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as StatusInput from "./StatusInput.ts"
 
-type Needs = ClipsInPosts.Needs & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
+type Needs =
+  & ClipsInPosts.Needs
+  & GroupInput.Needs
+  & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
 const replaces = (input: StatusInput.StatusInput): boolean => typeof input.status === "string"
 
@@ -49,12 +53,15 @@ const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: b
   }
 }
 
-const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, input: StatusInput.StatusInput) {
+const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, given: StatusInput.StatusInput) {
   const { postCharactersMax, publicUrl } = deps.settings
   const item = yield* deps.reader.one(me, id)
   const current = item.rendered.post
   if (current.author !== me.id) return yield* Effect.fail(notFound())
   yield* deps.reader.checkAct(me, item, "change")
+  const input = typeof given.status === "string"
+    ? { ...given, status: HandedBack.restored(given.status, current.text, item.group?.row.username, publicUrl) }
+    : given
   const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
   const hasMedia = (media ?? current.media).length > 0
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll
@@ -70,7 +77,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
     : before.mentions.map(({ username }) => username.toLowerCase())
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
-  const placed = yield* GroupInput.ofEdit(deps, current, mentions)
+  const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text })
   const parts = yield* PartsInput.patchOf(input, { ...quoting, ...placed.parts })
   return yield* deps.calls.edit(id, {
     by: me.id,

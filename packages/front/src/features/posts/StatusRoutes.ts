@@ -25,6 +25,7 @@ import {
 } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
+import * as HandedBack from "../groups/HandedBack.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
@@ -87,7 +88,8 @@ const create = (deps: Needs) =>
   personal("POST", "/api/v1/statuses", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const [ownAccount] = yield* deps.hydration.accounts([me.no])
-      const input = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
+      const given = StatusInput.withDefaults(yield* StatusInput.decodeStatus(request.fields), ownAccount?.row)
+      const input = yield* GroupInput.withRoomForName(deps, me, given)
       const app = AppId.make(request.identity!.appId)
       const externalId = input.external_id || undefined
       const requestKey = externalId === undefined ? RequestKeys.of(request) : ExternalIds.requestKey(app, externalId)
@@ -183,8 +185,13 @@ const remove = (deps: Needs) =>
       PostChanges.removed(deps, post)
       // Otherwise the sweep deletes them after a day.
       if (input.delete_media === true) yield* deps.attachments.discardUnused(me.id, post.media.map((one) => one.id))
-      const bytes = yield* deps.reader.presentOne(me, yield* deps.hydration.fromPost(post))
-      return Answer.json({ ...JSON.parse(bytes.toString("utf8")), text: post.text })
+      const item = yield* deps.hydration.fromPost(post)
+      const group = item.group?.row.username
+      return Answer.json({
+        ...JSON.parse((yield* deps.reader.presentOne(me, item)).toString("utf8")),
+        ...HandedBack.sourceOf(post.text, group, deps.settings.publicUrl),
+        visibility: HandedBack.visibilityOf(post, group)
+      })
     }))
 
 const fields = {
@@ -212,7 +219,10 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     ignored: ["media_attributes"],
     headers: { "Idempotency-Key": "A repeated request with the same key gets the first post" },
     answer: [Output.either(PostSchemas.Status, PostSchemas.ScheduledStatus), refused],
-    errors: { 404: "The post replied to or quoted does not exist", 410: "The post with this `external_id` was deleted" }
+    errors: {
+      404: "The group, or the post replied to or quoted, does not exist",
+      410: "The post with this `external_id` was deleted"
+    }
   }),
   documented(read(deps), { summary: "One post", answer: PostSchemas.Status }),
   documented(readMany(deps), {

@@ -1,6 +1,7 @@
 /** Lists of people: followers, followed, blocked, muted and endorsed accounts, and follow requests. */
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import type { AccountPage, CursorQuery } from "@rookery/store/internal/relations/FollowStore"
+import type { AccountPage, PeopleQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { RelationList, RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
@@ -30,7 +31,7 @@ const pageMost = 80
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
-type Read = (account: AccountId, query: CursorQuery) => Effect.Effect<AccountPage, ApiError | StoreError>
+type Read = (account: AccountId, query: PeopleQuery) => Effect.Effect<AccountPage, ApiError | StoreError>
 
 /** Reads one page of a list. Its cursors include people who are hidden later. */
 const pageOf = (deps: Needs, request: Request, account: AccountId, read: Read) =>
@@ -47,7 +48,7 @@ const noPage = { ids: [], link: undefined }
 
 /**
  * Makes a route for a list of any account. The list is empty if the owner is suspended or hides it, or if the viewer or
- * the owner blocks the other.
+ * the owner blocks the other. Only the owner sees their private groups in it.
  */
 const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", read: Read) =>
   route("GET", `/api/v1/accounts/:id/${name}`, optional("read:accounts"), (request) =>
@@ -56,9 +57,10 @@ const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", r
       const viewer = viewerOf(request)
       const isHidden = Rules.isSuspendedFor(viewer, owner) ||
         (owner.hideCollections && name !== "endorsements" && viewer?.id !== owner.id)
+      const withoutPrivateGroups = viewer?.id !== owner.id
       const { ids, link } = isHidden || (yield* isBlocked(deps, viewer, owner.id))
         ? noPage
-        : yield* pageOf(deps, request, owner.id, read)
+        : yield* pageOf(deps, request, owner.id, (account, query) => read(account, { ...query, withoutPrivateGroups }))
       // Owners see their complete lists.
       const list = yield* accountList(deps, ids, viewer?.id === owner.id ? undefined : viewer)
       return { ...Answer.json(list), link }
@@ -69,13 +71,15 @@ const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", r
  * cursors.
  */
 const endorsements = (deps: Needs): Read => (account, query) =>
-  Effect.flatMap(FeaturedProfiles.remotePeopleOf(deps, account), (people) => {
-    if (people === undefined) return deps.relations.list("endorsements", account, query)
+  Effect.gen(function*() {
+    const sent = yield* FeaturedProfiles.remotePeopleOf(deps, account)
+    if (sent === undefined) return yield* deps.relations.list("endorsements", account, query)
+    // A datacenter of release 0.4 sends private groups too.
+    const hidden = new Set((yield* deps.accounts.byIds(sent)).filter(Groups.isPrivateAccount).map(({ id }) => id))
+    const people = sent.filter((id) => !hidden.has(id))
     const listed = people.map((id, i) => ({ id, cursor: BigInt(people.length - i) }))
     const { after = 0n, before = BigInt(people.length + 1), limit } = query
-    return Effect.succeed({
-      accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit)
-    })
+    return { accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit) }
   })
 
 const isBlocked = (deps: Needs, viewer: Account | undefined, owner: AccountId) =>

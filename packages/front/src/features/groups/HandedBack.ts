@@ -1,0 +1,31 @@
+/**
+ * The text of a group's post for an app that will send it again: after "delete and redraft", in an edit, or in place of a
+ * scheduled post. Most apps know no groups, so only the group's name at the beginning leads it back there.
+ */
+import * as Addressing from "@rookery/domain/internal/groups/Addressing"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
+import { hostOf } from "../../http/Addresses.ts"
+
+interface Source {
+  readonly text: string
+  /** Only if `text` has more than the author wrote. */
+  readonly original_text?: string
+}
+
+/** `group` is the username of the post's group. It is empty or undefined if there is none, or none any more. */
+export const sourceOf = (text: string, group: string | undefined, publicUrl: string): Source => {
+  const addressed = group ? Addressing.withHandle(text, group, hostOf(publicUrl)) : text
+  return addressed === text ? { text } : { text: addressed, original_text: text }
+}
+
+/** Without a name that leads to its private group, a post that is sent again must not go to the author's followers. */
+export const visibilityOf = (post: Pick<Post, "parts" | "visibility">, group: string | undefined): Visibility =>
+  group ? Audience.shownAs(Audience.of(post)) : post.visibility
+
+/** Takes the name that `sourceOf` has added off the text of an edit. */
+export const restored = (sent: string, stored: string, group: string | undefined, publicUrl: string): string => {
+  if (sourceOf(stored, group, publicUrl).original_text === undefined) return sent
+  const split = Addressing.splitHandle(sent)
+  return split !== undefined && split.name === group?.toLowerCase() ? split.rest : sent
+}
