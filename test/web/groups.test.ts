@@ -120,10 +120,120 @@ describe("a group", () => {
     const html = await (await fetch(`${site().url}/@class5b`)).text()
     assert.include(html, "This group is private")
     assert.notInclude(html, "chapter three")
+    assert.notInclude(await (await fetch(`${site().url}/@marta/following`)).text(), "class5b")
     for (const one of [teacher, marta, sam]) {
       assert.deepStrictEqual(one.problems, [])
       await one.close()
     }
+  }, 180_000)
+
+  it("is the audience of every way to write from its pages", async () => {
+    const onlyMembers = "Only members of Band can see this."
+    const anyone = "Anyone can see this."
+    const { id } = await callX("omar", "POST", "groups", {
+      username: "band",
+      display_name: "Band",
+      visibility: "private"
+    })
+    const first = await callAs(site(), "omar", "POST", "statuses", { status: "Rehearsal at six", group_id: id })
+    const thread = `/@omar/${first["id"]}`
+    const { close, page, problems } = await visitAs(site(), "omar", "/groups/@band")
+    const cancel = async (): Promise<void> => {
+      await page.keyboard.press("Escape")
+      await page.getByRole("dialog").waitFor({ state: "detached" })
+    }
+    const startsWith = async (text: string): Promise<void> => {
+      await audienceIs(page, text)
+      const [note, box] = [await page.locator(".audience:visible").boundingBox(), await textBox(page).boundingBox()]
+      assert.isAtMost(note!.y + note!.height, box!.y)
+    }
+
+    await follow(page, "Write")
+    await startsWith(onlyMembers)
+    await textBox(page).fill("Bring the drums")
+    await page.reload()
+    await startsWith(onlyMembers)
+    await send(page).click()
+    await sees(page, "Posted")
+    const [drums] = await callX("omar", "GET", `groups/${id}/timeline`)
+    assert.include(drums.content, "Bring the drums")
+
+    for (const path of [
+      "/groups/@band?show=members",
+      "/groups/@band/manage",
+      "/@band/followers",
+      `${thread}/likes`,
+      thread
+    ]) {
+      await page.goto(path)
+      await page.locator("main h1:visible").first().waitFor()
+      await page.keyboard.press("n")
+      await startsWith(onlyMembers)
+    }
+    await cancel()
+    await page.locator(".reply-start input:visible").click()
+    await startsWith(onlyMembers)
+
+    // The text is the author's own in an edit and in a redraft, which stays in the group even without that text.
+    await page.goto(`/write?edit=${drums.id}`)
+    await startsWith(onlyMembers)
+    assert.strictEqual(await textBox(page).inputValue(), "Bring the drums")
+    await page.goto("/groups/@band")
+    await postWith(page, "Bring the drums").getByRole("button", { name: "More" }).click()
+    await choose(page, "Delete and redraft")
+    await confirm(page, "Delete and redraft")
+    await startsWith(onlyMembers)
+    assert.strictEqual(await textBox(page).inputValue(), "Bring the drums")
+    await page.locator(".restored button").click()
+    await startsWith(onlyMembers)
+
+    await page.goto(`/write?quote=${first["id"]}`)
+    await page.locator(".draft-quote button").click()
+    await page.locator(".draft-quote").waitFor({ state: "detached" })
+    await startsWith(onlyMembers)
+    await page.goto(`/write?group=${id}&text=Shared`)
+    await startsWith(onlyMembers)
+    await page.goto("/conversations")
+    await follow(page, "Write")
+    await startsWith("Only the people you mention can see this.")
+
+    // Home suggests no group. The composer reads names as the server does.
+    await page.goto("/")
+    await page.locator(".reply-start input:visible").click()
+    await startsWith(anyone)
+    await textBox(page).fill("\u200f＠Band Louder")
+    await startsWith(onlyMembers)
+    await textBox(page).fill("@ada @band Louder")
+    await audienceIs(page, "@band is a private group. To post there, begin with its name. Otherwise, remove the @.")
+    assert.isTrue(await send(page).isDisabled())
+    await textBox(page).fill("")
+
+    // A draft keeps its audience when the author's preference changes.
+    const prefer = (privacy: string) =>
+      callAs(site(), "omar", "PATCH", "accounts/update_credentials", { source: { privacy } })
+    const followers = "Only your followers and the people you mention can see this."
+    await prefer("private")
+    await page.goto("/write")
+    await startsWith(followers)
+    await textBox(page).fill("For my friends")
+    await prefer("public")
+    await page.reload()
+    await startsWith(followers)
+    await page.locator(".restored button").click()
+    await startsWith(anyone)
+
+    const small = await visitAs(site(), "omar", thread, phone)
+    await follow(small.page, "Write")
+    await audienceIs(small.page, onlyMembers)
+    await textBox(small.page).fill("Who has the key?")
+    await isAccessible(small.page)
+    // The server makes the page of a post for visitors, so that of a private one has the status 404.
+    assert.deepStrictEqual(problems.filter((one) => !(one.includes("404") && one.includes(thread))), [])
+    await callX("omar", "DELETE", `groups/${id}`)
+    await small.page.goto(`/write?group=${id}`)
+    await audienceIs(small.page, "This group isn’t available.")
+    assert.isTrue(await send(small.page).isDisabled())
+    await Promise.all([close(), small.close()])
   }, 180_000)
 
   it("is a public club: people find it and ask to join, and its owner looks after it", async () => {

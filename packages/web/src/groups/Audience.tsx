@@ -1,16 +1,18 @@
-/** Tells the composer into which group a draft goes, by the rules of the server (front's `groups/GroupInput.ts`). */
-import { addressedName } from "@rookery/domain/internal/groups/Groups"
+/** Tells the composer who will see a draft, by the rules of the server (front's `groups/GroupInput.ts`). */
+import * as Addressing from "@rookery/domain/internal/groups/Addressing"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { isMissing } from "../navigation/MissingPage.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useQuoted } from "../quotes/DraftQuote.tsx"
 import { useWords } from "../words/Words.ts"
-import type { Draft, Visibility } from "../write/drafts/Draft.ts"
+import type { Draft, Part, Visibility } from "../write/drafts/Draft.ts"
 import { isBlank, partsOf } from "../write/drafts/ThreadParts.ts"
+import { WriteIcon } from "../write/Icons.tsx"
 import { type Group, groupOf, isMember } from "./Group.ts"
 import { placeOf, visibilityIn } from "./Place.ts"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
@@ -28,16 +30,27 @@ export interface Audience {
   readonly problem: string | undefined
 }
 
-/** `draft` has its defaults. */
-export const useAudience = (draft: Draft, parent: Post | undefined, isPublished: boolean): Audience => {
+/** A content warning without a text or pictures becomes the text. */
+const namesIn = ({ pictures, text, warning = "" }: Part, host: string): Addressing.Names =>
+  Addressing.namesOf(
+    text.trim() === "" && pictures.length === 0 ? { text: warning, spoiler: "" } : { text, spoiler: warning },
+    host
+  )
+
+/** `draft` has its defaults. `published` is the post as it is now, if the draft edits one. */
+export const useAudience = (draft: Draft, parent: Post | undefined, published: Draft | undefined): Audience => {
   const words = useWords()
   const texts = useGroupTexts()
   const api = useApi()
   const mine = (useQuery(myGroupsQuery(api)).data ?? []).filter(isMember)
   const host = useQuery(instanceQuery(api)).data?.domain ?? location.host
-  // The server refuses a post that begins with the name of any other group.
-  const name = addressedName(partsOf(draft).find((part) => !isBlank(part))?.text ?? "", host)
-  const named = mine.find(({ acct }) => acct.toLowerCase() === name)
+  const isPublished = published !== undefined
+  // The server refuses a post that addresses any other group.
+  const addressed = partsOf(draft).filter((part) => !isBlank(part)).map((part) => {
+    const names = Addressing.inReplyTo(namesIn(part, host), parent?.mentions ?? [])
+    return Addressing.resolve(isPublished ? Addressing.addedBy(names, namesIn(published, host)) : names, mine)
+  })
+  const named = addressed[0]?.named
   const quoted = useQuoted(draft).data
   const { id, isFree, visibilities } = placeOf({ draft, isPublished, named: named?.id, parent, quoted })
   const inherited = parent && groupOf(parent)?.id
@@ -45,10 +58,15 @@ export const useAudience = (draft: Draft, parent: Post | undefined, isPublished:
   const other = useQuery({ ...groupQuery(api, id ?? ""), enabled: id !== undefined && own === undefined })
   const group = own ?? other.data
   const problemOf = (): string | undefined => {
+    if (own === undefined && isMissing(other.error)) return texts.gone
     if (id !== undefined && group === undefined) return other.isError ? words.notLoaded : words.loading
-    if (isPublished) return undefined
-    if (named !== undefined && named.id !== id) return texts.otherGroup(`@${named.acct}`)
-    return group !== undefined && !isMember(group) ? texts.joinFirst(nameOf(group)) : undefined
+    const stray = addressed.map((one) => one.named)
+      .find((one) => one !== undefined && one.id !== id && (!isPublished || one.visibility === "private"))
+    if (stray !== undefined) return texts.otherGroup(`@${stray.acct}`)
+    const isNarrow = group === undefined ? draft.visibility === "direct" : group.visibility === "private"
+    const doubted = isNarrow ? undefined : addressed.find((one) => one.doubted !== undefined)?.doubted
+    if (doubted !== undefined) return texts.unclear(`@${doubted.acct}`)
+    return !isPublished && group !== undefined && !isMember(group) ? texts.joinFirst(nameOf(group)) : undefined
   }
   return {
     draft: { ...draft, group: id, visibility: group ? visibilityIn(group, draft.visibility) : draft.visibility },
@@ -59,18 +77,27 @@ export const useAudience = (draft: Draft, parent: Post | undefined, isPublished:
   }
 }
 
-/** Says in a sentence who will see a post in a group. */
-export const AudienceNote = ({ audience: { group, problem } }: { readonly audience: Audience }): ReactNode => {
+const iconOf = ({ group, problem }: Audience, visibility: Visibility): ReactNode => {
+  if (problem !== undefined) return <Icon name="info" />
+  if (group?.visibility === "public") return <Icon name="users" />
+  if (visibility === "direct") return <Icon name="envelope" />
+  return visibility === "private" ? <Icon name="lock" /> : <WriteIcon name="globe" />
+}
+
+interface AudienceNoteProps {
+  readonly audience: Audience
+  readonly visibility: Visibility
+}
+
+/** Says in a sentence who will see the post, or why it cannot be sent. */
+export const AudienceNote = ({ audience, visibility }: AudienceNoteProps): ReactNode => {
+  const { group, problem } = audience
   const texts = useGroupTexts()
-  const text = problem ?? (group && texts.audience[group.visibility](nameOf(group)))
+  const text = group === undefined ? texts.readers[visibility] : texts.audience[group.visibility](nameOf(group))
   return (
-    <div aria-live="polite">
-      {text !== undefined && (
-        <p className="audience">
-          <Icon name={problem !== undefined ? "info" : group?.visibility === "private" ? "lock" : "users"} />
-          {text}
-        </p>
-      )}
-    </div>
+    <p className="audience" aria-live="polite">
+      {iconOf(audience, visibility)}
+      {problem ?? text}
+    </p>
   )
 }

@@ -33,6 +33,10 @@ export const groupOf = (post: mastodon.v1.Status): GroupName | undefined =>
 export const isInPrivateGroup = (post: mastodon.v1.Status): boolean =>
   post.visibility === "private" && groupOf(post) !== undefined
 
+/** The id of a post's group, if that is private. */
+export const privateGroupOf = (post: mastodon.v1.Status | undefined): string | undefined =>
+  post !== undefined && isInPrivateGroup(post) ? groupOf(post)!.id : undefined
+
 export const pathOfGroup = ({ acct }: Pick<Group, "acct">): string => `/groups/@${acct}`
 
 export const isMember = ({ membership }: Group): boolean => membership?.state === "member"

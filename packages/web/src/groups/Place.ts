@@ -1,7 +1,7 @@
 /** Where a draft goes, and what else its author can choose. */
 import type { Post } from "../api/Api.ts"
 import { type Draft, visibilities, type Visibility } from "../write/drafts/Draft.ts"
-import { type Group, groupOf, isInPrivateGroup } from "./Group.ts"
+import { type Group, groupOf, privateGroupOf } from "./Group.ts"
 
 interface Facts {
   readonly draft: Draft
@@ -31,7 +31,7 @@ export const placeOf = ({ draft, isPublished, named, parent, quoted }: Facts): P
     if (id === undefined || id === named) return fixed(id)
     return { id: draft.visibility === "direct" ? undefined : id, isFree: false, visibilities: ["direct"] }
   }
-  if (quoted !== undefined && isInPrivateGroup(quoted)) return fixed(groupOf(quoted)!.id)
+  if (privateGroupOf(quoted) !== undefined) return fixed(privateGroupOf(quoted))
   // A name does not move a draft out of its group, since the other one may be public.
   return named === undefined ? { id: draft.group, isFree: true, visibilities } : fixed(draft.group ?? named)
 }

@@ -1,5 +1,6 @@
 /** Keyboard shortcuts, as in other clients of the Mastodon API. They do nothing while one types. */
 import { findRoute, pageOf } from "../Routes.ts"
+import { writePath } from "../write/WritePath.ts"
 import { navigate } from "./History.ts"
 
 const isTyping = (target: EventTarget | null): boolean =>
@@ -46,7 +47,7 @@ const actions: Readonly<Record<string, () => void>> = {
   f: () => press(".action-like"),
   b: () => press(".repost-now, a.action-repost"),
   r: () => press(".action-reply"),
-  n: () => navigate("/write"),
+  n: () => navigate(writePath(location.pathname)),
   ".": () =>
     [...document.querySelectorAll<HTMLElement>(".new-posts button")].find((button) => button.checkVisibility())
       ?.click(),

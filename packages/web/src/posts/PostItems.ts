@@ -16,7 +16,7 @@ import { say } from "../parts/Messages.tsx"
 import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useWords, type Words } from "../words/Words.ts"
-import { draftOf } from "../write/drafts/Draft.ts"
+import { draftOf, writtenText } from "../write/drafts/Draft.ts"
 import { keyOf, save } from "../write/drafts/StoredDrafts.ts"
 import { remove } from "../write/Send.ts"
 import { pathOfPost } from "./Addresses.ts"
@@ -33,11 +33,15 @@ interface Context {
 
 /** Deletes the post, and opens its text as a draft. */
 const rewrite = async ({ api, me, post, queries }: Context): Promise<void> => {
-  const { text } = await api.v1.statuses.$select(post.id).source.fetch()
-  const target = new URLSearchParams({ ...(post.inReplyToId ? { reply: post.inReplyToId } : {}), again: post.id })
-    .toString()
+  const draft = draftOf(post, writtenText(await api.v1.statuses.$select(post.id).source.fetch()))
+  // The address has the audience too, for an author who discards the text and starts again.
+  const target = new URLSearchParams({
+    ...(post.inReplyToId ? { reply: post.inReplyToId } : {}),
+    again: post.id,
+    ...(draft.group === undefined ? { visibility: post.visibility } : { group: draft.group })
+  }).toString()
   // The draft comes first, so that the text is never lost.
-  save(localStorage, keyOf(me, target), { draft: draftOf(post, text), at: Date.now() })
+  save(localStorage, keyOf(me, target), { draft, at: Date.now() })
   await remove(api, queries, post)
   navigate(`/write?${target}`)
 }

@@ -25,6 +25,7 @@ export const useQuoteVisibility = (draft: Draft): Draft => {
 }
 
 interface DraftQuoteProps {
+  /** With the audience that the composer shows. */
   readonly draft: Draft
   /** A published post keeps its quote. */
   readonly isPublished: boolean
@@ -45,7 +46,8 @@ export const DraftQuote = ({ draft, isPublished, onChange }: DraftQuoteProps): R
           type="button"
           className="button-icon"
           aria-label={texts.remove}
-          onClick={() => onChange({ quote: undefined })}
+          // The quoted post may be what narrows the audience.
+          onClick={() => onChange({ quote: undefined, group: draft.group, visibility: draft.visibility })}
         >
           <Icon name="x" />
         </button>

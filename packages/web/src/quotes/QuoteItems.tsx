@@ -14,6 +14,7 @@ import { pathOfPost } from "../posts/Addresses.ts"
 import { useTexts } from "../words/Areas.ts"
 import { quotes } from "../words/en/quotes.ts"
 import { useWords } from "../words/Words.ts"
+import { writePath } from "../write/WritePath.ts"
 import { PolicyField } from "./PolicyField.tsx"
 import { policyOf, quotedIn, type QuotePolicy } from "./Quoted.ts"
 
@@ -54,7 +55,7 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
 /** Undefined if the viewer may not quote the post. */
 export const quoteItem = ({ id, quoteApproval }: Post, label: string): MenuItem | undefined =>
   quoteApproval?.currentUser === "automatic"
-    ? { id: "quote", icon: "quotes", label, href: `/write?quote=${id}` }
+    ? { id: "quote", icon: "quotes", label, href: writePath(location.pathname, { quote: id }) }
     : undefined
 
 export const useQuoteItems = (post: Post): ReadonlyArray<MenuItem> => {

@@ -19,6 +19,7 @@ import { SearchBox } from "../search/SearchBox.tsx"
 import { Trends } from "../trends/Trends.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords, type Words } from "../words/Words.ts"
+import { writePath } from "../write/WritePath.ts"
 import { DemoNote } from "./DemoNote.tsx"
 
 const notificationsPath = "/notifications"
@@ -117,7 +118,7 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
       ))}
       {me !== undefined && <StaffItem path={path} />}
       {me !== undefined && (
-        <a className="menu-write" href="/write">
+        <a className="menu-write" href={writePath(path)}>
           <Icon name="feather" />
           <span>{words.write.open}</span>
         </a>

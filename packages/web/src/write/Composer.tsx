@@ -61,7 +61,7 @@ const titleOf = (words: Words["write"], { edit, scheduled }: Target, parent: Pos
     : words.replyTitle(nameOf(parent.account))
 
 export const Composer = (
-  { address, draftKey, isTargetGone, me, onSent, parent, start, target }: ComposerProps
+  { address, draftKey, isTargetGone, me, onSent, parent, start: given, target }: ComposerProps
 ): ReactNode => {
   const allWords = useWords()
   const { threads, write: words } = allWords
@@ -69,6 +69,8 @@ export const Composer = (
   const now = useNow()
   const isInline = onSent !== undefined
   const isPublished = target.edit !== undefined
+  const defaults = useDefaults(parent)
+  const [start] = useState<Draft>({ defaultVisibility: defaults.visibility, ...given })
   const { discard, draft, hasNoRoom, isRestored, update: updateDraft, wasAttempted } = useDraft(draftKey, start)
   const { isSending, problem, question, send } = useSend(target, draftKey, address, onSent)
   const update = (change: (draft: Draft) => Draft): void => {
@@ -79,7 +81,7 @@ export const Composer = (
   // The pictures of a published post count as gone.
   const mayBeGone = isRestored && !isPublished && !wasAttempted
   const pictures = usePictures({ draft, update, token: me.token, limits, mayBeGone })
-  const audience = useAudience(withDefaults(draft, useDefaults(parent, isTargetGone)), parent, isPublished)
+  const audience = useAudience(withDefaults(draft, defaults, isTargetGone), parent, isPublished ? start : undefined)
   const whole = useQuoteVisibility(audience.draft)
   const parts = partsOf(whole)
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
@@ -151,6 +153,7 @@ export const Composer = (
         </header>
       )}
       {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
+      <AudienceNote audience={audience} visibility={whole.visibility!} />
       <div className="composer-body">
         {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
         {isRestored && (
@@ -180,7 +183,7 @@ export const Composer = (
             onRemove={parts.length > 1 ? () => remove(part, i) : undefined}
           >
             <PictureList {...pictures.listOf(part)} />
-            {i === 0 && <DraftQuote draft={draft} isPublished={isPublished} onChange={change} />}
+            {i === 0 && <DraftQuote draft={whole} isPublished={isPublished} onChange={change} />}
           </PartFields>
         ))}
         {draft.scheduledAt !== undefined && (
@@ -189,7 +192,6 @@ export const Composer = (
         {question && <ConfirmRecipients {...question} onCancel={() => (question.onCancel(), field.current?.focus())} />}
       </div>
       <footer className="composer-footer">
-        <AudienceNote audience={audience} />
         <div className="draft-choices">
           <VisibilityChoice draft={whole} audience={audience} isFixed={isPublished} onChange={change} />
           <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />

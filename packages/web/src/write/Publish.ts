@@ -4,7 +4,7 @@
  */
 import type { Api, Post } from "../api/Api.ts"
 import { randomKey } from "../RandomKey.ts"
-import { type Draft, draftOf, writtenOptions } from "./drafts/Draft.ts"
+import { type Draft, draftOf, writtenOptions, writtenText } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
 import { isBlank, partsOf, withParts } from "./drafts/ThreadParts.ts"
 import { create, isMissing, type Target, unlessMissing } from "./Send.ts"
@@ -40,7 +40,7 @@ const essenceOf = ({ pictures, poll, text, visibility, warning = "" }: Draft): s
 /** Returns what the server has under the id of a post. Undefined if it is deleted. */
 const readBack = async (api: Api, post: Post): Promise<Draft | undefined> => {
   const source = await api.v1.statuses.$select(post.id).source.fetch().catch(unlessMissing)
-  return source && draftOf(post, source.text)
+  return source && draftOf(post, writtenText(source))
 }
 
 const after = (draft: Draft, post: Post): Draft => ({

@@ -5,7 +5,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
 import { instanceQuery, postQuery } from "../api/Queries.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
-import { type Draft, draftOf, pictureOf, type Visibility } from "./drafts/Draft.ts"
+import { type Draft, draftOf, pictureOf, type Visibility, writtenText } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 
 export const preferencesQuery = (api: Api) =>
@@ -71,7 +71,7 @@ export const editedQuery = (api: Api, id: string) =>
         api.v1.statuses.$select(id).fetch(),
         api.v1.statuses.$select(id).source.fetch()
       ])
-      return draftOf(post, source.text)
+      return draftOf(post, writtenText(source))
     },
     staleTime: 0,
     gcTime: 0
@@ -102,10 +102,10 @@ export const rescheduledQuery = (api: Api, id: string) =>
     queryKey: ["rescheduled", id],
     queryFn: async (): Promise<Draft> => {
       const { mediaAttachments, params, scheduledAt } = await api.v1.scheduledStatuses.$select(id).fetch()
-      const { groupId, language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, text, visibility } =
+      const { groupId, language, poll, quoteApprovalPolicy, quotedStatusId, sensitive, spoilerText, visibility } =
         params as unknown as ScheduledParams
       return {
-        text,
+        text: writtenText(params),
         warning: spoilerText === "" ? undefined : spoilerText,
         pictures: mediaAttachments.map(pictureOf),
         isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,

@@ -112,14 +112,14 @@ export const remove = async (api: Api, queries: QueryClient, post: Post): Promis
   showQuoted(queries, deleted)
 }
 
-/** The server's error for somebody who is not in the group of their post. */
-const notInGroup = "Only members can post in this group"
+/** The server's errors for a post that cannot go to its group. */
+const groupRefusals = ["Only members can post in this group", "This group is suspended or was deleted"]
 
 /** Says what went wrong, and what to do. */
 export const problemOf = (error: unknown, words: Words["write"]): string => {
   if (!navigator.onLine) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
-  if (error.statusCode === 403 && error.message === notInGroup) return words.refused(error.message)
+  if (groupRefusals.includes(error.message)) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
   if (error.statusCode === 429) return words.tooMany
   if (error.statusCode === 404) return words.parentMissing

@@ -15,24 +15,24 @@ interface Defaults {
 /**
  * Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that.
  */
-export const useDefaults = (parent: Post | undefined, isTargetGone: boolean): Defaults => {
+export const useDefaults = (parent: Post | undefined): Defaults => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
-    // A post that is gone may have been a direct message.
-    visibility: isTargetGone
-      ? "direct"
-      : parent === undefined
-      ? preferred
-      : visibilityOfReply(parent.visibility, preferred),
+    visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
     language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
     isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }
 }
 
-export const withDefaults = (draft: Draft, { isSensitive, language, visibility }: Defaults): Draft => ({
+export const withDefaults = (
+  draft: Draft,
+  { isSensitive, language, visibility }: Defaults,
+  isTargetGone: boolean
+): Draft => ({
   ...withParts(draft, partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? isSensitive }))),
-  visibility: draft.visibility ?? visibility,
+  // A post that is gone may have been a direct message.
+  visibility: draft.visibility ?? (isTargetGone ? "direct" : draft.defaultVisibility ?? visibility),
   language: draft.language ?? language
 })

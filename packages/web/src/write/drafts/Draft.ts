@@ -49,11 +49,13 @@ export interface Draft extends Part {
   readonly recipients?: ReadonlyArray<string> | undefined
   /** Undefined until the author chooses one. The defaults apply until then. */
   readonly visibility?: Visibility | undefined
+  /** The default when the draft was begun. A later change of the author's preference must not widen it. */
+  readonly defaultVisibility?: Visibility | undefined
   readonly language?: string | undefined
   readonly quotePolicy?: QuotePolicy | undefined
   /** The id of the post that the first post quotes. */
   readonly quote?: string | undefined
-  /** The id of its group. A reply and a text that begins with a group's name need none (`groups/Place.ts`). */
+  /** The id of its group. A text that begins with a group's name needs none (`groups/Place.ts`). */
   readonly group?: string | undefined
   /** Local time, as in a `datetime-local` field. */
   readonly scheduledAt?: string | undefined
@@ -93,7 +95,9 @@ const recipientsOfReply = ({ account, mentions, visibility }: Post): ReadonlyArr
 export const replyTo = (parent: Post, me: string): Draft => ({
   ...empty,
   text: mentionsOf(parent, me),
-  recipients: recipientsOfReply(parent)
+  recipients: recipientsOfReply(parent),
+  // The draft stays in the group if its parent is deleted.
+  group: groupOf(parent)?.id
 })
 
 export const pictureOf = (attachment: mastodon.v1.MediaAttachment): DraftPicture => {
@@ -115,6 +119,10 @@ const pollOf = ({ expiresAt, multiple, options }: mastodon.v1.Poll): DraftPoll =
   // Only hidden results have no number.
   hidesTotals: options.some(({ votesCount }) => votesCount === null)
 })
+
+/** The text of a source or a scheduled post, without the group's name that the server adds for other apps. */
+export const writtenText = (source: { readonly text: string; readonly originalText?: string }): string =>
+  source.originalText ?? source.text
 
 /** Returns the draft for a post that exists already. `text` is what its author wrote. */
 export const draftOf = (post: Post, text: string): Draft => ({

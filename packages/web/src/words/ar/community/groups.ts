@@ -82,6 +82,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `النشر في ${isolated(name)}. يمكن للجميع رؤيته.`,
     private: (name) => `لا يراه إلا أعضاء ${isolated(name)}.`
   },
+  readers: {
+    public: "يمكن للجميع رؤيته.",
+    unlisted: "يمكن للجميع رؤيته، لكنه لا يظهر في الخطوط الزمنية العامة.",
+    private: "لا يراه إلا متابعوك والمذكورون فيه.",
+    direct: "لا يراه إلا المذكورون فيه."
+  },
+  gone: "هذه المجموعة غير متاحة.",
+  unclear: (name) => `${isolated(name)} مجموعة خاصة. للنشر فيها يجب أن يبدأ النص باسمها، وإلا فيجب حذف علامة @.`,
   joinFirst: (name) => `النشر في ${isolated(name)} للأعضاء فقط.`,
   otherGroup: (name) => `لا يمكن إرسال هذا المنشور إلى ${isolated(name)}. يجب ألا يبدأ بهذا الاسم.`,
 

@@ -68,6 +68,15 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `Beitrag in ${name}. Alle können ihn sehen.`,
     private: (name) => `Nur Mitglieder von ${name} können das sehen.`
   },
+  readers: {
+    public: "Alle können das sehen.",
+    unlisted: "Alle können das sehen, aber es erscheint nicht in öffentlichen Timelines.",
+    private: "Nur deine Follower und erwähnte Personen können das sehen.",
+    direct: "Nur erwähnte Personen können das sehen."
+  },
+  gone: "Diese Gruppe ist nicht verfügbar.",
+  unclear: (name) =>
+    `${name} ist eine private Gruppe. Beginne mit ihrem Namen, um dort zu schreiben. Entferne sonst das @.`,
   joinFirst: (name) => `Nur Mitglieder können in ${name} schreiben.`,
   otherGroup: (name) => `Dieser Beitrag kann nicht an ${name} gehen. Beginne ihn nicht mit diesem Namen.`,
 

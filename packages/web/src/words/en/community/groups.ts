@@ -67,6 +67,14 @@ export const groups = {
     public: (name: string) => `Posting in ${name}. Anyone can see this.`,
     private: (name: string) => `Only members of ${name} can see this.`
   },
+  readers: {
+    public: "Anyone can see this.",
+    unlisted: "Anyone can see this, but it stays out of public timelines.",
+    private: "Only your followers and the people you mention can see this.",
+    direct: "Only the people you mention can see this."
+  },
+  gone: "This group isn’t available.",
+  unclear: (name: string) => `${name} is a private group. To post there, begin with its name. Otherwise, remove the @.`,
   joinFirst: (name: string) => `Only members can post in ${name}.`,
   otherGroup: (name: string) => `This post can’t go to ${name}. Don’t begin it with that name.`,
 

@@ -68,6 +68,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `Publicas en ${name}. Cualquiera puede verlo.`,
     private: (name) => `Solo los miembros de ${name} pueden verlo.`
   },
+  readers: {
+    public: "Cualquiera puede verlo.",
+    unlisted: "Cualquiera puede verlo, pero no aparece en las cronologías públicas.",
+    private: "Solo tus seguidores y las personas que menciones pueden verlo.",
+    direct: "Solo las personas que menciones pueden verlo."
+  },
+  gone: "Este grupo no está disponible.",
+  unclear: (name) => `${name} es un grupo privado. Para publicar allí, empieza con su nombre. Si no, quita la @.`,
   joinFirst: (name) => `Solo los miembros pueden publicar en ${name}.`,
   otherGroup: (name) => `Esta publicación no puede ir a ${name}. No la empieces con ese nombre.`,
 

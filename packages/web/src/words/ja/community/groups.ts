@@ -68,6 +68,15 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `${name}に投稿します。誰でも見られます。`,
     private: (name) => `${name}のメンバーだけが見られます。`
   },
+  readers: {
+    public: "誰でも見られます。",
+    unlisted: "誰でも見られますが、公開タイムラインには表示されません。",
+    private: "フォロワーとメンションした人だけが見られます。",
+    direct: "メンションした人だけが見られます。"
+  },
+  gone: "このグループは利用できません。",
+  unclear: (name) =>
+    `${name}は非公開グループです。そこに投稿するには先頭に名前を書いてください。そうでなければ@を外してください。`,
   joinFirst: (name) => `${name}に投稿できるのはメンバーだけです。`,
   otherGroup: (name) => `この投稿は${name}には送れません。先頭にその名前を書かないでください。`,
 

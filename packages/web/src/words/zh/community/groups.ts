@@ -68,6 +68,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `发布到${name}，所有人可见。`,
     private: (name) => `仅${name}的成员可见。`
   },
+  readers: {
+    public: "所有人可见。",
+    unlisted: "所有人可见，但不会出现在公共时间线。",
+    private: "仅你的粉丝和你提及的人可见。",
+    direct: "仅你提及的人可见。"
+  },
+  gone: "该群组不可用。",
+  unclear: (name) => `${name}是私密群组。要发到该群组，请以其名称开头，否则请去掉@。`,
   joinFirst: (name) => `只有成员才能在${name}发帖。`,
   otherGroup: (name) => `这条帖子不能发到${name}，请不要以该名称开头。`,
 
