@@ -82,6 +82,15 @@ describe("a long thread", () => {
     await plain.close()
   })
 
+  it("says that it begins earlier, not that a post was deleted", async () => {
+    const to = await write("ada", "Count with me")
+    const by = site().seeded.people.get("lena")!.id
+    const ids = await runSql(site(), () => ManyReplies.insert({ by, to, count: 102, isChain: true }))
+    const { close, page } = await visitAs(site(), "sam", `/@lena/${ids.at(-1)}`)
+    assert.include(await page.locator(".thread-gap").innerText(), "begins earlier")
+    await close()
+  })
+
   it("says in each language that replies are on no page", async () => {
     const path = await open(1)
     const notes = {

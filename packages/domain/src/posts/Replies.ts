@@ -7,6 +7,9 @@ import type { AccountId, PostId } from "../ids/Ids.ts"
 /** Most replies in one answer, for a member as in Mastodon, and for a visitor. */
 export const pageMax = { member: 4_096, visitor: 200 } as const
 
+/** Most posts above the opened one in one answer. */
+export const ancestorsMax = 100
+
 /** Most replies in one read of ids. Of a larger branch, those nearest to the post are read. */
 export const readMax = 8_192
 

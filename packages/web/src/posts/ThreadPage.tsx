@@ -1,4 +1,5 @@
 /** One post with everything before it and all replies, the author's own thread first. */
+import { ancestorsMax } from "@rookery/domain/internal/posts/Replies"
 import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useEffect, useRef } from "react"
 import type { Post } from "../api/Api.ts"
@@ -85,11 +86,12 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   const lacksReplies = later.hasNextPage ? isServer : pages.some(({ truncated }) => truncated)
   const lacksEarlier = data !== undefined &&
     [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
+  const earlierNote = ancestors.length >= ancestorsMax ? words.beginsEarlier : words.earlierMissing
   const column = columnsOf(post, replies)
   return (
     <>
       <PartialNote of={pages} />
-      {lacksEarlier && <p className="thread-gap">{words.earlierMissing}</p>}
+      {lacksEarlier && <p className="thread-gap">{earlierNote}</p>}
       <div className="ancestors">{ancestors.map((one) => <PostView key={one.id} post={one} isAnswer isJoined />)}</div>
       <MainPost post={post} isJoined={column.posts.length > 1} />
       <div className="replies">

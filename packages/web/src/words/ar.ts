@@ -180,6 +180,7 @@ export const ar: Required<Words> = {
   },
   noReplies: "لا توجد ردود بعد",
   earlierMissing: "حُذف منشور سابق، أو لا يمكنك رؤيته.",
+  beginsEarlier: "بدأت هذه المحادثة قبل ذلك. افتح المنشور الأول لقراءة ما سبقه.",
   repliesMissing: "تعرض هذه الصفحة بعض الردود فقط. افتح ردًا لقراءة الردود عليه.",
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 

@@ -124,6 +124,7 @@ export const de: Required<Words> = {
   },
   noReplies: "Noch keine Antworten",
   earlierMissing: "Ein früherer Beitrag wurde gelöscht oder ist für dich nicht sichtbar.",
+  beginsEarlier: "Diese Unterhaltung beginnt früher. Öffne den ersten Beitrag, um zu lesen, was davor kam.",
   repliesMissing: "Diese Seite zeigt nur einen Teil der Antworten. Öffne eine Antwort, um zu lesen, was darauf folgt.",
   replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),
 

@@ -112,6 +112,7 @@ export const en = {
   },
   noReplies: "No replies yet",
   earlierMissing: "An earlier post was deleted or isn’t visible to you.",
+  beginsEarlier: "This conversation begins earlier. Open the first post to read what came before.",
   repliesMissing: "This page shows only some of the replies. Open a reply to read the answers to it.",
   replyCount: counted("en", { one: "# reply", other: "# replies" }),
 

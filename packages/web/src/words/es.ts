@@ -125,6 +125,7 @@ export const es: Required<Words> = {
   },
   noReplies: "Aún no hay respuestas",
   earlierMissing: "Una publicación anterior se eliminó o no puedes verla.",
+  beginsEarlier: "Esta conversación empieza antes. Abre la primera publicación para leer lo anterior.",
   repliesMissing: "Esta página muestra solo una parte de las respuestas. Abre una para leer lo que le contestaron.",
   replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),
 

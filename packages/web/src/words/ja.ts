@@ -118,6 +118,7 @@ export const ja: Required<Words> = {
   },
   noReplies: "返信はまだありません",
   earlierMissing: "前の投稿は削除されたか、表示できません。",
+  beginsEarlier: "この会話はもっと前から続いています。最初の投稿を開くと、その前を読めます。",
   repliesMissing: "このページには返信の一部だけが表示されています。返信を開くと、その続きを読めます。",
   replyCount: counted("ja", { other: "#件の返信" }),
 

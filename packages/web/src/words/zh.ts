@@ -113,6 +113,7 @@ export const zh: Required<Words> = {
   },
   noReplies: "还没有回复",
   earlierMissing: "之前的帖子已被删除，或对你不可见。",
+  beginsEarlier: "这段对话从更早开始。打开第一条帖子可查看之前的内容。",
   repliesMissing: "本页只显示了部分回复。打开某条回复可查看它的后续回复。",
   replyCount: counted("zh", { other: "# 条回复" }),
 

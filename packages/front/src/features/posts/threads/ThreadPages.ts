@@ -40,7 +40,7 @@ export interface ThreadPage {
 }
 
 /** Datacenters of release 0.4 refuse to be asked for more than 200 of either. */
-const ownerLimits = { ancestorsMax: 100, descendantsMax: 200 }
+const ownerLimits = { ancestorsMax: Replies.ancestorsMax, descendantsMax: 200 }
 /** Maximum size of the ancestors, and of the descendants, in bytes. */
 const bytesMax = 2 * 1024 * 1024
 /** Reads of ids for one page, and the least size of the first. The others get past hidden replies. */
