@@ -344,4 +344,37 @@ describe("a group", () => {
     assert.deepStrictEqual(problems.filter((one) => !/404.*\/api\/v1\/accounts\/\d+$/.test(one)), [])
     await close()
   }, 180_000)
+
+  it("tells a banned person why they cannot act, and can be blocked", async () => {
+    const { id } = await callX("ada", "POST", "groups", {
+      username: "rowers",
+      display_name: "Rowers",
+      visibility: "public"
+    })
+    await callX("omar", "POST", `groups/${id}/join`)
+    const own = await callAs(site(), "omar", "POST", "statuses", { status: "Rowing at dawn", group_id: id })
+    await callX("ada", "POST", `groups/${id}/bans`, { account_id: site().seeded.people.get("omar")!.id })
+    await callAs(site(), "ada", "POST", "statuses", { status: "Oars are in the shed", group_id: id })
+    const { close, page, problems } = await visitAs(site(), "omar", `/write?edit=${own["id"]}`)
+    await textBox(page).fill("Rowing at noon")
+    await textBox(page).press("Control+Enter")
+    await sees(page, "You are banned from this group")
+
+    await page.goto("/groups/@rowers")
+    const post = postWith(page, "Oars are in the shed")
+    await post.getByRole("button", { name: /^Like/ }).click()
+    await sees(page, "You are banned from this group.")
+    await press(page, "Options for Rowers")
+    await choose(page, "Block Rowers")
+    await sees(page, "it can’t invite you")
+    await confirm(page, "Block")
+    await post.waitFor({ state: "detached" })
+    await sees(page, "Rowers is blocked")
+    await page.reload()
+    await press(page, "Options for Rowers")
+    await choose(page, "Unblock Rowers")
+    await post.waitFor()
+    assert.deepStrictEqual(problems.filter((one) => !one.includes("403")), [])
+    await close()
+  }, 180_000)
 })

@@ -90,5 +90,3 @@ export const noAccess = forbidden("Your network has no access to this server. Us
 
 /** Mastodon's words, which apps compare. */
 export const loginDisabled = forbidden("Your login is currently disabled")
-
-export const bannedFromGroup = forbidden("You are banned from this group")

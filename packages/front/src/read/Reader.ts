@@ -4,6 +4,7 @@
  * the page to `present`.
  */
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
+import * as Refusals from "@rookery/domain/internal/groups/Refusals"
 import {
   type Act,
   type ActRefusal,
@@ -18,7 +19,7 @@ import type { Account } from "../features/auth/Identity.ts"
 import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
-import { type ApiError, bannedFromGroup, forbidden, notFound, unavailable } from "../http/Errors.ts"
+import { type ApiError, forbidden, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Owners from "./Owners.ts"
 import * as Presentation from "./Presentation.ts"
@@ -235,7 +236,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     checkAct: (viewer, item, act) =>
       Effect.flatMap(
         Rules.refusedBy(relations, viewer, item, act),
-        (refusal) => refusal === undefined ? Effect.void : Effect.fail(actRefusals[refusal])
+        (refusal) => refusal === undefined ? Effect.void : Effect.fail(forbidden(actRefusals[refusal]))
       ),
     moderates: (viewer, { group }) =>
       viewer === undefined || group === undefined
@@ -264,10 +265,10 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
   }
 }
 
-const actRefusals: Readonly<Record<ActRefusal, ApiError>> = {
-  banned: bannedFromGroup,
-  blocked: forbidden("A block stands between you and the author or the group of this post"),
-  not_member: forbidden("Only members can change their posts in this group")
+const actRefusals: Readonly<Record<ActRefusal, string>> = {
+  banned: Refusals.texts.banned,
+  blocked: Refusals.texts.blocked,
+  not_member: Refusals.texts.notMemberAnyMore
 }
 
 const ownerUnreachable = unavailable(

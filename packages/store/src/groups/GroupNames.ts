@@ -33,6 +33,7 @@ export const byNames = (
 /** A group as the author of a post in it finds it now. */
 export interface Destination extends Omit<NamedGroup, "visibility"> {
   readonly isMember: boolean
+  readonly isBanned: boolean
 }
 
 /** Leaves out the groups to which no name leads any more. */
@@ -41,5 +42,6 @@ export const destinations = (
   author: AccountId,
   groups: ReadonlyArray<AccountId>
 ): Sql<ReadonlyArray<Destination>> => sql<Destination>`
-    SELECT n.id, username, disabled AS "isClosed", ${sql.literal(isMember("me.id", "n.id"))} AS "isMember"
+    SELECT n.id, username, disabled AS "isClosed", ${sql.literal(isMember("me.id", "n.id"))} AS "isMember",
+      EXISTS (SELECT FROM blocks WHERE account = n.id AND target = me.id) AS "isBanned"
     FROM ${sql.literal(named)}, (SELECT ${author}::bigint AS id) me WHERE n.id = ANY(${int8s(groups)})`

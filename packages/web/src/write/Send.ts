@@ -2,6 +2,7 @@
  * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with
  * sending instead, a post that it had confirmed would be lost with the tab.
  */
+import { isRefusal } from "@rookery/domain/internal/groups/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
@@ -112,14 +113,11 @@ export const remove = async (api: Api, queries: QueryClient, post: Post): Promis
   showQuoted(queries, deleted)
 }
 
-/** The server's errors for a post that cannot go to its group. */
-const groupRefusals = ["Only members can post in this group", "This group is suspended or was deleted"]
-
 /** Says what went wrong, and what to do. */
 export const problemOf = (error: unknown, words: Words["write"]): string => {
   if (!navigator.onLine) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
-  if (groupRefusals.includes(error.message)) return words.refused(error.message)
+  if (isRefusal(error.message)) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
   if (error.statusCode === 429) return words.tooMany
   if (error.statusCode === 404) return words.parentMissing

@@ -1,6 +1,7 @@
 /** Who may read a group, and who may act in it. */
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
+import * as Refusals from "@rookery/domain/internal/groups/Refusals"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { Group, Membership } from "@rookery/store/internal/groups/GroupStore"
@@ -8,7 +9,7 @@ import type { RelationStore } from "@rookery/store/internal/relations/RelationSt
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { type ApiError, bannedFromGroup, forbidden, notFound } from "../../http/Errors.ts"
+import { type ApiError, forbidden, notFound } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
@@ -95,7 +96,7 @@ export const actorIn = (deps: Needs, request: Request, needed: Groups.GroupRole,
 export const checkJoining = (deps: Pick<Deps, "groups">, me: Account, id: AccountId): Result<void> =>
   Effect.gen(function*() {
     const { state } = yield* membershipOf(deps, me, id)
-    if (state === "banned") return yield* Effect.fail(bannedFromGroup)
+    if (state === "banned") return yield* Effect.fail(forbidden(Refusals.texts.banned))
     if (state === "none" && (yield* deps.groups.find(id))?.joining === "invitation") {
       return yield* Effect.fail(forbidden("You need an invitation to join this group"))
     }

@@ -4,6 +4,7 @@
  */
 import * as Addressing from "@rookery/domain/internal/groups/Addressing"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
+import * as Refusals from "@rookery/domain/internal/groups/Refusals"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type * as Parts from "@rookery/domain/internal/posts/Parts"
@@ -23,13 +24,15 @@ import type { Account } from "../auth/Identity.ts"
 import { found } from "../RouteSteps.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "settings"> {
-  readonly groups: Pick<Deps["groups"], "addressed" | "find" | "isMember">
+  /** Without `store`, a refusal does not name a ban. */
+  readonly groups: Pick<Deps["groups"], "addressed" | "find" | "isMember"> & Partial<Pick<Deps["groups"], "store">>
 }
 
 export const parameters = { group_id: Input.MaybeId }
 
-const notMember = forbidden("Only members can post in this group")
-const closed = new ApiError({ status: 404, error: "This group is suspended or was deleted" })
+const notMember = (isBanned: boolean): ApiError =>
+  forbidden(isBanned ? Refusals.texts.banned : Refusals.texts.notMember)
+const closed = new ApiError({ status: 404, error: Refusals.texts.closed })
 
 export interface Wanted extends Addressing.Written {
   readonly groupId: bigint | undefined
@@ -107,7 +110,8 @@ const asMessage = Effect.fnUntraced(function*(deps: Needs, group: AccountId, { m
 const inGroup = Effect.fnUntraced(
   function*(deps: Needs, me: Account, group: Pick<Group, "id" | "visibility">, wanted: Wanted) {
     if (!(yield* deps.groups.isMember(group.id, me.id))) {
-      return yield* Effect.fail(notMember)
+      const [known] = yield* deps.groups.store?.memberships(me.id, [group.id]) ?? Effect.succeed([])
+      return yield* Effect.fail(notMember(known?.state === "banned"))
     }
     if (group.visibility === "private") {
       const { mentions, parts } = yield* privateMentions(deps, wanted.mentions)
@@ -187,7 +191,7 @@ export const ofEdit = Effect.fnUntraced(function*(
 export const checkScheduled = ({ draft, group }: ScheduledPost): Effect.Effect<void, ApiError> => {
   if (Groups.of(draft) === null) return Effect.void
   if (group === undefined || group.isClosed) return Effect.fail(closed)
-  return group.isMember ? Effect.void : Effect.fail(notMember)
+  return group.isMember ? Effect.void : Effect.fail(notMember(group.isBanned))
 }
 
 interface Fields {

@@ -1,6 +1,7 @@
 /** Lists of people: followers, followed, blocked, muted and endorsed accounts, and follow requests. */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { AccountPage, PeopleQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { RelationList, RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -61,8 +62,7 @@ const listOf = (deps: Needs, name: "endorsements" | "followers" | "following", r
       const { ids, link } = isHidden || (yield* isBlocked(deps, viewer, owner.id))
         ? noPage
         : yield* pageOf(deps, request, owner.id, (account, query) => read(account, { ...query, withoutPrivateGroups }))
-      // Owners see their complete lists.
-      const list = yield* accountList(deps, ids, viewer?.id === owner.id ? undefined : viewer)
+      const list = yield* accountList(deps, ids, (yield* seesAll(deps, viewer, owner)) ? undefined : viewer)
       return { ...Answer.json(list), link }
     }))
 
@@ -81,6 +81,12 @@ const endorsements = (deps: Needs): Read => (account, query) =>
     const { after = 0n, before = BigInt(people.length + 1), limit } = query
     return { accounts: listed.filter(({ cursor }) => cursor > after && cursor < before).slice(0, limit) }
   })
+
+/** People see their own lists complete, whoever blocks whom, and moderators those of their group. */
+const seesAll = (deps: Needs, viewer: Account | undefined, owner: AccountRow) =>
+  viewer === undefined || Groups.isPerson(owner)
+    ? Effect.succeed(viewer?.id === owner.id)
+    : Effect.map(deps.follows.moderatedAmong(viewer.id, [owner.id]), (ids) => ids.length > 0)
 
 const isBlocked = (deps: Needs, viewer: Account | undefined, owner: AccountId) =>
   viewer === undefined || viewer.id === owner

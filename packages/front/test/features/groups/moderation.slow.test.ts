@@ -105,6 +105,7 @@ it.live("moderators see everything in their group, and outside it a block holds"
           quoted_status: null
         })
         assert.include(yield* mod.ids(`/accounts/${ben.id}/statuses`), loud.id)
+        assert.includeMembers(yield* mod.ids(`/accounts/${group.id}/followers`), [ann.id, ben.id])
       }
       const last = yield* post(owner, "Calm down")
       yield* eventually(homeOf(client, mod), (ids) => ids.includes(last.id))
@@ -139,7 +140,7 @@ it.live("a ban ends every way to act in a public group, and leaving ends writing
       { quoted_status_id: asked.id },
       { in_reply_to_id: asked.id, visibility: "direct" }
     ]
-    yield* Effect.forEach(drafts, (draft) => client.post(ann, "Later", { ...draft, ...later }))
+    const scheduled = yield* Effect.forEach(drafts, (draft) => client.post(ann, "Later", { ...draft, ...later }))
 
     yield* group.ok(owner, "POST", "/bans", { account_id: ann.id })
     yield* group.ok(ben, "POST", "/leave")
@@ -147,6 +148,7 @@ it.live("a ban ends every way to act in a public group, and leaving ends writing
       ["PUT", `/statuses/${id}`, { status: "@chess @fay Look" }],
       ["PUT", `/statuses/${id}`, { media_attributes: [] }],
       ["PUT", `/statuses/${id}/interaction_policy`, { quote_approval_policy: "nobody" }],
+      ["POST", "/statuses", { status: "@chess Hello" }],
       ["POST", "/statuses", { status: "Hello", in_reply_to_id: asked.id }]
     ]
     const reacting = ({ id }: Someone) => [
@@ -164,7 +166,8 @@ it.live("a ban ends every way to act in a public group, and leaving ends writing
         assert.include(reply.body.error ?? "", reason, JSON.stringify(request))
       }
     })
-    yield* expect(ann, [...writing(anns), ...reacting(anns)], 403, "banned")
+    const rescheduling = ["PUT", `/scheduled_statuses/${scheduled[0].id}`, later]
+    yield* expect(ann, [...writing(anns), ...reacting(anns), rescheduling], 403, "banned")
     yield* expect(ben, writing(bens), 403, "Only members")
     yield* expect(ben, reacting(bens), 200)
     assert.deepStrictEqual(yield* ann.ids(`/accounts/${group.id}/statuses?pinned=true`), [bens.id])

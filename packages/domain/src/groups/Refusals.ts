@@ -1,0 +1,10 @@
+/** Why a group refuses a post or a reaction. The web app tells these errors from those of a lost login by their texts. */
+export const texts = {
+  banned: "You are banned from this group",
+  blocked: "A block stands between you and the author or the group of this post",
+  notMember: "Only members can post in this group",
+  notMemberAnyMore: "Only members can change their posts in this group",
+  closed: "This group is suspended or was deleted"
+} as const
+
+export const isRefusal = (error: string): boolean => Object.values<string>(texts).includes(error)
