@@ -96,10 +96,17 @@ const story = Effect.gen(function*() {
 
   // Members find each other's posts. Outsiders ask the same datacenters for searches, trends and "For you".
   yield* Effect.all([teacher.like(question.id), ann.like(welcome.id)])
-  for (const [one, word, post] of [[teacher, "secret", question], [ann, "welcome", welcome]]) {
+  for (const [one, word, post] of [
+    [teacher, "secret", question],
+    [teacher, "%23secret", question],
+    [ann, "welcome", welcome]
+  ]) {
     const found = Effect.map(one.search(word), ({ statuses }) => idsOf(statuses))
     yield* becomes("the search", Effect.andThen(Effect.forEach(all, indexAndRank), found), [post.id])
   }
+
+  yield* teacher.groups("PATCH", `/${id}`, { display_name: "Café Zürich", discoverable: true })
+  yield* becomes("the directory elsewhere", ben.list("/../x/groups?q=zurich+cafe"), [id])
 
   const isShownNothing = Effect.fnUntraced(function*(one: typeof ann) {
     for (const post of history) assert.strictEqual((yield* one.status(post)).status, 404)
@@ -172,6 +179,7 @@ const story = Effect.gen(function*() {
   yield* expire(1)
   for (const one of [teacher, outsider]) {
     yield* becomes("the group", one.list(`/accounts/${chess.id}/statuses`), [move.id])
+    yield* becomes("its count", Effect.map(one.api(`/accounts/${chess.id}`), (group) => group.statuses_count), 1)
   }
   yield* ben.api(`/accounts/${chess.id}/follow`, { body: { reblogs: true } })
   yield* becomes("ben's home", ben.homeIds, [move.id])

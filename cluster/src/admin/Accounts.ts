@@ -1,6 +1,7 @@
 /** Account commands for operators. */
 import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Registry } from "@rookery/front/internal/features/auth/Registry"
 import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
@@ -78,6 +79,13 @@ export const find = Effect.fnUntraced(function*(username: string) {
   return account ?? (yield* new AdminError({ message: `there is no account ${username}` }))
 })
 
+const findPerson = (username: string) =>
+  Effect.filterOrFail(
+    find(username),
+    Groups.isPerson,
+    () => new AdminError({ message: `${username} is a group, not a person` })
+  )
+
 const APP = "rookery-cli"
 const SCOPES = "read write follow push profile"
 const ADMIN_SCOPES = "admin:read admin:write"
@@ -116,7 +124,7 @@ export const token = Effect.fnUntraced(function*(username: string, prefix: strin
 })
 
 const ownAccount = Effect.fnUntraced(function*(username: string) {
-  const account = yield* find(username)
+  const account = yield* findPerson(username)
   if (account.remote) {
     return yield* new AdminError({
       message: `the account ${username} belongs to another datacenter: set the password there`
@@ -164,7 +172,7 @@ export const resetSecondFactors = Effect.fnUntraced(function*(username: string, 
 
 /** Changes a role. The result also has the role before, and whether the server still has an owner. */
 export const setRole = Effect.fnUntraced(function*(username: string, role: Roles.Role) {
-  const account = yield* find(username)
+  const account = yield* (role === "none" ? find : findPerson)(username)
   const staff = yield* StaffStore
   yield* staff.setRole(account.id, role)
   const owners = yield* staff.find(

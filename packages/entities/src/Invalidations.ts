@@ -111,7 +111,8 @@ export const sendStreamEvent = (bus: Bus["Service"], event: BusMessages.PublicTi
 export const sendPostEvent = (
   bus: Bus["Service"],
   kind: BusMessages.PublicTimelineEvent["kind"],
-  post: Post
+  post: Post,
+  sourceNo: number = post.authorNo
 ): Effect.Effect<void> => {
   const timelines = PublicTimelines.forPost(post)
   const people = Audience.isMessage(Audience.of(post))
@@ -119,5 +120,5 @@ export const sendPostEvent = (
     : []
   return timelines.length === 0 && people.length === 0
     ? Effect.void
-    : sendStreamEvent(bus, { kind, postId: String(post.id), authorNo: post.authorNo, topics: timelines, people })
+    : sendStreamEvent(bus, { kind, postId: String(post.id), authorNo: sourceNo, topics: timelines, people })
 }

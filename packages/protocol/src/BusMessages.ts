@@ -94,7 +94,7 @@ export const decodeInvalidation = (json: string): Effect.Effect<Invalidation | u
 export const PublicTimelineEvent = Schema.Struct({
   kind: Schema.Literals(["update", "edit", "delete"]),
   postId: Schema.String,
-  /** The author's local number. Missing in messages of older versions. */
+  /** The local number of the author, or of the group that delivers the post. Missing in messages of older versions. */
   authorNo: Schema.optionalKey(Schema.Int),
   topics: Schema.Array(Schema.String),
   people: Schema.Array(Schema.String)

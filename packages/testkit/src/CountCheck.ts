@@ -1,5 +1,5 @@
 /** Checks in the database that each counter equals the size of the set that it counts. */
-import { isInGroup, isOpen } from "@rookery/store/internal/posts/AudienceSql"
+import { groupOf, isInGroup, isOpen } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 
@@ -36,6 +36,9 @@ const all = [
      WHERE parts ->> 'quote' IS NOT NULL AND deleted_at IS NULL AND ${isOpen()}
        AND NOT EXISTS (SELECT FROM quotes r WHERE r.post_id = p.id AND r.revoked) GROUP BY 1
    ) q ON q.id = c.post_id`,
+  `SELECT 'group statuses', account::text, (SELECT coalesce(sum(posts), 0) FROM group_counts WHERE group_id = account)::integer,
+     (SELECT count(*) FROM posts p WHERE ${groupOf("p")} = account AND p.deleted_at IS NULL AND ${isOpen("p")})::integer
+   FROM groups`,
   ofAuthors("followers", "SELECT count(*) FROM follows f WHERE f.followee = a.account AND f.active"),
   ofAuthors(
     "statuses",

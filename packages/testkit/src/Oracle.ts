@@ -237,10 +237,12 @@ const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =
 export const isEntitled = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
   if (isUnwanted(oracle, reader, post)) return false
   if (post.author === reader) return true
-  if (isInExclusiveList(oracle, reader, sourceOf(post))) return false
+  const isMember = isInGroup(post) && followsSource(oracle, reader, post)
+  if (isInExclusiveList(oracle, reader, isMember ? sourceOf(post) : post.author)) return false
+  if (comesFromTag(oracle, reader, post)) return !oracle.mutes.get(reader)!.has(sourceOf(post))
   return isInGroup(post)
     ? comesFromGroup(oracle, reader, post) && isReplyWanted(oracle, reader, post, oracle.follows.get(reader)!)
-    : comesFromFollowee(oracle, reader, post) || comesFromTag(oracle, reader, post)
+    : comesFromFollowee(oracle, reader, post)
 }
 
 /** Whether "For you" may have the post. Its ranking decides whether it does. */

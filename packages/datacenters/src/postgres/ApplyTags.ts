@@ -5,11 +5,11 @@ import { visibilities } from "@rookery/domain/internal/posts/Post"
 import { tagKey } from "@rookery/domain/internal/text/Letters"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import { int2s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
-import { isPublic } from "@rookery/store/internal/posts/AudienceSql"
+import { groupOf, isPublic } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { RemotePostEvent } from "../gossip/GossipTypes.ts"
-import { audienceOf, type ReplicatedPost, type ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
+import { audienceOf, type ReplicatedPost, type ReplicatedTombstone, sourceOf } from "../messages/ReplicatedChange.ts"
 
 type Sql<A> = Effect.Effect<A, SqlError.SqlError>
 
@@ -37,12 +37,12 @@ export const updateTags = (
       ORDER BY id, tag ON CONFLICT DO NOTHING`
   })
 
-/** Returns the local numbers of the authors of posts with hashtags. Runs no statement if there are none. */
+/** Returns the local numbers of the authors or groups of posts with hashtags. Runs no statement if there are none. */
 export const taggedAuthors = (
   sql: SqlClient.SqlClient,
   changes: ReadonlyArray<ReplicatedPost>
 ): Sql<ReadonlyMap<AccountId, number>> => {
-  const authors = new Set(changes.filter(({ tags }) => tags.length > 0).map(({ author }) => author))
+  const authors = new Set(changes.filter(({ tags }) => tags.length > 0).map(sourceOf))
   return authors.size === 0 ? Effect.succeed(new Map()) : Effect.map(
     sql<{ account: AccountId; no: number }>`SELECT account, no FROM authors WHERE account = ANY(${
       int8s([...authors])
@@ -63,7 +63,7 @@ export const eventsOf =
     // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
     const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(tagKey))
     const recipients = Audience.isMessage(audienceOf(change)) ? change.mentions.filter(isOwn) : []
-    const authorNo = change.tags.length === 0 ? undefined : authors.get(change.author)
+    const authorNo = change.tags.length === 0 ? undefined : authors.get(sourceOf(change))
     return timelines.length + recipients.length === 0
       ? []
       : [{ id: change.id, kind, timelines, recipients, ...(authorNo === undefined ? {} : { authorNo }) }]
@@ -87,7 +87,8 @@ export const deletionEventsOf = (
 ): Sql<ReadonlyArray<RemotePostEvent>> =>
   ended.length === 0 ? Effect.succeed([]) : Effect.map(
     sql<Standing>`
-      SELECT id, author, author_no AS "authorNo", visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
+      SELECT id, author, visibility, reply_to AS "replyTo", reply_to_author AS "replyToAuthor", repost_of AS "repostOf",
+        coalesce((SELECT no FROM authors WHERE account = ${sql.literal(groupOf("p"))}), author_no) AS "authorNo",
         (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS tags
       FROM posts p WHERE id = ANY(${int8s(ended.map((change) => change.id))}) AND ${sql.literal(isPublic())}`,
     (rows) =>

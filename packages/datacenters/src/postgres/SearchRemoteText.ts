@@ -5,7 +5,6 @@
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { textLocations } from "@rookery/store/internal/archive/Reader"
 import { int8s, storable } from "@rookery/store/internal/db/Statement"
-import { stored } from "@rookery/store/internal/posts/AudienceSql"
 import { replace, type Row, rowsOf } from "@rookery/store/internal/search/SearchIndex"
 import type { PostHit } from "@rookery/store/internal/search/SearchStore"
 import { Effect } from "effect"
@@ -31,8 +30,8 @@ const filled = (row: Row, { language, media, mentions, spoiler, text }: PostCont
   language,
   mentions: mentions.map(({ id, username }) => ({ id: String(id), username: storable(username) })),
   media: media.map((one) => ({ ...one, id: String(one.id), description: storable(one.description ?? "") })),
-  // The text decides, since an earlier version may have announced other tags. Direct posts announce none, and get none.
-  announcedTags: row.visibility === stored.narrowest ? [] : null,
+  // The text decides, since an earlier version may have announced other tags. Messages announce none, and get none.
+  announcedTags: row.isMessage === true ? [] : null,
   wordsAt: null
 })
 

@@ -1,5 +1,6 @@
 /** What a cell stores about itself, and about the e-mail addresses that it decides. */
 import { operations } from "@rookery/store/internal/db/Statement"
+import { isPerson } from "@rookery/store/internal/groups/GroupSql"
 import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -29,8 +30,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return claims.map((claim) => claim.cell)
   })
   return operations("CellStore", {
-    /** Only own accounts have a row in `readers`. */
-    accounts: () => Effect.map(sql<{ n: number }>`SELECT count(*)::int AS n FROM readers`, ([row]) => row!.n),
+    /** Counts people. Only own accounts have a row in `readers`. */
+    accounts: () =>
+      Effect.map(
+        sql<{ n: number }>`SELECT count(*)::int AS n FROM readers r WHERE ${sql.literal(isPerson("r.account"))}`,
+        ([row]) => row!.n
+      ),
     /** Null if that is not decided yet. */
     takesAccounts: () =>
       Effect.map(

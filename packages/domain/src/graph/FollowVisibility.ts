@@ -12,7 +12,7 @@ export const facts = {
   locked: 2,
   /** Suspended or deleted. */
   suspended: 4,
-  /** May appear in suggestions. */
+  /** May appear in suggestions. A group never does. */
   discoverable: 8,
   /** The account is the viewer. */
   isViewer: 16,

@@ -162,12 +162,15 @@ const unwantedInOwnBy = (
   reposted: ViewedPost | undefined
 ): HidingRule | undefined => {
   if (post.relationship.self) return undefined
-  const { relationship } = post.group ?? post
-  const byGroup = post.group && unwantedGroupBy(context, post.group)
+  const isByTag = context === "home" && post.inFollowedTag === true
+  // A followed hashtag brings a public group's post to those outside the group, like any other post.
+  const group = isByTag && post.group?.relationship.follows === false ? undefined : post.group
+  const { relationship } = group ?? post
+  const byGroup = group && unwantedGroupBy(context, group)
   if (byGroup !== undefined) return byGroup
   if (context === "home" && relationship.inExclusiveList === true) return "exclusive_list"
   if (post.mentionsHidden === true || reposted?.mentionsHidden === true) return "mentions_hidden_person"
-  if (context === "home" && post.group === undefined && post.inFollowedTag === true) return undefined
+  if (isByTag) return undefined
   if (post.unwantedReply === true) return "reply_to_stranger"
   if (isUnwantedLanguage(relationship, reposted ?? post)) return "language"
   return reposted !== undefined && relationship.withoutReposts ? "reposts_off" : undefined

@@ -8,6 +8,7 @@ import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, FiberSet } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
+import * as PostEvents from "../hashtags/PostEvents.ts"
 import type { Runtime } from "../Runtime.ts"
 import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PublicTimelineDelivery from "../timelines/PublicTimelineDelivery.ts"
@@ -41,7 +42,8 @@ export const make = (
     // Delivery queues serve all authors for as long as posts come, so they must not join the trace of the first.
     const runUntraced = yield* FiberSet.makeRuntime<never, void, never>()
 
-    const reads = yield* Batcher.make({ batchMax: readMax, send: readPosts(yield* PostStore) })
+    const [bus, posts] = [yield* Bus, yield* PostStore]
+    const reads = yield* Batcher.make({ batchMax: readMax, send: readPosts(posts) })
     return {
       followerCache: yield* FollowerCache.make(followerCacheBytesMax),
       deliveryQueues: DeliveryQueues.make({
@@ -55,9 +57,10 @@ export const make = (
       publicTimelines: yield* PublicTimelineDelivery.make(
         actors,
         directory,
-        yield* Bus,
+        bus,
         messageTimeoutMillis,
-        (shard) => guard.trusted() ? shards.get(shard)?.publicTimelines : undefined
+        (shard) => guard.trusted() ? shards.get(shard)?.publicTimelines : undefined,
+        (post) => PostEvents.send(bus, posts, "update", post)
       ),
       readPost: reads.request
     } satisfies PostDelivery

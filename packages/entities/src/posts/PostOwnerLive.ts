@@ -17,7 +17,8 @@ import { type EditChange, PostStore } from "@rookery/store/internal/posts/PostSt
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
-import * as Invalidations from "../Invalidations.ts"
+import * as PostEvents from "../hashtags/PostEvents.ts"
+import type * as Invalidations from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import * as OutboxSweeper from "../outbox/OutboxSweeper.ts"
@@ -121,7 +122,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
       const afterWrite = (kind: "edit" | "delete", written: { readonly post: Post; readonly outboxId: bigint }) =>
         runner.interacted(changedBy(kind, written.post), written.post.repostOf === null ? [] : [written.post.author])
           .pipe(
-            Effect.andThen(Invalidations.sendPostEvent(bus, kind, written.post)),
+            Effect.andThen(PostEvents.send(bus, posts, kind, written.post)),
             Effect.andThen(driveLater(written.post.author, written.outboxId)),
             // Its group has a row of its own.
             Effect.map(() => Groups.of(written.post) === null ? undefined : OutboxSweeper.wake(runner))

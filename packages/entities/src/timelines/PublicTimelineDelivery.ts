@@ -35,7 +35,8 @@ export const make = (
   directory: ShardDirectory,
   bus: Bus["Service"],
   timeoutMillis: number,
-  localCache: (shard: number) => PublicTimelineCache.PublicTimelineCache | undefined
+  localCache: (shard: number) => PublicTimelineCache.PublicTimelineCache | undefined,
+  toStreams: PublicTimelineDelivery["toStreams"] = (post) => Invalidations.sendPostEvent(bus, "update", post)
 ): Effect.Effect<PublicTimelineDelivery, never, Scope.Scope> =>
   Effect.map(
     Batcher.makeKeyed<number, Delivery, void, CallError | Busy>({
@@ -68,7 +69,7 @@ export const make = (
               { concurrency: "unbounded", discard: true }
             )
           ),
-        toStreams: (post) => Invalidations.sendPostEvent(bus, "update", post)
+        toStreams
       }
     }
   )

@@ -1,5 +1,6 @@
 /** Accounts as rows: profiles, counters and credentials. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
@@ -32,6 +33,10 @@ const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]'
     ))
   ) END`
 
+/** NULL for a person. The posts of a group are their authors' own, so its row in `authors` does not count them. */
+const ofGroup = (aggregate: string): string => `(SELECT ${aggregate} FROM group_counts WHERE group_id = a.id)`
+const lastPostTime = `to_timestamp(((max(last_post) >> 22) + ${Snowflake.epochMillis}) / 1000.0)`
+
 const columns = `
   a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.remote,
   ${isGroup("a.id")} AS "isGroup",
@@ -46,7 +51,9 @@ const columns = `
   a.attribution_domains AS "attributionDomains", ${named} AS named,
   CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere AS followers,
   coalesce(r.following - r.private_groups, w.following_elsewhere) AS following,
-  coalesce(r.private_groups, 0) AS "privateGroups", w.statuses, w.last_status_at AS "lastStatusAt"`
+  coalesce(r.private_groups, 0) AS "privateGroups",
+  coalesce(${ofGroup("sum(posts)::int")}, w.statuses) AS statuses,
+  coalesce(${ofGroup(lastPostTime)}, w.last_status_at) AS "lastStatusAt"`
 
 /** Roles and sanctions have tables of their own, which also hold those of other datacenters' accounts. */
 const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id

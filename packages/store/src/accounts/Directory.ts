@@ -1,11 +1,12 @@
 /**
- * The directory of accounts. An index on the time of an account's last post would make each new post slower. So this
+ * The directory of people. An index on the time of an account's last post would make each new post slower. So this
  * finds active accounts through the newest public posts. After them come the newest accounts, which may not have posted
  * yet.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { isPerson } from "../groups/GroupSql.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
@@ -30,13 +31,13 @@ export interface DirectoryEntry {
   readonly at: number
 }
 
-/** Returns the accounts in order, without suspended and limited ones, and those that do not want to be found. */
+/** Returns the people in order, without suspended and limited ones, and those that do not want to be found. */
 export const directory = (
   sql: SqlClient.SqlClient,
   { cells = [], isLocal, limit, order, share = "unasked" }: DirectoryQuery
 ): Effect.Effect<ReadonlyArray<DirectoryEntry>, SqlError.SqlError> => {
   const isShown = sql`a.discoverable AND a.disabled_at IS NULL AND NOT ${sql.literal(isLimited("a.id"))}
-    AND ${isLocal ? Share.isAtSite(sql, "a.id", cells) : sql`true`}
+    AND ${sql.literal(isPerson("a.id"))} AND ${isLocal ? Share.isAtSite(sql, "a.id", cells) : sql`true`}
     AND ${sql.literal(order === "new" ? "true" : Share.isIn(share, "a.id"))}`
   const newest = sql`SELECT a.id FROM accounts a WHERE ${isShown} ORDER BY a.id DESC LIMIT ${limit}`
   return order === "new" ?

@@ -77,6 +77,7 @@ import relatedPostsTied from "./migrations/0101_related_posts_tied.ts"
 import groupModeration from "./migrations/0102_group_moderation.ts"
 import machineNumbers from "./migrations/0103_machine_numbers.ts"
 import privateGroups from "./migrations/0104_private_groups.ts"
+import groupCounts from "./migrations/0105_group_counts.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -155,7 +156,8 @@ const migrations = {
   "0101_related_posts_tied": relatedPostsTied,
   "0102_group_moderation": groupModeration,
   "0103_machine_numbers": machineNumbers,
-  "0104_private_groups": privateGroups
+  "0104_private_groups": privateGroups,
+  "0105_group_counts": groupCounts
 }
 
 const table = "rookery_migrations"

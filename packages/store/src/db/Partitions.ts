@@ -54,9 +54,9 @@ const extend = (sql: SqlClient.SqlClient, exists: boolean, last: number, wanted:
     }
     yield* sql.unsafe(partition(tail, `${floorOf(wanted + 1)}`, "MAXVALUE"))
     if (!exists) return
-    // Moved rows must not be replicated to other datacenters.
-    yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
+    // Moved rows must not be replicated to other datacenters, or counted again.
+    yield* sql`SELECT set_config('rookery.quiet', 'on', true), set_config('rookery.repartitioning', 'on', true)`
     yield* sql.unsafe(`INSERT INTO posts SELECT * FROM ${tail}_old`)
-    yield* sql`SELECT set_config('rookery.quiet', 'off', true)`
+    yield* sql`SELECT set_config('rookery.quiet', 'off', true), set_config('rookery.repartitioning', 'off', true)`
     yield* sql.unsafe(`DROP TABLE ${tail}_old`)
   })

@@ -638,6 +638,14 @@ CREATE TABLE graph_scores (
 );
 ALTER TABLE graph_scores ADD CONSTRAINT graph_scores_pkey PRIMARY KEY (run, account_no);
 
+CREATE TABLE group_counts (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  group_id bigint NOT NULL,
+  posts integer NOT NULL,
+  last_post bigint NOT NULL
+);
+ALTER TABLE group_counts ADD CONSTRAINT group_counts_pkey PRIMARY KEY (group_id, id);
+
 CREATE TABLE group_invitations (
   group_id bigint NOT NULL,
   account bigint NOT NULL,
@@ -1385,6 +1393,9 @@ CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (is_ope
 CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.text ~ '^\s*[@\uff20]'::text AND (new.parts -> 'group'::text) IS NULL) EXECUTE FUNCTION group_post_kept_private();
 CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
 CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version)) EXECUTE FUNCTION group_post_changed();
+CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility)) EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_recounted AFTER UPDATE OF deleted_at, parts ON posts FOR EACH ROW WHEN (((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) <> ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility))) EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW WHEN ((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) EXECUTE FUNCTION group_post_counted();
 CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION group_post_changed();
 CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND NOT is_message(new.visibility, new.parts) AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
 CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND NOT is_message(new.visibility, new.parts)) EXECUTE FUNCTION link_queued();

@@ -4,6 +4,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { isPerson } from "../groups/GroupSql.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 
@@ -67,7 +68,9 @@ const columns: Readonly<Record<GraphListKind, string>> = {
   community: `(SELECT int4send(s.community + 1) FROM graph_scores s
     WHERE s.run = (SELECT id FROM graph_runs WHERE published_at IS NOT NULL) AND s.account_no = a.no)`,
   facts: `int4send(a.hide_collections::int * ${facts.hidesFollows} + a.locked::int * ${facts.locked}
-    + (a.disabled_at IS NOT NULL)::int * ${facts.suspended} + a.discoverable::int * ${facts.discoverable}
+    + (a.disabled_at IS NOT NULL)::int * ${facts.suspended} + (a.discoverable AND ${
+      isPerson("a.id")
+    })::int * ${facts.discoverable}
     + a.remote::int * ${facts.remote}) || coalesce((
       SELECT int4send(a.shard) || int8send(a.id) || substr(int8send(r.follow_version), 5) || substr(int8send(w.edge_sequence), 5)
       FROM readers r, authors w WHERE r.account = a.id AND w.account = a.id AND NOT a.remote), '')`
@@ -117,7 +120,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const popular = (limit: number) => sql<PopularAccount>`
     WITH counts AS (
-      SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors WHERE followers + followers_elsewhere > 0
+      SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors
+      WHERE followers + followers_elsewhere > 0 AND ${sql.literal(isPerson("authors.account"))}
     ), top AS MATERIALIZED (SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit})
     SELECT a.no, t.followers / (SELECT sum(followers) FROM counts) AS share FROM top t JOIN accounts a ON a.id = t.account
     WHERE a.discoverable AND a.disabled_at IS NULL ORDER BY t.followers DESC, a.no LIMIT ${limit}`

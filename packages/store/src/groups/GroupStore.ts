@@ -7,6 +7,7 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
+import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
@@ -16,6 +17,7 @@ import { isLimited } from "../moderation/sanctions/Restrictions.ts"
 import { groupOf } from "../posts/AudienceSql.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
+import { beginningsOf } from "../search/SearchWords.ts"
 import * as GroupCreation from "./GroupCreation.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupNames from "./GroupNames.ts"
@@ -114,10 +116,24 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WHERE f.follower = ${account} AND f.followee = ANY(${int8s(groups)}) AND f.active`
   }
 
+  /**
+   * Finds a name as the search for people does, or the whole text anywhere in the names and the description. Folding is
+   * slow, and ASCII needs none.
+   */
+  const matches = (text: string) => {
+    if (text === "") return sql`true`
+    const words = SearchText.namesOf(text)
+    const isNamed = words.length === 0 ? sql`false` : sql`a.name_words @@ ${beginningsOf(words)}::text::tsquery`
+    return sql`(${isNamed} OR strpos((
+      SELECT CASE WHEN own ~ '[^ -~\\n]' THEN search_form(own) ELSE lower(own COLLATE pg_c_utf8) END
+      FROM concat_ws(' ', a.username, a.display_name, a.note) own
+    ), (SELECT search_form(${storable(text)}::text))) > 0)`
+  }
+
   const directory = ({ limit, offset, text, withHidden }: DirectoryQuery) => sql<Group>`
     SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} JOIN authors w ON w.account = a.id
     WHERE (${withHidden} OR (a.discoverable AND a.disabled_at IS NULL AND NOT ${sql.literal(isLimited("a.id"))}))
-      AND strpos(lower(a.username || ' ' || a.display_name || ' ' || a.note), lower(${storable(text)})) > 0
+      AND ${matches(text)}
     ORDER BY CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere DESC, a.id DESC
     LIMIT ${limit} OFFSET ${offset}`
 

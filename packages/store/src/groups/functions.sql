@@ -238,3 +238,26 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
+
+-- Counts the posts of a public group, without waiting for other writers.
+CREATE FUNCTION group_post_counted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  change integer := CASE WHEN NEW.parts -> 'group' IS NOT NULL AND NEW.deleted_at IS NULL AND is_open(NEW.visibility) THEN 1 ELSE -1 END;
+  target bigint := CASE change WHEN 1 THEN NEW.parts ELSE OLD.parts END ->> 'group';
+BEGIN
+  IF current_setting('rookery.repartitioning', true) = 'on' THEN RETURN NULL; END IF;
+  WITH taken AS (
+    DELETE FROM group_counts WHERE group_id = target
+      AND id = ANY (ARRAY(SELECT id FROM group_counts WHERE group_id = target FOR UPDATE SKIP LOCKED))
+    RETURNING posts, last_post
+  )
+  INSERT INTO group_counts (group_id, posts, last_post)
+  SELECT target, coalesce(sum(posts), 0) + change, greatest(max(last_post), coalesce(NEW.id, OLD.id)) FROM taken;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility)) EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_recounted AFTER UPDATE OF deleted_at, parts ON posts FOR EACH ROW WHEN (((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) <> ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility))) EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW WHEN ((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) EXECUTE FUNCTION group_post_counted();

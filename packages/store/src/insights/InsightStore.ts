@@ -8,6 +8,7 @@ import * as Insights from "@rookery/domain/internal/insights/Insights"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Stored } from "../db/Statement.ts"
+import { isPerson } from "../groups/GroupSql.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 
@@ -45,9 +46,8 @@ const queriesFor = (
     SELECT account, month + n AS day FROM active_days, generate_series(0, 30) n
     WHERE month > ${dateAt(from)} - 31 AND month < ${dateAt(to)} AND (days >> n) & 1 = 1
       AND month + n >= ${dateAt(from)} AND month + n < ${dateAt(to)}`
-  const joined = sql`SELECT id, ${dayOfId("id")} AS day FROM accounts WHERE ${
-    isOwnAndInTime("id")
-  } AND NOT remote AND disabled_at IS NULL`
+  const members = sql.literal(`accounts a WHERE NOT remote AND disabled_at IS NULL AND ${isPerson("a.id")}`)
+  const joined = sql`SELECT id, ${dayOfId("id")} AS day FROM ${members} AND ${isOwnAndInTime("id")}`
   const posts = sql`
     SELECT id, language, app, ${dayOfId("id")} AS day FROM posts
     WHERE ${isOwnAndInTime("id")} AND repost_of IS NULL AND deleted_at IS NULL`
@@ -85,8 +85,7 @@ const queriesFor = (
     tag_accounts: () => perDay("count(DISTINCT author)", uses),
     tag_uses: () => perDay("count(*)", uses),
     members: () => sql<Row>`
-      SELECT ${Insights.total}::text AS bucket, count(*)::float8 AS count FROM accounts
-      WHERE id < ${floorAt(to)} AND NOT remote AND disabled_at IS NULL`,
+      SELECT ${Insights.total}::text AS bucket, count(*)::float8 AS count FROM ${members} AND id < ${floorAt(to)}`,
     languages: () => largest(sql`SELECT coalesce(language, 'und') AS bucket FROM (${posts}) p`),
     tag_languages: () =>
       largest(sql`SELECT coalesce(language, 'und') AS bucket FROM (${uses}) u JOIN (${posts}) p ON p.id = u.post_id`),

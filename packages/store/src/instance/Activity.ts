@@ -7,6 +7,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { WeekActivity } from "../accounts/AccountTypes.ts"
+import { isPerson } from "../groups/GroupSql.ts"
 
 /** Number of weeks that clients show. */
 const weeksMax = 12
@@ -67,9 +68,8 @@ export const activityOf = (sql: SqlClient.SqlClient): Effect.Effect<ReadonlyArra
       SELECT ${sql.literal(weekOfId("id"))}, 'posts', count(*) FROM posts
       WHERE id > (SELECT counted_to FROM activity_progress) AND ${sql.literal(isCounted)} GROUP BY 1
       UNION ALL
-      SELECT ${sql.literal(weekOfId("id"))}, 'registrations', count(*) FROM accounts WHERE id >= ${
-        Snowflake.floorAt(first)
-      } AND NOT remote GROUP BY 1
+      SELECT ${sql.literal(weekOfId("id"))}, 'registrations', count(*) FROM accounts a
+      WHERE id >= ${Snowflake.floorAt(first)} AND NOT remote AND ${sql.literal(isPerson("a.id"))} GROUP BY 1
       UNION ALL
       SELECT ${
         sql.literal(weekOfSql("floor(extract(epoch FROM created_at) * 1000)::bigint"))

@@ -5,6 +5,7 @@ import type { Options } from "@rookery/domain/internal/instance/Options"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
+import { isPerson } from "../groups/GroupSql.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as RoleWrites from "../moderation/sanctions/RoleWrites.ts"
@@ -156,11 +157,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       adoptSettings,
       hasOwner,
       isSetupLink,
-      /** What the owner's checklist needs from the database. Other accounts show that people have been told. */
+      /** What the owner's checklist needs from the database. Other people show that they have been told. */
       progress: (owner: AccountId) =>
         Effect.map(
           sql<{ hasInvited: boolean; hasBackup: boolean }>`
-            SELECT EXISTS (SELECT FROM invitations) OR EXISTS (SELECT FROM accounts WHERE id <> ${owner}) AS "hasInvited",
+            SELECT EXISTS (SELECT FROM invitations)
+              OR EXISTS (SELECT FROM accounts a WHERE id <> ${owner} AND ${
+                sql.literal(isPerson("a.id"))
+              }) AS "hasInvited",
               EXISTS (SELECT FROM last_backup) AS "hasBackup"`,
           ([row]) => row!
         ),

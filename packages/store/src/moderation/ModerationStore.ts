@@ -9,6 +9,7 @@ import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { operation, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
+import { isPerson } from "../groups/GroupSql.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { AuditInfo } from "./ModerationLog.ts"
@@ -90,7 +91,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         suspended === undefined ? "true" : suspended ? isSuspended : `NOT ${isSuspended}`
       )
     }
-      AND ${pageBy(sql, "a.id", query)}`
+      AND ${sql.literal(suspended === true ? "true" : isPerson("a.id"))} AND ${pageBy(sql, "a.id", query)}`
 
   const log = (
     account: AccountId | undefined,

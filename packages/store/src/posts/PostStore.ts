@@ -142,6 +142,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       publishTogether: (rows: ReadonlyArray<PublishRow>) => publishTogether(sql, rows),
       /** Returns posts with their counters, in any order. Leaves out deleted and unknown ones. At most 1,000. */
       byIds: (ids: ReadonlyArray<PostId>) => postsOf(sql, ids, sql`AND p.deleted_at IS NULL`),
+      /** The local number of a post's group. */
+      groupNo: (group: AccountId): Sql<number | undefined> =>
+        Effect.map(sql<{ no: number }>`SELECT no FROM authors WHERE account = ${group}`, ([row]) => row?.no),
       /** Returns the post that a request key made, even if it is deleted. */
       byRequestKey: (author: AccountId, key: string): Sql<PostId | undefined> =>
         Effect.map(

@@ -109,7 +109,7 @@ const belongsInOwn = (
   place: DisplayContext
 ): Statement.Fragment => sql`AND (shown.author = ${viewer} OR ((${sql.literal(groupOf("shown"))} IS NULL OR ${
   sql.literal(isMember("viewer.id", groupOf("shown")))
-})
+} OR ${place === "home" ? isInFollowedTag(sql, viewer) : sql`false`})
     AND ${mentionsNobodyHidden(sql, viewer)} AND ${
       place === "list" ? matchesFollowOptions(sql, viewer, place) : sql`(
     (${isWantedReply(sql, viewer)} AND ${matchesFollowOptions(sql, viewer, place)}) OR ${isInFollowedTag(sql, viewer)})`

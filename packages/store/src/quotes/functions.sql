@@ -73,6 +73,8 @@ BEGIN
     WHERE quoted = NEW.id AND NOT revoked AND NOT is_remote(post_id) ORDER BY post_id DESC LIMIT 10000
   ) q WHERE q.author IS NOT NULL AND (is_open(NEW.visibility)
   OR EXISTS (SELECT FROM post_mentions m WHERE m.account = q.author AND m.post_id = NEW.id)
+  OR (is_in_private_group(NEW.visibility, NEW.parts)
+    AND EXISTS (SELECT FROM follows f WHERE f.follower = q.author AND f.followee = (NEW.parts ->> 'group')::bigint AND f.active))
   OR (is_followers_only(NEW.visibility)
     AND EXISTS (SELECT FROM follows f WHERE f.follower = q.author AND f.followee = NEW.author AND f.active))) HAVING count(*) > 0;
   RETURN NULL;

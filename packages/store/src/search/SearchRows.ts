@@ -8,7 +8,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
-import { groupOf, isInPrivateGroup, isPublic, stored } from "../posts/AudienceSql.ts"
+import { groupOf, isInPrivateGroup, isMessage, isPublic, stored } from "../posts/AudienceSql.ts"
 import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
 import * as Share from "../posts/Share.ts"
 import { retag } from "./SearchRetag.ts"
@@ -36,6 +36,7 @@ export interface Row {
   readonly isAsked?: boolean
   /** Its rows in `post_tags`. */
   readonly storedTags?: ReadonlyArray<string> | null
+  readonly isMessage?: boolean
   /** Tags of a remote post, whose text is not here. */
   readonly announcedTags: ReadonlyArray<string> | null
   /** The datacenter with the text, if the text is wanted here but missing. */
@@ -64,7 +65,7 @@ const selectRows = `
     ${pollOptionsOf("p")} AS "pollOptions",
     p.reply_to IS NOT NULL AS "isReply", p.media IS NOT NULL AS "hasMedia", p.content, ${chunkColumn},
     p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone", NOT ${isIndexedHere} AS "isAsked",
-    EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed",
+    EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed", ${isMessage("p")} AS "isMessage",
     (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS "storedTags",
     CASE WHEN p.content = ${textLocations.remote} THEN (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) END AS "announcedTags",
     CASE WHEN p.content = ${textLocations.remote} AND ${isFindable} THEN home_of(p.id) END AS "wordsAt"

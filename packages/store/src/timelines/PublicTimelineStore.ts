@@ -6,11 +6,12 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import { Clock, Context, Effect } from "effect"
-import { SqlClient, type SqlError } from "effect/sql"
+import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { boundsOf } from "../db/Paging.ts"
 import { type Stored, texts } from "../db/Statement.ts"
+import { isGroup } from "../groups/GroupSql.ts"
 import { tagUsages, type Usages } from "../hashtags/TagUsage.ts"
-import { isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
+import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
@@ -97,13 +98,21 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const authorTagPage = (author: AccountId, tag: string, query: AuthorQuery) => {
     const { above, below } = boundsOf(query)
-    return sql<IdRow>`
+    const where = (source: Statement.Fragment) => sql`(
       SELECT t.post_id AS id FROM post_tags t JOIN posts p ON p.id = t.post_id
-      WHERE t.author = ${author} AND t.tag = ${tag} AND t.post_id > ${above} AND t.post_id < ${below}
-        AND ${sql.literal(query.includePrivate ? isOpenToFollowers("t") : isOpen("t"))}
+      WHERE ${source} AND t.tag = ${tag} AND t.post_id > ${above} AND t.post_id < ${below}
         AND (NOT ${query.excludeReplies} OR p.reply_to IS NULL OR p.reply_to_author = p.author)
         ${withMedia(query, "t.post_id")} ${onlyVisible(sql, query.shownTo, "t.post_id")}
-      ${order("t.post_id", query)}`
+      ${order("t.post_id", query)})`
+    const ofPerson = sql`t.author = ${author} AND ${
+      sql.literal((query.includePrivate ? isOpenToFollowers : isOpen)("t"))
+    }`
+    const ofGroup = sql`${sql.literal(groupOf("p"))} = ${author} AND p.deleted_at IS NULL
+      AND ${sql.literal(query.includePrivate ? "true" : isOpen("t"))}`
+    return Effect.flatMap(
+      sql`SELECT FROM accounts a WHERE id = ${author} AND ${sql.literal(isGroup("a.id"))}`,
+      (groups) => sql<IdRow>`${where(groups.length > 0 ? ofGroup : ofPerson)}`
+    )
   }
 
   return {

@@ -2,6 +2,7 @@
 import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { changeIn } from "../api/Cache.ts"
+import { groupOf } from "../groups/Group.ts"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { nameOf } from "../posts/Addresses.ts"
@@ -12,7 +13,10 @@ import { type Reason, routesOf, timelineKey } from "./Queries.ts"
 
 export const sentenceOf = (words: Words, { account, action, hashtag, source }: Reason, post: Post): string => {
   const { reasons } = textsOf(words, "forYou", forYou)
-  if (source === "followed_account") return reasons.follow(nameOf(post.account))
+  if (source === "followed_account") {
+    const group = groupOf(post)
+    return group === undefined ? reasons.follow(nameOf(post.account)) : words.group.why(`@${group.acct}`)
+  }
   if (source === "followed_hashtag") return reasons.hashtag(hashtag!)
   if (source === "followees_engaged") return reasons[action!](nameOf({ ...account!, acct: account!.username }))
   // A later server may have more sources.

@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import * as Rules from "../../read/Rules.ts"
 import * as Emoji from "../community/Emoji.ts"
-import type * as Reader from "./Reader.ts"
+import * as Reader from "./Reader.ts"
 
 export interface Entry {
   readonly id: bigint
@@ -111,7 +111,7 @@ export const reveal = (
       const signals = { ...entry.signals }
       if (account === undefined) delete signals.followees_engaged
       if (hashtag === undefined) delete signals.followed_hashtag
-      if (!reader.follows(item.author.row.id)) delete signals.followed_account
+      if (!Reader.followsSource(reader, item)) delete signals.followed_account
       return Object.keys(signals).length === 0 ? [] : [{ ...entry, kind, signals, item, account, emojis, hashtag }]
     })
   })

@@ -32,7 +32,7 @@ export interface List {
 }
 
 const offerOf = (reader: Reader.Reader, { id, signals }: Entry, item: Hydrated): Score.Offer | undefined => {
-  if (reader.follows(item.author.row.id)) return "followed_account"
+  if (Reader.followsSource(reader, item)) return "followed_account"
   if (Rules.followedTagOf(reader.bits, item) !== undefined) return "followed_hashtag"
   if ((signals.recent ?? signals.small_account) === undefined) return undefined
   const isSmall = item.author.row.followers < smallFollowers && Reader.ageOf(reader, id) < Score.engagementMillis

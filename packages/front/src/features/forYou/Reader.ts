@@ -6,6 +6,7 @@ import * as Tuning from "@rookery/domain/internal/forYou/Tuning"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { Choices, ForYouStore, Start } from "@rookery/store/internal/forYou/ForYouStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
@@ -74,12 +75,22 @@ export type Refusal =
   | "show_less"
   | "language"
   | "exclusive_list"
+  | "group_not_in_home"
   | "strangers_off"
   | "not_offered"
 
-/** Whether the reader follows neither the author nor a hashtag of the post. */
-export const isStranger = ({ bits, follows }: Reader, item: Hydrated): boolean =>
-  !follows(item.author.row.id) && Rules.followedTagOf(bits, item) === undefined
+/** A post comes by its group, if it has one, and not by its author. */
+const sourceOf = ({ author, group = author }: Hydrated): AccountRow => group.row
+
+/** Whether the reader is in the post's group, or follows the author of a post without one. */
+export const followsSource = ({ follows }: Reader, item: Hydrated): boolean => follows(sourceOf(item).id)
+
+/** Whether the reader follows neither the source nor a hashtag of the post. */
+export const isStranger = (reader: Reader, item: Hydrated): boolean =>
+  !followsSource(reader, item) && Rules.followedTagOf(reader.bits, item) === undefined
+
+const isOfferedToStrangers = (account: AccountRow): boolean =>
+  account.discoverable && account.limited !== true && account.sensitized !== true && account.frozen !== true
 
 export const ageOf = ({ now }: Reader, id: bigint): number => now - Snowflake.millisOf(id)
 
@@ -88,36 +99,49 @@ export const refusalOf = (reader: Reader, item: Hydrated): Refusal | undefined =
   if (row.id === reader.me.id) return "own"
   // The reposted post is a candidate itself.
   if (item.inner !== undefined) return "repost"
-  const isFollowed = reader.follows(row.id)
+  const isFollowed = followsSource(reader, item)
   // Among the earlier posts, those of followees may have any age.
   if (!isFollowed && ageOf(reader, rendered.id) > Score.postAgeMillisMax) return "too_old"
   if (reader.showLess.some(({ postId }) => postId === rendered.id)) return "show_less"
   // Reading `rendered.post` unpacks it, so it is read only where it matters.
   const hasLanguages = !isFollowed && reader.controls.languages.length > 0
   if (hasLanguages && !Controls.wantsLanguage(reader.controls, rendered.post.language)) return "language"
-  if (ViewerContext.isInExclusiveList(reader.bits.get(row.no) ?? 0)) return "exclusive_list"
-  if (isFollowed) return Audience.isOpenToFollowers(audienceOf(item)) ? undefined : "not_offered"
-  const isModerated = !Rules.isPromoted(item) || row.sensitized === true || row.frozen === true ||
-    reader.rejected.has(rendered.id)
-  if (!Audience.isPublic(audienceOf(item)) || !row.discoverable || isModerated) return "not_offered"
+  const choices = reader.bits.get(sourceOf(item).no) ?? 0
+  if (ViewerContext.isInExclusiveList(choices)) return "exclusive_list"
+  if (item.group !== undefined && ViewerContext.hidesReposts(choices)) return "group_not_in_home"
+  const audience = audienceOf(item)
+  if (isFollowed) return Audience.isMessage(audience) ? "not_offered" : undefined
+  const isOffered = Audience.isPublic(audience) && !reader.rejected.has(rendered.id) && isOfferedToStrangers(row) &&
+    isOfferedToStrangers(sourceOf(item))
+  if (!isOffered) return "not_offered"
   if (!isStranger(reader, item)) return undefined
   if (reader.controls.strangers === 0) return "strangers_off"
   const { sensitive, spoiler } = rendered.post
   return sensitive || spoiler !== "" ? "not_offered" : undefined
 }
 
-/** Returns the posts that pass the filters, and then the rules of visibility as in the reader's lists. In order. */
+/**
+ * Returns the posts that pass the filters, and then the rules of visibility as in the reader's lists. In order. A list
+ * has a group's posts only for members. For others, a public one is any stranger's post, if its group may be offered.
+ */
 export const admitted = (
   deps: Needs,
   reader: Reader,
   ids: ReadonlyArray<bigint>
 ): Effect.Effect<ReadonlyArray<Hydrated>, StoreError> =>
-  Effect.flatMap(deps.hydration.posts(ids), (items) =>
-    Rules.visible(
-      deps,
-      reader.me,
-      items.filter((item) => item !== undefined && refusalOf(reader, item) === undefined),
-      "list",
-      "home",
-      reader.follows
-    ))
+  Effect.gen(function*() {
+    const items = (yield* deps.hydration.posts(ids))
+      .filter((item): item is Hydrated => item !== undefined && refusalOf(reader, item) === undefined)
+    const isOfOtherGroup = (item: Hydrated): boolean => item.group !== undefined && !followsSource(reader, item)
+    const ofOtherGroups = items.filter(isOfOtherGroup)
+    const offered = ofOtherGroups.length === 0
+      ? []
+      : yield* Rules.visible(deps, reader.me, ofOtherGroups, "offered", null)
+    const asListed = [
+      ...items.filter((item) => !isOfOtherGroup(item)),
+      ...offered.map(({ author, inner, rendered }) => ({ author, inner, rendered }))
+    ]
+    const listed = yield* Rules.visible(deps, reader.me, asListed, "list", "home", reader.follows)
+    const shown = new Set(listed.map(({ rendered }) => rendered))
+    return items.filter(({ rendered }) => shown.has(rendered))
+  })

@@ -66,10 +66,12 @@ const setPin = (deps: Needs, wanted: boolean) =>
           return yield* Effect.fail(invalid("Validation failed: Someone else's post cannot be pinned"))
         }
         if (wanted) yield* deps.reader.checkAct(me, before, "react")
-        if (wanted && !Audience.isOpenToFollowers(Audience.of(target))) {
-          return yield* Effect.fail(
-            invalid("Validation failed: Posts that are only visible to mentioned people cannot be pinned")
-          )
+        const audience = Audience.of(target)
+        if (wanted && !Audience.isOpenToFollowers(audience)) {
+          const reason = Audience.isMessage(audience)
+            ? "Posts that are only visible to mentioned people cannot be pinned"
+            : "Posts of a private group cannot be pinned to a profile"
+          return yield* Effect.fail(invalid(`Validation failed: ${reason}`))
         }
         if (wanted) yield* makeRoom(deps, me, target.id)
         const result = yield* deps.savedPosts.setPin(me.id, target.id, wanted)

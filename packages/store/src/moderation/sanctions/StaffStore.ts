@@ -5,6 +5,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql, texts } from "../../db/Statement.ts"
+import { isPerson } from "../../groups/GroupSql.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
 import type { AuditInfo } from "../ModerationStore.ts"
 import * as RoleWrites from "./RoleWrites.ts"
@@ -60,6 +61,11 @@ const hasStatus: Readonly<Record<AccountStatus, string>> = {
   sensitized: "x.sensitized"
 }
 
+/** Groups have a list of their own. Here the staff finds one only by its name, its role or its sanction. */
+const findsGroups = ({ displayName, roles, statuses, username }: AccountFilter): boolean =>
+  username !== undefined || displayName !== undefined || statuses.some((status) => status !== "active") ||
+  roles?.includes("none") === false
+
 const conditionsOf = (sql: SqlClient.SqlClient, filter: AccountFilter): ReadonlyArray<Statement.Fragment> => {
   const given = <A>(value: A | undefined, condition: (value: A) => Statement.Fragment) =>
     value === undefined ? [] : [condition(value)]
@@ -68,6 +74,7 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: AccountFilter): Readonly
   return [
     // Placeholders and remains of accounts of other datacenters.
     sql`a.username <> '' AND NOT a.gone`,
+    ...findsGroups(filter) ? [] : [sql.literal(isPerson("a.id"))],
     ...filter.statuses.map((status) => sql`${sql.literal(hasStatus[status])}`),
     ...given(
       filter.roles,

@@ -1,5 +1,6 @@
 /** What the staff does to accounts: sanctions and deletion as in Mastodon's admin API, and roles. */
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { Restriction } from "@rookery/domain/internal/moderation/Sanctions"
 import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { Effect, Schema } from "effect"
@@ -71,6 +72,7 @@ const remove = (deps: Needs) =>
 const decodeRole = Input.decoder(Schema.Struct({ role: Schema.Literals(Roles.all) }))
 
 const refusals = {
+  Group: invalid("Validation failed: A group cannot have a role on the server"),
   LastOwner: invalid("Validation failed: The server needs an owner: appoint another one first"),
   Outdated: new ApiError({ status: 409, error: "The role of this account has just changed" })
 }
@@ -87,6 +89,7 @@ const appoint = (deps: Needs) =>
       const { role: to } = yield* decodeRole(request.fields)
       const isOwn = (yield* Input.accountId(request.params[0]!)) === me.id
       const row = yield* targetOf(deps, request, (from) => Roles.mayAppoint(role, isOwn ? "self" : from, to))
+      if (to !== "none" && !Groups.isPerson(row)) return yield* Effect.fail(refusals.Group)
       const result = yield* deps.staff.changeRole(row.id, { from: Roles.of(row), to }, yield* actOf(request, me))
       return yield* result === "Changed" ? shown(deps, row) : Effect.fail(refusals[result])
     }))
