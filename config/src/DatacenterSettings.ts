@@ -34,6 +34,10 @@ export const datacenters = {
     fallback: 90,
     doc: "Days after which the content of a remote post is no longer cached"
   }),
+  cellAccountsMax: integer("CELL_ACCOUNTS_MAX", 0, 2_000_000_000, {
+    fallback: 0,
+    doc: "Number of accounts at which this cell gets no more sign-ups, unless all open cells are full. 0 means no limit"
+  }),
   remotePostDays: optional(
     fraction("REMOTE_POST_DAYS", 0, 36_500, {
       fallback: 7,

@@ -121,7 +121,11 @@ const move = Command.make(
 const showCells = (cells: ReadonlyArray<Cells.Cell>) =>
   Console.log([
     ...cells.map(({ found, name }) =>
-      `${name.padEnd(12)} ${found ? `${found.state.padEnd(8)} ${number(found.accounts)} accounts` : "no front answers"}`
+      `${name.padEnd(12)} ${
+        found
+          ? `${found.state.padEnd(8)} ${number(found.accounts)} accounts${found.isFull ? ", full" : ""}`
+          : "no front answers"
+      }`
     ),
     ...(cells.some(({ found }) => found?.state === "open") ? [] : ["no cell is open, so nobody can sign up"])
   ].join("\n"))

@@ -104,6 +104,7 @@ const connected = (configuration: Configuration, linked: TopologyWatch.Growing) 
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/internal/gossip/Gossip"))
     const forFronts = yield* Effect.promise(() => import("@rookery/datacenters/internal/ForFronts"))
     const Trends = yield* Effect.promise(() => import("@rookery/datacenters/internal/discovery/TrendsElsewhere"))
+    const { cellAccountsMax } = configuration
     // A single process is runner and front, which then share the cache.
     const copies = yield* Effect.cached(Scope.provide(remotePostCache(configuration), yield* Effect.scope))
     return {
@@ -115,7 +116,7 @@ const connected = (configuration: Configuration, linked: TopologyWatch.Growing) 
       connectFront: (settings: FrontSettings) =>
         Effect.flatMap(
           Effect.andThen(Restored.requireRejoined, copies),
-          (cache) => forFronts.connect(settings, { ...linked, ...addresses, copies: cache })
+          (cache) => forFronts.connect(settings, { ...linked, ...addresses, copies: cache, cellAccountsMax })
         )
     }
   })

@@ -15,6 +15,8 @@ export interface Topology {
   readonly copies: RemotePostCache["Service"]
   /** How old the posts of other sites may be that a search finds, in milliseconds. Default: as in `GossipSettings`. */
   readonly searchAgeMillis?: number
+  /** The number of accounts at which this cell is full. With 0 or undefined it never is. */
+  readonly cellAccountsMax?: number
 }
 
 /** What requests to other datacenters need. */

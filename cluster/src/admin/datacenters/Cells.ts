@@ -11,7 +11,9 @@ import { requireLinks } from "./OtherDatacenters.ts"
 export interface Cell {
   readonly name: string
   /** Undefined if none of its fronts answers. */
-  readonly found: { readonly state: Placement.CellState; readonly accounts: number } | undefined
+  readonly found:
+    | { readonly state: Placement.CellState; readonly accounts: number; readonly isFull?: boolean }
+    | undefined
 }
 
 /** Returns the cells in the order of the topology. */
@@ -23,10 +25,11 @@ export const list = Effect.gen(function*() {
   }
   const store = yield* CellStore.make
   const here = yield* Effect.all({ state: Placement.stateOf(linked, store), accounts: store.accounts() })
+  const isFull = Placement.isFull(yield* load, here.accounts)
   const answers = yield* askCells(linked, SiteRequests.offer, {})
   return cells.map((cell): Cell => ({
     name: names[cell]!,
-    found: cell === own ? here : answers.find((one) => one.cell === cell)?.answer
+    found: cell === own ? { ...here, isFull } : answers.find((one) => one.cell === cell)?.answer
   }))
 })
 

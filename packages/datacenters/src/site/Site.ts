@@ -6,7 +6,6 @@ import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"
-import type * as Topology from "../Topology.ts"
 import * as Addresses from "./Addresses.ts"
 import { answerCells } from "./CellCalls.ts"
 import * as CellStore from "./CellStore.ts"
@@ -18,7 +17,7 @@ const createMillis = 10_000
 const notOwn = Effect.fail("the account does not belong to this datacenter")
 
 /** Answers until the scope closes. `createAccount` creates an account of this cell. */
-export const make = Effect.fnUntraced(function*(topology: Topology.Linked, createAccount: Registry["createAccount"]) {
+export const make = Effect.fnUntraced(function*(topology: Placement.Limited, createAccount: Registry["createAccount"]) {
   const { datacenters } = topology
   const deps = { topology, store: yield* CellStore.make }
   const { shardOf } = yield* ShardDirectory.make

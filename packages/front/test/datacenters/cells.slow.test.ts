@@ -148,3 +148,26 @@ it.live(
       ))),
   180_000
 )
+
+it.live("sign-ups pass a full cell, and none fails", () =>
+  withDatacenters(
+    Effect.fnUntraced(function*(fixture) {
+      const [east, west] = fixture.all
+      const apply = yield* makeApply(west!.client)
+      yield* onlyOpen(fixture, 0)
+      const owner = yield* makeOwner(east!.client, east!.sql)
+      const { code } = yield* east!.client.ok("POST", "/api/x/invitations", { token: owner.token, json: {} })
+      yield* eventually(west!.client.call("GET", `/invite/${code}`), ({ status }) => status === 200)
+      yield* onlyOpen(fixture, 0, 1, 2)
+      for (const n of [1, 2, 3, 4, 5]) {
+        assert.strictEqual((yield* apply(`guest${n}`, { invite_code: code })).status, 200)
+      }
+      assert.deepStrictEqual(yield* sizes(fixture), [1, 1, 4])
+      yield* onlyOpen(fixture, 1)
+      assert.strictEqual((yield* apply("last")).status, 200)
+      assert.deepStrictEqual(yield* sizes(fixture), [1, 2, 4])
+    }),
+    {},
+    "main",
+    [1, 1, 0]
+  ), 120_000)

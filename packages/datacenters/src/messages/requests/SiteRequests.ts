@@ -6,7 +6,17 @@ import { Account, kind } from "../JsonMessage.ts"
 export const cellStates = ["open", "closed", "joining"] as const
 
 /** Asks how full a cell is. `id` is unused, and may become that of a new account there. */
-export const offer = kind("cell-offer", {}, { state: Schema.Literals(cellStates), accounts: Schema.Int, id: Account })
+export const offer = kind(
+  "cell-offer",
+  {},
+  {
+    state: Schema.Literals(cellStates),
+    accounts: Schema.Int,
+    id: Account,
+    /** A full cell stays open, so that no sign-up fails, also at a front of 0.4. */
+    isFull: Schema.optionalKey(Schema.Boolean)
+  }
+)
 
 const SignUpFacts = Schema.Struct({
   isApproved: Schema.Boolean,
