@@ -87,6 +87,13 @@ it.live(
       yield* Program.run("rookery", ["apps", "add", "Recipes"], b.env)
       const { output } = yield* Program.run("rookery", ["import", file, "--app", "Recipes"], b.env)
       assert.include(output, "import in a")
+
+      const backup = join(folder, "a.backup")
+      assert.strictEqual((yield* Program.run("rookery", ["backup", backup], a.env)).code, 0)
+      for (const [env, conflict] of [[b.env, "DATACENTER is b"], [b.alone, "the database belongs to b"]]) {
+        const restored = yield* Program.run("rookery", ["restore", backup, "--replace"], env)
+        assert.include(restored.output, `a backup of the datacenter a, but ${conflict}`)
+      }
     }),
   300_000
 )

@@ -10,6 +10,7 @@ import { appendFile, mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
+import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
 import { PICTURES_AT_ONCE } from "./Backup.ts"
@@ -19,17 +20,24 @@ import * as BackupFile from "./BackupFile.ts"
 export interface Checked {
   readonly path: string
   readonly header: BackupFile.Header
+  /** The datacenter that it comes from. Undefined for a server that was alone. */
+  readonly owner?: string | undefined
 }
 
 /** Fails unless this version can restore the file. Needs no database. */
 export const check = Effect.fnUntraced(function*(path: string, onStep: OnStep) {
-  const header = yield* BackupFile.check(path, (share) => onStep("check", share))
+  const entries = yield* BackupFile.read(path, (share) => onStep("check", share)).pipe(
+    Stream.filter((entry) => entry.kind === "header" || (entry.kind === "rows" && entry.table === BackupOwner.table)),
+    Stream.runCollect
+  )
+  const { header } = entries.find((entry) => entry.kind === "header")!
   if (!isKnownSchema(header.layout.schema)) {
     return yield* new AdminError({
       message: `${path} has the schema ${header.layout.schema} of a newer Rookery: restore it with that version`
     })
   }
-  return { path, header } satisfies Checked
+  const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
+  return { path, header, owner } satisfies Checked
 })
 
 /** Runs `change` in a transaction. Fails if a server uses the database, and lets none start meanwhile. */

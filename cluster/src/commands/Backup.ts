@@ -8,6 +8,7 @@ import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import * as adminLayer from "../admin/AdminLayer.ts"
+import * as BackupOwner from "../admin/datacenters/BackupOwner.ts"
 import { bytes, count } from "../admin/Figures.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import { withSteps } from "../admin/ProgressBar.ts"
@@ -82,7 +83,9 @@ export const restore = Command.make(
       } pictures`
     )
     if (keys.length > 0) yield* Console.log(needs(keys))
+    if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
     if (check) return
+    yield* BackupOwner.requireSettings(checked.owner, yield* load)
     const keyring = Keys.keyringOf(yield* load)
     const missing = Keys.missingOf(keyring, keys)
     if (missing.length > 0 && !withoutKey) {
@@ -91,6 +94,7 @@ export const restore = Command.make(
       })
     }
     yield* Effect.gen(function*() {
+      yield* BackupOwner.requireDatabase(checked.owner)
       const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
       for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)

@@ -16,6 +16,7 @@ const MAY_KNOW = [
   "cluster/src/admin/graph/ImportReserved.ts",
   // Commands that exist only with several datacenters.
   "cluster/src/admin/datacenters/AddDatacenters.ts",
+  "cluster/src/admin/datacenters/BackupOwner.ts",
   "cluster/src/admin/datacenters/Cells.ts",
   "cluster/src/admin/datacenters/FirstCell.ts",
   "cluster/src/admin/datacenters/MoveAccount.ts",

@@ -1,0 +1,38 @@
+/** Keeps `restore` from putting the backup of one datacenter in the place of another. */
+import type { Configuration } from "@rookery/config/internal/Load"
+import type { Layout, Rows } from "@rookery/store/internal/backup/Layout"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { AdminError } from "../AdminError.ts"
+
+export const table = "gossip_datacenters"
+
+/** The name of a backup's datacenter, from its rows of `table`. Undefined for a server that was alone. */
+export const nameIn = (layout: Layout, batches: ReadonlyArray<Rows>): string | undefined => {
+  const columns = layout.tables.find(({ name }) => name === table)?.columns ?? []
+  const rows = batches.flatMap(({ json }) => JSON.parse(json) as Array<Array<string>>)
+  // Postgres writes true as "t" or "true".
+  return rows.find((row) => row[columns.indexOf("own")]!.startsWith("t"))?.[columns.indexOf("name")]
+}
+
+const refuse = (owner: string | undefined, conflict: string) =>
+  new AdminError({
+    message:
+      `this is a backup of ${owner === undefined ? "a server that was alone" : `the datacenter ${owner}`}, but ` +
+      `${conflict}: choose another file, or other settings`
+  })
+
+/** A server that was alone has become the first datacenter. */
+export const requireSettings = (owner: string | undefined, { datacenter, datacenters, links }: Configuration) =>
+  links === undefined || datacenter === (owner ?? datacenters[0]!.name)
+    ? Effect.void
+    : Effect.fail(refuse(owner, `DATACENTER is ${datacenter}`))
+
+/** Fails if the database is that of another datacenter, also if the settings name none. */
+export const requireDatabase = Effect.fnUntraced(function*(owner: string | undefined) {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* sql`SELECT WHERE to_regclass(${table}) IS NOT NULL`).length === 0) return
+  const [own] = yield* sql<{ name: string; number: number }>`SELECT name, number FROM gossip_datacenters WHERE own`
+  if (own === undefined || (owner === undefined ? own.number === 0 : own.name === owner)) return
+  return yield* refuse(owner, `the database belongs to ${own.name}`)
+})
