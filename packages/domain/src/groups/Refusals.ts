@@ -3,7 +3,6 @@ export const texts = {
   banned: "You are banned from this group",
   blocked: "A block stands between you and the author or the group of this post",
   notMember: "Only members can post in this group",
-  notMemberAnyMore: "Only members can change their posts in this group",
   closed: "This group is suspended or was deleted"
 } as const
 

@@ -219,21 +219,17 @@ export const asQuoted = (post: ViewedPost): "shown" | "muted" | "hidden" => {
   return (post.relationship.mutes || mutesGroupOf(post)) && !oversees(post, false) ? "muted" : "shown"
 }
 
+export type ActRefusal = "banned" | "blocked"
+
 /**
- * What somebody does with a post that they can see. Deleting, taking back, bookmarking and reporting are always allowed.
- * - `react`: like, vote, repost, quote, answer, or pin it to their profile.
- * - `change`: edit their post, or say who may quote it. In a group that needs a member, as a new post does.
+ * Returns why the viewer may not act on a post that they can see: like it, vote, repost, quote, answer, pin or edit it,
+ * or say who may quote it. Deleting, taking back, bookmarking and reporting are always allowed. So is all of this
+ * outside groups.
  */
-export type Act = "react" | "change"
-
-export type ActRefusal = "banned" | "blocked" | "not_member"
-
-/** Returns why the viewer may not do this. Outside groups, whoever can see a post may act on it. */
-export const refusedBy = (act: Act, { group, relationship }: ViewedPost): ActRefusal | undefined => {
+export const refusedBy = ({ group, relationship }: ViewedPost): ActRefusal | undefined => {
   if (group === undefined) return undefined
   if (group.isBanned === true) return "banned"
-  if (relationship.blocked || group.isBlocked === true) return "blocked"
-  return act === "change" && !group.relationship.follows ? "not_member" : undefined
+  return relationship.blocked || group.isBlocked === true ? "blocked" : undefined
 }
 
 /**

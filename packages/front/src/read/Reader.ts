@@ -5,12 +5,7 @@
  */
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
 import * as Refusals from "@rookery/domain/internal/groups/Refusals"
-import {
-  type Act,
-  type ActRefusal,
-  type DisplayContext,
-  isOwnTimeline
-} from "@rookery/domain/internal/posts/VisibilityRules"
+import { type ActRefusal, type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -48,8 +43,8 @@ export interface Reader {
   readonly one: (viewer: Account | undefined, id: bigint) => Effect.Effect<Hydrated, ApiError | StoreError>
   /** Like `one`, before a write that refers to the post: it has a row afterwards, and so has the post that it reposts. */
   readonly toActOn: Reader["one"]
-  /** Fails with 403 and the reason if the viewer may see the post, but not do this with it. */
-  readonly checkAct: (viewer: Account, item: Hydrated, act: Act) => Effect.Effect<void, ApiError | StoreError>
+  /** Fails with 403 and the reason if the viewer may see the post, but not act on it. */
+  readonly checkAct: (viewer: Account, item: Hydrated) => Effect.Effect<void, ApiError | StoreError>
   /** Whether the post is in a group that the viewer moderates. */
   readonly moderates: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<boolean, StoreError>
   readonly owners: Owners.Owners
@@ -233,10 +228,10 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     visible,
     one,
     toActOn: owners === Owners.none ? one : (viewer, id) => Effect.tap(one(viewer, id), keep),
-    checkAct: (viewer, item, act) =>
+    checkAct: (viewer, item) =>
       Effect.flatMap(
-        Rules.refusedBy(relations, viewer, item, act),
-        (refusal) => refusal === undefined ? Effect.void : Effect.fail(forbidden(actRefusals[refusal]))
+        Rules.refusedBy(relations, viewer, item),
+        (refusal) => refusal === undefined ? Effect.void : Effect.fail(forbidden(Refusals.texts[refusal]))
       ),
     moderates: (viewer, { group }) =>
       viewer === undefined || group === undefined
@@ -263,12 +258,6 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
     isRepeat: (viewer, item, skeleton) =>
       Effect.map(hideRepeats({ viewer, skeleton, context: "home" }, [item]), (shown) => shown.length === 0)
   }
-}
-
-const actRefusals: Readonly<Record<ActRefusal, string>> = {
-  banned: Refusals.texts.banned,
-  blocked: Refusals.texts.blocked,
-  not_member: Refusals.texts.notMemberAnyMore
 }
 
 const ownerUnreachable = unavailable(

@@ -355,17 +355,15 @@ export const asQuoted = Effect.fnUntraced(function*(
   })
 })
 
-/** Returns why the viewer may not do this with a post that they can see. */
+/** Returns why the viewer may not act on a post that they can see. */
 export const refusedBy = (
   relations: Relations,
   viewer: Account,
-  item: Hydrated,
-  act: VisibilityRules.Act
+  item: Hydrated
 ): Effect.Effect<VisibilityRules.ActRefusal | undefined, StoreError> =>
   item.group === undefined ? Effect.undefined : Effect.map(
-    // In the context of lists, the membership comes from Postgres.
-    viewpointOn(relations, viewer, [item], act === "change" ? "list" : "home", never),
-    (viewpoint) => VisibilityRules.refusedBy(act, new ViewedPost(viewpoint, item))
+    viewpointOn(relations, viewer, [item], "home", never),
+    (viewpoint) => VisibilityRules.refusedBy(new ViewedPost(viewpoint, item))
   )
 
 /**

@@ -53,7 +53,7 @@ export const make = (deps: Needs): PopularPosts => {
       return Effect.tap(deps.reader.toActOn(me, id), (item) => Effect.sync(() => remember(id, item)))
     })
   const allowed = (me: Account, item: Hydrated): Effect.Effect<Hydrated, ApiError | StoreError> =>
-    item.group === undefined ? Effect.succeed(item) : Effect.as(deps.reader.checkAct(me, item, "react"), item)
+    item.group === undefined ? Effect.succeed(item) : Effect.as(deps.reader.checkAct(me, item), item)
   return {
     targetOf: (request, me) =>
       Effect.flatMap(

@@ -65,7 +65,7 @@ const setPin = (deps: Needs, wanted: boolean) =>
         if (target.author !== me.id) {
           return yield* Effect.fail(invalid("Validation failed: Someone else's post cannot be pinned"))
         }
-        if (wanted) yield* deps.reader.checkAct(me, before, "react")
+        if (wanted) yield* deps.reader.checkAct(me, before)
         const audience = Audience.of(target)
         if (wanted && !Audience.isOpenToFollowers(audience)) {
           const reason = Audience.isMessage(audience)

@@ -64,7 +64,7 @@ const reblog = (deps: Needs) =>
     Effect.gen(function*() {
       const { visibility } = yield* decodeReblog(request.fields)
       const before = yield* targetOf(deps, request)
-      yield* deps.reader.checkAct(me, before, "react")
+      yield* deps.reader.checkAct(me, before)
       const target = before.rendered.post
       const audience = Audience.of(target)
       if (!Audience.mayRepost(audience, target.author === me.id)) {

@@ -58,7 +58,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const item = yield* deps.reader.one(me, id)
   const current = item.rendered.post
   if (current.author !== me.id) return yield* Effect.fail(notFound())
-  yield* deps.reader.checkAct(me, item, "change")
+  yield* deps.reader.checkAct(me, item)
   const input = typeof given.status === "string"
     ? { ...given, status: HandedBack.restored(given.status, current.text, item.group?.row.username, publicUrl) }
     : given

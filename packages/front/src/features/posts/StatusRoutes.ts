@@ -71,7 +71,7 @@ const originalOf = (deps: Needs, me: Account, field: bigint | "" | null | undefi
     ? Effect.undefined
     : deps.reader.toActOn(me, id).pipe(
       Effect.map((item) => item.inner ?? item),
-      Effect.tap((item) => deps.reader.checkAct(me, item, "react"))
+      Effect.tap((item) => deps.reader.checkAct(me, item))
     )
 }
 

@@ -102,7 +102,7 @@ const setPolicy = (deps: Needs) =>
     Effect.gen(function*() {
       const { quote_approval_policy: given } = yield* decodePolicy(request.fields)
       const item = yield* ownTargetOf(deps, request, me)
-      yield* deps.reader.checkAct(me, item, "change")
+      yield* deps.reader.checkAct(me, item)
       const { id, visibility } = item.rendered
       const [account] = yield* deps.hydration.accounts([me.no])
       const quotePolicy = Quotes.storedPolicy(given ?? account?.row.defaultQuotePolicy ?? "public", visibility)

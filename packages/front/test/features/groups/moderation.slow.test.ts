@@ -144,10 +144,12 @@ it.live("a ban ends every way to act in a public group, and leaving ends writing
 
     yield* group.ok(owner, "POST", "/bans", { account_id: ann.id })
     yield* group.ok(ben, "POST", "/leave")
-    const writing = ({ id }: Someone) => [
+    const editing = ({ id }: Someone) => [
       ["PUT", `/statuses/${id}`, { status: "@chess @fay Look" }],
       ["PUT", `/statuses/${id}`, { media_attributes: [] }],
-      ["PUT", `/statuses/${id}/interaction_policy`, { quote_approval_policy: "nobody" }],
+      ["PUT", `/statuses/${id}/interaction_policy`, { quote_approval_policy: "nobody" }]
+    ]
+    const writing = [
       ["POST", "/statuses", { status: "@chess Hello" }],
       ["POST", "/statuses", { status: "Hello", in_reply_to_id: asked.id }]
     ]
@@ -167,9 +169,9 @@ it.live("a ban ends every way to act in a public group, and leaving ends writing
       }
     })
     const rescheduling = ["PUT", `/scheduled_statuses/${scheduled[0].id}`, later]
-    yield* expect(ann, [...writing(anns), ...reacting(anns), rescheduling], 403, "banned")
-    yield* expect(ben, writing(bens), 403, "Only members")
-    yield* expect(ben, reacting(bens), 200)
+    yield* expect(ann, [...writing, ...editing(anns), ...reacting(anns), rescheduling], 403, "banned")
+    yield* expect(ben, writing, 403, "Only members")
+    yield* expect(ben, [...editing(bens), ...reacting(bens)], 200)
     assert.deepStrictEqual(yield* ann.ids(`/accounts/${group.id}/statuses?pinned=true`), [bens.id])
     assert.deepStrictEqual(yield* group.ok(owner, "GET", "/invitations"), [])
 
