@@ -46,12 +46,14 @@ export const of: (post: Pick<Post, "parts">) => AccountId | null = Parts.groupOf
 /** Whether an account is a person's, and not a group's. Only people count as members, sign-ups or active users. */
 export const isPerson = (account: { readonly isGroup?: boolean }): boolean => account.isGroup !== true
 
-/** This and the next two are for programs of release 0.4. Ask Audience.ts. */
+/** @public This and the next two are for programs of release 0.4. Ask Audience.ts. */
 export const privateVisibility: Visibility = Audience.storedInPrivateGroup
 
+/** @public */
 export const isPrivate = (post: Pick<Post, "parts" | "visibility">): boolean =>
   Audience.isPrivateGroup(Audience.of(post))
 
+/** @public */
 export const shownVisibility = (post: Pick<Post, "parts" | "visibility">): Visibility =>
   Audience.shownAs(Audience.of(post))
 

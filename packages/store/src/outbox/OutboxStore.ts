@@ -9,6 +9,7 @@ import { SqlClient, type Statement } from "effect/sql"
 import { byteas, int2s, int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import { lastTaskKind, type OutboxRow, outboxRowOf, type StoredTask, taskKinds } from "./OutboxTask.ts"
 
+/** @public */
 export type { Announced, OutboxRow, OutboxTask } from "./OutboxTask.ts"
 
 /** The shards that are done for a row. */

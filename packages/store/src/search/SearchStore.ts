@@ -18,6 +18,7 @@ import { beginningsOf, queryOf, wholeWordsOf } from "./SearchWords.ts"
 
 export type { CountedTag, SpelledTag } from "./SearchTags.ts"
 
+/** @public */
 export type { IndexProgress } from "./SearchIndex.ts"
 
 export interface PostSearch {
