@@ -33,7 +33,7 @@ const unpack = async (commit: string, folder: string, ...more: ReadonlyArray<str
 
 /** Returns a folder with the sources of a commit. */
 export const checkoutOf = (wanted: string) =>
-  sharedFolder(`release-${wanted}`, (folder) => Effect.promise(() => unpack(wanted, folder)))
+  sharedFolder(`release-${wanted}`, (folder) => Effect.promise(() => unpack(wanted, folder, "scripts")))
 
 /** Bundles a release with its own bundler, and makes its two entry files run the bundle. */
 const bundle = async ({ commit, start, version }: Release, folder: string) => {

@@ -82,6 +82,11 @@ it.live(
         yield* until("both posts are at home", reader.home, hasBoth)
       }
 
+      // A command that is given only the database still makes a token that names its cell.
+      const { stdout } = yield* Program.run("rookery", ["accounts", "token", "bob"], b.alone)
+      const bobAtA = at({ ...bob, token: stdout.trim(), frontsUrl: a.frontsUrl })
+      assert.include((yield* bobAtA.home).map(({ id }) => id), fresh.id)
+
       const file = join(folder, "import.jsonl")
       writeFileSync(file, "{}\n")
       yield* Program.run("rookery", ["apps", "add", "Recipes"], b.env)

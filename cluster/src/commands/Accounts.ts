@@ -11,7 +11,6 @@ import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
 import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as Database from "../admin/Database.ts"
 import * as OtherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
-import { secretPrefix } from "../dependencies/OtherDatacenters.ts"
 
 const name = Argument.String("name").pipe(Argument.withDescription("the account's name, without @"))
 
@@ -70,7 +69,7 @@ const token = Command.make(
   "token",
   { name },
   ({ name }) =>
-    Effect.flatMap(load, (configuration) => Accounts.token(name, secretPrefix(configuration))).pipe(
+    Effect.flatMap(OtherDatacenters.secretPrefix, (prefix) => Accounts.token(name, prefix)).pipe(
       Effect.tap((secret) => Console.log(secret)),
       AdminLayer.withStores
     )
@@ -97,7 +96,7 @@ const printResetLink = Effect.fnUntraced(function*(name: string) {
   const configuration = yield* load
   const link = yield* Accounts.resetLink(name, {
     publicUrl: yield* Database.findPublicUrl(configuration),
-    secretPrefix: secretPrefix(configuration)
+    secretPrefix: yield* OtherDatacenters.secretPrefix
   })
   yield* Console.log(`${link}\n\nGive this link to ${name}, and to nobody else. It works once, within an hour.`)
 })

@@ -13,6 +13,7 @@ export const madeByRookery: ReadonlyArray<string> = [
   "entities/author/FollowerCache FollowerCache",
   "entities/timelines/PublicTimelineDelivery PublicTimelineDelivery",
   "front/ActorCalls ActorCalls",
+  "front/features/forYou/CommonLists CommonLists",
   "front/features/lists/ListFeeds ListFeeds",
   "front/features/media/MediaUpload MediaUpload",
   "front/features/notifications/NotificationLoader NotificationLoader",

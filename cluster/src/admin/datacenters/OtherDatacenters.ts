@@ -1,5 +1,6 @@
 /** How commands reach other datacenters, for example to reserve the usernames of new accounts. */
 import { load } from "@rookery/config/internal/Load"
+import * as SecretOwner from "@rookery/datacenters/internal/http/SecretOwner"
 import * as Registry from "@rookery/datacenters/internal/identity/Registry"
 import { AskRefused, LinkDown } from "@rookery/datacenters/internal/links/Links"
 import { Refused } from "@rookery/datacenters/internal/Refused"
@@ -8,6 +9,7 @@ import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Reg
 import * as FrontPorts from "@rookery/front/internal/OtherDatacenters"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"
 import * as Derive from "../../programs/Derive.ts"
 import { AdminError } from "../AdminError.ts"
@@ -18,6 +20,18 @@ const link = Effect.flatMap(
   load,
   (configuration) => OtherDatacenters.link(configuration, "rookery cli", Derive.retryPolicy(configuration))
 )
+
+/**
+ * The start of the secrets that a command makes. Without a topology in the settings the database knows it: a secret
+ * without a number would be looked for in the first datacenter.
+ */
+export const secretPrefix = Effect.gen(function*() {
+  const configured = OtherDatacenters.secretPrefix(yield* load)
+  if (configured !== "") return configured
+  const sql = yield* SqlClient.SqlClient
+  const [found] = yield* sql<{ own: number }>`SELECT number AS own FROM gossip_datacenters WHERE own`
+  return found === undefined ? "" : SecretOwner.prefixOf(found)
+})
 
 /** For single accounts. The links stay open until the scope closes. */
 export const registry = Effect.gen(function*() {

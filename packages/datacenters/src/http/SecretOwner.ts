@@ -19,7 +19,7 @@ export const onlyRemote = (
 ): Destination => owner === undefined || owner === own || owner >= names.length ? undefined : owner
 
 /** The setting `secretPrefix` for this datacenter. */
-export const prefixOf = ({ own }: Datacenters): string => `${own}.`
+export const prefixOf = ({ own }: Pick<Datacenters, "own">): string => `${own}.`
 
 /**
  * Returns the datacenter's number at the start of a secret; undefined if there is none. It only says where to check the
