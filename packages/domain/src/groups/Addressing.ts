@@ -29,8 +29,8 @@ const signs = /[@\ufe6b\uff20]/g
 
 /** Its groups are the name, the words joined to it, and the domain. */
 const handle = /@(\w+)((?:[.-]+\w+)*)(?:@([\p{L}\p{N}.:-]*))?/uy
-/** What may stand between two handles. */
-const separators = new Set(" ,;:.&+/\u3001")
+/** What may stand between two handles: the punctuation of any script. */
+const separator = /^(?!@)[ +|\p{P}]/u
 
 /** `gap` replaces invisible characters. */
 const cleaned = (text: string, gap: string): string =>
@@ -54,7 +54,7 @@ const leading = (text: string, host: string): Names => {
     const server = serverOf(match[3] ?? "", host)
     if (i === 0 && server === "ours" && match[2] === "") first.push(match[1]!)
     else if (server !== "other") unclear.push(match[1]!)
-    while (separators.has(text.charAt(handle.lastIndex))) handle.lastIndex++
+    while (separator.test(text.charAt(handle.lastIndex))) handle.lastIndex++
   }
   return { first, unclear }
 }

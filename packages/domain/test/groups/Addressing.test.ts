@@ -41,7 +41,10 @@ test.each([
   ["@class@ann x"],
   ["@class@rookery.test x"],
   ["x", "@class"],
-  ["x", "only for \u200f＠Class"]
+  ["x", "only for \u200f＠Class"],
+  ["@ann، @class x"],
+  ["@ann؛ @class x"],
+  ["@ann – (@class) x"]
 ])("%j with the warning %j is unclear", (text, spoiler = "") => expect(outcome(text, spoiler)).toBe("Class?"))
 
 test.each([
