@@ -3,7 +3,7 @@
  * separately. So a new name or follower count does not require new renderings of a person's posts.
  */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
-import { PostId } from "@rookery/domain/internal/ids/Ids"
+import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Post } from "@rookery/domain/internal/posts/Post"
@@ -36,6 +36,12 @@ export interface Hydrated {
 /** Unlike `Audience.of`, it does not unpack a cached post. */
 export const audienceOf = ({ group, rendered }: Hydrated): Audience.Audience =>
   Audience.from(rendered.visibility, group !== undefined)
+
+/** The people whom a text names. A private group's post keeps them apart from `mentioned`, which gives access. */
+export const namedIn = (item: Hydrated): ReadonlyArray<AccountId> =>
+  Audience.isPrivateGroup(audienceOf(item))
+    ? Groups.linkedPeople(item.rendered.post).map(({ id }) => id)
+    : item.rendered.mentioned
 
 export interface Hydration {
   readonly owners: Owners

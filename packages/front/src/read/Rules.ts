@@ -13,7 +13,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"
-import { audienceOf, type Hydrated } from "./Hydration.ts"
+import { audienceOf, type Hydrated, namedIn } from "./Hydration.ts"
 import {
   type Follows,
   nobody,
@@ -53,8 +53,8 @@ export const isSuspendedFor = (
 
 const isMentioned = (viewer: Account, { rendered }: Hydrated): boolean => rendered.mentioned.includes(viewer.id)
 
-const mentionsHidden = ({ hidden }: ViewerContext.Bits, { rendered }: Hydrated): boolean =>
-  hidden !== undefined && rendered.mentioned.some((id) => hidden.has(id))
+const mentionsHidden = ({ hidden }: ViewerContext.Bits, item: Hydrated): boolean =>
+  hidden !== undefined && namedIn(item).some((id) => hidden.has(id))
 
 const isUnwantedReply = (viewer: Account, { author, rendered }: Hydrated, readsRepliesTo: ReadsRepliesTo): boolean =>
   !TimelineRules.isReplyWanted(
@@ -242,9 +242,6 @@ const repliesReadBy = (
     ? blocksAndMutes.followees(viewer.id)
     : readsNoReplies
 
-const mentionedIn = (item: Hydrated): ReadonlyArray<AccountId> =>
-  item.inner === undefined ? item.rendered.mentioned : item.inner.rendered.mentioned
-
 const contextOn = (
   { blocksAndMutes }: Pick<Relations, "blocksAndMutes">,
   viewer: Account,
@@ -253,7 +250,7 @@ const contextOn = (
   blocksAndMutes.of(
     viewer,
     () => items.flatMap((item) => item === undefined ? [] : authorsOf(item)),
-    () => items.flatMap((item) => item === undefined ? [] : mentionedIn(item))
+    () => items.flatMap((item) => item === undefined ? [] : namedIn(item.inner ?? item))
   )
 
 const viewpointOn = (

@@ -240,3 +240,17 @@ it.live("moderators have rights in their group only, and the log shows what the 
     yield* group.ok(staff, "PUT", `/members/${mod.id}`, { role: "owner" })
     assert.strictEqual((yield* group.ok(mod, "GET")).membership.role, "owner")
   })))
+
+it.live("home leaves out a group's post that names a muted person, also if the group is private", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const [owner, ann, ben] = yield* people(client, "olga", "ann", "ben")
+    yield* client.ok("POST", `/api/v1/accounts/${ben.id}/mute`, ann)
+    for (const visibility of ["public", "private"]) {
+      const group = yield* Groups.make(client, owner, `${visibility}_club`, { visibility })
+      yield* group.add(ann)
+      const naming = yield* client.post(owner, "Ask @ben", { group_id: group.id })
+      const plain = yield* client.post(owner, "Hello", { group_id: group.id })
+      assert.notInclude(yield* eventually(homeOf(client, ann), (ids) => ids.includes(plain.id)), naming.id, visibility)
+      assert.deepStrictEqual(idsOf(yield* group.ok(ann, "GET", "/timeline")), [plain.id, naming.id])
+    }
+  })))
