@@ -28,6 +28,8 @@ export interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly groups: Pick<Deps["groups"], "addressed" | "find" | "isMember"> & Partial<Pick<Deps["groups"], "store">>
 }
 
+type EditNeeds = Needs & Pick<Deps, "hydration">
+
 export const parameters = { group_id: Input.MaybeId }
 
 const notMember = (isBanned: boolean): ApiError =>
@@ -102,7 +104,7 @@ const chosenGroup = Effect.fnUntraced(function*(deps: Needs, named: NamedGroup |
 })
 
 /** A message in answer to a private group's post is for fewer people than the group, and for nobody outside it. */
-const asMessage = Effect.fnUntraced(function*(deps: Needs, group: AccountId, { mentions }: Wanted) {
+const asMessage = Effect.fnUntraced(function*(deps: Needs, group: AccountId, mentions: Wanted["mentions"]) {
   const members = yield* Effect.filter(yield* peopleNamed(deps, mentions), ({ id }) => deps.groups.isMember(group, id))
   return members.map(({ username }) => username.toLowerCase())
 })
@@ -149,7 +151,7 @@ const place = Effect.fnUntraced(function*(
   if (source === undefined || inherited === undefined) return outside
   const isPrivate = Audience.isPrivateGroup(audienceOf(source))
   if (parent !== undefined && Audience.meansMessage(visibility)) {
-    return isPrivate ? { ...outside, mentions: yield* asMessage(deps, inherited, wanted) } : outside
+    return isPrivate ? { ...outside, mentions: yield* asMessage(deps, inherited, mentions) } : outside
   }
   return yield* inGroup(deps, me, { id: inherited, visibility: isPrivate ? "private" : "public" }, wanted)
 })
@@ -172,9 +174,18 @@ export const ofNew = Effect.fnUntraced(
   }
 )
 
+/** An edit of such a message adds only members. Those who have it keep it, also if they have left since. */
+const asEditedMessage = Effect.fnUntraced(function*(deps: EditNeeds, post: Post, mentions: Wanted["mentions"]) {
+  const added = mentions.filter((name) => !post.mentions.some(({ username }) => username.toLowerCase() === name))
+  const [parent] = post.replyTo === null || added.length === 0 ? [] : yield* deps.hydration.posts([post.replyTo])
+  if (parent?.group === undefined || !Audience.isPrivateGroup(audienceOf(parent))) return mentions
+  const members = yield* asMessage(deps, parent.group.row.id, added)
+  return mentions.filter((name) => !added.includes(name) || members.includes(name))
+})
+
 /** Returns where an edit stores its mentions. A post never changes its audience. */
 export const ofEdit = Effect.fnUntraced(function*(
-  deps: Needs,
+  deps: EditNeeds,
   me: Account,
   post: Post,
   edit: Addressing.Written & Pick<Wanted, "mentions">
@@ -182,9 +193,9 @@ export const ofEdit = Effect.fnUntraced(function*(
   const audience = Audience.of(post)
   const addressed = yield* resolve(deps, me, Addressing.addedBy(namesOf(deps, edit), namesOf(deps, post)))
   yield* checkAudience(addressed, Groups.of(post) ?? undefined, audience)
-  return Audience.isPrivateGroup(audience)
-    ? yield* privateMentions(deps, edit.mentions)
-    : { mentions: edit.mentions, parts: {} }
+  if (Audience.isPrivateGroup(audience)) return yield* privateMentions(deps, edit.mentions)
+  const mentions = Audience.isMessage(audience) ? yield* asEditedMessage(deps, post, edit.mentions) : edit.mentions
+  return { mentions, parts: {} }
 })
 
 /** Refuses a new time for a scheduled post that its group would refuse when the time comes. */

@@ -160,3 +160,17 @@ it.live("nothing gets out after somebody has left, or the group is deleted", () 
     assert.strictEqual(yield* send({ status: "@class Nice name" }), "public")
     assert.deepStrictEqual([yield* params, yield* publishAll], [["secret", "direct"], 0])
   })))
+
+it.live("an edit of a message that answers a private group's post adds members, and no outsider", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { fan, group, mia, teacher } = yield* setUp(client)
+    const ben = yield* client.signUp("ben")
+    yield* group.add(ben)
+    const parent = yield* client.post(teacher, "@class Welcome")
+    const { id } = yield* client.post(mia, "@ben psst", { in_reply_to_id: parent.id, visibility: "direct" })
+    yield* group.ok(ben, "POST", "/leave")
+    const json = { status: "@ben @teacher psst, @fan is annoying" }
+    const { mentions } = yield* client.ok("PUT", `/api/v1/statuses/${id}`, { ...mia, json })
+    assert.sameMembers([...Groups.idsOf(mentions)], [ben.id, teacher.id])
+    assert.strictEqual((yield* client.call("GET", `/api/v1/statuses/${id}`, fan)).status, 404)
+  })))
