@@ -140,7 +140,8 @@ const counters = (scenario: Scenario) =>
       }
     }
     const accounts = yield* (yield* AccountStore).byIds(scenario.people.map((person): AccountId => person.id))
-    for (const { followers, following, id, statuses } of accounts) {
+    for (const { followers, following: shown, id, privateGroups = 0, statuses } of accounts) {
+      const following = shown + privateGroups
       const expected = Oracle.accountCounts(scenario.oracle, id)
       if (followers !== expected.followers || following !== expected.following || statuses !== expected.statuses) {
         yield* violated("an account's counters equal its sets (I10)", {

@@ -3,54 +3,12 @@
  * relations as sets, filters all posts for each timeline, and counts the sets for each counter. It is slow but
  * obviously right. Tests compare the real system with it.
  */
-import type { RepliesPolicy } from "@rookery/domain/internal/lists/Lists"
-import { isVisibleToAnyone, reachesFollowers, type Visibility } from "@rookery/domain/internal/posts/Post"
-import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
+import { isVisibleToAnyone, reachesFollowers } from "@rookery/domain/internal/posts/Post"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import type { Oracle, OracleList, OraclePost } from "./oracle/State.ts"
 
-export interface OraclePost {
-  readonly id: bigint
-  readonly author: bigint
-  readonly visibility: Visibility
-  readonly replyTo: bigint | null
-  readonly repostOf: bigint | null
-  readonly quoteOf?: bigint | null
-  /** The account of its group, whose followers are the members. In a private group, the visibility is `direct`. */
-  readonly group?: bigint | null
-  /** As the author asked for it. Public if it is missing. */
-  readonly quotePolicy?: QuotePolicy
-  /** Whether the author of the quoted post has detached it. */
-  revoked?: boolean
-  text: string
-  deleted: boolean
-}
-
-export interface OracleList {
-  readonly owner: bigint
-  readonly repliesPolicy: RepliesPolicy
-  readonly exclusive: boolean
-  readonly members: Set<bigint>
-}
-
-export interface Oracle {
-  readonly accounts: Set<bigint>
-  /** Accounts by username. Only they can be mentioned. */
-  readonly names: Map<string, bigint>
-  readonly posts: Map<bigint, OraclePost>
-  /** The accounts that each account follows. */
-  readonly follows: Map<bigint, Set<bigint>>
-  /** The accounts that each account blocks, and those that it mutes. */
-  readonly blocks: Map<bigint, Set<bigint>>
-  readonly mutes: Map<bigint, Set<bigint>>
-  /** The words that each account hides from its home timeline with filters. */
-  readonly hiddenWords: Map<bigint, Set<string>>
-  /** The hashtags that each account follows. */
-  readonly tags: Map<bigint, Set<string>>
-  readonly lists: Map<bigint, OracleList>
-  /** The accounts that like each post. */
-  readonly likes: Map<bigint, Set<bigint>>
-}
+export * from "./oracle/State.ts"
 
 export interface PostCounts {
   readonly likes: number
@@ -71,76 +29,6 @@ export interface AuthorView {
   readonly includePrivate: boolean
 }
 
-export const make = (): Oracle => ({
-  accounts: new Set(),
-  names: new Map(),
-  posts: new Map(),
-  follows: new Map(),
-  blocks: new Map(),
-  mutes: new Map(),
-  hiddenWords: new Map(),
-  tags: new Map(),
-  lists: new Map(),
-  likes: new Map()
-})
-
-export const addAccount = (oracle: Oracle, account: bigint, name?: string): void => {
-  oracle.accounts.add(account)
-  if (name !== undefined) oracle.names.set(name, account)
-  oracle.follows.set(account, new Set())
-  oracle.blocks.set(account, new Set())
-  oracle.mutes.set(account, new Set())
-  oracle.tags.set(account, new Set())
-}
-
-/** Adds a post. A repost of a deleted post is deleted at once. */
-export const publish = (oracle: Oracle, post: Omit<OraclePost, "deleted">): void => {
-  const deleted = post.repostOf !== null && oracle.posts.get(post.repostOf)?.deleted === true
-  oracle.posts.set(post.id, { ...post, deleted })
-  oracle.likes.set(post.id, new Set())
-}
-
-export const edit = (oracle: Oracle, id: bigint, text: string): void => {
-  oracle.posts.get(id)!.text = text
-}
-
-/** Deletes a post and its reposts. */
-export const remove = (oracle: Oracle, id: bigint): void => {
-  oracle.posts.get(id)!.deleted = true
-  for (const post of oracle.posts.values()) if (post.repostOf === id) post.deleted = true
-}
-
-export const setFollow = (oracle: Oracle, follower: bigint, followee: bigint, following: boolean): void => {
-  const followees = oracle.follows.get(follower)!
-  if (following) followees.add(followee)
-  else followees.delete(followee)
-}
-
-const put = <A>(set: Set<A>, member: A, present: boolean): void => {
-  if (present) set.add(member)
-  else set.delete(member)
-}
-
-/** Sets whether an account blocks another. A block ends the follows between the two. */
-export const setBlock = (oracle: Oracle, account: bigint, other: bigint, blocked: boolean): void => {
-  put(oracle.blocks.get(account)!, other, blocked)
-  if (!blocked) return
-  setFollow(oracle, account, other, false)
-  setFollow(oracle, other, account, false)
-}
-
-export const setMute = (oracle: Oracle, account: bigint, other: bigint, muted: boolean): void =>
-  put(oracle.mutes.get(account)!, other, muted)
-
-export const setTag = (oracle: Oracle, account: bigint, tag: string, following: boolean): void =>
-  put(oracle.tags.get(account)!, tag, following)
-
-export const addList = (oracle: Oracle, id: bigint, list: Omit<OracleList, "members">): void =>
-  void oracle.lists.set(id, { ...list, members: new Set() })
-
-export const setListed = (oracle: Oracle, list: bigint, account: bigint, listed: boolean): void =>
-  put(oracle.lists.get(list)!.members, account, listed)
-
 /** Whether one of the two blocks the other. */
 export const isBlocked = (oracle: Oracle, one: bigint, other: bigint): boolean =>
   oracle.blocks.get(one)!.has(other) || oracle.blocks.get(other)!.has(one)
@@ -148,12 +36,6 @@ export const isBlocked = (oracle: Oracle, one: bigint, other: bigint): boolean =
 /** Whether the reader sees no posts of the author, because of a block or a mute. */
 export const isHidden = (oracle: Oracle, reader: bigint, author: bigint): boolean =>
   isBlocked(oracle, reader, author) || oracle.mutes.get(reader)!.has(author)
-
-export const setLike = (oracle: Oracle, account: bigint, id: bigint, liked: boolean): void => {
-  const likers = oracle.likes.get(id)!
-  if (liked) likers.add(account)
-  else likers.delete(account)
-}
 
 const originalOf = (oracle: Oracle, post: OraclePost): OraclePost | undefined =>
   post.repostOf === null ? undefined : oracle.posts.get(post.repostOf)
@@ -163,14 +45,18 @@ export const sourceOf = (post: Pick<OraclePost, "author" | "group">): bigint => 
 
 const isInGroup = (post: OraclePost): boolean => sourceOf(post) !== post.author
 
-const isInPrivateGroup = (post: OraclePost): boolean => isInGroup(post) && post.visibility === "direct"
+export const isInPrivateGroup = (post: OraclePost): boolean => isInGroup(post) && post.visibility === "direct"
 
 const followsSource = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   oracle.follows.get(reader)!.has(sourceOf(post))
 
-/** Whether the reader's own timelines take a post from its group. */
-const comesFromGroup = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
-  followsSource(oracle, reader, post) && !oracle.mutes.get(reader)!.has(sourceOf(post))
+/** Whether the post is deleted, or its author or group is suspended. */
+export const isGone = ({ suspended }: Oracle, post: OraclePost): boolean =>
+  post.deleted || suspended?.has(post.author) === true || suspended?.has(sourceOf(post)) === true
+
+/** Whether somebody else wrote the post in a group that the reader blocks or mutes. */
+export const isInGroupAmong = (relation: Oracle["blocks" | "mutes"], reader: bigint, post: OraclePost): boolean =>
+  post.author !== reader && isInGroup(post) && relation.get(reader)!.has(sourceOf(post))
 
 /** The author of a post. For a repost, also the author of the original. */
 export const authorsOf = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
@@ -179,14 +65,14 @@ export const authorsOf = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigin
 }
 
 /** Whether the reader's filters hide the post. For a repost, the original counts. People always see their own posts. */
-const isFiltered = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
+export const isFiltered = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
   const shown = originalOf(oracle, post) ?? post
   const hidden = oracle.hiddenWords.get(reader)
   return hidden !== undefined && shown.author !== reader && shown.text.split(" ").some((word) => hidden.has(word))
 }
 
 /** The people whom a post mentions. For a repost, those whom the original mentions. */
-const mentionedIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> =>
+export const mentionedIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> =>
   TextTokens.namesOf((originalOf(oracle, post) ?? post).text, "").flatMap((name) => oracle.names.get(name) ?? [])
 
 const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
@@ -194,7 +80,12 @@ const answeredBy = (oracle: Oracle, post: OraclePost): bigint | undefined =>
 
 /** All people whose relation to a reader decides whether the post is in the reader's home timeline. */
 export const peopleIn = (oracle: Oracle, post: OraclePost): ReadonlyArray<bigint> => {
-  const named = [sourceOf(post), ...authorsOf(oracle, post), ...mentionedIn(oracle, post)]
+  const named = [
+    sourceOf(post),
+    sourceOf(originalOf(oracle, post) ?? post),
+    ...authorsOf(oracle, post),
+    ...mentionedIn(oracle, post)
+  ]
   return named.concat(answeredBy(oracle, post) ?? [])
 }
 
@@ -224,12 +115,14 @@ export const isInExclusiveList = (oracle: Oracle, reader: bigint, author: bigint
 
 /** Whether the post or somebody in it is hidden from the reader. */
 const isUnwanted = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
+  const [blocks, mutes] = [oracle.blocks.get(reader)!, oracle.mutes.get(reader)!]
+  const shown = originalOf(oracle, post) ?? post
   if (
-    post.deleted || isFiltered(oracle, reader, post) ||
+    isGone(oracle, post) || isGone(oracle, shown) || isFiltered(oracle, reader, post) ||
+    isInGroupAmong(oracle.blocks, reader, shown) || isInGroupAmong(oracle.mutes, reader, shown) ||
     (isInPrivateGroup(post) && !followsSource(oracle, reader, post)) ||
     authorsOf(oracle, post).some((author) => isHidden(oracle, reader, author))
   ) return true
-  const [blocks, mutes] = [oracle.blocks.get(reader)!, oracle.mutes.get(reader)!]
   return post.author !== reader && mentionedIn(oracle, post).some((person) => blocks.has(person) || mutes.has(person))
 }
 
@@ -239,19 +132,20 @@ export const isEntitled = (oracle: Oracle, reader: bigint, post: OraclePost): bo
   if (post.author === reader) return true
   const isMember = isInGroup(post) && followsSource(oracle, reader, post)
   if (isInExclusiveList(oracle, reader, isMember ? sourceOf(post) : post.author)) return false
-  if (comesFromTag(oracle, reader, post)) return !oracle.mutes.get(reader)!.has(sourceOf(post))
+  if (comesFromTag(oracle, reader, post)) return true
   return isInGroup(post)
-    ? comesFromGroup(oracle, reader, post) && isReplyWanted(oracle, reader, post, oracle.follows.get(reader)!)
+    ? isMember && isReplyWanted(oracle, reader, post, oracle.follows.get(reader)!)
     : comesFromFollowee(oracle, reader, post)
 }
 
 /** Whether "For you" may have the post. Its ranking decides whether it does. */
 export const mayBeRecommended = (oracle: Oracle, reader: bigint, post: OraclePost): boolean => {
   if (post.author === reader || post.repostOf !== null || isUnwanted(oracle, reader, post)) return false
-  if (isInExclusiveList(oracle, reader, post.author)) return false
-  const follows = oracle.follows.get(reader)!
-  return isReplyWanted(oracle, reader, post, follows) &&
-    (follows.has(post.author) ? reachesFollowers(post.visibility) : post.visibility === "public")
+  if (isInExclusiveList(oracle, reader, sourceOf(post))) return false
+  const isOffered = followsSource(oracle, reader, post)
+    ? isInGroup(post) || reachesFollowers(post.visibility)
+    : post.visibility === "public"
+  return isOffered && isReplyWanted(oracle, reader, post, oracle.follows.get(reader)!)
 }
 
 /**
@@ -261,7 +155,7 @@ const isListed = (oracle: Oracle, { members, owner, repliesPolicy }: OracleList,
   if (!members.has(sourceOf(post)) || isUnwanted(oracle, owner, post)) return false
   if (!isInGroup(post) && !reachesFollowers(post.visibility)) return false
   if (post.author === owner) return true
-  if (isInGroup(post) && !comesFromGroup(oracle, owner, post)) return false
+  if (isInGroup(post) && !followsSource(oracle, owner, post)) return false
   const follows = oracle.follows.get(owner)!
   // A mention in the original gives no access to a followers-only repost.
   const isMentioned = post.repostOf === null && mentionedIn(oracle, post).includes(owner)
@@ -297,7 +191,7 @@ const withoutRepeats = (oracle: Oracle, entries: ReadonlyArray<bigint>): Array<b
 }
 
 /** Whether the post answers another person. A reply to one's own post does not count. */
-const isReplyToOther = (oracle: Oracle, post: OraclePost): boolean =>
+export const isReplyToOther = (oracle: Oracle, post: OraclePost): boolean =>
   post.replyTo !== null && answeredBy(oracle, post) !== post.author
 
 /** The posts on the profile of a person or a group, as others see them, newest first. */
@@ -335,10 +229,6 @@ export const postCounts = (oracle: Oracle, id: bigint): PostCounts => ({
     idsWhere(oracle, (post) => post.replyTo === id && !post.deleted && isInPrivateGroup(post)).length
 })
 
-export const revoke = (oracle: Oracle, id: bigint): void => {
-  oracle.posts.get(id)!.revoked = true
-}
-
 export const quoteCount = (oracle: Oracle, id: bigint): number =>
   countPosts(oracle, (post) => post.quoteOf === id && post.revoked !== true)
 
@@ -351,7 +241,8 @@ export const isWrittenFor = (oracle: Oracle, reader: bigint, post: OraclePost): 
 
 /** Whether the reader may open a post that is no repost. */
 export const maySee = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
-  !post.deleted && !isBlocked(oracle, reader, post.author) && isWrittenFor(oracle, reader, post)
+  !isGone(oracle, post) && !isBlocked(oracle, reader, post.author) && !isInGroupAmong(oracle.blocks, reader, post) &&
+  isWrittenFor(oracle, reader, post)
 
 /** Whether the reader's search looks at the post. Blocks and mutes apply to the results. */
 export const isSearchedFor = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
@@ -361,6 +252,7 @@ export const isSearchedFor = (oracle: Oracle, reader: bigint, post: OraclePost):
 /** Whether the reader is notified of a post, because it mentions or quotes them. */
 export const isNotified = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
   reader !== post.author && maySee(oracle, reader, post) && !isHidden(oracle, reader, post.author) &&
+  !isInGroupAmong(oracle.mutes, reader, post) &&
   [...mentionedIn(oracle, post), oracle.posts.get(post.quoteOf ?? 0n)?.author].includes(reader)
 
 export const mayRepost = (oracle: Oracle, reader: bigint, post: OraclePost): boolean =>
@@ -386,9 +278,13 @@ export const quoteFor = (
   if (quoted === undefined) return undefined
   if (post.revoked === true) return { state: "revoked" }
   if (quoted.deleted) return { state: "deleted" }
-  if (oracle.blocks.get(reader)!.has(quoted.author)) return { state: "blocked_account" }
+  if (oracle.blocks.get(reader)!.has(quoted.author) || isInGroupAmong(oracle.blocks, reader, quoted)) {
+    return { state: "blocked_account" }
+  }
   if (!maySee(oracle, reader, quoted)) return { state: "unauthorized" }
-  return { state: oracle.mutes.get(reader)!.has(quoted.author) ? "muted_account" : "accepted", text: quoted.text }
+  const isMuted = oracle.mutes.get(reader)!.has(quoted.author) ||
+    (quoted.group !== post.group && isInGroupAmong(oracle.mutes, reader, quoted))
+  return { state: isMuted ? "muted_account" : "accepted", text: quoted.text }
 }
 
 export const accountCounts = (oracle: Oracle, account: bigint): AccountCounts => ({

@@ -1,0 +1,79 @@
+/**
+ * The reference model's rules for writing: for whom a text is, and when it is refused (I20). They look at what the
+ * author means, and never at how the text spells it.
+ */
+import type { Visibility } from "@rookery/domain/internal/posts/Post"
+import * as Oracle from "../Oracle.ts"
+import { type Group, groupOf, isActive, mayActOn, type Model } from "./Groups.ts"
+
+export interface Names {
+  /** The group with whose name the text begins. */
+  readonly addressed?: Group | undefined
+  /** A private group whose name follows a person's at the beginning, so that the author may mean it. */
+  readonly hinted?: Group | undefined
+  /** The people whom the text names. */
+  readonly people: ReadonlyArray<bigint>
+}
+
+export interface Draft extends Names {
+  readonly author: bigint
+  /** As the app sends it. */
+  readonly visibility: Visibility
+  /** The group of the field `group_id`. */
+  readonly chosen?: Group | undefined
+  readonly replyTo: bigint | null
+  readonly quoteOf: bigint | null
+}
+
+export type Placed = Pick<Oracle.OraclePost, "author" | "group" | "quoteOf" | "replyTo" | "visibility">
+
+/** Whether the author may publish the post now. A scheduled post is judged again when it is due. */
+export const mayPublish = (model: Model, post: Placed): boolean => {
+  const group = groupOf(model, post)
+  const [parent, quoted] = [post.replyTo, post.quoteOf].map((id) => model.posts.get(id ?? 0n))
+  return isActive(model, post.author) &&
+    (group === undefined || (isActive(model, group.id) && group.members.has(post.author))) &&
+    (parent === undefined || mayActOn(model, post.author, parent)) &&
+    (quoted === undefined || (mayActOn(model, post.author, quoted) && Oracle.mayQuote(model, post.author, quoted)))
+}
+
+/** The people whom a text may reach by naming them. A message in answer to a private group reaches only members. */
+export const recipientsOf = (model: Model, post: Placed, { people }: Names): ReadonlyArray<bigint> => {
+  const parent = model.posts.get(post.replyTo ?? 0n)
+  const group = post.group || parent === undefined || parent.deleted ? undefined : groupOf(model, parent)
+  return group?.isPrivate === true ? people.filter((one) => group.members.has(one)) : people
+}
+
+/** The groups that the draft is for, with undefined for "none". The name of a deleted public group means nothing. */
+const groupsMeant = (model: Model, { addressed, chosen, quoteOf, replyTo, visibility }: Draft) => {
+  const [parent, quoted] = [replyTo, quoteOf].map((id) => model.posts.get(id ?? 0n))
+  const isForgotten = addressed !== undefined && !addressed.isPrivate && model.deleted.has(addressed.id)
+  const meant = new Set<Group | undefined>([isForgotten ? undefined : addressed, chosen].filter((one) => one))
+  // A direct reply is a message, unless it names the group.
+  if (parent !== undefined) meant.add(visibility === "direct" && meant.size === 0 ? undefined : groupOf(model, parent))
+  if (quoted !== undefined && Oracle.isInPrivateGroup(quoted)) meant.add(groupOf(model, quoted))
+  return [...meant]
+}
+
+/** Where a new post goes. Undefined if it is refused. */
+export const place = (model: Model, draft: Draft): Placed | undefined => {
+  const [group, ...others] = groupsMeant(model, draft)
+  const quoted = model.posts.get(draft.quoteOf ?? 0n)
+  const narrowed = quoted?.visibility === "private" && draft.visibility !== "direct" ? "private" : draft.visibility
+  const visibility = group?.isPrivate === true ? "direct" : narrowed
+  const { author, quoteOf, replyTo } = draft
+  const post = { author, group: group?.id ?? null, quoteOf, replyTo, visibility }
+  const hidesQuote = visibility === "direct" && group === undefined && quoted !== undefined &&
+    ![author, ...recipientsOf(model, post, draft).filter((one) => isActive(model, one))].includes(quoted.author)
+  const isRefused = others.length > 0 || hidesQuote || (draft.hinted !== undefined && visibility !== "direct") ||
+    (group?.isPrivate === false && (visibility === "private" || visibility === "direct"))
+  return isRefused || !mayPublish(model, post) ? undefined : post
+}
+
+/** An edit keeps the post where it is, so it must not newly address another private group. */
+export const mayEdit = (model: Model, post: Oracle.OraclePost, before: Names, after: Names): boolean => {
+  const group = groupOf(model, post)
+  const isMisaddressed = after.addressed?.isPrivate === true && ![group, before.addressed].includes(after.addressed)
+  const isUnclear = after.hinted !== undefined && post.visibility !== "direct"
+  return !Oracle.isGone(model, post) && (group?.members.has(post.author) ?? true) && !isMisaddressed && !isUnclear
+}
