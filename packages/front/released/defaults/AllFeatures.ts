@@ -3,15 +3,17 @@ import { Effect } from "effect"
 import type { Deps } from "../../src/Deps.ts"
 import * as Live from "../../src/features/AllFeatures.ts"
 import * as GroupLookupLive from "../../src/features/groups/GroupLookupLive.ts"
-import { type Without, type WithReleasedRemotePosts, withRemotePosts } from "./Defaults.ts"
+import { type WithReleasedRemotePosts, withRemotePosts } from "./Defaults.ts"
+import { withGroups, type WithReleasedGroups } from "./Groups.ts"
 
 export * from "../../src/features/AllFeatures.ts"
 
 /** @public */
 export const make = Effect.fnUntraced(
-  function*(given: WithReleasedRemotePosts<Without<Deps, "groups">>, host: Live.Host) {
-    const deps = withRemotePosts<Without<Deps, "groups">>(given)
-    const features = yield* Live.make({ ...deps, groups: deps.groups ?? (yield* GroupLookupLive.make(deps)) }, host)
+  function*(given: WithReleasedRemotePosts<WithReleasedGroups<Deps>>, host: Live.Host) {
+    const deps = withRemotePosts<WithReleasedGroups<Deps>>(given)
+    const groups = deps.groups ?? (yield* GroupLookupLive.make(deps))
+    const features = yield* Live.make(withGroups<Deps>({ ...deps, groups }), host)
     return { ...features, isDenied: features.networkAccess.isDenied }
   }
 )

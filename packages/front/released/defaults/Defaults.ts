@@ -35,19 +35,6 @@ export const notificationSubjects = NotificationSubjects.make()
 /** `rookery doctor` is not recognized. */
 export const isDoctorKey = (): Effect.Effect<boolean> => Effect.succeed(false)
 
-const refused = () => Effect.fail(forbidden("The program that serves this request has no groups"))
-
-/** Finds no group and no member, so a private group stays closed. What would change or read a group is refused. */
-export const groups: GroupLookup = {
-  store: new Proxy({}, { get: () => refused }) as GroupLookup["store"],
-  run: refused,
-  find: () => Effect.undefined,
-  addressed: () => Effect.succeed([]),
-  named: () => Effect.undefined,
-  isMember: () => Effect.succeed(false),
-  created: Effect.void
-}
-
 /** The port as it was before 0.4. */
 export type ReleasedRemotePosts = Without<RemotePosts.RemotePosts, "discovery" | "owners">
 

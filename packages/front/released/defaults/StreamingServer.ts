@@ -1,8 +1,9 @@
 /** `StreamingServer` for programs that were written against a release. */
 import * as Live from "../../src/features/streaming/StreamingServer.ts"
-import { groups, isDoctorKey, notificationSubjects, supply, supplyRemotePosts } from "./Defaults.ts"
+import { isDoctorKey, notificationSubjects, supply, supplyRemotePosts } from "./Defaults.ts"
+import { supplyGroups } from "./Groups.ts"
 
 export * from "../../src/features/streaming/StreamingServer.ts"
 
 /** @public */
-export const make = supply(supplyRemotePosts(Live.make), { groups, isDoctorKey, notificationSubjects })
+export const make = supply(supplyGroups(supplyRemotePosts(Live.make)), { isDoctorKey, notificationSubjects })

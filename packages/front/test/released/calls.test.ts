@@ -1,4 +1,4 @@
-/** Calls modules by their released names, with no more than a program of 0.3 had. */
+/** Calls modules by their released names, with no more than its programs had. */
 import { assert, describe, it } from "@effect/vitest"
 import { wordsIn } from "@rookery/domain/words/Words"
 import * as RecoveryPages from "@rookery/front/oauth/recoveryPages"
@@ -9,6 +9,7 @@ import * as Search from "@rookery/front/routes/search"
 import * as Trends from "@rookery/front/routes/trends"
 import { Effect } from "effect"
 import { Readable } from "node:stream"
+import { withGroups } from "../../released/defaults/Groups.ts"
 import * as RemotePosts from "../../src/read/RemotePosts.ts"
 import { settingsOf } from "../fixtures/FrontFixture.ts"
 
@@ -25,7 +26,7 @@ const get = (routes, pattern, request = {}) =>
 
 const textOf = ({ body, status }) => `${status} ${body}`
 
-describe("a program of 0.3", () => {
+describe("a program of a release", () => {
   it.effect("reads pinned posts without groups", () =>
     Effect.gen(function*() {
       const savedPosts = { pins: () => Effect.succeed([5n, 3n]) }
@@ -53,6 +54,13 @@ describe("a program of 0.3", () => {
         assert.deepStrictEqual(JSON.parse(found.body), { accounts: [], hashtags: [], statuses: [] })
       })
   )
+
+  it.effect("finds the group that a text addresses with the lookup of 0.4", () =>
+    Effect.gen(function*() {
+      const named = (_, name) => Effect.succeed(name === "class" ? { id: 7n } : undefined)
+      const found = yield* withGroups({ groups: { named } }).groups.addressed({}, ["ada", "class"])
+      assert.deepStrictEqual(found, [{ id: 7n, username: "class", isClosed: false }])
+    }))
 
   it("shows the pages of a new password without other ways to log in", () => {
     const words = wordsIn("en")

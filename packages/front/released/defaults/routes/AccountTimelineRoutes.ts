@@ -1,8 +1,11 @@
 /** `AccountTimelineRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/timelines/AccountTimelineRoutes.ts"
-import { groups, supply } from "../Defaults.ts"
+import { supplyGroups } from "../Groups.ts"
 
 export * from "../../../src/features/timelines/AccountTimelineRoutes.ts"
 
 /** @public */
-export const routes = supply(Live.routes, { groups })
+export const routes = supplyGroups(Live.routes)
+
+/** @public */
+export const answer = supplyGroups(Live.answer)

@@ -1,7 +1,7 @@
 /** `MediaFileRoutes` for programs that were written against a release. */
 import type { ByteRange, MediaStore } from "@rookery/store/internal/media/MediaStore"
 import * as Live from "../../../src/features/media/MediaFileRoutes.ts"
-import { groups, supply } from "../Defaults.ts"
+import { supplyGroups } from "../Groups.ts"
 
 export * from "../../../src/features/media/MediaFileRoutes.ts"
 
@@ -27,4 +27,4 @@ const withSuffixes = (deps: Needs): LiveNeeds => {
 }
 
 /** @public */
-export const routes = supply((deps: Needs) => Live.routes(withSuffixes(deps)), { groups })
+export const routes = supplyGroups((deps: Needs) => Live.routes(withSuffixes(deps)))

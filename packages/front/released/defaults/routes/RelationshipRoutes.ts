@@ -1,8 +1,8 @@
 /** `RelationshipRoutes` for programs that were written against a release. */
 import * as Live from "../../../src/features/relations/RelationshipRoutes.ts"
-import { groups, supply } from "../Defaults.ts"
+import { supplyGroups } from "../Groups.ts"
 
 export * from "../../../src/features/relations/RelationshipRoutes.ts"
 
 /** @public */
-export const routes = supply(Live.routes, { groups })
+export const routes = supplyGroups(Live.routes)

@@ -25,9 +25,10 @@ export interface GroupLookup {
   /** Carries out a command in the group's datacenter. */
   readonly run: Run
   readonly find: (id: AccountId) => Effect.Effect<Group | undefined, StoreError>
-  /** The group that a person's text addresses. On a server without groups it needs no query. */
-  readonly named: (me: Account, username: string) => Effect.Effect<Group | undefined, StoreError>
-  /** The same for several names in lower case, with suspended groups and deleted private ones. */
+  /**
+   * The groups with the names (in lower case) that a person's text addresses, also suspended ones and deleted private
+   * ones. On a server without groups it needs no query.
+   */
   readonly addressed: (
     me: Account,
     names: ReadonlyArray<string>

@@ -37,8 +37,6 @@ export const make = (
       store,
       run,
       find: (id) => Effect.map(store.byIds([id]), ([group]) => group),
-      named: (me, username) =>
-        Effect.flatMap(mayExist(me), (may) => may ? store.byUsername(username) : Effect.undefined),
       addressed: (me, names) => Effect.flatMap(mayExist(me), (may) => may ? store.byNames(names) : Effect.succeed([])),
       isMember: (group, account) =>
         Effect.map(
