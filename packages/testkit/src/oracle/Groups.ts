@@ -136,9 +136,10 @@ export const removeAccount = (model: Model, account: bigint): void => {
 export const mayOpen = (model: Model, reader: bigint, post: Oracle.OraclePost): boolean =>
   moderates(groupOf(model, post), reader) ? !Oracle.isGone(model, post) : Oracle.maySee(model, reader, post)
 
-/** Whether the person may like, vote, repost, quote or answer. */
+/** Whether the person may like, vote, repost, quote, answer or edit. Who blocks a group still sees their own posts. */
 export const mayActOn = (model: Model, person: bigint, post: Oracle.OraclePost): boolean =>
-  Oracle.maySee(model, person, post) && !isBanned(model, groupOf(model, post), person)
+  Oracle.maySee(model, person, post) && !isBanned(model, groupOf(model, post), person) &&
+  !model.blocks.get(person)!.has(Oracle.sourceOf(post))
 
 /** Where a list of posts is: inside a group, on a person's profile, or neither. */
 export interface Place {

@@ -75,5 +75,5 @@ export const mayEdit = (model: Model, post: Oracle.OraclePost, before: Names, af
   const group = groupOf(model, post)
   const isMisaddressed = after.addressed?.isPrivate === true && ![group, before.addressed].includes(after.addressed)
   const isUnclear = after.hinted !== undefined && post.visibility !== "direct"
-  return !Oracle.isGone(model, post) && (group?.members.has(post.author) ?? true) && !isMisaddressed && !isUnclear
+  return mayActOn(model, post.author, post) && !isMisaddressed && !isUnclear
 }

@@ -22,8 +22,8 @@ const firstSeed = inject("oracleSeed")
 const millis = inject("oracleSeconds") * 1_000
 const storiesMin = 2
 const stepsEach = 80
-/** The share of places that a viewer reads after a step. After the last one they read all. */
-const placesShare = 0.15
+/** The share of places that a viewer reads after a step. After the last one, and in a timed run, they read all. */
+const placesShare = millis > 0 ? 1 : 0.15
 /** How long a list or a count may lag behind a write. */
 const lagMillis = 10_000
 
