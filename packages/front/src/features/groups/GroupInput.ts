@@ -77,6 +77,9 @@ const resolve = (deps: Needs, me: Account, names: Addressing.Names): Effect.Effe
     (groups) => Addressing.resolve(names, groups)
   )
 
+const refuseClosed = ({ username }: NamedGroup): Effect.Effect<never, ApiError> =>
+  refuse(`The private group @${username} is suspended or was deleted. To post this outside it, leave out the @`)
+
 /** Every new or edited text passes here. It is refused if it may be meant for a private group that it does not go to. */
 const checkAudience = (
   { doubted, named }: Addressed,
@@ -84,10 +87,12 @@ const checkAudience = (
   audience: Audience.Audience
 ): Effect.Effect<void, ApiError> => {
   if (named?.visibility === "private" && named.id !== group) {
+    if (named.isClosed) return refuseClosed(named)
     return refuse(`This post cannot move into the private group @${named.username}. Write a new post there instead`)
   }
-  return doubted === undefined || Audience.isMessage(audience) || Audience.isPrivateGroup(audience)
-    ? Effect.void
+  if (doubted === undefined || Audience.isMessage(audience) || Audience.isPrivateGroup(audience)) return Effect.void
+  return doubted.isClosed
+    ? refuseClosed(doubted)
     : refuse(
       `It is unclear whether this is for the private group @${doubted.username}. ` +
         "To post there, begin the text with that name and a space. Otherwise leave out the @"

@@ -139,9 +139,12 @@ const act = (deps: Needs, method: Route["method"], pattern: string, action: Pers
         const { id: account, username } = yield* personOf(deps, request)
         const { group, role } = yield* GroupAccess.actorIn(deps, request, "moderator", `${action} @${username}`)
         if (role !== "staff" && (action === "remove" || action === "ban")) {
+          if (account === me.id) return yield* Effect.fail(forbidden(`You cannot ${action} yourself`))
           const theirs = (yield* deps.groups.store.roles(group.id)).find(({ id }) => id === account)?.role ?? "member"
           if (!Groups.outranks(role, theirs)) {
-            return yield* Effect.fail(forbidden(`@${username} is a ${theirs} of this group`))
+            return yield* Effect.fail(
+              forbidden(`@${username} is ${theirs === "owner" ? "an" : "a"} ${theirs} of this group`)
+            )
           }
         }
         // The group's datacenter may not know the blocks of these two.

@@ -202,6 +202,10 @@ it.live("moderators have rights in their group only, and the log shows what the 
 
     assert.strictEqual(yield* statusOf(group.call(mod, "DELETE", `/statuses/${elsewhere.id}`)), 404)
     assert.strictEqual(yield* statusOf(group.call(mod, "DELETE", `/members/${owner.id}`)), 403)
+    for (const [who, error] of [[mod, "@olga is an owner of this group"], [owner, "You cannot ban yourself"]]) {
+      const { body, status } = yield* group.call(who, "POST", "/bans", { account_id: owner.id })
+      assert.deepStrictEqual([status, body.error], [403, error])
+    }
     yield* group.ok(mod, "DELETE", `/statuses/${rude.id}`)
     yield* group.ok(mod, "POST", `/reports/${report.id}/resolve`)
     assert.deepStrictEqual(

@@ -148,6 +148,10 @@ it.live("nothing gets out after somebody has left, or the group is deleted", () 
       ]),
       [404, 404, 422, 422, "public", "public", 404, 0]
     )
+    for (const [method, to, status] of [["POST", "", "@teacher @class x"], ["PUT", `/${open.id}`, "@class x"]]) {
+      const { body } = yield* client.call(method, `/api/v1/statuses${to}`, { ...mia, json: { status } })
+      assert.include(body.error, "@class is suspended or was deleted")
+    }
     const params = Effect.map(client.ok("GET", path, mia), ({ params }) => [params.text, params.visibility])
     assert.deepStrictEqual(yield* params, ["@class secret", "private"])
 
