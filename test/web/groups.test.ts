@@ -229,10 +229,16 @@ describe("a group", () => {
     await isAccessible(small.page)
     // The server makes the page of a post for visitors, so that of a private one has the status 404.
     assert.deepStrictEqual(problems.filter((one) => !(one.includes("404") && one.includes(thread))), [])
+    await small.page.goto("/drafts")
+    await audienceIs(small.page, onlyMembers)
     await callX("omar", "DELETE", `groups/${id}`)
+    await small.page.reload()
+    await audienceIs(small.page, "This group isn’t available.")
     await small.page.goto(`/write?group=${id}`)
     await audienceIs(small.page, "This group isn’t available.")
     assert.isTrue(await send(small.page).isDisabled())
+    const menus = await small.page.locator(".draft-choices:visible option:checked").allTextContents()
+    assert.deepStrictEqual(menus, ["Unavailable group", "English"])
     await Promise.all([close(), small.close()])
   }, 180_000)
 
@@ -354,11 +360,23 @@ describe("a group", () => {
     await callX("omar", "POST", `groups/${id}/join`)
     const own = await callAs(site(), "omar", "POST", "statuses", { status: "Rowing at dawn", group_id: id })
     await callX("ada", "POST", `groups/${id}/bans`, { account_id: site().seeded.people.get("omar")!.id })
-    await callAs(site(), "ada", "POST", "statuses", { status: "Oars are in the shed", group_id: id })
+    const poll = { options: ["Fetch them", "Leave them"], expires_in: 3_600 }
+    const oars = await callAs(site(), "ada", "POST", "statuses", { status: "Oars are in the shed", group_id: id, poll })
+    await callX("sam", "POST", `groups/${id}/join`)
+    for (const status of ["Which shed?", "Found them"]) {
+      await callAs(site(), "sam", "POST", "statuses", { status, in_reply_to_id: oars["id"] })
+    }
     const { close, page, problems } = await visitAs(site(), "omar", `/write?edit=${own["id"]}`)
     await textBox(page).fill("Rowing at noon")
     await textBox(page).press("Control+Enter")
     await sees(page, "You are banned from this group")
+
+    // The second reply does not stand under its post, and mentions nobody.
+    await page.goto("/groups/@rowers")
+    await postWith(page, "Found them").getByRole("link", { name: "Reply to an earlier post" }).click()
+    await audienceIs(page, "You’re banned from this group")
+    await page.locator(".post-main:visible .poll-option", { hasText: "Fetch them" }).waitFor()
+    assert.strictEqual(await page.locator(".reply-start:visible, .post-main form:visible").count(), 0)
 
     await page.goto("/groups/@rowers")
     const post = postWith(page, "Oars are in the shed")

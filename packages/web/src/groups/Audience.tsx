@@ -23,6 +23,8 @@ export interface Audience {
   readonly draft: Draft
   /** Undefined outside of groups, and while the draft's group is loading. */
   readonly group: Group | undefined
+  /** Whether the draft's group is deleted or suspended. */
+  readonly isGone: boolean
   /** What the author can choose. */
   readonly groups: ReadonlyArray<Group>
   readonly visibilities: ReadonlyArray<Visibility>
@@ -57,8 +59,9 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
   const own = mine.find((group) => group.id === id)
   const other = useQuery({ ...groupQuery(api, id ?? ""), enabled: id !== undefined && own === undefined })
   const group = own ?? other.data
+  const isGone = own === undefined && isMissing(other.error)
   const problemOf = (): string | undefined => {
-    if (own === undefined && isMissing(other.error)) return texts.gone
+    if (isGone) return texts.gone
     if (id !== undefined && group === undefined) return other.isError ? words.notLoaded : words.loading
     const stray = addressed.map((one) => one.named)
       .find((one) => one !== undefined && one.id !== id && (!isPublished || one.visibility === "private"))
@@ -66,11 +69,15 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
     const isNarrow = group === undefined ? draft.visibility === "direct" : group.visibility === "private"
     const doubted = isNarrow ? undefined : addressed.find((one) => one.doubted !== undefined)?.doubted
     if (doubted !== undefined) return texts.unclear(`@${doubted.acct}`)
-    return !isPublished && group !== undefined && !isMember(group) ? texts.joinFirst(nameOf(group)) : undefined
+    if (isPublished || group === undefined || isMember(group)) return undefined
+    return group.membership?.state === "banned" ? texts.states.banned : texts.joinFirst(nameOf(group))
   }
+  // A group that is not known may be private.
+  const visibility = group ? visibilityIn(group, draft.visibility) : id === undefined ? draft.visibility : "private"
   return {
-    draft: { ...draft, group: id, visibility: group ? visibilityIn(group, draft.visibility) : draft.visibility },
+    draft: { ...draft, group: id, visibility },
     group,
+    isGone,
     groups: [...new Set([...isFree ? mine : mine.filter((one) => one.id === inherited), ...group ? [group] : []])],
     visibilities,
     problem: problemOf()

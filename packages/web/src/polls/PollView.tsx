@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { changePost } from "../api/Cache.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { WithEmoji } from "../community/CustomEmoji.tsx"
+import { useIsBanned } from "../groups/useIsBanned.ts"
 import { say } from "../parts/Messages.tsx"
 import { prohibitionOf } from "../parts/ReasonOf.ts"
 import { useNow } from "../parts/Time.tsx"
@@ -50,15 +51,14 @@ const Ends = ({ at }: { readonly at: string }): ReactNode => {
   )
 }
 
-export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
+const PollOf = ({ poll, post }: { readonly poll: Poll; readonly post: Post }): ReactNode => {
   const me = useMe()
   const api = useApi()
   const queries = useQueryClient()
   const { words } = useLocale()
   const [isSending, setSending] = useState(false)
-  const poll = post.poll
-  if (!poll) return null
-  const mayVote = me !== undefined && !poll.expired && poll.voted !== true && post.account.id !== me.id
+  const isOpen = me !== undefined && !poll.expired && poll.voted !== true && post.account.id !== me.id
+  const isBanned = useIsBanned(isOpen ? post : undefined)
   const vote = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const choices = new FormData(event.currentTarget).getAll("choice").map(Number)
@@ -71,7 +71,7 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
   }
   return (
     <div className="post-poll">
-      {mayVote
+      {isOpen && !isBanned
         ? (
           <form className="poll" onSubmit={vote}>
             {poll.options.map(({ title }, i) => (
@@ -93,3 +93,6 @@ export const PollView = ({ post }: { readonly post: Post }): ReactNode => {
     </div>
   )
 }
+
+export const PollView = ({ post }: { readonly post: Post }): ReactNode =>
+  post.poll && <PollOf poll={post.poll} post={post} />

@@ -100,16 +100,18 @@ export const Byline = ({ post }: { readonly post: Post }): ReactNode => {
   )
 }
 
-/** Names whom a reply answers. */
+/** Links a reply to the post that it answers. It has the name of that author only if it mentions them. */
 const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const { account, inReplyToAccountId, inReplyToId, mentions } = post
   const parent = inReplyToAccountId === account.id ? account : mentions.find(({ id }) => id === inReplyToAccountId)
-  if (!inReplyToId || parent === undefined) return null
+  if (!inReplyToId) return null
+  // The id finds the post under any name.
+  const path = pathOfPost({ account: parent ?? account, id: inReplyToId })
   return (
     <p className="post-reason post-reply">
       <Icon name="chat" />
-      <a href={pathOfPost({ account: parent, id: inReplyToId })}>{words.replyTo(`@${parent.acct}`)}</a>
+      <a href={path}>{parent === undefined ? words.replyToPost : words.replyTo(`@${parent.acct}`)}</a>
     </p>
   )
 }

@@ -133,6 +133,7 @@ export const ar: Required<Words> = {
   more: "المزيد",
   reposted: (name) => `إعادة نشر من ${isolated(name)}`,
   replyTo: (name) => `رد على ${isolated(name)}`,
+  replyToPost: "رد على منشور سابق",
   edited: "معدّل",
   showMore: "عرض المزيد",
   showLess: "عرض أقل",

@@ -98,6 +98,7 @@ export const de: Required<Words> = {
   more: "Mehr",
   reposted: (name: string) => `Von ${name} geteilt`,
   replyTo: (name: string) => `Antwort an ${name}`,
+  replyToPost: "Antwort auf einen früheren Beitrag",
   edited: "bearbeitet",
   showMore: "Mehr anzeigen",
   showLess: "Weniger anzeigen",

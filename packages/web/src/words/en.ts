@@ -91,6 +91,7 @@ export const en = {
   more: "More",
   reposted: (name: string) => `${name} reposted`,
   replyTo: (name: string) => `Reply to ${name}`,
+  replyToPost: "Reply to an earlier post",
   edited: "edited",
   showMore: "Show more",
   showLess: "Show less",

@@ -99,6 +99,7 @@ export const es: Required<Words> = {
   more: "Más",
   reposted: (name: string) => `${name} lo republicó`,
   replyTo: (name: string) => `Respuesta a ${name}`,
+  replyToPost: "Respuesta a una publicación anterior",
   edited: "editado",
   showMore: "Mostrar más",
   showLess: "Mostrar menos",

@@ -92,6 +92,7 @@ export const ja: Required<Words> = {
   more: "その他",
   reposted: (name) => `${name}がリポスト`,
   replyTo: (name) => `${name}に返信`,
+  replyToPost: "以前の投稿への返信",
   edited: "編集済み",
   showMore: "もっと見る",
   showLess: "折りたたむ",

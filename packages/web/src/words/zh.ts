@@ -92,6 +92,7 @@ export const zh: Required<Words> = {
   more: "更多",
   reposted: (name) => `${name} 转发了`,
   replyTo: (name) => `回复 ${name}`,
+  replyToPost: "回复较早的帖子",
   edited: "已编辑",
   showMore: "展开",
   showLess: "收起",

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react"
 import { isId } from "../api/Ids.ts"
 import type { Audience } from "../groups/Audience.tsx"
+import { useGroupTexts } from "../groups/Texts.ts"
 import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -20,12 +21,13 @@ interface VisibilityChoiceProps {
 /** The choices are visibilities, and ids of groups. */
 export const VisibilityChoice = ({ audience, draft, isFixed, onChange }: VisibilityChoiceProps): ReactNode => {
   const { words } = useLocale()
-  const { groups, visibilities } = audience
+  const texts = useGroupTexts()
+  const { groups, isGone, visibilities } = audience
   const choose = (value: string): void =>
     onChange(
       isId(value) ? { group: value, visibility: undefined } : { group: undefined, visibility: value as Visibility }
     )
-  const isLoading = draft.group !== undefined && audience.group === undefined
+  const isUnknown = draft.group !== undefined && audience.group === undefined
   return (
     <label className="select">
       <span className="hidden">{words.write.visibility}</span>
@@ -35,7 +37,7 @@ export const VisibilityChoice = ({ audience, draft, isFixed, onChange }: Visibil
         onChange={(event) => choose(event.target.value)}
       >
         {visibilities.map((one) => <option key={one} value={one}>{words.visibility[one]}</option>)}
-        {isLoading && <option value={draft.group}>…</option>}
+        {isUnknown && <option value={draft.group}>{isGone ? texts.goneName : "…"}</option>}
         {groups.length > 0 && (
           <optgroup label={words.group.title}>
             {groups.map((group) => <option key={group.id} value={group.id}>{nameOf(group)}</option>)}

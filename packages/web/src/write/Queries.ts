@@ -26,7 +26,13 @@ export const useHasSettings = (): boolean => {
 export interface ScheduledPost {
   readonly id: string
   readonly scheduled_at: string
-  readonly params: { readonly text: string; readonly spoiler_text: string; readonly in_reply_to_id: string | null }
+  readonly params: {
+    readonly text: string
+    readonly spoiler_text: string
+    readonly in_reply_to_id: string | null
+    readonly visibility: Visibility
+    readonly group_id?: string
+  }
   readonly media_attachments: ReadonlyArray<
     { readonly id: string; readonly preview_url: string; readonly description: string | null }
   >

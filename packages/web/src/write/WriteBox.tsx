@@ -3,8 +3,10 @@ import { type ReactNode, useEffect, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { useGroupTexts } from "../groups/Texts.ts"
+import { useIsBanned } from "../groups/useIsBanned.ts"
 import { useEntry } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
+import { Icon } from "../parts/Icon.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { useWords } from "../words/Words.ts"
 import { Composer } from "./Composer.tsx"
@@ -25,6 +27,7 @@ const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
   const words = useWords().write
   const texts = useGroupTexts()
   const hasSettings = useHasSettings()
+  const isBanned = useIsBanned(post)
   const [isOpen, setOpen] = useState(false)
   // A hidden page does not learn what happens to the draft meanwhile.
   useEffect(() => () => setOpen(false), [])
@@ -44,6 +47,14 @@ const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
         parent={post}
         onSent={() => (setOpen(false), onSent?.())}
       />
+    )
+  }
+  if (isBanned) {
+    return (
+      <p className="audience">
+        <Icon name="info" />
+        {texts.states.banned}
+      </p>
     )
   }
   const text = load(localStorage, draftKey)?.draft.text ?? ""

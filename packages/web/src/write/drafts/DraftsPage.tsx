@@ -13,22 +13,26 @@ import { directionOf } from "../../posts/Direction.ts"
 import * as Times from "../../words/Times.ts"
 import { useLocale, useWords } from "../../words/Words.ts"
 import { type ScheduledPost, scheduledQuery } from "../Queries.ts"
+import { empty } from "./Draft.ts"
+import { DraftAudience } from "./DraftAudience.tsx"
 import { isTooSoon, localTime } from "./Schedule.ts"
 import { keyOf, list, remove } from "./StoredDrafts.ts"
 import { partsOf } from "./ThreadParts.ts"
 
 interface RowProps {
   readonly title: ReactNode
+  readonly audience: ReactNode
   readonly text: string
   readonly pictures: ReadonlyArray<string>
   readonly children: ReactNode
 }
 
-const Row = ({ children, pictures, text, title }: RowProps): ReactNode => {
+const Row = ({ audience, children, pictures, text, title }: RowProps): ReactNode => {
   const words = useWords().write
   return (
     <li className="draft-row">
       <h3 className="quiet">{title}</h3>
+      {audience}
       <p className="post-text folded" dir={directionOf(text)}>
         {text.trim() === "" ? <span className="quiet">{words.empty}</span> : text}
       </p>
@@ -68,6 +72,7 @@ const SavedDrafts = ({ me }: { readonly me: SignedIn }): ReactNode => {
           <Row
             key={target}
             title={<Time at={new Date(at).toISOString()} />}
+            audience={<DraftAudience draft={draft} target={target} />}
             text={partsOf(draft).map(({ text }) => text).join("\n\n")}
             pictures={partsOf(draft).flatMap(({ pictures }) => pictures.map(({ url }) => url))}
           >
@@ -128,6 +133,7 @@ const ScheduledRow = (
   return (
     <Row
       title={<time dateTime={at}>{Times.full(Date.parse(at), code)}</time>}
+      audience={<DraftAudience draft={{ ...empty, group: params.group_id, visibility: params.visibility }} />}
       text={params.spoiler_text || params.text}
       pictures={media.map((one) => one.preview_url)}
     >

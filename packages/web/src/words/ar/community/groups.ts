@@ -89,6 +89,7 @@ export const groups: AreaTexts["groups"] = {
     direct: "لا يراه إلا المذكورون فيه."
   },
   gone: "هذه المجموعة غير متاحة.",
+  goneName: "مجموعة غير متاحة",
   unclear: (name) => `${isolated(name)} مجموعة خاصة. للنشر فيها يجب أن يبدأ النص باسمها، وإلا فيجب حذف علامة @.`,
   joinFirst: (name) => `النشر في ${isolated(name)} للأعضاء فقط.`,
   otherGroup: (name) => `لا يمكن إرسال هذا المنشور إلى ${isolated(name)}. يجب ألا يبدأ بهذا الاسم.`,

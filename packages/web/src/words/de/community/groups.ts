@@ -75,6 +75,7 @@ export const groups: AreaTexts["groups"] = {
     direct: "Nur erwähnte Personen können das sehen."
   },
   gone: "Diese Gruppe ist nicht verfügbar.",
+  goneName: "Nicht verfügbare Gruppe",
   unclear: (name) =>
     `${name} ist eine private Gruppe. Beginne mit ihrem Namen, um dort zu schreiben. Entferne sonst das @.`,
   joinFirst: (name) => `Nur Mitglieder können in ${name} schreiben.`,

@@ -74,6 +74,7 @@ export const groups = {
     direct: "Only the people you mention can see this."
   },
   gone: "This group isn’t available.",
+  goneName: "Unavailable group",
   unclear: (name: string) => `${name} is a private group. To post there, begin with its name. Otherwise, remove the @.`,
   joinFirst: (name: string) => `Only members can post in ${name}.`,
   otherGroup: (name: string) => `This post can’t go to ${name}. Don’t begin it with that name.`,

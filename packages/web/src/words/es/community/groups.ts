@@ -75,6 +75,7 @@ export const groups: AreaTexts["groups"] = {
     direct: "Solo las personas que menciones pueden verlo."
   },
   gone: "Este grupo no está disponible.",
+  goneName: "Grupo no disponible",
   unclear: (name) => `${name} es un grupo privado. Para publicar allí, empieza con su nombre. Si no, quita la @.`,
   joinFirst: (name) => `Solo los miembros pueden publicar en ${name}.`,
   otherGroup: (name) => `Esta publicación no puede ir a ${name}. No la empieces con ese nombre.`,

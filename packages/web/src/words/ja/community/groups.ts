@@ -75,6 +75,7 @@ export const groups: AreaTexts["groups"] = {
     direct: "メンションした人だけが見られます。"
   },
   gone: "このグループは利用できません。",
+  goneName: "利用できないグループ",
   unclear: (name) =>
     `${name}は非公開グループです。そこに投稿するには先頭に名前を書いてください。そうでなければ@を外してください。`,
   joinFirst: (name) => `${name}に投稿できるのはメンバーだけです。`,

@@ -75,6 +75,7 @@ export const groups: AreaTexts["groups"] = {
     direct: "仅你提及的人可见。"
   },
   gone: "该群组不可用。",
+  goneName: "不可用的群组",
   unclear: (name) => `${name}是私密群组。要发到该群组，请以其名称开头，否则请去掉@。`,
   joinFirst: (name) => `只有成员才能在${name}发帖。`,
   otherGroup: (name) => `这条帖子不能发到${name}，请不要以该名称开头。`,
