@@ -5,7 +5,7 @@
  */
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
 import * as Refusals from "@rookery/domain/internal/groups/Refusals"
-import { type ActRefusal, type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
+import { type DisplayContext, isOwnTimeline } from "@rookery/domain/internal/posts/VisibilityRules"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
 import type { StoreError } from "@rookery/store/internal/StoreError"

@@ -46,11 +46,15 @@ const unbookmark = (deps: Needs) =>
       return yield* undoneAnswer(deps, me, target)
     }))
 
-const makeRoom = Effect.fnUntraced(function*(deps: Needs, me: Account, post: PostId) {
+/** Pins a post. If all places are taken, a pin that nobody sees gives way. */
+const pin = Effect.fnUntraced(function*(deps: Needs, me: Account, post: PostId) {
+  const result = yield* deps.savedPosts.setPin(me.id, post, true)
+  if (result !== "Full") return result
   const hidden = yield* HiddenPins.givingWay(deps, me, yield* deps.savedPosts.pins(me.id), post)
-  if (hidden === undefined) return
+  if (hidden === undefined) return result
   yield* deps.savedPosts.setPin(me.id, hidden, false)
   yield* PostChanges.saved(deps, me, hidden)
+  return yield* deps.savedPosts.setPin(me.id, post, true)
 })
 
 const setPin = (deps: Needs, wanted: boolean) =>
@@ -73,8 +77,7 @@ const setPin = (deps: Needs, wanted: boolean) =>
             : "Posts of a private group cannot be pinned to a profile"
           return yield* Effect.fail(invalid(`Validation failed: ${reason}`))
         }
-        if (wanted) yield* makeRoom(deps, me, target.id)
-        const result = yield* deps.savedPosts.setPin(me.id, target.id, wanted)
+        const result = yield* wanted ? pin(deps, me, target.id) : deps.savedPosts.setPin(me.id, target.id, false)
         if (result === "NotFound") return yield* Effect.fail(notFound())
         if (result === "Full") {
           return yield* Effect.fail(
