@@ -131,7 +131,7 @@ const resolve = (deps: Needs) =>
 
 const page = {
   input: AccountTimelineRoutes.decodeQuery,
-  ignored: ["exclude_reblogs", "tagged"],
+  ignored: ["exclude_reblogs"],
   answer: Output.paged(PostSchemas.Status)
 }
 

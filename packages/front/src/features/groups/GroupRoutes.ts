@@ -84,7 +84,9 @@ const refusalFor = Effect.fnUntraced(function*(deps: Needs, me: Account) {
   const role = Roles.of(row)
   const lowest = optionsOf(deps.settings).groups_by
   if (!Groups.mayCreate(role, lowest)) return forbidden(`Creating a group needs at least the role ${lowest}`)
-  if (row.following >= Limits.followeesMax) return forbidden("You follow the maximum number of accounts and groups")
+  if (row.following + (row.privateGroups ?? 0) >= Limits.followeesMax) {
+    return forbidden("You follow the maximum number of accounts and groups")
+  }
   return role === "none" && (yield* deps.groups.store.ownedCount(me.id)) >= Groups.ownedMax
     ? forbidden(`You own ${Groups.ownedMax} groups already`)
     : undefined

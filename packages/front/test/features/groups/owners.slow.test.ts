@@ -105,6 +105,10 @@ it.live("a group whose last owner cannot act passes to its oldest moderator, or 
     yield* staff.act(owner, "action", { type: "suspend" })
     assert.deepStrictEqual(yield* ownersOf(group), [owner.id, mod.id])
     // No plain member gets the power to delete a group whose owner will be back.
+    // As when the suspension arrives from another datacenter before its sanction.
+    for (const at of [new Date(), null]) {
+      yield* sql`UPDATE accounts SET disabled_at = ${at} WHERE id = ${BigInt(mod.id)}`
+    }
     assert.strictEqual(yield* staff.act(mod, "action", { type: "disable", duration: 3_600 }), 200)
     assert.deepStrictEqual(yield* ownersOf(group), [owner.id, mod.id])
     yield* staff.act(mod, "enable")

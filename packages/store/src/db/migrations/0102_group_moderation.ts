@@ -13,7 +13,10 @@ BEGIN
     AND NOT EXISTS (SELECT FROM restrictions WHERE account = who AND (frozen OR suspended_at IS NOT NULL));
 END $$`
 
-/** An owner can delete the group. So a sanction that ends by itself passes it only to somebody whom an owner chose. */
+/**
+ * An owner can delete the group. So a sanction that ends by itself passes it only to somebody whom an owner chose. So
+ * does a suspension whose sanction has not arrived from another datacenter yet, since that may have an end.
+ */
 const keepOwner = `
 CREATE FUNCTION keep_group_owner(target bigint) RETURNS boolean LANGUAGE plpgsql AS $$
 DECLARE
@@ -27,8 +30,10 @@ BEGIN
   SELECT r.account INTO heir FROM group_roles r JOIN follows f ON f.follower = r.account AND f.followee = target
   WHERE r.group_id = target AND can_act_in_group(r.account, target) ORDER BY f.id LIMIT 1;
   IF heir IS NULL AND NOT EXISTS (
-    SELECT FROM group_roles r JOIN restrictions x ON x.account = r.account JOIN accounts a ON a.id = r.account
-    WHERE r.group_id = target AND r.role = 'owner' AND (x.frozen OR x.suspended_at IS NOT NULL) AND x.review_at IS NOT NULL
+    SELECT FROM group_roles r JOIN accounts a ON a.id = r.account LEFT JOIN restrictions x ON x.account = r.account
+    WHERE r.group_id = target AND r.role = 'owner' AND (
+        (x.frozen OR x.suspended_at IS NOT NULL) AND x.review_at IS NOT NULL
+        OR a.disabled_at IS NOT NULL AND x.suspended_at IS NULL)
       AND NOT a.gone AND NOT EXISTS (SELECT FROM account_removals WHERE account = r.account)
   ) THEN
     SELECT follower INTO heir FROM follows WHERE followee = target AND active AND can_act_in_group(follower, target)
