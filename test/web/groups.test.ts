@@ -320,37 +320,6 @@ describe("a group", () => {
     await Promise.all([close(), omar.close()])
   }, 180_000)
 
-  it("is open to the staff, who learn that the log shows it, and can be part of an invitation", async () => {
-    await runSql(site(), (sql) => sql`UPDATE accounts SET admin = true, role = 'owner' WHERE username = 'kenji'`)
-    const secret = await callX("noor", "POST", "groups", { username: "choir", visibility: "private" })
-    await callAs(site(), "noor", "POST", "statuses", { status: "A song for the mayor", group_id: secret["id"] })
-    const crew = await callX("kenji", "POST", "groups", { username: "crew", visibility: "private" })
-    const { close, page, problems } = await visitAs(site(), "kenji", "/admin/groups")
-    await page.getByLabel("Who can create groups").selectOption("moderator")
-    await soon(async () =>
-      assert.deepStrictEqual<unknown>(await callX("noor", "GET", "groups/permission"), { allowed: false })
-    )
-    await isAccessible(page)
-    await page.locator(".group-row", { hasText: "choir" }).getByRole("button", { name: "Read posts" }).click()
-    await sees(page, "The moderation log records that you read it.")
-    await confirm(page, "Read posts")
-    await postWith(page, "A song for the mayor").waitFor()
-    await isAccessible(page)
-    await page.goto("/admin/log")
-    await sees(page, "read the private group")
-
-    await page.goto("/admin/invitations")
-    await page.getByRole("checkbox", { name: "crew" }).check()
-    await page.locator("form.form").getByRole("button").click()
-    await sees(page, "Copy link")
-    await isAccessible(page)
-    const [invitation] = await callX("kenji", "GET", "invitations")
-    assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
-    // The log asks for the name of the club, which its owner has deleted.
-    assert.deepStrictEqual(problems.filter((one) => !/404.*\/api\/v1\/accounts\/\d+$/.test(one)), [])
-    await close()
-  }, 180_000)
-
   it("tells a banned person why they cannot act, and can be blocked", async () => {
     const { id } = await callX("ada", "POST", "groups", {
       username: "rowers",
@@ -393,6 +362,37 @@ describe("a group", () => {
     await choose(page, "Unblock Rowers")
     await post.waitFor()
     assert.deepStrictEqual(problems.filter((one) => !one.includes("403")), [])
+    await close()
+  }, 180_000)
+
+  it("is open to the staff, who learn that the log shows it, and can be part of an invitation", async () => {
+    await runSql(site(), (sql) => sql`UPDATE accounts SET admin = true, role = 'owner' WHERE username = 'kenji'`)
+    const secret = await callX("noor", "POST", "groups", { username: "choir", visibility: "private" })
+    await callAs(site(), "noor", "POST", "statuses", { status: "A song for the mayor", group_id: secret["id"] })
+    const crew = await callX("kenji", "POST", "groups", { username: "crew", visibility: "private" })
+    const { close, page, problems } = await visitAs(site(), "kenji", "/admin/groups")
+    await page.getByLabel("Who can create groups").selectOption("moderator")
+    await soon(async () =>
+      assert.deepStrictEqual<unknown>(await callX("noor", "GET", "groups/permission"), { allowed: false })
+    )
+    await isAccessible(page)
+    await page.locator(".group-row", { hasText: "choir" }).getByRole("button", { name: "Read posts" }).click()
+    await sees(page, "The moderation log records that you read it.")
+    await confirm(page, "Read posts")
+    await postWith(page, "A song for the mayor").waitFor()
+    await isAccessible(page)
+    await page.goto("/admin/log")
+    await sees(page, "read the private group")
+
+    await page.goto("/admin/invitations")
+    await page.getByRole("checkbox", { name: "crew" }).check()
+    await page.locator("form.form").getByRole("button").click()
+    await sees(page, "Copy link")
+    await isAccessible(page)
+    const [invitation] = await callX("kenji", "GET", "invitations")
+    assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
+    // The log asks for the name of the club, which its owner has deleted.
+    assert.deepStrictEqual(problems.filter((one) => !/404.*\/api\/v1\/accounts\/\d+$/.test(one)), [])
     await close()
   }, 180_000)
 })
