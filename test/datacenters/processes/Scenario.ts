@@ -98,6 +98,10 @@ export const make = (fixture: Fixture, tokens: ReadonlyMap<string, string>, run:
       (n) => joining(names[n % names.length]!, `${run}_${n}`)
     )
     const watchers = yield* Effect.forEach(names, (name) => joining(name, `${run}_via_${name}`))
+    // The site chooses the emptiest cell, so one with people may still lack a watcher.
+    while (everyone.some((person) => !watchers.some(({ datacenter }) => datacenter === person.datacenter))) {
+      watchers.push(yield* joining(names[0]!, `${run}_via_${watchers.length}`))
+    }
     const oracle = Oracle.make()
     for (const { id, name } of [...everyone, ...watchers]) Oracle.addAccount(oracle, id, name.toLowerCase())
     const scenario: Scenario = {
