@@ -32,7 +32,9 @@ it.live("no list, count or answer of the graph shows a private membership", () =
 
     const read = (path: string) => client.ok("GET", `/api/${path}`, fan)
     const suggested = Effect.map(read("x/suggestions"), (all) => all.map(({ account }) => account.id))
-    assert.notInclude(yield* eventually(suggested, (ids) => ids.includes(chess.id)), group.id)
+    yield* client.ok("POST", `/api/v1/accounts/${teacher.id}/follow`, mia)
+    assert.deepStrictEqual(yield* eventually(suggested, (ids) => ids.includes(teacher.id)), [teacher.id])
+    yield* client.ok("POST", `/api/v1/accounts/${teacher.id}/unfollow`, mia)
     assert.deepStrictEqual(yield* read(`v1/accounts/${group.id}/followers`), [])
     assert.deepStrictEqual((yield* read(`v1/accounts/familiar_followers?id=${group.id}`))[0].accounts, [])
     for (const { id } of [mia, fan]) assert.deepStrictEqual(yield* read(`x/accounts/${id}/path?to=${group.id}`), [])
