@@ -1,8 +1,6 @@
 /** What stands in for the parts that a program of a release does not know. The front does not use it. */
 import { Effect } from "effect"
-import type { GroupLookup } from "../../src/features/groups/GroupLookup.ts"
 import * as NotificationSubjects from "../../src/features/notifications/NotificationSubjects.ts"
-import { forbidden } from "../../src/http/Errors.ts"
 import * as RemotePosts from "../../src/read/RemotePosts.ts"
 
 /** `Needs`, in which the parts with these names are optional. */
