@@ -8,10 +8,12 @@ import { Clock, Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
 import { groupOf } from "../posts/AudienceSql.ts"
-import { remove } from "../posts/PostChanges.ts"
+import { remove, removeReposts } from "../posts/PostChanges.ts"
 
 /** Each deletion is a transaction of its own. */
 const postsPerStep = 100
+/** Of one post. The next sweep of reposts deletes the rest. */
+const repostsMax = 1_000
 
 /** Release 0.4 makes a group in several steps, and its account comes second. */
 const creationMillis = 60_000
@@ -29,7 +31,7 @@ export const sweepGroups = (sql: SqlClient.SqlClient): Sql<number> => Effect.gen
   const posts = yield* sql<{ id: PostId }>`
     SELECT p.id FROM (${deleted}) g JOIN posts p ON ${sql.literal(groupOf("p"))} = g.account
     WHERE p.deleted_at IS NULL AND NOT is_remote(p.id) LIMIT ${postsPerStep}`
-  for (const { id } of posts) yield* remove(sql, id)
+  for (const { id } of posts) yield* Effect.andThen(remove(sql, id), removeReposts(sql, id, repostsMax))
   const pictures = yield* sql`
     WITH deleted AS MATERIALIZED (${deleted}), unruled AS (
       UPDATE groups SET rules = '' WHERE account IN (TABLE deleted) AND NOT is_remote(account) AND rules <> ''
