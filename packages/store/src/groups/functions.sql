@@ -93,6 +93,7 @@ BEGIN
   WHERE r.group_id = target AND can_act_in_group(r.account, target) ORDER BY f.id LIMIT 1;
   IF heir IS NULL AND NOT EXISTS (
     SELECT FROM group_roles r JOIN accounts a ON a.id = r.account LEFT JOIN restrictions x ON x.account = r.account
+    JOIN follows f ON f.follower = r.account AND f.followee = target AND f.active
     WHERE r.group_id = target AND r.role = 'owner' AND (
         (x.frozen OR x.suspended_at IS NOT NULL) AND x.review_at IS NOT NULL
         OR a.disabled_at IS NOT NULL AND x.suspended_at IS NULL)

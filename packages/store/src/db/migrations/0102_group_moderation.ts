@@ -15,7 +15,8 @@ END $$`
 
 /**
  * An owner can delete the group. So a sanction that ends by itself passes it only to somebody whom an owner chose. So
- * does a suspension whose sanction has not arrived from another datacenter yet, since that may have an end.
+ * does a suspension whose sanction has not arrived from another datacenter yet, since that may have an end. An owner
+ * who is no longer a member will not be back: from another datacenter, that is the first sign of a deleted account.
  */
 const keepOwner = `
 CREATE FUNCTION keep_group_owner(target bigint) RETURNS boolean LANGUAGE plpgsql AS $$
@@ -31,6 +32,7 @@ BEGIN
   WHERE r.group_id = target AND can_act_in_group(r.account, target) ORDER BY f.id LIMIT 1;
   IF heir IS NULL AND NOT EXISTS (
     SELECT FROM group_roles r JOIN accounts a ON a.id = r.account LEFT JOIN restrictions x ON x.account = r.account
+    JOIN follows f ON f.follower = r.account AND f.followee = target AND f.active
     WHERE r.group_id = target AND r.role = 'owner' AND (
         (x.frozen OR x.suspended_at IS NOT NULL) AND x.review_at IS NOT NULL
         OR a.disabled_at IS NOT NULL AND x.suspended_at IS NULL)
