@@ -11,6 +11,7 @@ import * as Instances from "./identity/Instances.ts"
 import * as Registry from "./identity/Registry.ts"
 import * as RemoteLogIns from "./identity/RemoteLogIns.ts"
 import * as RemoteCounts from "./insights/RemoteCounts.ts"
+import * as FrontQuestions from "./links/FrontQuestions.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
 import * as Site from "./site/Site.ts"
@@ -49,6 +50,7 @@ export const connect = (
       }),
       registry: { ...registry, site, logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
+      questions: FrontQuestions.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
       remoteGroups: RemoteGroups.make(topology),
       remotePosts: yield* RemotePosts.make(topology, limits),

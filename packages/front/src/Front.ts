@@ -21,6 +21,8 @@ import * as Peers from "./admission/Peers.ts"
 import * as Throttle from "./admission/Throttle.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
+import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
+import { Questions } from "./datacenters/Questions.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as AppTokens from "./features/apps/AppTokens.ts"
@@ -115,11 +117,12 @@ export const RouteWrapper = Context.Reference<(route: Route) => Route>("@rookery
 })
 
 /** Returns the router of the API and of pages for browsers. Those pages read the API too. */
-const makeRouter = (features: AllFeatures.AllFeatures, overload: Overload.Overload) =>
+const makeRouter = (features: AllFeatures.AllFeatures, overload: Overload.Overload, { questions }: OtherDatacenters) =>
   Effect.gen(function*() {
     const services = yield* Effect.context<never>()
     const wrap = yield* RouteWrapper
-    const api = Router.make(features.routes.map(wrap))
+    const routes = questions === undefined ? features.routes : features.routes.map(PartialAnswers.mark)
+    const api = Router.make(routes.map(wrap))
     const readAdmitted = PublicApi.make(
       api,
       services,
@@ -163,7 +166,7 @@ export const serve = (
       remoteCounts: others.remoteCounts,
       web,
       isDraining: () => draining.value
-    })
+    }).pipe(Effect.provideService(Questions, others.questions ?? (yield* Questions)))
     const { limits, trustedProxies = [] } = settings
     const addressOf = ClientAddress.make(trustedProxies)
     const peers = Peers.make({
@@ -179,7 +182,7 @@ export const serve = (
       deps.tokens,
       (address) => void run(Effect.annotateLogs(Effect.logWarning(Logs.names.proxyNotTrusted), { address }))
     )
-    const router = yield* makeRouter(features, overload)
+    const router = yield* makeRouter(features, overload, others)
     const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({
       forwarder,

@@ -2,6 +2,7 @@
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { Effect } from "effect"
+import type { Questions } from "./datacenters/Questions.ts"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
 import * as Registry from "./features/auth/Registry.ts"
 import type { RemoteGroups } from "./features/groups/GroupLookup.ts"
@@ -16,6 +17,7 @@ export interface OtherDatacenters {
   readonly registry: Registry.Registry
   /** Left out for a single datacenter. */
   readonly instances?: OtherInstances
+  readonly questions?: Questions
   readonly remoteCounts?: RemoteCounts
   readonly remoteGroups?: RemoteGroups
   readonly remotePosts: RemotePosts.RemotePosts

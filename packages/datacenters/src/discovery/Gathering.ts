@@ -4,6 +4,7 @@
  */
 import * as LoadingCache from "@rookery/front/internal/cache/LoadingCache"
 import { Effect } from "effect"
+import * as AskAll from "../links/AskAll.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Patience from "../rows/Patience.ts"
@@ -38,9 +39,6 @@ export interface Times {
 const cacheBytes = 8 * 1024 * 1024
 const requestsAtOnce = 256
 
-/** Lets a request time out before its readers do, so that their next request knows of the failure. */
-const marginMillis = 20
-
 /** With `shared`, a datacenter that has failed gets no request for a second. So a reader waits for it only once. */
 export const make = (topology: Linked, retention: RetentionWatch, shared = Patience.make(topology)) => {
   const asked = Effect.map(retention.current, ({ askedOwners }) => [...askedOwners])
@@ -73,18 +71,15 @@ export const make = (topology: Linked, retention: RetentionWatch, shared = Patie
       const all = (yield* asked).filter((to) => scope.among?.(to) ?? true)
       if (all.length === 0) return { answers: [], isPartial: false }
       const text = JsonMessage.encodeText(kind.request, question)
-      const answers = new Map<number, A>()
-      const one = (to: number) =>
-        Effect.map(cache.all([`${to} ${text}`]), ([found]) => found && answers.set(to, found.answer))
       // `load` cannot fail. The deadline also covers the time in the cache's queue.
-      yield* Effect.timeoutOption(
-        Effect.orDie(Effect.forEach(all, one, { concurrency: "unbounded", discard: true })),
-        (scope.waitMillis ?? waitMillis) + marginMillis
-      )
-      return {
-        answers: all.filter((to) => answers.has(to)).map((to) => answers.get(to)!),
-        isPartial: answers.size < all.length
-      }
+      const one = (to: number) =>
+        Effect.flatMap(
+          Effect.orDie(cache.all([`${to} ${text}`])),
+          ([found]) => found ? Effect.succeed(found.answer) : Effect.fail(AskAll.unanswered(topology, to, "down"))
+        )
+      const millis = scope.waitMillis ?? waitMillis
+      const { answers, missing } = yield* AskAll.gather(topology, one, { among: all, millis })
+      return { answers: answers.map(({ answer }) => answer), isPartial: missing.length > 0 }
     })
     return gather
   })

@@ -27,10 +27,10 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import * as Datacenters from "../Datacenters.ts"
-import { ask } from "../links/DatacenterCalls.ts"
+import { askAll, find } from "../links/AskAll.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import { askCells } from "../site/CellCalls.ts"
-import * as Topology from "../Topology.ts"
+import type * as Topology from "../Topology.ts"
 import { type Destination, ofSecret, onlyRemote } from "./SecretOwner.ts"
 
 const read = Input.tokens("key", "state", "grant_type", "code", "token", "username")
@@ -111,20 +111,11 @@ const ofAddress = (
 ): Effect.Effect<Destination, ApiError> =>
   Effect.gen(function*() {
     yield* admit
-    const answers = yield* Effect.forEach(
-      Topology.others(topology),
-      (datacenter) =>
-        ask(topology, datacenter, IdentityRequests.emailAddress, { email }).pipe(
-          Effect.map(({ known }) => ({ datacenter, known })),
-          Effect.catch(() => Effect.succeed({ datacenter, known: undefined }))
-        ),
-      { concurrency: "unbounded" }
-    )
-    const found = answers.find(({ known }) => known === true)
+    const gathered = yield* askAll(topology, IdentityRequests.emailAddress, { email })
+    const found = yield* Effect.mapError(find(gathered, ({ known }) => known), () => maybeElsewhere)
     // At a site, most log-ins reach another cell than their own, and must not use up the limit.
     if (found !== undefined && topology.datacenters.cells.includes(found.datacenter)) yield* refund
-    if (found !== undefined) return found.datacenter
-    return answers.some(({ known }) => known === undefined) ? yield* Effect.fail(maybeElsewhere) : undefined
+    return found?.datacenter
   })
 
 /** Finds an account that is so new that its profile has not arrived from its cell yet. */

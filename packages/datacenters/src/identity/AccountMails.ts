@@ -3,8 +3,9 @@ import type { DatacenterUnreachable } from "@rookery/front/internal/features/aut
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { MailStore, NewMail } from "@rookery/store/internal/mail/MailStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect, Result } from "effect"
-import { answer, ask } from "../links/DatacenterCalls.ts"
+import { Effect } from "effect"
+import { askAll, find } from "../links/AskAll.ts"
+import { answer } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Topology from "../Topology.ts"
 
@@ -26,14 +27,9 @@ export const pass = (
   { kind, language, login }: NewMail
 ): Effect.Effect<void, DatacenterUnreachable | StoreError> =>
   Effect.gen(function*() {
-    const owners = yield* candidates(accounts, topology, login)
-    const answers = yield* Effect.forEach(
-      owners,
-      (owner) => Effect.result(ask(topology, owner, IdentityRequests.accountMail, { kind, language, login })),
-      { concurrency: "unbounded" }
-    )
-    if (answers.some((one) => Result.isSuccess(one) && one.success.known)) return
-    yield* Effect.forEach(answers, Effect.fromResult, { discard: true })
+    const among = yield* candidates(accounts, topology, login)
+    const gathered = yield* askAll(topology, IdentityRequests.accountMail, { kind, language, login }, { among })
+    yield* find(gathered, ({ known }) => known)
   })
 
 /** Accepts mails from other datacenters until the scope closes. */

@@ -2,9 +2,10 @@
 import type { OtherInstances } from "@rookery/front/internal/features/instance/OtherInstances"
 import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { Effect } from "effect"
-import { answer, ask } from "../links/DatacenterCalls.ts"
+import { askAll } from "../links/AskAll.ts"
+import { answer } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
-import * as Topology from "../Topology.ts"
+import type * as Topology from "../Topology.ts"
 
 /**
  * A datacenter that is away, or runs an earlier version, is asked again later. The metrics of the links show such
@@ -12,11 +13,7 @@ import * as Topology from "../Topology.ts"
  */
 export const make = (topology: Topology.Linked): OtherInstances => ({
   givesSetupLinks: topology.datacenters.own === 0,
-  ask: Effect.forEach(
-    Topology.others(topology),
-    (datacenter) => Effect.option(ask(topology, datacenter, IdentityRequests.instance, {})),
-    { concurrency: "unbounded" }
-  ).pipe(Effect.map((answers) => answers.flatMap((found) => found._tag === "Some" ? [found.value] : [])))
+  ask: Effect.map(askAll(topology, IdentityRequests.instance, {}), ({ answers }) => answers.map(({ answer }) => answer))
 })
 
 /** Answers other datacenters until the scope closes. */

@@ -5,25 +5,20 @@ import * as Invalidations from "@rookery/entities/internal/Invalidations"
 import type { RemoteLogIns } from "@rookery/front/internal/features/auth/Registry"
 import * as Steps from "@rookery/front/internal/features/logIn/Steps"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import { Effect, Result } from "effect"
+import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { prefixOf } from "../http/SecretOwner.ts"
+import { askAll, find } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as LogInRequests from "../messages/requests/LogInRequests.ts"
-import * as Topology from "../Topology.ts"
+import type * as Topology from "../Topology.ts"
 
 export const make = (topology: Topology.Linked): RemoteLogIns => {
   const ownerOf = (account: AccountId): number => Datacenters.ownerOf(topology.datacenters, account)!
   return {
     methodOwner: Effect.fnUntraced(function*(handle) {
-      const answers = yield* Effect.forEach(
-        Topology.others(topology),
-        (other) => Effect.result(ask(topology, other, LogInRequests.methodOwner, { handle })),
-        { concurrency: "unbounded" }
-      )
-      const [found] = answers.flatMap((one) => Result.isSuccess(one) ? one.success.account ?? [] : [])
-      if (found === undefined) yield* Effect.forEach(answers, Effect.fromResult, { discard: true })
-      return found
+      const gathered = yield* askAll(topology, LogInRequests.methodOwner, { handle })
+      return (yield* find(gathered, ({ account }) => account !== null))?.answer.account ?? undefined
     }),
     saveStep: (account, pending) =>
       Effect.map(ask(topology, ownerOf(account), LogInRequests.step, pending), ({ key }) => key),

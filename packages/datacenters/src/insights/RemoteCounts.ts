@@ -4,10 +4,11 @@ import type { RemoteCounts } from "@rookery/front/internal/features/insights/Rem
 import { unavailable } from "@rookery/front/internal/http/Errors"
 import { InsightStore } from "@rookery/store/internal/insights/InsightStore"
 import { Effect, Schema, type Scope } from "effect"
-import { answer, ask } from "../links/DatacenterCalls.ts"
+import { askAll, whole } from "../links/AskAll.ts"
+import { answer } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/Links.ts"
 import { kind } from "../messages/JsonMessage.ts"
-import * as Topology from "../Topology.ts"
+import type * as Topology from "../Topology.ts"
 
 const request = kind(
   "counts",
@@ -33,13 +34,8 @@ export const make = (topology: Topology.Linked): Effect.Effect<RemoteCounts, Lin
       (question) => Effect.map(store.count(question), (found) => ({ counts: [...found] }))
     )
     return (question) =>
-      Effect.forEach(
-        Topology.others(topology),
-        (other) =>
-          Effect.mapBoth(ask(topology, other, request, question, askMillis), {
-            onFailure: ({ datacenter }) => unavailable(`The datacenter ${datacenter} cannot count its accounts now`, 5),
-            onSuccess: ({ counts }) => new Map(counts)
-          }),
-        { concurrency: "unbounded" }
-      )
+      Effect.mapBoth(Effect.flatMap(askAll(topology, request, question, { millis: askMillis }), whole), {
+        onFailure: ({ datacenter }) => unavailable(`The datacenter ${datacenter} cannot count its accounts now`, 5),
+        onSuccess: (answers) => answers.map(({ counts }) => new Map(counts))
+      })
   })

@@ -5,7 +5,8 @@
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
 import type { GraphStore } from "@rookery/store/internal/graph/GraphStore"
-import { Effect } from "effect"
+import { Array as Arrays, Effect } from "effect"
+import { gather } from "../links/AskAll.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as FollowRequests from "../messages/requests/FollowRequests.ts"
 import * as Topology from "../Topology.ts"
@@ -26,18 +27,15 @@ const ask = (topology: Topology.Linked, owner: number, accounts: ReadonlyArray<A
 /** Asks all owners at the same time. Owners that do not answer are left out. */
 export const make = (topology: Topology.Linked): FolloweesElsewhere => (accounts) => {
   const byOwner = Map.groupBy(accounts, (account) => Topology.remoteOwnerOf(topology, account))
-  const questions = [...byOwner].flatMap(([owner, own]) =>
-    owner === undefined
-      ? []
-      : own.flatMap((_, i) =>
-        i % FollowRequests.accountsMax === 0 ? [{ owner, part: own.slice(i, i + FollowRequests.accountsMax) }] : []
-      )
-  )
+  const ofOwner = (owner: number) =>
+    Effect.forEach(
+      Arrays.chunksOf(byOwner.get(owner)!, FollowRequests.accountsMax),
+      (part) => ask(topology, owner, part),
+      { concurrency: 4 }
+    )
   return Effect.map(
-    Effect.forEach(questions, ({ owner, part }) => Effect.catch(ask(topology, owner, part), () => Effect.succeed([])), {
-      concurrency: 4
-    }),
-    (answers) => answers.flat()
+    gather(topology, ofOwner, { among: [...byOwner.keys()].filter((owner) => owner !== undefined) }),
+    ({ answers }) => answers.flatMap(({ answer }) => answer.flat())
   )
 }
 

@@ -1,4 +1,5 @@
 /** Limits how long a reader waits for an owner. A link can be down for some time before that is known. */
+import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { Effect } from "effect"
 import { type Linked, nameOf } from "../Topology.ts"
 
@@ -16,7 +17,9 @@ export const make = (topology: Linked, millis = waitMillis): Patience => {
       (backoffUntil.get(owner) ?? 0) > performance.now() ? Effect.undefined : request.pipe(
         Effect.timeout(millis),
         Effect.catch((error) => {
-          backoffUntil.set(owner, performance.now() + backoffMillis)
+          // An earlier release that lacks one kind of request says so at once, and still answers the others.
+          const isUnknown = error instanceof DatacenterUnreachable && error.reason === "nobody"
+          if (!isUnknown) backoffUntil.set(owner, performance.now() + backoffMillis)
           return Effect.as(Effect.logDebug(`${nameOf(topology, owner)} does not answer a read`, error), undefined)
         })
       )

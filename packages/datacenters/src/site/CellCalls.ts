@@ -1,6 +1,7 @@
 /** Questions that only the cells of one site may ask each other. */
 import { Effect } from "effect"
-import { answer, ask } from "../links/DatacenterCalls.ts"
+import { askAll } from "../links/AskAll.ts"
+import { answer } from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
 
@@ -9,17 +10,11 @@ const askMillis = 2_000
 
 /** Asks all other cells at once. `answer` is undefined for a cell that did not answer. */
 export const askCells = <Q, A>(topology: Topology.Linked, kind: RequestKind<Q, A>, question: Q) =>
-  Effect.suspend(() =>
-    Effect.forEach(
-      Topology.otherCells(topology),
-      (cell) =>
-        Effect.match(ask(topology, cell, kind, question, askMillis), {
-          onSuccess: (answer): { cell: number; answer: A | undefined } => ({ cell, answer }),
-          onFailure: () => ({ cell, answer: undefined })
-        }),
-      { concurrency: "unbounded" }
-    )
-  )
+  Effect.gen(function*() {
+    const among = Topology.otherCells(topology)
+    const { answers } = yield* askAll(topology, kind, question, { among, millis: askMillis })
+    return among.map((cell) => ({ cell, answer: answers.find(({ datacenter }) => datacenter === cell)?.answer }))
+  })
 
 /** Like `answer`, but refuses the datacenters of other sites. */
 export const answerCells = <Q, A, E>(

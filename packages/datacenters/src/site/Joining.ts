@@ -9,7 +9,8 @@ import * as Datacenters from "../Datacenters.ts"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
 import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as RepairLoop from "../gossip/RepairLoop.ts"
-import { answer, ask } from "../links/DatacenterCalls.ts"
+import { askAll } from "../links/AskAll.ts"
+import { answer } from "../links/DatacenterCalls.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import * as Topology from "../Topology.ts"
@@ -21,16 +22,10 @@ const job: Jobs.Job = { name: "cell-joining", everyMillis: 1_000, failure: "this
 /** Returns the names of the datacenters that do not answer, or have a process that does not know this one. */
 const unaware = (context: GossipContext) =>
   Effect.map(
-    Effect.filter(
-      Topology.others(context),
-      (other) =>
-        Effect.match(ask(context, other, SiteRequests.isKnown, {}), {
-          onSuccess: ({ byAll }) => !byAll,
-          onFailure: () => true
-        }),
-      { concurrency: "unbounded" }
-    ),
-    (numbers) => numbers.map((number) => Topology.nameOf(context, number))
+    askAll(context, SiteRequests.isKnown, {}),
+    ({ answers, missing }) =>
+      [...answers.filter(({ answer }) => !answer.byAll), ...missing].map(({ datacenter }) => datacenter)
+        .sort((a, b) => a - b).map((datacenter) => Topology.nameOf(context, datacenter))
   )
 
 const join = (context: GossipContext, listener: ApplyListener, store: CellStore.CellStore) => {

@@ -35,7 +35,7 @@ const partialHeader = "x-rookery-partial"
 
 /** Says that the answer may lack something, because another datacenter did not answer. No cache may store it then. */
 export const partial = (answer: Answer, lacksSome: boolean | undefined): Answer => {
-  if (lacksSome !== true) return answer
+  if (lacksSome !== true || isPartial(answer)) return answer
   const { cache: _cache, ...rest } = answer
   return { ...rest, headers: [...answer.headers ?? [], partialHeader, "true"] }
 }

@@ -1,0 +1,45 @@
+/**
+ * Port: lets a feature ask the fronts of other datacenters for what only they have. A feature declares a question with
+ * its answer once, and gets the functions that ask it. The response to the client is marked as partial by itself.
+ */
+import { Context, Effect, type Schema, type Scope } from "effect"
+import type { DatacenterUnreachable } from "../features/auth/Registry.ts"
+
+export interface Gathered<A> {
+  /** In the order of the topology. */
+  readonly answers: ReadonlyArray<{ readonly datacenter: number; readonly answer: A }>
+  /** Those that are away, are too slow, or run a release that does not know the question. */
+  readonly missing: ReadonlyArray<{ readonly datacenter: number; readonly error: DatacenterUnreachable }>
+}
+
+/** Both directions travel as JSON, of at most 64 and 512 kB. Once released, a question may only get optional keys. */
+export interface Question<Q, A> {
+  /** Up to 32 lower-case letters, digits and `-`. */
+  readonly name: string
+  readonly request: Schema.Codec<Q, unknown>
+  readonly answer: Schema.Codec<A, unknown>
+  /** The deadline. Default: 1.5 s. */
+  readonly millis?: number
+}
+
+export interface Asker<Q, A> {
+  /** Asks all other datacenters, or with `site` the other cells of this one. */
+  readonly all: (question: Q, among?: "site") => Effect.Effect<Gathered<A>>
+  /** Asks the datacenter that owns the id. If that is this one, nothing is answered and nothing is missing. */
+  readonly owner: (id: bigint, question: Q) => Effect.Effect<Gathered<A>>
+}
+
+export interface Questions {
+  /** Answers other datacenters with `handle` until the scope closes. It must not ask the same question itself. */
+  readonly share: <Q, A, E>(
+    question: Question<Q, A>,
+    handle: (question: Q) => Effect.Effect<A, E>
+  ) => Effect.Effect<Asker<Q, A>, never, Scope.Scope>
+}
+
+const nobody = () => Effect.succeed({ answers: [], missing: [] })
+
+/** The default is for a single datacenter. */
+export const Questions = Context.Reference<Questions>("@rookery/front/datacenters/Questions", {
+  defaultValue: () => ({ share: () => Effect.succeed({ all: nobody, owner: nobody }) })
+})
