@@ -6,6 +6,7 @@ import * as NodeServices from "@effect/platform-node/NodeServices"
 import { Effect } from "effect"
 import { Command } from "effect/cli"
 import * as All from "./commands/All.ts"
+import * as CellFolder from "./local/CellFolder.ts"
 import * as Main from "./programs/Main.ts"
 import { describeVersion } from "./programs/Version.ts"
 
@@ -23,4 +24,4 @@ const program = Effect.flatMap(
     )
 )
 
-Main.run(Effect.provide(program, NodeServices.layer))
+Main.run(Effect.provide(CellFolder.provide(program), NodeServices.layer))

@@ -24,6 +24,13 @@ export const datacenters = {
     lengthMax: 4_096,
     doc: "Users and passwords for the links between datacenters"
   }),
+  linkNatsConfig: path("LINK_NATS_CONFIG", {
+    fallback: "",
+    allowed: "the absolute path of a .conf file",
+    pattern: /^([A-Za-z]:)?[\\/].+\.conf$/,
+    lengthMax: 4_096,
+    doc: "If set, `rookery start` runs the NATS server for the links, with this file. `datacenters grow` sets it"
+  }),
   natsStreamReplicas,
   remoteContentCacheMax: integer("REMOTE_CONTENT_CACHE_MAX", 100, 100_000_000, {
     fallback: 500_000,

@@ -11,6 +11,7 @@ import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"
+import * as CellNats from "../../local/CellNats.ts"
 import * as Derive from "../../programs/Derive.ts"
 import { AdminError } from "../AdminError.ts"
 import { importHere } from "../graph/ImportPeople.ts"
@@ -18,7 +19,11 @@ import * as ImportReserved from "../graph/ImportReserved.ts"
 
 const link = Effect.flatMap(
   load,
-  (configuration) => OtherDatacenters.link(configuration, "rookery cli", Derive.retryPolicy(configuration))
+  (configuration) =>
+    CellNats.startIfStopped(configuration).pipe(
+      Effect.mapError(({ message }) => new AdminError({ message })),
+      Effect.andThen(OtherDatacenters.link(configuration, "rookery cli", Derive.retryPolicy(configuration)))
+    )
 )
 
 /**
