@@ -162,6 +162,16 @@ const story = Effect.gen(function*() {
   yield* becomes("ben's home", ben.homeIds, [])
   yield* isShownNothing(ben)
 
+  // The join link is made, used and ended in three datacenters.
+  const { code } = (yield* ann.groups("POST", `/${id}/link`)).link
+  yield* ben.groups("POST", `/../join/${code}`)
+  yield* becomes("ben", stateOf(ben), "member")
+  yield* teacher.groups("DELETE", `/${id}/members/${ben.id}`)
+  yield* becomes("ben", stateOf(ben), "none")
+  yield* becomes("the link's uses", Effect.map(teacher.groups("GET", `/${id}/link`), ({ link }) => link?.uses), 1)
+  yield* teacher.groups("DELETE", `/${id}/link`)
+  yield* becomes("the link", ann.groups("GET", `/${id}/link`), { link: null })
+
   // Anybody reads a public group. Its posts reach its members, and not the followers of their authors.
   const chess = yield* teacher.groups("POST", "", { username: "chess", visibility: "public" })
   for (const one of [ann, ben]) yield* one.groups("POST", `/${chess.id}/join`)

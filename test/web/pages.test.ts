@@ -112,10 +112,12 @@ describe("a link to a post", () => {
     }
   })
 
-  it("says for a missing post that there is nothing, to people and to programs", async () => {
+  it("offers people a login for a missing post, and tells programs that there is nothing", async () => {
     const page = await get("/@marta/1")
     assert.strictEqual(page.status, 404)
-    assert.include(page.text, "This page doesn’t exist")
+    assert.include(page.text, "Log in to see this page")
+    assert.include(page.text, 'href="/log-in?next=%2F%40marta%2F1"')
+    assert.include((await get("/no/such/page")).text, "This page doesn’t exist")
     const program = await get("/@marta/1", { accept: "application/json" })
     assert.deepStrictEqual([program.status, program.text], [404, '{"error":"Not found"}'])
     assert.strictEqual((await get("/api/v1/nothing", { accept: "*/*" })).text, '{"error":"Not found"}')

@@ -7,3 +7,5 @@ export const motionKey = "rookery-motion"
 export const languageKey = "rookery-language"
 /** One for each account: the id follows. */
 export const placeKey = "rookery-place"
+/** The id of the account that has not seen its first steps yet. */
+export const postponedKey = "rookery-first-steps"

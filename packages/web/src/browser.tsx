@@ -27,10 +27,11 @@ import { ApiContext, makeApi, useApi } from "./api/ApiContext.ts"
 import { shareFreshCopies } from "./api/Freshness.ts"
 import { isSignedIn, remove, type SignedIn, useMe } from "./auth/Accounts.ts"
 import { useFreshProfiles } from "./auth/useFreshProfiles.ts"
+import { AddressContext } from "./logIn/Return.ts"
 import { navigate, useEntry } from "./navigation/History.ts"
 import { handleKeys } from "./navigation/Keys.ts"
 import { handleLinks } from "./navigation/Links.ts"
-import { Missing } from "./navigation/MissingPage.tsx"
+import { NoSuchPage } from "./navigation/MissingPage.tsx"
 import { Pages } from "./navigation/Pages.tsx"
 import { keepCopies } from "./offline/Copies.ts"
 import { OfflineNote } from "./offline/OfflineNote.tsx"
@@ -108,6 +109,7 @@ const Live = ({ token }: { readonly token: string }): ReactNode => {
 /** The app for one account, or for a visitor. Each account has its own cache. */
 const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
   const words = useWords()
+  const { path, search } = useEntry()
   const token = me?.token
   const api = useMemo(() => makeApi(token), [token])
   const [queries] = useState(() => {
@@ -124,9 +126,11 @@ const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>
         {token !== undefined && <Live token={token} />}
-        <Shell path={useEntry().path}>
-          <Pages missing={<Missing />} />
-        </Shell>
+        <AddressContext value={path + search}>
+          <Shell path={path}>
+            <Pages missing={<NoSuchPage />} />
+          </Shell>
+        </AddressContext>
         <Dialogs />
         <OfflineNote />
         <Messages />

@@ -8,7 +8,8 @@ import { renderToString } from "react-dom/server"
 import type { Api } from "./api/Api.ts"
 import { ApiContext } from "./api/ApiContext.ts"
 import { LogInFirst } from "./logIn/LogInFirst.tsx"
-import { Missing } from "./navigation/MissingPage.tsx"
+import { AddressContext } from "./logIn/Return.ts"
+import { Missing, NoSuchPage } from "./navigation/MissingPage.tsx"
 import type { Match } from "./navigation/Page.ts"
 import { findRoute, loadPage } from "./Routes.ts"
 import { documentOf } from "./server/Document.ts"
@@ -33,19 +34,22 @@ interface Rendering {
   readonly api: Api
 }
 
-const contentOf = async ({ match, path, prepared, query }: Rendering): Promise<ReactNode> => {
-  if (match === undefined || prepared.status === 404) return <Missing />
-  if (prepared.needsLogIn === true) return <LogInFirst next={query.size === 0 ? path : `${path}?${query.toString()}`} />
+const contentOf = async ({ match, prepared, query }: Rendering): Promise<ReactNode> => {
+  if (match === undefined) return <NoSuchPage />
+  if (prepared.status === 404) return <Missing />
+  if (prepared.needsLogIn === true) return <LogInFirst />
   const Page = await loadPage(match.route)
   return <Page params={match.params} query={query} />
 }
 
 const appOf = async (rendering: Rendering): Promise<string> => {
-  const { api, path, queries } = rendering
+  const { api, path, queries, query } = rendering
   return renderToString(
     <QueryClientProvider client={queries}>
       <ApiContext value={api}>
-        <Shell path={path}>{await contentOf(rendering)}</Shell>
+        <AddressContext value={query.size === 0 ? path : `${path}?${query.toString()}`}>
+          <Shell path={path}>{await contentOf(rendering)}</Shell>
+        </AddressContext>
       </ApiContext>
     </QueryClientProvider>
   )

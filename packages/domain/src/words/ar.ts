@@ -19,6 +19,15 @@ export const signUpModes = {
   limited: "يستبعد متغير البيئة REGISTRATIONS_OPEN الخيارين الأولين."
 }
 
+export const readers = {
+  question: "من يمكنه قراءة هذا الخادم؟",
+  names: { members: "الأعضاء فقط", everybody: "الجميع" },
+  hints: {
+    members: "لا يمكن قراءة شيء دون تسجيل الدخول. يُنصح به ما لم يكن التسجيل مفتوحًا للجميع.",
+    everybody: "المنشورات والملفات الشخصية العامة متاحة للإنترنت كله ولمحركات البحث."
+  }
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -188,6 +197,9 @@ export const ar: Texts = {
   joining: {
     invited: "لقد تلقيت دعوة.",
     invitedBy: (name) => `تلقيت دعوة من ${isolated(name)}.`,
+    willJoin: (groups) => `ستنضم إلى ${groups}.`,
+    logInToJoin: "سجّل الدخول للانضمام",
+    noAccountsByLink: "هذا الرابط لا ينشئ حسابات. إن لم يكن لديك حساب، فاسأل القائمين على هذا الخادم.",
     followInviter: (name) => `متابعة ${isolated(name)}`,
     byApproval: "يراجع مشرف كل حساب جديد قبل استخدامه.",
     reason: "لماذا تريد الانضمام؟",
@@ -208,6 +220,7 @@ export const ar: Texts = {
     pending: "حسابك في انتظار الموافقة",
     pendingHint: "يمكنك تسجيل الدخول بعد موافقة أحد المشرفين. حاول لاحقًا.",
     pendingMailHint: "سنرسل إليك رسالة عندما يتخذ أحد المشرفين قرارًا.",
+    proceed: "متابعة",
     ready: "حسابك جاهز",
     changed: "تم تغيير عنوان بريدك الإلكتروني",
     taken: "يستخدم حساب آخر هذا العنوان",
@@ -229,6 +242,7 @@ export const ar: Texts = {
     },
     fixed: (variable) => `يحدّد متغير البيئة ${variable} هذه القيمة.`,
     finish: "إنهاء الإعداد",
+    chooseReaders: "اختر من يمكنه قراءة هذا الخادم.",
     chooseMode: "اختر من يمكنه إنشاء حساب.",
     busy: "هناك إعداد آخر جارٍ. يُرجى المحاولة بعد لحظات.",
     elsewhere: "هذا الحساب تابع لمركز بيانات آخر. يلزم تشغيل الأمر «rookery accounts role NAME owner» هناك.",
@@ -247,6 +261,7 @@ export const ar: Texts = {
 
   sanctions,
   signUpModes,
+  readers,
 
   accountStatus: {
     logOut: "تسجيل الخروج",

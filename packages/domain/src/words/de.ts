@@ -18,6 +18,15 @@ export const signUpModes = {
   limited: "Die Umgebungsvariable REGISTRATIONS_OPEN schließt die ersten beiden aus."
 }
 
+export const readers = {
+  question: "Wer kann diesen Server lesen?",
+  names: { members: "Nur Mitglieder", everybody: "Alle" },
+  hints: {
+    members: "Ohne Anmeldung ist nichts lesbar. Empfohlen, wenn sich nicht alle registrieren können.",
+    everybody: "Öffentliche Beiträge und Profile sind für das ganze Internet und für Suchmaschinen sichtbar."
+  }
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -210,6 +219,10 @@ export const de: Texts = {
   joining: {
     invited: "Du wurdest eingeladen.",
     invitedBy: (name) => `${name} hat dich eingeladen.`,
+    willJoin: (groups) => `Du wirst Mitglied von ${groups}.`,
+    logInToJoin: "Melde dich an, um beizutreten",
+    noAccountsByLink:
+      "Mit diesem Link kann man kein Konto erstellen. Wenn du keines hast, frag die Leute, die diesen Server betreiben.",
     followInviter: (name) => `${name} folgen`,
     byApproval: "Die Moderation prüft jedes neue Konto, bevor es nutzbar ist.",
     reason: "Warum möchtest du beitreten?",
@@ -230,6 +243,7 @@ export const de: Texts = {
     pending: "Dein Konto wartet auf Freigabe",
     pendingHint: "Du kannst dich anmelden, sobald die Moderation es freigegeben hat. Versuche es später wieder.",
     pendingMailHint: "Wir schicken dir eine E-Mail, sobald die Moderation entschieden hat.",
+    proceed: "Weiter",
     ready: "Dein Konto ist bereit",
     changed: "Deine E-Mail-Adresse wurde geändert",
     taken: "Ein anderes Konto verwendet diese Adresse",
@@ -251,6 +265,7 @@ export const de: Texts = {
     },
     fixed: (variable) => `Die Umgebungsvariable ${variable} legt das fest.`,
     finish: "Einrichtung abschließen",
+    chooseReaders: "Wähle, wer diesen Server lesen kann.",
     chooseMode: "Wähle, wer ein Konto erstellen darf.",
     busy: "Gerade läuft eine andere Einrichtung. Versuch es gleich noch einmal.",
     elsewhere: "Dieses Konto gehört zu einem anderen Rechenzentrum. Führe dort „rookery accounts role NAME owner“ aus.",
@@ -270,6 +285,7 @@ export const de: Texts = {
 
   sanctions,
   signUpModes,
+  readers,
 
   accountStatus: {
     logOut: "Abmelden",

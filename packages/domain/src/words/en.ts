@@ -29,6 +29,16 @@ export const signUpModes = {
   limited: "The environment variable REGISTRATIONS_OPEN rules out the first two."
 }
 
+/** Who may read. The setup page asks it, and the owner's checklist shows the answer. */
+export const readers = {
+  question: "Who can read this server?",
+  names: { members: "Members only", everybody: "Everybody" },
+  hints: {
+    members: "Nothing is readable without logging in. Suggested unless anyone can sign up.",
+    everybody: "Public posts and profiles are open to the whole internet, and to search engines."
+  }
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions = {
   kinds: {
@@ -214,6 +224,9 @@ export const en = {
   joining: {
     invited: "You have been invited.",
     invitedBy: (name: string) => `${name} has invited you.`,
+    willJoin: (groups: string) => `You will join ${groups}.`,
+    logInToJoin: "Log in to join",
+    noAccountsByLink: "This link doesn’t create accounts. If you don’t have one, ask the people who run this server.",
     followInviter: (name: string) => `Follow ${name}`,
     byApproval: "A moderator reviews each new account before it can be used.",
     reason: "Why do you want to join?",
@@ -234,6 +247,7 @@ export const en = {
     pending: "Your account is waiting for approval",
     pendingHint: "You can log in once a moderator has approved it. Try again later.",
     pendingMailHint: "We’ll send you an email when a moderator has decided.",
+    proceed: "Continue",
     ready: "Your account is ready",
     changed: "Your email address has been changed",
     taken: "Another account uses this address",
@@ -256,6 +270,7 @@ export const en = {
     },
     fixed: (variable: string) => `The environment variable ${variable} sets this.`,
     finish: "Finish setup",
+    chooseReaders: "Choose who can read this server.",
     chooseMode: "Choose who can create an account.",
     busy: "Another setup is under way. Try again in a moment.",
     elsewhere: "This account belongs to another datacenter. Run “rookery accounts role NAME owner” there.",
@@ -276,6 +291,7 @@ export const en = {
 
   sanctions,
   signUpModes,
+  readers,
 
   /** The page and the mail that tell a person about their sanctions. */
   accountStatus: {

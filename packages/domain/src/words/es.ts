@@ -18,6 +18,15 @@ export const signUpModes = {
   limited: "La variable de entorno REGISTRATIONS_OPEN excluye las dos primeras."
 }
 
+export const readers = {
+  question: "¿Quién puede leer este servidor?",
+  names: { members: "Solo los miembros", everybody: "Todo el mundo" },
+  hints: {
+    members: "No se puede leer nada sin iniciar sesión. Recomendado si el registro no es abierto.",
+    everybody: "Las publicaciones y los perfiles públicos quedan a la vista de todo internet y de los buscadores."
+  }
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -209,6 +218,9 @@ export const es: Texts = {
   joining: {
     invited: "Has recibido una invitación.",
     invitedBy: (name) => `${name} te ha invitado.`,
+    willJoin: (groups) => `Te unirás a ${groups}.`,
+    logInToJoin: "Inicia sesión para unirte",
+    noAccountsByLink: "Este enlace no crea cuentas. Si no tienes una, pregunta a quienes administran este servidor.",
     followInviter: (name) => `Seguir a ${name}`,
     byApproval: "Un moderador revisa cada cuenta nueva antes de que pueda usarse.",
     reason: "¿Por qué quieres unirte?",
@@ -229,6 +241,7 @@ export const es: Texts = {
     pending: "Tu cuenta está pendiente de aprobación",
     pendingHint: "Podrás iniciar sesión cuando un moderador la apruebe. Inténtalo más tarde.",
     pendingMailHint: "Te enviaremos un correo cuando un moderador haya decidido.",
+    proceed: "Continuar",
     ready: "Tu cuenta está lista",
     changed: "Tu dirección de correo ha cambiado",
     taken: "Otra cuenta usa esta dirección",
@@ -250,6 +263,7 @@ export const es: Texts = {
     },
     fixed: (variable) => `Lo fija la variable de entorno ${variable}.`,
     finish: "Terminar la configuración",
+    chooseReaders: "Elige quién puede leer este servidor.",
     chooseMode: "Elige quién puede crear una cuenta.",
     busy: "Hay otra configuración en curso. Inténtalo de nuevo en un momento.",
     elsewhere: "Esta cuenta pertenece a otro centro de datos. Ejecuta allí «rookery accounts role NAME owner».",
@@ -269,6 +283,7 @@ export const es: Texts = {
 
   sanctions,
   signUpModes,
+  readers,
 
   accountStatus: {
     logOut: "Cerrar sesión",

@@ -18,6 +18,15 @@ export const signUpModes = {
   limited: "環境変数 REGISTRATIONS_OPEN により、最初の2つは選べません。"
 }
 
+export const readers = {
+  question: "このサーバーを閲覧できるのは？",
+  names: { members: "メンバーのみ", everybody: "全員" },
+  hints: {
+    members: "ログインしないと何も読めません。誰でも登録できるサーバー以外では、こちらをおすすめします。",
+    everybody: "公開の投稿とプロフィールは、インターネット全体と検索エンジンに公開されます。"
+  }
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -193,6 +202,10 @@ export const ja: Texts = {
   joining: {
     invited: "招待されています。",
     invitedBy: (name) => `${name}さんから招待されています。`,
+    willJoin: (groups) => `${groups}に参加します。`,
+    logInToJoin: "ログインして参加",
+    noAccountsByLink:
+      "このリンクではアカウントを作成できません。アカウントがない場合は、サーバーの運営者にお問い合わせください。",
     followInviter: (name) => `${name}さんをフォローする`,
     byApproval: "新しいアカウントは、モデレーターの承認後に使えるようになります。",
     reason: "参加したい理由",
@@ -213,6 +226,7 @@ export const ja: Texts = {
     pending: "アカウントは承認待ちです",
     pendingHint: "モデレーターが承認するとログインできます。後でもう一度お試しください。",
     pendingMailHint: "結果はメールでお知らせします。",
+    proceed: "続ける",
     ready: "アカウントの準備ができました",
     changed: "メールアドレスを変更しました",
     taken: "このアドレスは別のアカウントで使われています",
@@ -234,6 +248,7 @@ export const ja: Texts = {
     },
     fixed: (variable) => `環境変数 ${variable} で設定されています。`,
     finish: "設定を完了する",
+    chooseReaders: "このサーバーを閲覧できる人を選んでください。",
     chooseMode: "アカウントを作成できる人を選んでください。",
     busy: "別の初期設定が進行中です。少し待ってからもう一度お試しください。",
     elsewhere:
@@ -254,6 +269,7 @@ export const ja: Texts = {
 
   sanctions,
   signUpModes,
+  readers,
 
   accountStatus: {
     logOut: "ログアウト",

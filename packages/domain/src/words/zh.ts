@@ -18,6 +18,15 @@ export const signUpModes = {
   limited: "环境变量 REGISTRATIONS_OPEN 禁用了前两项。"
 }
 
+export const readers = {
+  question: "谁可以阅读本服务器？",
+  names: { members: "仅限成员", everybody: "所有人" },
+  hints: {
+    members: "不登录则无法查看任何内容。若未开放注册，建议选择此项。",
+    everybody: "公开的帖子和个人资料对整个互联网和搜索引擎可见。"
+  }
+}
+
 /** The web app shows these too. As an export of their own, they are all that its bundle takes from this file. */
 export const sanctions: Texts["sanctions"] = {
   kinds: {
@@ -185,6 +194,9 @@ export const zh: Texts = {
   joining: {
     invited: "你已收到邀请。",
     invitedBy: (name) => `${name} 邀请你加入。`,
+    willJoin: (groups) => `你将加入 ${groups}。`,
+    logInToJoin: "登录后加入",
+    noAccountsByLink: "此链接不能创建账号。如果你还没有账号，请联系本服务器的运营者。",
     followInviter: (name) => `关注 ${name}`,
     byApproval: "新账号需经版主审核后才能使用。",
     reason: "你为什么想加入？",
@@ -205,6 +217,7 @@ export const zh: Texts = {
     pending: "你的账号正在等待审核",
     pendingHint: "版主通过后即可登录，请稍后再试。",
     pendingMailHint: "审核完成后我们会发邮件通知你。",
+    proceed: "继续",
     ready: "你的账号已可使用",
     changed: "你的邮箱地址已更改",
     taken: "此邮箱地址已被其他账号使用",
@@ -226,6 +239,7 @@ export const zh: Texts = {
     },
     fixed: (variable) => `此项由环境变量 ${variable} 设定。`,
     finish: "完成设置",
+    chooseReaders: "请选择谁可以阅读本服务器。",
     chooseMode: "请选择谁可以创建账号。",
     busy: "另一次设置正在进行，请稍后再试。",
     elsewhere: "这个账号属于另一个数据中心。请在那里运行“rookery accounts role NAME owner”。",
@@ -244,6 +258,7 @@ export const zh: Texts = {
 
   sanctions,
   signUpModes,
+  readers,
 
   accountStatus: {
     logOut: "退出登录",

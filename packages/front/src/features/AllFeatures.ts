@@ -109,7 +109,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* FilterFeature.make(deps),
       yield* ForYouFeature.make({ ...deps, ...search.shared }),
       yield* GraphFeature.make({ ...deps, ...search.shared }),
-      yield* GroupFeature.make({ ...deps, ...media.shared, ...timelines.shared }),
+      yield* GroupFeature.make({ ...deps, ...auth.shared, ...media.shared, ...timelines.shared }),
       yield* HashtagFeature.make({ ...deps, ...search.shared }),
       yield* LinkFeature.make({ ...deps, ...media.shared }),
       yield* LogInFeature.make({ ...deps, ...auth.shared }),

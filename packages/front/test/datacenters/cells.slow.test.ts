@@ -116,7 +116,11 @@ const members = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: 
   const eve = makeBrowser(east!.base)
   const { location } = yield* eve.submit(yield* eve.visit("/sign-up"), form("eve"))
   assert.include((yield* inWest.visit(location!)).text, "eve@rookery.example")
-  yield* inWest.submit(yield* inWest.visit(pathIn(yield* mailTo(mails, "eve@rookery.example"))), {})
+  for (const [name, value] of eve.jar) inWest.jar.set(name, value)
+  const confirmed = yield* inWest.submit(yield* inWest.visit(pathIn(yield* mailTo(mails, "eve@rookery.example"))), {})
+  assert.strictEqual(confirmed.location, "/signed-in?next=%2Fwelcome")
+  inWest.headers["origin"] = publicUrl
+  assert.strictEqual((yield* inWest.visit("/log-in/token", new URLSearchParams())).status, 200)
   assert.lengthOf(yield* fixture.all[2]!.sql`SELECT FROM sign_ups WHERE username = 'eve' AND confirmed`, 1)
 })
 

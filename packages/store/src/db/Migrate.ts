@@ -78,6 +78,7 @@ import groupModeration from "./migrations/0102_group_moderation.ts"
 import machineNumbers from "./migrations/0103_machine_numbers.ts"
 import privateGroups from "./migrations/0104_private_groups.ts"
 import groupCounts from "./migrations/0105_group_counts.ts"
+import joinLinks from "./migrations/0106_join_links.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -157,7 +158,8 @@ const migrations = {
   "0102_group_moderation": groupModeration,
   "0103_machine_numbers": machineNumbers,
   "0104_private_groups": privateGroups,
-  "0105_group_counts": groupCounts
+  "0105_group_counts": groupCounts,
+  "0106_join_links": joinLinks
 }
 
 const table = "rookery_migrations"

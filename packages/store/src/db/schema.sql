@@ -745,11 +745,13 @@ CREATE TABLE invitations (
   max_uses integer,
   revoked boolean DEFAULT false NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
-  expires_at timestamp with time zone
+  expires_at timestamp with time zone,
+  group_id bigint
 );
 ALTER TABLE invitations ADD CONSTRAINT invitations_pkey PRIMARY KEY (id);
 CREATE INDEX invitations_account ON invitations USING btree (account, id);
 CREATE INDEX invitations_code ON invitations USING btree (code);
+CREATE INDEX invitations_of_group ON invitations USING btree (group_id) WHERE group_id IS NOT NULL AND NOT revoked;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
 CREATE TABLE inviter_follows (

@@ -9,14 +9,22 @@ import * as Claims from "../db/Claims.ts"
 
 export interface GroupJoin {
   readonly account: AccountId
-  /** Those of the invitation's groups that its maker still moderates. */
+  /** Those of the invitation's groups to which it still admits. */
   readonly groups: ReadonlyArray<AccountId>
 }
 
+/**
+ * The condition that the invitation `i` admits people to a group: the group is neither suspended nor deleted, and the
+ * maker still moderates it or is of the staff. An ended join link also keeps out the accounts that are still pending.
+ */
+export const admitsTo = (group: string): string => `(NOT (i.revoked AND i.group_id IS NOT NULL)
+  AND NOT EXISTS (SELECT FROM accounts WHERE id = ${group} AND (disabled_at IS NOT NULL OR gone))
+  AND (EXISTS (SELECT FROM account_roles WHERE account = i.account)
+    OR EXISTS (SELECT FROM group_roles WHERE group_id = ${group} AND account = i.account)))`
+
 const groups = `ARRAY(
   SELECT g.group_id FROM invitation_groups g JOIN invitations i ON i.id = g.invitation
-  WHERE g.invitation = q.invitation AND (EXISTS (SELECT FROM account_roles WHERE account = i.account)
-    OR EXISTS (SELECT FROM group_roles WHERE group_id = g.group_id AND account = i.account)))`
+  WHERE g.invitation = q.invitation AND ${admitsTo("g.group_id")})`
 
 export const make = (sql: SqlClient.SqlClient) => ({
   /** Rows of pending accounts wait. */

@@ -21,7 +21,7 @@ export interface SavedSettings extends Readonly<Record<Name, string | null>> {
 /** `Busy`: another set-up is under way. `Invalid`: the link is unknown or has expired, or the server has an owner. */
 export type Reservation = "Reserved" | "Busy" | "Invalid"
 
-export type SetupChoices = Partial<InstanceSettings & Pick<Options, "sign_up">>
+export type SetupChoices = Partial<InstanceSettings & Pick<Options, "members_only" | "sign_up">>
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const isFound = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
@@ -131,13 +131,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const completeSetup = Effect.fnUntraced(function*(
     keyHash: string,
     owner: AccountId,
-    { sign_up: mode, ...change }: SetupChoices
+    { members_only: isMembersOnly, sign_up: mode, ...change }: SetupChoices
   ) {
     const isOwn = isFound(yield* sql`SELECT 1 FROM accounts WHERE id = ${owner} AND NOT remote`)
     if (!isOwn || !(yield* isSetupLink(keyHash))) return false
     yield* RoleWrites.setRole(sql, owner, "owner", { by: null, reason: "" })
     yield* saveSettings(change)
     if (mode !== undefined) yield* saveOptions({ sign_up: mode })
+    if (isMembersOnly !== undefined) yield* saveOptions({ members_only: isMembersOnly })
     return true
   })
 

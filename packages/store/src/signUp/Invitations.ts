@@ -1,10 +1,12 @@
 /** Invitation links and their uses. */
+import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, storable, type Stored, texts } from "../db/Statement.ts"
+import { admitsTo } from "../groups/GroupJoins.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import { isLockedOut } from "../moderation/sanctions/Restrictions.ts"
@@ -20,20 +22,31 @@ export interface Invitation {
   readonly account: AccountId
   /** Null until the account has arrived from another datacenter. */
   readonly username: string | null
+  readonly makerRole: Role
   readonly note: string
+  /** The group whose join link it is. Null for an invitation to the server. */
+  readonly group: AccountId | null
   /** The groups that new members join. */
   readonly groups: ReadonlyArray<AccountId>
   readonly uses: number
   readonly maxUses: number | null
   readonly createdAt: Date
   readonly expiresAt: Date | null
-  /** `suspended` is about its maker, who may also be frozen. */
+  /** `suspended` is about its maker, who may also be frozen. So is a join link that its group does not honour. */
   readonly state: "valid" | "revoked" | "expired" | "used_up" | "suspended"
 }
 
 export interface NewInvitation extends Pick<Invitation, "account" | "code" | "maxUses" | "note"> {
   readonly expirySeconds: number | null
   readonly groups?: ReadonlyArray<AccountId>
+  /** Makes it the join link of this group, which `groups` must name too. */
+  readonly group?: AccountId
+}
+
+export interface InvitedGroup {
+  readonly id: AccountId
+  readonly username: string
+  readonly displayName: string
 }
 
 export interface InvitationUse {
@@ -49,10 +62,15 @@ export type Invitations = ReturnType<typeof make>
 
 const invitations = `
   SELECT i.id, i.code, i.datacenter, i.account, a.username, i.note, c.uses, i.max_uses AS "maxUses",
+    i.group_id AS "group", coalesce((SELECT role FROM account_roles WHERE account = i.account), 'none') AS "makerRole",
     ARRAY(SELECT group_id FROM invitation_groups WHERE invitation = i.id ORDER BY 1) AS groups,
     i.created_at AS "createdAt", i.expires_at AS "expiresAt", CASE
       WHEN i.revoked THEN 'revoked' WHEN c.uses >= i.max_uses THEN 'used_up' WHEN i.expires_at <= now() THEN 'expired'
-      WHEN a.disabled_at IS NOT NULL OR ${isLockedOut("i.account")} THEN 'suspended' ELSE 'valid' END AS state
+      WHEN a.disabled_at IS NOT NULL OR ${isLockedOut("i.account")} THEN 'suspended'
+      WHEN i.group_id IS NOT NULL AND NOT (EXISTS (SELECT FROM accounts WHERE id = i.group_id) AND ${
+        admitsTo("i.group_id")
+      })
+      THEN 'suspended' ELSE 'valid' END AS state
   FROM invitations i LEFT JOIN accounts a ON a.id = i.account,
     LATERAL (SELECT count(*)::int AS uses FROM invitation_uses WHERE invitation = i.id) c`
 
@@ -65,14 +83,18 @@ export const make = (sql: SqlClient.SqlClient) => {
       Effect.forEach((row) => Effect.map(Secrets.open(sql, codes, row.code), (code) => ({ ...row, code })))
     )
   const byId = (id: bigint) => Effect.map(where(sql`i.id = ${id}`), ([row]) => row)
+  const groupsWhere = (condition: Statement.Fragment) => sql<InvitedGroup>`
+    SELECT a.id, a.username, a.display_name AS "displayName"
+    FROM invitations i JOIN invitation_groups g ON g.invitation = i.id JOIN accounts a ON a.id = g.group_id
+    WHERE ${condition} AND ${sql.literal(admitsTo("g.group_id"))} ORDER BY a.id`
 
   const create = Effect.fnUntraced(function*(wanted: NewInvitation, audit: AuditInfo | undefined) {
-    const { account, expirySeconds, groups = [], maxUses, note } = wanted
+    const { account, expirySeconds, group = null, groups = [], maxUses, note } = wanted
     const code = yield* Secrets.seal(sql, codes, wanted.code)
     yield* sql`SELECT 1 FROM accounts WHERE id = ${account} FOR NO KEY UPDATE`
     const [made] = yield* sql<{ id: bigint }>`
-      INSERT INTO invitations (code, account, note, max_uses, expires_at)
-      SELECT ${code}, ${account}, ${
+      INSERT INTO invitations (code, account, group_id, note, max_uses, expires_at)
+      SELECT ${code}, ${account}, ${group}::bigint, ${
         storable(note)
       }, ${maxUses}::int, now() + ${expirySeconds}::int * interval '1 second'
       WHERE (SELECT count(*) FROM (${all} WHERE i.account = ${account} AND NOT i.revoked) own WHERE state = 'valid')
@@ -119,6 +141,25 @@ export const make = (sql: SqlClient.SqlClient) => {
             AND ${pageBy(sql, "i.id", query)}`),
           (rows) => newestFirst(query, rows)
         )
+      ),
+    /** The join links of a group that nobody has ended, newest first. */
+    ofGroup: (group: AccountId): Stored<ReadonlyArray<Invitation>> =>
+      operation("SignUpStore.joinLinks", where(sql`i.group_id = ${group} AND NOT i.revoked ORDER BY i.id DESC`)),
+    /** The groups to which an invitation admits, apart from its own `state`. */
+    groupsOf: (id: bigint): Stored<ReadonlyArray<InvitedGroup>> =>
+      operation("SignUpStore.invitedGroups", groupsWhere(sql`i.id = ${id}`)),
+    /** The same for the invitation with which an account was made. */
+    groupsOfNewcomer: (account: AccountId): Stored<ReadonlyArray<InvitedGroup>> =>
+      operation(
+        "SignUpStore.groupsOfNewcomer",
+        groupsWhere(sql`i.account = (SELECT invited_by FROM sign_ups WHERE account = ${account})
+          AND EXISTS (SELECT FROM invitation_uses WHERE invitation = i.id AND account = ${account})`)
+      ),
+    /** Whether a new account of this datacenter has yet to be put into the groups of its invitation. */
+    awaitsGroups: (account: AccountId): Stored<boolean> =>
+      operation(
+        "SignUpStore.awaitsGroups",
+        Effect.map(sql`SELECT 1 FROM group_joins WHERE account = ${account}`, (rows) => rows.length > 0)
       ),
     revoke: (id: bigint, audit?: AuditInfo) =>
       operation("SignUpStore.revokeInvitation", sql.withTransaction(revoke(id, audit))),

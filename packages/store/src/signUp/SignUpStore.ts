@@ -13,7 +13,7 @@ export type { AddressState } from "./Addresses.ts"
 export type { Application } from "./Applications.ts"
 export type { BlockList } from "./BlockList.ts"
 export type { CanonicalBlock, DomainBlock } from "./EmailBlocks.ts"
-export type { Invitation, Invitations, InvitationUse } from "./Invitations.ts"
+export type { Invitation, Invitations, InvitationUse, InvitedGroup } from "./Invitations.ts"
 export type { InviterFollow } from "./InviterFollows.ts"
 export type { IpBlock, NewIpBlock } from "./IpBlocks.ts"
 

@@ -21,7 +21,10 @@ export const groupQuery = (api: Api, id: string) =>
       return group
     },
     staleTime: 0,
-    ...live
+    ...live,
+    // A group of another datacenter needs a moment to admit somebody who has come with its link.
+    refetchInterval: ({ state: { data, dataUpdateCount } }) =>
+      data?.membership?.state === "requested" && dataUpdateCount < 10 ? 2_000 : live.refetchInterval
   })
 
 /** The viewer's groups, with those that they asked to join or are invited to. */

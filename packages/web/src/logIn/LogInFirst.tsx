@@ -7,12 +7,12 @@ import { Logo } from "../parts/Logo.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { setTitle } from "../parts/Title.ts"
-import { logInPath } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { useIsShutOut } from "./MembersOnly.ts"
+import { useLogInPath } from "./Return.ts"
 
 /** All that a members-only server shows to visitors. */
-const MembersOnly = ({ next }: { readonly next: string }): ReactNode => {
+const MembersOnly = ({ logIn }: { readonly logIn: string }): ReactNode => {
   const words = useWords()
   const { description, registrations, title } = useQuery(instanceQuery(useApi())).data!
   useEffect(() => setTitle(title), [title])
@@ -23,21 +23,22 @@ const MembersOnly = ({ next }: { readonly next: string }): ReactNode => {
       <p dir="auto">{description}</p>
       <p className="welcome-note">{words.setup.membersOnly}</p>
       <p className="welcome-actions">
-        <a className="button button-main" href={logInPath(next)}>{words.logIn}</a>
-        {registrations.enabled && <a className="button" href="/sign-up">{words.signUp}</a>}
+        <a className="button button-main" href={logIn}>{words.logIn}</a>
+        {registrations.enabled && <a className="button" href={logIn.replace("/log-in", "/sign-up")}>{words.signUp}</a>}
       </p>
     </section>
   )
 }
 
-/** `next` is the page to open after the log-in. */
-export const LogInFirst = ({ next }: { readonly next: string }): ReactNode => {
+export const LogInFirst = ({ hint }: { readonly hint?: string }): ReactNode => {
   const words = useWords()
-  return useIsShutOut() ? <MembersOnly next={next} /> : (
+  const logIn = useLogInPath()
+  return useIsShutOut() ? <MembersOnly logIn={logIn} /> : (
     <>
       <PageHeader title={words.notSignedIn} />
       <Empty title={words.logInFirst}>
-        <a className="button button-main" href={logInPath(next)}>{words.logIn}</a>
+        {hint !== undefined && <p>{hint}</p>}
+        <a className="button button-main" href={logIn}>{words.logIn}</a>
       </Empty>
     </>
   )

@@ -5,7 +5,7 @@ import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import type { Route } from "../navigation/Page.ts"
 
-const forVisitors: ReadonlySet<string> = new Set(["about", "shortcuts", "signed-in"])
+const forVisitors: ReadonlySet<string> = new Set(["about", "join", "shortcuts", "signed-in"])
 
 /** Whether a members-only server shows this page to visitors. */
 export const isForVisitors = ({ name }: Route): boolean => forVisitors.has(name)

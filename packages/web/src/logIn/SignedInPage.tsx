@@ -7,7 +7,9 @@ import { navigate } from "../navigation/History.ts"
 import type { PageProps } from "../navigation/Page.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
+import { logInPath } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
+import { nextIn } from "./Return.ts"
 
 /** The status for a suspended or frozen person. */
 const locked = 423
@@ -21,22 +23,24 @@ const finish = async (next: string): Promise<void> => {
   const account = await makeApi(token).v1.accounts.verifyCredentials()
   // Both at once. Otherwise this page would be shown again for the new account, and log in a second time.
   add(account, token)
-  navigate(next, { replace: true })
+  navigate(next === statusPath ? "/" : next, { replace: true })
+  // The server makes that page.
+  if (next === statusPath) location.replace(next)
 }
 
 export default function SignedInPage({ query }: PageProps): ReactNode {
   const words = useWords()
   const [hasFailed, setFailed] = useState(false)
-  const next = query.get("next") ?? "/"
+  const next = nextIn(query)
   useEffect(() => {
-    finish(next.startsWith("/") ? next : "/").catch(() => setFailed(true))
+    finish(next).catch(() => setFailed(true))
   }, [next])
   if (!hasFailed) return <PageHeader title={words.signingIn} />
   return (
     <>
       <PageHeader title={words.notSignedIn} />
       <Empty title={words.notSignedInHint}>
-        <a className="button" href="/log-in">{words.logIn}</a>
+        <a className="button" href={logInPath(next)}>{words.logIn}</a>
       </Empty>
     </>
   )

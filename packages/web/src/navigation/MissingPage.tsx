@@ -1,6 +1,8 @@
 /** The page for an address that leads nowhere. */
 import { MastoHttpError } from "masto"
 import type { ReactNode } from "react"
+import { useMe } from "../auth/Accounts.ts"
+import { LogInFirst } from "../logIn/LogInFirst.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { useWords } from "../words/Words.ts"
@@ -8,7 +10,8 @@ import { useWords } from "../words/Words.ts"
 /** Whether the API says that something does not exist, or that this viewer may not see it. */
 export const isMissing = (error: unknown): boolean => error instanceof MastoHttpError && error.statusCode === 404
 
-export const Missing = (): ReactNode => {
+/** For a path that the app does not have. */
+export const NoSuchPage = (): ReactNode => {
   const words = useWords()
   return (
     <>
@@ -18,4 +21,10 @@ export const Missing = (): ReactNode => {
       </Empty>
     </>
   )
+}
+
+/** For what the API does not find. It may only be hidden from visitors, who must not learn which it is. */
+export const Missing = (): ReactNode => {
+  const words = useWords()
+  return useMe() === undefined ? <LogInFirst hint={words.pageHiddenHint} /> : <NoSuchPage />
 }

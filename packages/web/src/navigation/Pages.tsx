@@ -59,7 +59,7 @@ const LoadedPage = ({ match, search }: { readonly match: Match; readonly search:
     loadPage(match.route).then(() => update((count) => count + 1), () => setFailed(true))
   }, [match.route, hasFailed])
   if ((match.route.isPersonal && me === undefined) || (isShutOut && !isForVisitors(match.route))) {
-    return <LogInFirst next={location.pathname + location.search} />
+    return <LogInFirst />
   }
   const props = { params: match.params, query: new URLSearchParams(search) }
   if (page !== undefined) return <MatchContext value={match}>{createElement(page, props)}</MatchContext>

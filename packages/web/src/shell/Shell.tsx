@@ -11,6 +11,7 @@ import { useChats } from "../conversations/Queries.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
 import { useNews } from "../groups/useNews.ts"
 import { useIsShutOut } from "../logIn/MembersOnly.ts"
+import { useLogInPath } from "../logIn/Return.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { Logo } from "../parts/Logo.tsx"
@@ -36,11 +37,11 @@ interface MenuItem {
 
 const item = (icon: IconName, label: string, path: string, isMain = false): MenuItem => ({ icon, label, path, isMain })
 
-const visitorMenu = (words: Words, isShutOut: boolean): ReadonlyArray<MenuItem> => [
+const visitorMenu = (words: Words, isShutOut: boolean, logIn: string): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
   ...isShutOut ? [] : [item("compass", words.explore, "/explore", true), item("search", words.search, "/search", true)],
   item("info", words.about, "/about", true),
-  item("signIn", words.logIn, "/log-in", true)
+  item("signIn", words.logIn, logIn, true)
 ]
 
 const memberMenu = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
@@ -91,7 +92,8 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const me = useMe()
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const isShutOut = useIsShutOut()
-  const items = me === undefined ? visitorMenu(words, isShutOut) : memberMenu(words, me)
+  const logIn = useLogInPath()
+  const items = me === undefined ? visitorMenu(words, isShutOut, logIn) : memberMenu(words, me)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
       <a

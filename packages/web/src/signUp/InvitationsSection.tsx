@@ -1,24 +1,22 @@
 /** One's invitation links. Moderators see everybody's. */
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query"
-import { lazy, type ReactNode } from "react"
+import type { ReactNode } from "react"
 import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { isModerator } from "../auth/Roles.ts"
 import { InvitedGroups } from "../groups/manage/InvitedGroups.tsx"
 import { myGroupsQuery } from "../groups/Queries.ts"
-import { openDialog } from "../parts/Dialogs.tsx"
+import { useGroupTexts } from "../groups/Texts.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PagedList } from "../parts/LongList.tsx"
-import { say } from "../parts/Messages.tsx"
 import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
-import { useTexts } from "../words/Areas.ts"
-import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
+import { LinkButtons } from "./LinkButtons.tsx"
 import { AddForm, Entry, ExpiryField, TextField, useChange } from "./Parts.tsx"
 import { useSignUpTexts } from "./Texts.ts"
 
@@ -32,6 +30,7 @@ interface Invitation {
   readonly expiresAt: string | null
   readonly username: string | null
   readonly groupIds: ReadonlyArray<string>
+  readonly joinLink: boolean
 }
 
 interface Permission {
@@ -41,41 +40,26 @@ interface Permission {
 
 const ownPath = "/api/x/invitations"
 
-const InvitationCode = lazy(() => import("./InvitationCode.tsx"))
-
 const Row = ({ invitation, path }: { readonly invitation: Invitation; readonly path: string }): ReactNode => {
-  const { expiresAt, groupIds, id, maxUses, note, state, url, username, uses } = invitation
-  const { code, words } = useLocale()
+  const { expiresAt, groupIds, id, joinLink, maxUses, note, state, url, username, uses } = invitation
+  const { code } = useLocale()
   const { invitations: texts, until } = useSignUpTexts()
-  const { qrCode } = useTexts("admin", admin).invitation
+  const { link } = useGroupTexts()
   const change = useChange()
-  // Browsers have no clipboard for pages without TLS.
-  const copy = async (): Promise<void> => navigator.clipboard.writeText(url)
+  const title = note || (joinLink ? link.title : texts.one)
+  const states = joinLink ? { ...texts.states, suspended: link.paused } : texts.states
   const { data: groups = [] } = useQuery(myGroupsQuery(useApi()))
   const facts = [
     path !== ownPath && username !== null && `@${username}`,
     ...groups.filter((group) => groupIds.includes(group.id)).map(nameOf),
     texts.uses(maxUses === null ? String(uses) : `${uses}/${maxUses}`),
-    state === "valid" ? expiresAt && until(Times.full(Date.parse(expiresAt), code)) : texts.states[state]
+    state === "valid" ? expiresAt && until(Times.full(Date.parse(expiresAt), code)) : states[state]
   ]
   return (
-    <Entry title={note || texts.one} link={state === "valid" ? url : undefined} facts={facts}>
+    <Entry title={title} link={state === "valid" ? url : undefined} facts={facts}>
       {state === "valid" && (
         <>
-          <button
-            type="button"
-            className="button"
-            onClick={() => void copy().then(() => say(words.write.copied), () => say(words.notDone))}
-          >
-            {texts.copy}
-          </button>
-          <button
-            type="button"
-            className="button"
-            onClick={() => openDialog(note || texts.one, () => <InvitationCode url={url} />)}
-          >
-            {qrCode}
-          </button>
+          <LinkButtons title={title} url={url} />
           <button
             type="button"
             className="button button-danger"

@@ -14,6 +14,7 @@ import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { setTitle } from "../parts/Title.ts"
 import { SuggestionsAboveHome } from "../welcome/FirstPeople.tsx"
+import { Postponed } from "../welcome/Postponed.tsx"
 import { useWords } from "../words/Words.ts"
 import { HomeBox } from "./HomeBox.tsx"
 import { HomeTimeline } from "./HomeTimeline.tsx"
@@ -38,6 +39,7 @@ const Home = (): ReactNode => {
           </Suspense>
         </Guard>
       )}
+      <Postponed />
       <SuggestionsAboveHome />
       <HomeTimeline />
     </>

@@ -21,6 +21,7 @@ const isGuided = (step: Step): step is Guided => step in guides
 
 interface State {
   readonly shown: boolean
+  readonly membersOnly: boolean
   readonly done: Readonly<Record<Step, boolean>>
 }
 
@@ -87,6 +88,10 @@ export default function Checklist(): ReactNode {
         </button>
       </header>
       <ul>{steps.map((step) => <Row key={step} step={step} isDone={data.done[step]} />)}</ul>
+      <p className="checklist-readers">
+        <span className="quiet">{texts.readers.question}</span>
+        <a href="/admin/server">{texts.readers.names[data.membersOnly ? "members" : "everybody"]}</a>
+      </p>
     </section>
   )
 }

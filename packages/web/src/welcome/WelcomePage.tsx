@@ -1,30 +1,32 @@
 /** Leads a new member through name, picture and whom to follow. Each step is saved by itself, and can be left out. */
-import type { ReactNode } from "react"
+import { type ReactNode, useEffect } from "react"
 import "../styles/forms.css"
 import "../styles/welcome.css"
+import { useMe } from "../auth/Accounts.ts"
+import { nextIn } from "../logIn/Return.ts"
 import { leave as goBack, navigate } from "../navigation/History.ts"
+import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
 import { useWords } from "../words/Words.ts"
+import { setPostponed } from "./Postponed.tsx"
 import { NameStep, PeopleStep, PictureStep } from "./Steps.tsx"
 
 const steps = [NameStep, PictureStep, PeopleStep]
 
-/** The page that the person wanted before the sign-up. Addresses of other sites are replaced by the start page. */
-const nextOf = (query: URLSearchParams): string => {
-  const next = query.get("next") ?? "/"
-  return /^\/(?![/\\])[^\s\\]*$/.test(next) ? next : "/"
-}
-
 export default function WelcomePage({ query }: PageProps): ReactNode {
   const texts = useWords().setup.firstSteps
+  const { id } = useMe()!
+  const isForLater = query.has("later")
+  useEffect(() => setPostponed(id, isForLater), [id, isForLater])
+  if (isForLater) return <Moved to={nextIn(query)} />
   // Each step has an address, so that Back and a reload work.
   const index = Math.max(0, steps.findIndex((_, i) => query.get("step") === String(i + 1)))
-  const next = (): void => navigate(`/welcome?${new URLSearchParams({ step: String(index + 2), next: nextOf(query) })}`)
+  const next = (): void => navigate(`/welcome?${new URLSearchParams({ step: String(index + 2), next: nextIn(query) })}`)
   const Step = steps[index]!
-  const leave = (): void => navigate(nextOf(query), { replace: true })
+  const leave = (): void => navigate(nextIn(query), { replace: true })
   return (
     <>
       <PageHeader title={texts.title}>

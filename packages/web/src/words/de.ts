@@ -78,6 +78,7 @@ export const de: Required<Words> = {
   newPosts: counted("de", { one: "# neuer Beitrag", other: "# neue Beiträge" }),
   notDone: "Das hat nicht geklappt. Versuch es noch einmal.",
   pageMissing: "Unter dieser Adresse gibt es nichts",
+  pageHiddenHint: "Vielleicht ist sie nicht öffentlich. Oder sie wurde gelöscht, oder der Link ist unvollständig.",
   pageMissingHint: "Vielleicht wurde der Beitrag gelöscht, oder der Link ist unvollständig.",
   toStart: "Zur Startseite",
 

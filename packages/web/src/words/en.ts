@@ -71,6 +71,7 @@ export const en = {
   newPosts: counted("en", { one: "# new post", other: "# new posts" }),
   notDone: "That didn’t work. Try again.",
   pageMissing: "This page doesn’t exist",
+  pageHiddenHint: "It may not be public. Or it was deleted, or the link is incomplete.",
   pageMissingHint: "The post may have been deleted, or the link may be incomplete.",
   toStart: "Go to the home page",
 

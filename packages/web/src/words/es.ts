@@ -79,6 +79,7 @@ export const es: Required<Words> = {
   newPosts: counted("es", { one: "# publicación nueva", other: "# publicaciones nuevas" }),
   notDone: "No se pudo hacer. Inténtalo de nuevo.",
   pageMissing: "No hay nada en esta dirección",
+  pageHiddenHint: "Puede que no sea pública, que se haya eliminado o que el enlace no esté completo.",
   pageMissingHint: "Quizá se eliminó la publicación, o el enlace no está completo.",
   toStart: "Ir a la página de inicio",
 

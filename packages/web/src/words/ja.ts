@@ -72,6 +72,7 @@ export const ja: Required<Words> = {
   newPosts: counted("ja", { other: "新しい投稿#件" }),
   notDone: "うまくいきませんでした。もう一度お試しください。",
   pageMissing: "ページが見つかりません",
+  pageHiddenHint: "公開されていないか、削除されたか、リンクが途中で切れている可能性があります。",
   pageMissingHint: "投稿が削除されたか、リンクが途中で切れている可能性があります。",
   toStart: "トップページへ",
 

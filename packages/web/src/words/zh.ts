@@ -72,6 +72,7 @@ export const zh: Required<Words> = {
   newPosts: counted("zh", { other: "# 条新帖子" }),
   notDone: "操作失败，请重试。",
   pageMissing: "页面不存在",
+  pageHiddenHint: "此页面可能未公开、已被删除，或链接不完整。",
   pageMissingHint: "帖子可能已被删除，或链接不完整。",
   toStart: "回到首页",
 

@@ -3,29 +3,35 @@ import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
+import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
 import type * as MediaFeature from "../media/MediaFeature.ts"
 import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
 import * as GroupPostRoutes from "./GroupPostRoutes.ts"
 import * as GroupRoutes from "./GroupRoutes.ts"
+import * as JoinLinkRoutes from "./JoinLinkRoutes.ts"
 import * as MemberRoutes from "./MemberRoutes.ts"
 
-type Stores = IdSource | ModerationStore | PublicTimelineStore | RelationStore | SavedPostStore
+type Stores = FeatureLevelStore | IdSource | ModerationStore | PublicTimelineStore | RelationStore | SavedPostStore
 
 export const make = (
-  deps: Deps & MediaFeature.Shared & TimelineFeature.Shared
+  deps: Deps & AuthFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
 ): Effect.Effect<Feature, never, Stores> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
       ids: yield* IdSource,
+      levels: yield* FeatureLevelStore,
       moderation: yield* ModerationStore,
       publicTimelines: yield* PublicTimelineStore,
       relations: yield* RelationStore,
       savedPosts: yield* SavedPostStore
     }
-    return { routes: [GroupRoutes, MemberRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs)) }
+    return {
+      routes: [GroupRoutes, MemberRoutes, JoinLinkRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs))
+    }
   })

@@ -3,9 +3,10 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import type { GroupJoin } from "@rookery/store/internal/groups/GroupStore"
+import type { Invitations } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import * as WorkSigns from "@rookery/store/internal/WorkSigns"
-import { Effect, type Scope } from "effect"
+import { Effect, Schedule, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
@@ -35,9 +36,15 @@ export const check = (
 const everyMillis = 5_000
 const claimMillis = 30_000
 
-const join = (deps: Needs, account: AccountId, group: AccountId) =>
+/** Makes somebody a member, whatever the group's way of joining. Fails if they are banned. */
+export const admit = (deps: Needs, account: AccountId, group: AccountId): Effect.Effect<void, ApiError | StoreError> =>
   deps.groups.run(group, { _tag: "Act", action: "invite", account }).pipe(
     Effect.andThen(deps.calls.setFollow(account, group, true)),
+    Effect.asVoid
+  )
+
+const join = (deps: Needs, account: AccountId, group: AccountId) =>
+  admit(deps, account, group).pipe(
     // A refusal, as by a deleted group, is final. Other failures are tried again.
     Effect.catchIf(
       (error) => error._tag === "ApiError" && error.status < 500 && error.status !== 429,
@@ -59,3 +66,13 @@ export const start = (deps: Needs): Effect.Effect<() => void, never, Scope.Scope
       yield* deps.groups.store.finishJoin(account)
     })
   })
+
+/** Waits, for about 3 s at most, until the worker has put a new member into their groups. */
+export const joined = (invitations: Invitations, account: AccountId): Effect.Effect<void, StoreError> =>
+  Effect.asVoid(
+    Effect.repeat(invitations.awaitsGroups(account), {
+      while: (awaits) => awaits,
+      schedule: Schedule.spaced(50),
+      times: 60
+    })
+  )

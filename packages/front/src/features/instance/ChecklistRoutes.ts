@@ -30,6 +30,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "Which first steps of a new server are done",
     answer: Output.object({
       shown: Output.about(Output.Flag, "The option `owner_checklist`"),
+      members_only: Output.about(Output.Flag, "The option `members_only`"),
       done: Output.object(Output.each(["logo", "rules", "post", "invite", "mail", "address", "backup"], Output.Flag))
     })
   }, (_, me) =>
@@ -45,6 +46,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
         address: isPublicAddress(settings.publicUrl),
         backup: hasBackup
       }
-      return Answer.json({ shown: optionsOf(settings).owner_checklist, done })
+      const { members_only, owner_checklist: shown } = optionsOf(settings)
+      return Answer.json({ shown, members_only, done })
     }))
 ]

@@ -12,6 +12,9 @@ import { html, type Markup, page } from "../pages/Html.ts"
 import { fieldNames } from "./SettingsInput.ts"
 import { path } from "./SetupLink.ts"
 
+/** Who may read the server. */
+export const readers = ["members", "everybody"] as const
+
 export interface Form {
   /** The secret of the link. */
   readonly key: string
@@ -24,6 +27,7 @@ export interface Form {
   /** Who may join, and what can be chosen. */
   readonly mode: SignUp.Mode
   readonly modes: ReadonlyArray<SignUp.Mode>
+  readonly readers: (typeof readers)[number]
 }
 
 /** Why the form is shown again. */
@@ -37,8 +41,16 @@ export interface Refusal {
   readonly needsCode?: boolean
 }
 
-const titled = (settings: FrontSettings, words: Words, title: string, body: Markup, refusal: Refusal = {}): Answer =>
+const titled = (
+  settings: FrontSettings,
+  words: Words,
+  title: string,
+  body: Markup,
+  refusal: Refusal = {},
+  script?: string
+): Answer =>
   page({
+    ...script !== undefined && { script },
     server: settings.title,
     language: words.language,
     title: `${title} · ${settings.title}`,
@@ -89,15 +101,36 @@ ${AuthorizePages.hidden("account", "existing")}${AuthorizePages.loginFields(word
 ${fields.map((one) => field(one, problems))}`
 }
 
+const radio = (name: string, value: string, state: string, label: string, hint: string): Markup =>
+  html`<label class="check"><input type="radio" name="${name}" value="${value}"${state}> <span>${label}<span class="hint">${hint}</span></span></label>`
+
 const modeField = ({ signUpModes: texts }: Words, { mode, modes }: Form): Markup => {
   const choices = SignUp.modes.map((one) =>
-    html`<label class="check"><input type="radio" name="sign_up" value="${one}"${one === mode ? " checked" : ""}${
-      modes.includes(one) ? "" : " disabled"
-    }> <span>${texts.names[one]}<span class="hint">${texts.hints[one]}</span></span></label>`
+    radio(
+      "sign_up",
+      one,
+      one === mode ? " checked" : modes.includes(one) ? "" : " disabled",
+      texts.names[one],
+      texts.hints[one]
+    )
   )
   const note = modes.length < SignUp.modes.length ? html`<p class="hint">${texts.limited}</p>` : undefined
   return html`<fieldset><legend>${texts.question}</legend>${choices}${note}</fieldset>`
 }
+
+const readersField = ({ readers: texts }: Words, form: Form): Markup =>
+  html`<fieldset><legend>${texts.question}</legend>${
+    readers.map((one) =>
+      radio("readers", one, one === form.readers ? " checked" : "", texts.names[one], texts.hints[one])
+    )
+  }</fieldset>`
+
+/** Suggests members only as soon as the owner restricts who may join, unless they have answered who may read. */
+const suggestReaders = `let isAnswered = false
+document.forms[0].onclick = ({ target: { form, name, value } }) => {
+  isAnswered ||= name === "readers"
+  if (name === "sign_up" && value !== "open" && !isAnswered) form.elements.readers.value = "members"
+}`
 
 /** `typed` has the settings of the last attempt. */
 export const form = (
@@ -121,9 +154,10 @@ ${AuthorizePages.problemLine(refusal.problem)}
 ${accountFields(words, values, problems)}${refusal.needsCode === true ? codeField(words, true) : undefined}
 <h2>${texts.server}</h2>
 ${setting("title")}${setting("description")}${setting("contactEmail")}
-${modeField(words, values)}
+${modeField(words, values)}${readersField(words, values)}
 <button class="first">${texts.finish}</button></form>`,
-    refusal
+    refusal,
+    suggestReaders
   )
 }
 

@@ -1,6 +1,6 @@
 /**
- * The page of a set-up link. It gives the server its owner, name, description, contact address and mode of sign-up.
- * The link's key is the only proof that the form needs: other sites do not know it.
+ * The page of a set-up link. It gives the server its owner, name, description and contact address, and asks who may join
+ * and who may read. The link's key is the only proof that the form needs: other sites do not know it.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
@@ -19,6 +19,7 @@ import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { optionsOf } from "../../Settings.ts"
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { headersOf, problemOf } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
@@ -36,7 +37,7 @@ import * as SettingsInput from "./SettingsInput.ts"
 import * as SetupLink from "./SetupLink.ts"
 import * as SetupPages from "./SetupPages.ts"
 
-const readForm = Input.texts("key", "account", "username", "email", "password", "otp", "sign_up")
+const readForm = Input.texts("key", "account", "username", "email", "password", "otp", "sign_up", "readers")
 const readSettings = Input.texts(...Object.values(SettingsInput.fieldNames))
 const sentCode = Input.has("otp")
 
@@ -56,16 +57,19 @@ interface Needs
 const reservationMillis = 30_000
 
 const formOf = ({ instance, settings }: Needs, request: Request): SetupPages.Form => {
-  const { account, email, key, password, sign_up: chosen, username } = readForm(request.fields)
+  const { account, email, key, password, readers, sign_up: chosen, username } = readForm(request.fields)
   const modes = SignUp.modes.filter((mode) => instance.isSignUpLimited !== true || !SignUp.admitsStrangers(mode))
+  const mode = modes.find((one) => one === chosen) ?? modeOf(settings)
+  const suggested = mode !== "open" || optionsOf(settings).members_only ? "members" : "everybody"
   return {
     key,
     hasAccount: account === "existing",
     username: username.trim(),
     email: email.trim(),
     password: request.method === "POST" ? password : "",
-    mode: modes.find((mode) => mode === chosen) ?? modeOf(settings),
-    modes
+    mode,
+    modes,
+    readers: SetupPages.readers.find((one) => one === readers) ?? suggested
   }
 }
 
@@ -140,10 +144,15 @@ const submit = (deps: Needs, hasWebApp: boolean) => (request: Request): Effect.E
     )
     const again = (refusal: SetupPages.Refusal) => SetupPages.form(settings, words, form, input.change, refusal)
     if (input.problems.length > 0) return again({ status: 422, problems: settingsProblems(words, input) })
-    // A program that was written before the page asked sends no mode.
-    const chosen = readForm(request.fields).sign_up
+    // A program that was written before the page asked sends no answers, and changes neither option.
+    const { readers, sign_up: chosen } = readForm(request.fields)
     if (chosen !== "" && chosen !== form.mode) return again({ status: 422, problem: words.setup.chooseMode })
-    const change = chosen === "" ? input.change : { ...input.change, sign_up: form.mode }
+    if (readers !== "" && readers !== form.readers) return again({ status: 422, problem: words.setup.chooseReaders })
+    const change = {
+      ...input.change,
+      ...chosen !== "" && { sign_up: form.mode },
+      ...readers !== "" && { members_only: form.readers === "members" }
+    }
 
     const browser = yield* BrowserSession.read(deps, request)
     const getOwner = form.hasAccount

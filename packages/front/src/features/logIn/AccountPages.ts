@@ -25,7 +25,8 @@ interface FormPage {
 const formFields = (browser: BrowserSession, next: string): Markup =>
   html`${AuthorizePages.hidden(csrfField, csrfToken(browser))}${AuthorizePages.hidden("next", next)}`
 
-const linkTo = (path: string, next: string): string =>
+/** The address of the log-in or sign-up page, which opens `next` afterwards. */
+export const linkTo = (path: string, next: string): string =>
   next === "/" ? path : `${path}?${new URLSearchParams({ next }).toString()}`
 
 /** Ordinary login forms, filled in. */

@@ -1,7 +1,7 @@
 /**
  * Cookies of a browser on the log-in page. One has a secret for the current log-in. Forms contain a digest of it, so
  * that only our own pages can send them. The other lasts for months, and only shows that somebody has logged in with
- * this browser before.
+ * this browser before. A third one marks the browser in which a pending account was made.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { knownPlaceDays, type OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
@@ -18,9 +18,9 @@ interface Needs extends Pick<Deps, "settings"> {
   readonly oauth: OAuthStore["Service"]
 }
 
-const plain = { login: "rookery_authorize", device: "rookery_device" }
+const plain = { login: "rookery_authorize", device: "rookery_device", signUp: "rookery_sign_up" }
 /** Browsers accept cookies with these names only from this host over TLS, so no other host can set them. */
-const secure = { login: `__Host-${plain.login}`, device: `__Host-${plain.device}` }
+const secure = { login: `__Host-${plain.login}`, device: `__Host-${plain.device}`, signUp: `__Host-${plain.signUp}` }
 
 /** Form field that proves that the form comes from our page. */
 export const csrfField = "form_key"
@@ -76,6 +76,21 @@ export const read = (deps: Needs, request: Request): Effect.Effect<BrowserSessio
     }
     return Effect.map(deps.oauth.login(Secrets.digest(secret)), (account) => ({ secret, device, account, headers: [] }))
   })
+
+/** Whether anybody has logged in with this browser, now or earlier. It proves nothing. */
+export const hasLoggedIn = (deps: Needs, { headers }: Request): boolean =>
+  cookieIn(headers, cookiesFor(deps).device) !== undefined
+
+/** As long as the key of a status page is valid. */
+const signUpSeconds = 86_400
+
+/** Returns the headers that give the browser the key of its new account's status page. */
+export const rememberSignUp = (deps: Needs, key: string): ReadonlyArray<string> =>
+  setCookie(deps, cookiesFor(deps).signUp, key, signUpSeconds)
+
+/** The key that `rememberSignUp` has left in the browser, unchecked. */
+export const signUpKey = (deps: Needs, { headers }: Request): string | undefined =>
+  cookieIn(headers, cookiesFor(deps).signUp)
 
 /** Returns who has logged in with this browser, but is suspended or frozen. They may only see why, and appeal. */
 export const lockedOut = (deps: Needs, browser: BrowserSession): Effect.Effect<AccountId | undefined, StoreError> =>

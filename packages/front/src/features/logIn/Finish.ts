@@ -72,6 +72,12 @@ export const logFailure = (request: Request, way: string, reason: string, accoun
     ...(account === undefined ? {} : { account: String(account) })
   })
 
+/** Answers a page whose step has ended. Back opens it again after every log-in, which is no error. */
+export const withoutStep = (deps: Needs, { request, words }: Visit): Answer =>
+  request.method === "GET" && BrowserSession.hasLoggedIn(deps, request)
+    ? goTo("/")
+    : StepPages.expired(deps.settings, words)
+
 /** Uses up the step, and logs the browser in. Call it only when the account has given all proofs that it needs. */
 export const logIn = (
   deps: Needs,
@@ -83,7 +89,10 @@ export const logIn = (
   Effect.gen(function*() {
     if (!(yield* Steps.end(deps, step))) return StepPages.expired(deps.settings, words)
     const found = yield* deps.accounts.credentials((yield* anyAccount(deps, account)).username)
-    if (found?.waitsFor) return goTo(yield* StatusLink.make(deps, account))
+    if (found?.waitsFor) {
+      const page = yield* StatusLink.make(deps, account)
+      return goTo(page, BrowserSession.rememberSignUp(deps, StatusLink.keyIn(page)))
+    }
     const headers = yield* BrowserSession.logIn(deps, browser, account)
     const facts = { way, address: request.address(), account: String(account) }
     yield* Effect.annotateLogs(Effect.logInfo(Logs.names.loggedIn), facts)

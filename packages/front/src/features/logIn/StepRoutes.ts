@@ -60,8 +60,7 @@ const secondStep = (deps: Needs, method: "GET" | "POST", take: typeof answer): R
   Finish.pageRoute(deps, method, Paths.proceed, (visit) =>
     Effect.flatMap(
       Steps.find(deps, "second factor", visit.browser, readKey(visit.request.fields).key),
-      (step) =>
-        step === undefined ? Effect.succeed(StepPages.expired(deps.settings, visit.words)) : take(deps, visit, step)
+      (step) => step === undefined ? Effect.succeed(Finish.withoutStep(deps, visit)) : take(deps, visit, step)
     ))
 
 const askForPasskey = (deps: Needs, { browser, words }: Finish.Visit, to: string, refusal: StepPages.Refusal) =>

@@ -28,6 +28,8 @@ import * as AuthChanges from "../auth/AuthChanges.ts"
 import { goTo, headersOf, problemOf } from "../auth/AuthorizeRoutes.ts"
 import * as AuthSchemas from "../auth/AuthSchemas.ts"
 import { giveToken } from "../auth/TokenRoutes.ts"
+import * as InvitedGroups from "../groups/InvitedGroups.ts"
+import { leadsToGroup } from "../signUp/InvitationLink.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as SignUpPageRoutes from "../signUp/SignUpPageRoutes.ts"
 import * as AccountPages from "./AccountPages.ts"
@@ -37,6 +39,7 @@ import * as SecondFactor from "./factors/SecondFactor.ts"
 import * as OtherWays from "./OtherWays.ts"
 import { lockedOut, logIn } from "./passwords/LogIn.ts"
 import type { LoginThrottle } from "./passwords/LoginThrottle.ts"
+import { withQuery } from "./Paths.ts"
 import * as Steps from "./Steps.ts"
 
 const readForm = Input.texts("next", "username", "password")
@@ -68,9 +71,12 @@ const entranceTo = (next: string): string => `${signedInPath}?${new URLSearchPar
 /** Opens the app for a browser that has just logged in. */
 export const enter = (next: string, headers: ReadonlyArray<string>): Answer.Answer => goTo(entranceTo(next), headers)
 
-/** The app's page that leads a new member through the first steps, and then opens `next`. */
+/**
+ * The app's page that leads a new member through the first steps, and then opens `next`. Somebody who has come for a
+ * group gets there at once, and the app offers the steps later.
+ */
 export const firstSteps = (next: string): string =>
-  next === "/" ? "/welcome" : `/welcome?${new URLSearchParams({ next }).toString()}`
+  next === "/" ? "/welcome" : withQuery("/welcome", leadsToGroup(next) ? { next, later: "1" } : { next })
 
 /** Puts the first steps before `to`, if that opens the app. */
 export const afterSignUp = (to: string): string =>
@@ -173,6 +179,8 @@ const exchange = (deps: Needs) =>
         const { account } = browser
         const app = yield* deps.oauth.appByClientId(webAppClientId)
         if (account === undefined || app === undefined) return yield* Effect.fail(unauthorized("Log in first"))
+        // A new member's first page may be their group.
+        if (deps.joining) yield* InvitedGroups.joined(deps.joining.store.invitations, account)
         return Answer.json(
           yield* giveToken(deps, app.id, account, app.scopes, deviceName(request.headers["user-agent"]))
         )
@@ -193,7 +201,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   ...logInPages(deps).map(core),
   ...SignUpPageRoutes.routes(deps, {
     nextOf,
-    waysFor: (request, inviteCode) => OtherWays.toSignUp(deps, request, entranceTo(nextOf(request)), inviteCode),
+    waysFor: (request, inviteCode, next) => OtherWays.toSignUp(deps, request, entranceTo(next), inviteCode),
     welcome: (next, headers) => enter(firstSteps(next), headers)
   }),
   documented(core(withRateClass("log-in", exchange(deps))), {

@@ -3,10 +3,9 @@ import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
-import { randomBytes } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, invalid, notFound } from "../../http/Errors.ts"
+import { forbidden, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
@@ -14,10 +13,10 @@ import { optionsOf } from "../../Settings.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as InvitedGroups from "../groups/InvitedGroups.ts"
-import { signUpPath } from "../logIn/AccountPages.ts"
 import { checkSecondFactor, moderating, requireRank } from "../moderation/AdminAccess.ts"
 import { wantsPage } from "../pages/Html.ts"
 import { anyAccount, found, idIn } from "../RouteSteps.ts"
+import * as InvitationLink from "./InvitationLink.ts"
 import * as Joining from "./Joining.ts"
 import * as Lists from "./Lists.ts"
 import * as SignUpSchemas from "./SignUpSchemas.ts"
@@ -27,17 +26,14 @@ interface Needs extends Pick<Deps, "accounts" | "groups" | "settings"> {
 }
 
 const path = "/api/x/invitations"
-const linkPath = "/invite"
-
-/** Shown as hexadecimal digits: chat programs cut other characters off the end of a link. */
-const codeBytes = 12
 
 const entityOf = ({ settings }: Needs, invitation: Invitation) => ({
   id: String(invitation.id),
   code: invitation.code,
-  url: `${settings.publicUrl}${linkPath}/${invitation.code}`,
+  url: InvitationLink.urlOf(settings, invitation.code),
   note: invitation.note,
   group_ids: invitation.groups.map(String),
+  join_link: invitation.group !== null,
   state: invitation.state,
   uses: invitation.uses,
   max_uses: invitation.maxUses,
@@ -73,22 +69,21 @@ const create = (deps: Needs) =>
         const input = yield* decode(request.fields)
         const made = yield* deps.joining.store.invitations.create({
           account: me.id,
-          code: randomBytes(codeBytes).toString("hex"),
+          code: InvitationLink.newCode(),
           note: input.note?.trim() ?? "",
           groups: yield* InvitedGroups.check(deps, request, input.group_ids),
           maxUses: yield* Lists.limitOf("max_uses", input.max_uses, SignUp.invitationUsesMax),
           expirySeconds: yield* Lists.limitOf("expires_in", input.expires_in, SignUp.expirySecondsMax)
         }, auditOf(me, role))
-        if (made !== undefined) return Answer.json(entityOf(deps, made))
-        return yield* Effect.fail(invalid(`You have ${SignUp.invitationsMax} valid invitations: revoke one first`))
+        return made === undefined ? yield* Effect.fail(InvitationLink.tooMany) : Answer.json(entityOf(deps, made))
       })),
     {
       summary: "Make an invitation link, if the owner allows it for my role",
       input: decode,
       fields: {
         expires_in: "Seconds until it expires. Default: never",
-        max_uses: "How many people can sign up with it. Default: any number",
-        group_ids: "The groups that new members join. I must moderate each",
+        max_uses: "How many people can use it. Default: any number",
+        group_ids: "The groups that people join with it. I must moderate each",
         note: `What it is for, at most ${SignUp.noteMax} characters`
       },
       answer: SignUpSchemas.Invitation
@@ -118,31 +113,34 @@ const revoke = (deps: Needs, request: Request, me: Account, role: Roles.Role, ma
 
 /** Apps read the link as JSON, and pass the code to `POST /api/v1/accounts`. */
 const link = (deps: Needs, hasWebApp: boolean) =>
-  route("GET", `${linkPath}/:code`, open, (request) => {
-    const inviteCode = request.params[0]!
-    if (hasWebApp && wantsPage(request)) {
-      return Effect.succeed(goTo(`${signUpPath}?${new URLSearchParams({ invite_code: inviteCode }).toString()}`))
-    }
-    return Joining.termsFor(deps, { address: request.address(), inviteCode }).pipe(
-      Effect.flatMap(({ invitation }) => Joining.inviterOf(deps, invitation)),
-      Effect.map((inviter) =>
-        Answer.json({
-          invite_code: inviteCode,
-          instance_api_url: `${deps.settings.publicUrl}/api/v2/instance`,
-          inviter: inviter === undefined ? null : { username: inviter.username, display_name: inviter.displayName }
-        })
-      )
-    )
-  })
+  route("GET", `${InvitationLink.path}/:code`, open, (request) =>
+    Effect.gen(function*() {
+      const { invitations } = deps.joining.store
+      const inviteCode = request.params[0]!
+      if (hasWebApp && wantsPage(request)) {
+        const hasGroups = ((yield* invitations.byCode(inviteCode))?.groups.length ?? 0) > 0
+        return goTo(hasGroups ? InvitationLink.joinPage(inviteCode) : InvitationLink.signUpPage(inviteCode))
+      }
+      const { invitation } = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
+      const inviter = yield* Joining.inviterOf(deps, invitation)
+      const groups = yield* Joining.groupsOf(deps, invitation)
+      return Answer.json({
+        invite_code: inviteCode,
+        instance_api_url: `${deps.settings.publicUrl}/api/v2/instance`,
+        inviter: inviter === undefined ? null : { username: inviter.username, display_name: inviter.displayName },
+        groups: groups.map(({ displayName, id, username }) => ({ id: String(id), username, display_name: displayName }))
+      })
+    }))
 
 export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
   documented(link(deps, hasWebApp), {
-    summary: "An invitation link. Browsers go on to the sign-up page",
+    summary: "An invitation link. Browsers go on to the sign-up page, or to the page that joins its groups",
     answer: [
       Output.object({
         invite_code: Output.about(Output.Text, "For `POST /api/v1/accounts`"),
         instance_api_url: Output.Url,
-        inviter: Output.orNull(Output.object({ username: Output.Text, display_name: Output.Text }))
+        inviter: Output.orNull(Output.object({ username: Output.Text, display_name: Output.Text })),
+        groups: Output.list(Output.object({ id: Output.Id, username: Output.Text, display_name: Output.Text }))
       }),
       Output.redirect
     ],

@@ -1,6 +1,7 @@
-/** What the pages for signing up say about the person who sent the invitation. */
+/** What the pages for signing up say about an invitation: who sent it, and its groups. */
 import type { Words } from "@rookery/domain/internal/words/Words"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import { checkbox } from "../logIn/AccountPages.ts"
@@ -20,8 +21,21 @@ const nameOf = (inviter: AccountRow): Markup =>
     ? handleOf(inviter)
     : html`<bdi class="name">${inviter.displayName}</bdi> (${handleOf(inviter)})`
 
-export const intro = (texts: Words["joining"], inviter: AccountRow | undefined): Markup =>
-  html`<p>${inviter === undefined ? texts.invited : inSentence(texts.invitedBy, nameOf(inviter))}</p>`
+export const groupNames = ({ language }: Words, groups: ReadonlyArray<InvitedGroup>): Markup => {
+  const names = groups.map(({ displayName, username }) => displayName || `@${username}`)
+  return html`${
+    new Intl.ListFormat(language.code).formatToParts(names).map(({ type, value }) =>
+      type === "element" ? html`<strong><bdi class="name">${value}</bdi></strong>` : html`${value}`
+    )
+  }`
+}
+
+export const intro = (words: Words, inviter: AccountRow | undefined, groups: ReadonlyArray<InvitedGroup>): Markup => {
+  const texts = words.joining
+  return html`<p>${inviter === undefined ? texts.invited : inSentence(texts.invitedBy, nameOf(inviter))}${
+    groups.length === 0 ? undefined : html`<br>${inSentence(texts.willJoin, groupNames(words, groups))}`
+  }</p>`
+}
 
 export const choice = (texts: Words["joining"], inviter: AccountRow | undefined, request: Request): Markup =>
   inviter === undefined

@@ -2,7 +2,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
-import { type Invitation, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
+import { type Invitation, type InvitedGroup, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
@@ -78,18 +78,23 @@ export interface Terms {
   readonly invitation: Invitation | undefined
 }
 
+/** Every moderator of a group can make its join link. It is an invitation to the server only while they may make one. */
+export const invitesToServer = (settings: FrontSettings, { group, makerRole }: Invitation): boolean =>
+  group === null || SignUp.mayInvite(makerRole, optionsOf(settings).invitations_by)
+
 /** Fails with one of the `refusals`. Without `joining` there are no invitations and no blocks. */
 export const termsFor = (
   { joining, settings }: Pick<Deps, "settings"> & { readonly joining: Joining | undefined },
   { address, inviteCode = "", isVouchedFor = false }: Visitor
 ): Effect.Effect<Terms, ApiError | StoreError> =>
   Effect.gen(function*() {
-    const isInvited = inviteCode !== ""
+    const hasCode = inviteCode !== ""
+    const invitation = hasCode && joining ? yield* joining.store.invitations.byCode(inviteCode) : undefined
+    const isInvited = invitation?.state === "valid" ? invitesToServer(settings, invitation) : hasCode
     const network = joining?.networks.current().severityOf(address)
     const verdict = SignUp.verdictOf(modeOf(settings), { isInvited, isVouchedFor, network })
     if (verdict !== "Admitted" && verdict !== "NeedsApproval") return yield* Effect.fail(refusals[verdict])
-    const invitation = isInvited && joining ? yield* joining.store.invitations.byCode(inviteCode) : undefined
-    if (isInvited && invitation?.state !== "valid") return yield* Effect.fail(refusals.BadInvitation)
+    if (hasCode && invitation?.state !== "valid") return yield* Effect.fail(refusals.BadInvitation)
     return { needsApproval: verdict === "NeedsApproval", invitation }
   })
 
@@ -99,6 +104,12 @@ export const inviterOf = (
   invitation: Invitation | undefined
 ): Effect.Effect<AccountRow | undefined, StoreError> =>
   invitation === undefined ? Effect.undefined : Effect.map(accounts.byIds([invitation.account]), ([row]) => row)
+
+export const groupsOf = (
+  { joining }: { readonly joining: Joining | undefined },
+  invitation: Invitation | undefined
+): Effect.Effect<ReadonlyArray<InvitedGroup>, StoreError> =>
+  joining && invitation?.groups.length ? joining.store.invitations.groupsOf(invitation.id) : Effect.succeed([])
 
 /** Compares a valid e-mail address with the blocks. `address` is the client's, for the history of a domain's block. */
 export const judgeEmail = (

@@ -1,7 +1,7 @@
 /** The sign-up page, in each mode. */
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { Words } from "@rookery/domain/internal/words/Words"
-import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Answer } from "../../http/Answer.ts"
@@ -16,18 +16,20 @@ import { goTo, headersOf } from "../auth/AuthorizeRoutes.ts"
 import * as Rules from "../community/Rules.ts"
 import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
-import { html, type Markup } from "../pages/Html.ts"
+import { html, inSentence, type Markup } from "../pages/Html.ts"
 import * as Cells from "./Cells.ts"
 import { problemsOf } from "./FieldProblems.ts"
+import * as InvitationLink from "./InvitationLink.ts"
 import * as InviterFields from "./InviterFields.ts"
 import * as Joining from "./Joining.ts"
 import { makeJoin, type Needs } from "./SignUpRoutes.ts"
+import * as StatusLink from "./StatusLink.ts"
 import { notice } from "./StatusPages.ts"
 
 /** How the log-in pages lead on. */
 export interface Onward {
   readonly nextOf: (request: Request) => string
-  readonly waysFor: (request: Request, inviteCode: string) => Markup | undefined
+  readonly waysFor: (request: Request, inviteCode: string, next: string) => Markup | undefined
   /** Opens the app for a new member. `headers` set the cookies. */
   readonly welcome: (next: string, headers: ReadonlyArray<string>) => Answer
 }
@@ -42,14 +44,14 @@ const refusedPage = (settings: FrontSettings, words: Words, error: ApiError): An
   return notice({ settings, words }, title, body, { status: 403 })
 }
 
-const introOf = (
-  texts: Words["joining"],
-  { invitation, needsApproval }: Joining.Terms,
-  inviter: AccountRow | undefined
-): Markup =>
-  html`${invitation && InviterFields.intro(texts, inviter)}${
-    needsApproval ? html`<p class="note">${texts.byApproval}</p>` : html``
-  }`
+/** For a link to groups with which nobody can sign up. Members can still use it. */
+const membersOnlyPage = (settings: FrontSettings, words: Words, code: string, groups: ReadonlyArray<InvitedGroup>) => {
+  const texts = words.joining
+  const logIn = AccountPages.linkTo(AccountPages.logInPath, InvitationLink.joinPage(code))
+  const body = html`<p>${inSentence(texts.willJoin, InviterFields.groupNames(words, groups))}</p>
+<p><a class="way" href="${logIn}">${words.logIn}</a></p><p class="hint">${texts.noAccountsByLink}</p>`
+  return notice({ settings, words }, texts.logInToJoin, body, { status: 403 })
+}
 
 const reasonField = (
   texts: Words["joining"],
@@ -80,6 +82,17 @@ const inputOf = (request: Request) => {
   return { username: username.trim(), email: email.trim(), password, reason, inviteCode, ...ticked }
 }
 
+const refuse = Effect.fnUntraced(function*(deps: Needs, request: Request, error: ApiError) {
+  const words = wordsFor(request)
+  const code = inputOf(request).inviteCode
+  const needsAccount = error === Joining.refusals.Closed || error === Joining.refusals.NeedsInvitation
+  const invitation = needsAccount && deps.joining ? yield* deps.joining.store.invitations.byCode(code) : undefined
+  const groups = invitation?.state === "valid" ? yield* Joining.groupsOf(deps, invitation) : []
+  return groups.length > 0
+    ? membersOnlyPage(deps.settings, words, code, groups)
+    : refusedPage(deps.settings, words, error)
+})
+
 type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" | "status">
 
 const refusalOf = (words: Words, error: ApiError): Refusal => {
@@ -92,6 +105,8 @@ interface Visit {
   readonly request: Request
   readonly words: Words
   readonly browser: BrowserSession.BrowserSession
+  /** Those of the invitation. */
+  readonly groups: ReadonlyArray<InvitedGroup>
   readonly form: (refusal?: Refusal) => Answer
 }
 
@@ -106,6 +121,9 @@ const visit =
       const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
       const browser = yield* BrowserSession.read(deps, request)
       const inviter = yield* Joining.inviterOf(deps, terms.invitation)
+      const groups = yield* Joining.groupsOf(deps, terms.invitation)
+      // Somebody who logs in instead can use the invitation there.
+      const next = groups.length > 0 ? InvitationLink.joinPage(inviteCode) : nextOf(request)
       const conditions = conditionsOf(deps.settings, texts)
       const form = (refusal: Refusal = {}) =>
         AccountPages.signUp(deps.settings, conditions ? { ...words, agreement: texts.agreement } : words, browser, {
@@ -115,28 +133,29 @@ const visit =
           ...request.method === "POST" && BrowserSession.hasCsrfToken(browser, request)
             ? { password, hasAgreed: agreement }
             : {},
-          ways: waysFor(request, inviteCode),
-          next: nextOf(request),
-          intro: introOf(texts, terms, inviter),
+          ways: waysFor(request, inviteCode, next),
+          next,
+          intro: html`${terms.invitation && InviterFields.intro(words, inviter, groups)}${
+            terms.needsApproval ? html`<p class="note">${texts.byApproval}</p>` : undefined
+          }`,
           more: html`${inviteCode === "" ? html`` : hidden("invite_code", inviteCode)}${
             terms.needsApproval ? reasonField(texts, reason, refusal.problems?.["reason"]) : html``
           }${InviterFields.choice(texts, inviter, request)}${conditions}`
         })
-      return yield* step({ request, words, browser, form })
-    }).pipe(
-      Effect.catchTag("ApiError", (error) => Effect.succeed(refusedPage(deps.settings, wordsFor(request), error)))
-    )
+      return yield* step({ request, words, browser, groups, form })
+    }).pipe(Effect.catchTag("ApiError", (error) => refuse(deps, request, error)))
 
 export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
   const join = makeJoin(deps, "site")
-  const submit = ({ browser, form, request, words }: Visit) =>
+  const submit = ({ browser, form, groups, request, words }: Visit) =>
     Effect.gen(function*() {
       if (!BrowserSession.hasCsrfToken(browser, request)) return form({ status: 403, problem: words.outdated })
       const { id, waitsFor } = yield* join(request, inputOf(request))
       const kind = waitsFor !== undefined && deps.joining ? "status" : "log-in"
       const secret = yield* Cells.welcome(deps, { account: id, address: request.address(), access: { kind } })
-      if (kind === "status") return goTo(secret)
-      return onward.welcome(onward.nextOf(request), yield* BrowserSession.replaceLogin(deps, browser, secret))
+      if (kind === "status") return goTo(secret, BrowserSession.rememberSignUp(deps, StatusLink.keyIn(secret)))
+      const next = InvitationLink.groupPage(groups) ?? onward.nextOf(request)
+      return onward.welcome(next, yield* BrowserSession.replaceLogin(deps, browser, secret))
     }).pipe(
       Effect.catchTag(
         "ApiError",

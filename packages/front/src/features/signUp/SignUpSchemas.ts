@@ -10,9 +10,10 @@ export const Invitation = entity("Invitation", "A link with which people can sig
   note: Text,
   state: about(
     oneOf(["valid", "revoked", "expired", "used_up", "suspended"]),
-    "`suspended` while its maker is suspended or frozen"
+    "`suspended` while its maker is suspended or frozen. A join link also while its group is suspended or deleted, or its maker does not moderate it"
   ),
-  group_ids: about(list(Id), "The groups that new members join"),
+  group_ids: about(list(Id), "The groups that people join with it"),
+  join_link: about(Flag, "Whether it is the join link of its group"),
   uses: Count,
   max_uses: orNull(Count),
   created_at: Time,

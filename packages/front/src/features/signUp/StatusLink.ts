@@ -1,4 +1,4 @@
-/** The link to the page that tells a new person what their account waits for. It gives no access to the account. */
+/** The link to the page that tells a new person what their account waits for. Its key logs nobody in by itself. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { WaitsFor } from "@rookery/domain/internal/signUp/SignUp"
 import type { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
@@ -23,6 +23,9 @@ export const make = ({ joining, settings }: Needs, account: AccountId): Effect.E
     const secret = Secrets.mint(settings.secretPrefix)
     return Effect.as(joining.store.addresses.createStatusKey(Secrets.digest(secret), account), `${path}?key=${secret}`)
   })
+
+/** The key in a result of `make`. */
+export const keyIn = (page: string): string => page.slice(`${path}?key=`.length)
 
 /** For apps. They know Mastodon's sentences. */
 export const refusals: Readonly<Record<WaitsFor, ApiError>> = {

@@ -21,7 +21,7 @@ export const notice = (
   { settings, words }: Pick<View, "settings" | "words">,
   title: string,
   body: Markup,
-  more: Pick<Page, "headers" | "status"> = {}
+  more: Pick<Page, "headers" | "script" | "status"> = {}
 ): Answer =>
   page({
     ...more,
@@ -34,13 +34,22 @@ export const notice = (
 
 const address = (email: string | null): Markup => html`<strong class="address">${email ?? ""}</strong>`
 
-const logInLink = ({ hasWebApp, words }: View, next = ""): Markup =>
-  hasWebApp ? html`<p><a href="${AccountPages.logInPath}${next}">${words.logIn}</a></p>` : html``
+const logInLink = ({ hasWebApp, words }: View, next = "/"): Markup =>
+  hasWebApp
+    ? html`<p><a class="way" href="${AccountPages.linkTo(AccountPages.logInPath, next)}">${words.logIn}</a></p>`
+    : html``
 
-/** For an account whose address is confirmed. */
-export const confirmed = (view: View, { waitsFor }: AddressState): Answer => {
+/** For an open account. `next` is its first page in the app. */
+export const ready = (view: View, next: string, isLoggedIn: boolean): Answer => {
   const texts = view.words.joining
-  if (waitsFor === null) return notice(view, texts.ready, logInLink(view, "?next=%2Fwelcome"))
+  const link = isLoggedIn && view.hasWebApp
+    ? html`<p><a class="way" href="${next}">${texts.proceed}</a></p>`
+    : logInLink(view, next)
+  return notice(view, texts.ready, link)
+}
+
+export const awaitsApproval = (view: View): Answer => {
+  const texts = view.words.joining
   const hint = view.settings.mail === undefined ? texts.pendingHint : texts.pendingMailHint
   return notice(view, texts.pending, html`<p>${hint}</p>`)
 }
@@ -72,14 +81,21 @@ ${AccountPages.field(field, error === undefined ? {} : problemsOf(words, error))
   )
 }
 
-export const question = (view: View, { unconfirmed: email, username }: AddressState, key: string): Answer => {
+/** With `isAtOnce`, a script sends the form. */
+export const question = (
+  view: View,
+  { unconfirmed: email, username }: AddressState,
+  key: string,
+  isAtOnce: boolean
+): Answer => {
   const texts = view.words.joining
   return notice(
     view,
     texts.confirm,
     html`<p><bdi><strong>@${username}</strong></bdi><br>${address(email)}</p>
 <form method="post" action="${StatusLink.confirmPath}">${hidden("key", key)}
-<button class="first">${texts.confirmButton}</button></form>`
+<button class="first">${texts.confirmButton}</button></form>`,
+    isAtOnce ? { script: "document.forms[0].submit()" } : {}
   )
 }
 

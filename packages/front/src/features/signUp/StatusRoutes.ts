@@ -1,4 +1,8 @@
-/** The status page of a new account, and the links that confirm addresses. A link's key is all that a form needs. */
+/**
+ * The status page of a new account, and the links that confirm addresses. A link's key is all that a form needs.
+ * Only the browser in which the account was made is logged in by it: the address may be a stranger's.
+ */
+import { isSecondFactor } from "@rookery/store/internal/logIn/LogInStore"
 import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -11,10 +15,15 @@ import { documented, open, type Request, type Route, route, withRateClass } from
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
-import type { ChangeAddress, Needs } from "./AddressChanges.ts"
+import * as BrowserSession from "../logIn/BrowserSession.ts"
+import { enter, firstSteps } from "../logIn/WebLogInRoutes.ts"
+import type * as AddressChanges from "./AddressChanges.ts"
 import * as Cells from "./Cells.ts"
+import * as InvitationLink from "./InvitationLink.ts"
 import * as StatusLink from "./StatusLink.ts"
 import * as StatusPages from "./StatusPages.ts"
+
+type Needs = AddressChanges.Needs & Pick<Cells.Needs, "oauth">
 
 const readForm = Input.texts("email", "key")
 
@@ -27,14 +36,29 @@ interface Opened {
 
 type Step = (opened: Opened) => Effect.Effect<Answer, ApiError | StoreError>
 
-const show: Step = ({ key, state, view }) =>
-  Effect.succeed(
-    state.waitsFor === "confirmation"
-      ? StatusPages.unconfirmed(view, state, key, state.unconfirmed ?? "")
-      : StatusPages.confirmed(view, state)
+const firstPageOf = ({ joining }: Needs, { id }: AddressState) =>
+  Effect.map(
+    joining.store.invitations.groupsOfNewcomer(id),
+    (groups) => firstSteps(InvitationLink.groupPage(groups) ?? "/")
   )
 
-const sendAgain = (change: ChangeAddress): Step => ({ key, request, state, view }) => {
+/** Whether the link is of a new account that was made in this browser. */
+const isOwnSignUp = (deps: Needs, { request, state }: Opened): Effect.Effect<boolean, StoreError> => {
+  const key = BrowserSession.signUpKey(deps, request)
+  return key === undefined || state.waitsFor !== "confirmation"
+    ? Effect.succeed(false)
+    : Effect.map(deps.joining.store.addresses.stateByKey(Secrets.digest(key), "sign-up"), (own) => own?.id === state.id)
+}
+
+const show = (deps: Needs): Step => ({ key, request, state, view }) =>
+  Effect.gen(function*() {
+    if (state.waitsFor === "confirmation") return StatusPages.unconfirmed(view, state, key, state.unconfirmed ?? "")
+    if (state.waitsFor === "approval") return StatusPages.awaitsApproval(view)
+    const { account } = yield* BrowserSession.read(deps, request)
+    return StatusPages.ready(view, yield* firstPageOf(deps, state), account === state.id)
+  })
+
+const sendAgain = (change: AddressChanges.ChangeAddress): Step => ({ key, request, state, view }) => {
   const again = goTo(`${StatusLink.path}?key=${key}`)
   const email = readForm(request.fields).email
   if (state.waitsFor !== "confirmation") return Effect.succeed(again)
@@ -44,11 +68,18 @@ const sendAgain = (change: ChangeAddress): Step => ({ key, request, state, view 
   )
 }
 
-/** Programs that check mails open their links, so only the form confirms. */
-const ask: Step = ({ key, state, view }) => Effect.succeed(StatusPages.question(view, state, key))
+/**
+ * Programs that check mails open their links, so only the form confirms. It sends itself in the browser of the sign-up,
+ * whose cookie they lack.
+ */
+const ask = (deps: Needs): Step => (opened) =>
+  Effect.map(isOwnSignUp(deps, opened), (isOwn) => StatusPages.question(opened.view, opened.state, opened.key, isOwn))
 
-const confirm = (deps: Needs): Step => ({ key, state, view }) =>
+const confirm = (deps: Needs): Step => (opened) =>
   Effect.gen(function*() {
+    const { key, request, state, view } = opened
+    const mayLogIn = view.hasWebApp && (yield* isOwnSignUp(deps, opened)) &&
+      !(yield* deps.oauth.methods(state.id)).some(isSecondFactor)
     const after = yield* Cells.withAddress(
       deps,
       state.unconfirmed!,
@@ -58,10 +89,13 @@ const confirm = (deps: Needs): Step => ({ key, state, view }) =>
     if (after === "Taken") return StatusPages.taken(view)
     yield* AccountChanges.access(deps, after)
     deps.joining.proceed()
-    return state.waitsFor === null ? StatusPages.changed(view, after) : StatusPages.confirmed(view, after)
+    if (state.waitsFor === null) return StatusPages.changed(view, after)
+    if (!mayLogIn || after.waitsFor !== null) return yield* show(deps)({ ...opened, state: after })
+    const headers = yield* BrowserSession.logIn(deps, yield* BrowserSession.read(deps, request), after.id)
+    return enter(yield* firstPageOf(deps, after), headers)
   })
 
-export const routes = (deps: Needs, change: ChangeAddress, hasWebApp: boolean): ReadonlyArray<Route> => {
+export const routes = (deps: Needs, change: AddressChanges.ChangeAddress, hasWebApp: boolean): ReadonlyArray<Route> => {
   const pageOfKey = (method: "GET" | "POST", path: string, step: Step): Route =>
     route(method, path, open, (request) => {
       const view = { settings: deps.settings, words: wordsFor(request), hasWebApp }
@@ -72,7 +106,7 @@ export const routes = (deps: Needs, change: ChangeAddress, hasWebApp: boolean): 
       )
     })
   return [
-    documented(pageOfKey("GET", StatusLink.path, show), {
+    documented(pageOfKey("GET", StatusLink.path, show(deps)), {
       summary: "The page that says what a new account waits for",
       input: readForm,
       ignored: ["email"],
@@ -83,7 +117,7 @@ export const routes = (deps: Needs, change: ChangeAddress, hasWebApp: boolean): 
       input: readForm,
       answer: Output.page
     }),
-    documented(pageOfKey("GET", StatusLink.confirmPath, ask), {
+    documented(pageOfKey("GET", StatusLink.confirmPath, ask(deps)), {
       summary: "The page of the link that confirms an address",
       input: readForm,
       ignored: ["email"],

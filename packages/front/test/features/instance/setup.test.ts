@@ -91,6 +91,29 @@ describe("a set-up link", () => {
         assert.deepStrictEqual(yield* described((yield* startFront("b")).client), server)
       })))
 
+  for (
+    const [answers, isMembersOnly] of [
+      [{ sign_up: "invitation", readers: "members" }, true],
+      [{ sign_up: "invitation", readers: "everybody" }, false],
+      [{ sign_up: "invitation" }, false]
+    ] as const
+  ) {
+    it.live(`suggests members only for a closed server, and saves ${JSON.stringify(answers)}`, () =>
+      withFronts(0, () =>
+        Effect.gen(function*() {
+          const { client, link } = yield* startFront("a")
+          const key = keyOf(link)
+          const fields = { ...newAccount("pat"), ...answers }
+          const chosen = ({ text }: { text: string }) => /name="readers" value="(\w+)" checked/.exec(text)![1]
+          assert.strictEqual(chosen(yield* client.call("GET", `/setup?key=${key}`)), "everybody")
+          const refused = yield* submit(client, key, { ...fields, readers: "friends" })
+          assert.deepStrictEqual([refused.status, chosen(refused), yield* accounts], [422, "members", []])
+          assert.strictEqual((yield* submit(client, key, fields)).status, 200)
+          assert.strictEqual((yield* client.ok("GET", "/api/v2/instance")).members_only, isMembersOnly)
+          assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/public")).status, isMembersOnly ? 401 : 200)
+        })))
+  }
+
   it.live("makes one owner and one account of many claims at once, with the links of several fronts", () =>
     withFronts(0, () =>
       Effect.gen(function*() {

@@ -14,6 +14,7 @@ import { type Group, moderates, pathOfGroup } from "../Group.ts"
 import { Members } from "../Members.tsx"
 import { useGroupTexts } from "../Texts.ts"
 import { WithGroup } from "../WithGroup.tsx"
+import { JoinLink } from "./JoinLink.tsx"
 import { People } from "./People.tsx"
 import { Reports } from "./Reports.tsx"
 import { Settings } from "./Settings.tsx"
@@ -49,6 +50,7 @@ const Tools = ({ group, isStaff, tab }: ToolsProps): ReactNode => {
           </a>
         ))}
       </nav>
+      {tab === "invitations" && <JoinLink group={group} />}
       {content()}
     </>
   )

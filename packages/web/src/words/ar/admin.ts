@@ -1,4 +1,5 @@
 /** Texts of the administration area. */
+import { readers } from "@rookery/domain/internal/words/ar"
 import { apps } from "./admin/apps.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
@@ -98,6 +99,7 @@ export const admin = {
     download: "تنزيل للطباعة"
   },
   checklist: {
+    readers,
     title: "جهّز خادمك",
     dismiss: "إخفاء قائمة المهام",
     isDone: "تم",

@@ -4,6 +4,7 @@ import { isolated } from "../Grammar.ts"
 export const setup = {
   firstSteps: {
     title: "أهلًا بك",
+    later: "أضف اسمك وصورتك",
     skip: "تخطٍّ",
     step: (number: number, count: number) => `الخطوة ${number} من ${count}`,
     next: "التالي",

@@ -1,4 +1,5 @@
 /** Texts of the administration area. */
+import { readers } from "@rookery/domain/internal/words/de"
 import { apps } from "./admin/apps.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
@@ -99,6 +100,7 @@ export const admin = {
     download: "Zum Drucken herunterladen"
   },
   checklist: {
+    readers,
     title: "Richte deinen Server ein",
     dismiss: "Checkliste ausblenden",
     isDone: "Erledigt",

@@ -2,6 +2,7 @@
 export const setup = {
   firstSteps: {
     title: "Willkommen",
+    later: "Name und Bild hinzufügen",
     skip: "Überspringen",
     step: (number: number, count: number) => `Schritt ${number} von ${count}`,
     next: "Weiter",

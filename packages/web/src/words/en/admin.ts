@@ -1,4 +1,5 @@
 /** Texts of the administration area. */
+import { readers } from "@rookery/domain/internal/words/en"
 import { apps } from "./admin/apps.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
@@ -99,6 +100,7 @@ export const admin = {
     download: "Download for printing"
   },
   checklist: {
+    readers,
     title: "Set up your server",
     dismiss: "Hide the checklist",
     isDone: "Done",

@@ -2,6 +2,7 @@
 export const setup = {
   firstSteps: {
     title: "Welcome",
+    later: "Add your name and a picture",
     skip: "Skip",
     step: (number: number, count: number) => `Step ${number} of ${count}`,
     next: "Next",

@@ -1,4 +1,5 @@
 /** Texts of the administration area. */
+import { readers } from "@rookery/domain/internal/words/es"
 import { apps } from "./admin/apps.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
@@ -99,6 +100,7 @@ export const admin = {
     download: "Descargar para imprimir"
   },
   checklist: {
+    readers,
     title: "Configura tu servidor",
     dismiss: "Ocultar la lista",
     isDone: "Hecho",

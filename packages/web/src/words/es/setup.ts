@@ -2,6 +2,7 @@
 export const setup = {
   firstSteps: {
     title: "Te damos la bienvenida",
+    later: "Añade tu nombre y una foto",
     skip: "Omitir",
     step: (number: number, count: number) => `Paso ${number} de ${count}`,
     next: "Siguiente",

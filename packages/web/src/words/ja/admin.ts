@@ -1,4 +1,5 @@
 /** Texts of the administration area. */
+import { readers } from "@rookery/domain/internal/words/ja"
 import { apps } from "./admin/apps.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
@@ -98,6 +99,7 @@ export const admin = {
     download: "印刷用にダウンロード"
   },
   checklist: {
+    readers,
     title: "サーバーを準備しましょう",
     dismiss: "チェックリストを隠す",
     isDone: "完了",

@@ -2,6 +2,7 @@
 export const setup = {
   firstSteps: {
     title: "ようこそ",
+    later: "名前と画像を追加",
     skip: "スキップ",
     step: (number: number, count: number) => `ステップ ${number} / ${count}`,
     next: "次へ",

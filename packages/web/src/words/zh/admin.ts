@@ -1,4 +1,5 @@
 /** Texts of the administration area. */
+import { readers } from "@rookery/domain/internal/words/zh"
 import { apps } from "./admin/apps.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
@@ -98,6 +99,7 @@ export const admin = {
     download: "下载以便打印"
   },
   checklist: {
+    readers,
     title: "设置你的服务器",
     dismiss: "隐藏清单",
     isDone: "已完成",

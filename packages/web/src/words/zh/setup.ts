@@ -2,6 +2,7 @@
 export const setup = {
   firstSteps: {
     title: "欢迎",
+    later: "添加你的名字和头像",
     skip: "跳过",
     step: (number: number, count: number) => `第 ${number} 步，共 ${count} 步`,
     next: "下一步",

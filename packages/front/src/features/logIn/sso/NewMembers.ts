@@ -15,7 +15,7 @@ import { contactOf } from "../../instance/InstanceJson.ts"
 import * as Cells from "../../signUp/Cells.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as InviterFields from "../../signUp/InviterFields.ts"
-import { inviterOf } from "../../signUp/Joining.ts"
+import { groupsOf, inviterOf } from "../../signUp/Joining.ts"
 import { makeJoin, usernameMax } from "../../signUp/SignUpRoutes.ts"
 import * as Finish from "../Finish.ts"
 import * as Owners from "../Owners.ts"
@@ -63,8 +63,8 @@ export const invitationOf = (
     : Effect.map(joining.store.invitations.byId(BigInt(id)), (found) => found?.state === "valid" ? found : undefined)
 
 const inviterFields = (deps: Needs, { request, words }: Finish.Visit, invitation: Invitation | undefined) =>
-  Effect.map(inviterOf(deps, invitation), (inviter) => ({
-    intro: invitation && InviterFields.intro(words.joining, inviter),
+  Effect.zipWith(inviterOf(deps, invitation), groupsOf(deps, invitation), (inviter, groups) => ({
+    intro: invitation && InviterFields.intro(words, inviter, groups),
     more: InviterFields.choice(words.joining, inviter, request)
   }))
 
@@ -170,7 +170,8 @@ const stepRoute = (deps: Needs, method: "GET" | "POST", take: Take): Route =>
     (visit) =>
       Effect.flatMap(Steps.find(deps, "username", visit.browser, readKey(visit.request.fields).key), (step) => {
         const provider = deps.ssoProvider.current()
-        return step === undefined || provider?.issuer !== step.data.issuer
+        if (step === undefined) return Effect.succeed(Finish.withoutStep(deps, visit))
+        return provider?.issuer !== step.data.issuer
           ? Effect.succeed(StepPages.expired(deps.settings, visit.words))
           : take(visit, step, provider)
       })

@@ -41,6 +41,7 @@ it("knows every module that makes a token, a code or a browser's log-in", () => 
     "Finish",
     "SetupRoutes",
     "SignUpRoutes",
+    "StatusRoutes",
     "TokenRoutes",
     "WebLogInRoutes"
   ])
@@ -91,6 +92,9 @@ it.live("asks for a code on every way to a token, on any front, and takes each c
       for (const [name, value] of visitor.jar) elsewhere.jar.set(name, value)
       const done = yield* elsewhere.submit(asks, { otp: ` ${codes[0]!.toUpperCase()} ` })
       assert.include((yield* elsewhere.visit(done.location!)).text, "@ann")
+      const secondStep = /action="([^"]+)"/.exec(asks.text)![1]!
+      assert.strictEqual((yield* elsewhere.visit(secondStep)).location, "/", "Back after the login")
+      assert.strictEqual((yield* makeBrowser(other.base).visit(secondStep)).status, 410)
       assert.strictEqual((yield* visitor.submit(asks, { otp: codes[1]! })).status, 410)
       assert.strictEqual((yield* grant({ otp: codes[0] })).status, 400)
 

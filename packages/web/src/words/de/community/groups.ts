@@ -100,6 +100,20 @@ export const groups: AreaTexts["groups"] = {
   },
   requestsWaiting: "Es gibt Beitrittsanfragen",
   reportsWaiting: "Es gibt offene Meldungen",
+  link: {
+    title: "Beitrittslink",
+    hint: "Wer den Link oder seinen QR-Code hat, kann ohne Anfrage beitreten.",
+    newcomers: {
+      admitted: "Wer ihn hat, kann beitreten und dafür ein Konto erstellen.",
+      approval: "Wer ihn hat, kann beitreten. Neue Konten warten auf die Freigabe durch die Moderation des Servers.",
+      refused: "Wer ihn und ein Konto hier hat, kann beitreten. Er erstellt keine Konten."
+    },
+    end: "Link beenden",
+    endQuestion: "Diesen Link beenden? Er und sein QR-Code funktionieren dann nicht mehr. Wer beigetreten ist, bleibt.",
+    paused: "Funktioniert zurzeit nicht",
+    invalid: "Dieser Link funktioniert nicht mehr",
+    invalidHint: "Bitte die Moderation der Gruppe um einen neuen."
+  },
   invitePeople: "Personen einladen",
   invite: "Einladen",
   invited: (name) => `${name} ist eingeladen`,

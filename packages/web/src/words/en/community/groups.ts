@@ -98,6 +98,20 @@ export const groups = {
   },
   requestsWaiting: "People are asking to join",
   reportsWaiting: "There are open reports",
+  link: {
+    title: "Join link",
+    hint: "Anyone who has the link or its QR code can join without asking.",
+    newcomers: {
+      admitted: "Anyone who has it can join, and create an account for that.",
+      approval: "Anyone who has it can join. New accounts wait for approval by the server’s moderators.",
+      refused: "Anyone who has it and an account here can join. It doesn’t create accounts."
+    },
+    end: "End link",
+    endQuestion: "End this link? It stops working, and so does its QR code. People who have joined stay.",
+    paused: "Not working at the moment",
+    invalid: "This link no longer works",
+    invalidHint: "Ask the group’s moderators for a new one."
+  },
   invitePeople: "Invite people",
   invite: "Invite",
   invited: (name: string) => `Invited ${name}`,

@@ -99,6 +99,22 @@ export const groups: AreaTexts["groups"] = {
   },
   requestsWaiting: "Hay solicitudes para unirse",
   reportsWaiting: "Hay denuncias abiertas",
+  link: {
+    title: "Enlace para unirse",
+    hint: "Quien tenga el enlace o su código QR puede unirse sin pedirlo.",
+    newcomers: {
+      admitted: "Quien lo tenga puede unirse y crear una cuenta para ello.",
+      approval:
+        "Quien lo tenga puede unirse. Las cuentas nuevas esperan la aprobación de los moderadores del servidor.",
+      refused: "Quien lo tenga y ya tenga una cuenta aquí puede unirse. No crea cuentas."
+    },
+    end: "Desactivar enlace",
+    endQuestion:
+      "¿Desactivar este enlace? Dejará de funcionar, igual que su código QR. Quienes ya se unieron se quedan.",
+    paused: "No funciona por ahora",
+    invalid: "Este enlace ya no funciona",
+    invalidHint: "Pide uno nuevo a los moderadores del grupo."
+  },
   invitePeople: "Invitar a personas",
   invite: "Invitar",
   invited: (name) => `Has invitado a ${name}`,

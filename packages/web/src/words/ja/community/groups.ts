@@ -100,6 +100,20 @@ export const groups: AreaTexts["groups"] = {
   },
   requestsWaiting: "参加リクエストがあります",
   reportsWaiting: "未対応の通報があります",
+  link: {
+    title: "参加リンク",
+    hint: "リンクかQRコードがあれば、リクエストなしで参加できます。",
+    newcomers: {
+      admitted: "リンクがあれば誰でも参加でき、アカウントも作成できます。",
+      approval: "リンクがあれば誰でも参加できます。新しいアカウントにはサーバーのモデレーターの承認が必要です。",
+      refused: "このサーバーのアカウントがある人は、リンクから参加できます。アカウントは作成できません。"
+    },
+    end: "リンクを無効にする",
+    endQuestion: "このリンクを無効にしますか？QRコードも使えなくなります。参加済みのメンバーはそのまま残ります。",
+    paused: "現在は使えません",
+    invalid: "このリンクは使えなくなりました",
+    invalidHint: "グループのモデレーターに新しいリンクをもらってください。"
+  },
   invitePeople: "メンバーを招待",
   invite: "招待",
   invited: (name) => `${name}を招待しました`,

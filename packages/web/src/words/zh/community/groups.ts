@@ -99,6 +99,20 @@ export const groups: AreaTexts["groups"] = {
   },
   requestsWaiting: "有人申请加入",
   reportsWaiting: "有待处理的举报",
+  link: {
+    title: "加入链接",
+    hint: "持有链接或其二维码的人无需申请即可加入。",
+    newcomers: {
+      admitted: "持有链接的人都可以加入，也可以为此创建账号。",
+      approval: "持有链接的人都可以加入。新账号需等待服务器的审核。",
+      refused: "持有链接且在本站已有账号的人可以加入。此链接不能创建账号。"
+    },
+    end: "停用链接",
+    endQuestion: "停用此链接？链接及其二维码都将失效。已加入的成员不受影响。",
+    paused: "暂时无法使用",
+    invalid: "此链接已失效",
+    invalidHint: "请向群组的管理者索取新链接。"
+  },
   invitePeople: "邀请他人",
   invite: "邀请",
   invited: (name) => `已邀请${name}`,
