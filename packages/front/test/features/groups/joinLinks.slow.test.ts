@@ -34,7 +34,8 @@ const links = Effect.fnUntraced(function*(client: Client) {
   assert.strictEqual(yield* statusOf(group.call(mod, "POST", "/link")), 503)
   yield* sql`DELETE FROM gossip_datacenters WHERE number = 9`
   assert.isNull(yield* link(mod, "GET"))
-  const { code, newcomers } = (yield* eventually(group.call(mod, "POST", "/link"), ({ status }) => status === 200)).body.link
+  const { code, newcomers } =
+    (yield* eventually(group.call(mod, "POST", "/link"), ({ status }) => status === 200)).body.link
   assert.strictEqual((yield* link(teacher, "POST")).code, code)
   for (const method of ["GET", "POST", "DELETE"]) {
     for (const one of [ann, ben]) assert.strictEqual(yield* statusOf(group.call(one, method, "/link")), 403)
@@ -108,7 +109,8 @@ const links = Effect.fnUntraced(function*(client: Client) {
   assert.strictEqual(yield* statusOf(apply("stranger", { invite_code: next.code })), 403)
 })
 
-it.live("a join link admits people while its group, its maker and the server allow it", () => withFront(links, { web: noPages }))
+it.live("a join link admits people while its group, its maker and the server allow it", () =>
+  withFront(links, { web: noPages }))
 
 const nextOf = ({ location }: Page) => new URL(location!, publicUrl).searchParams.get("next")
 
