@@ -45,8 +45,12 @@ const signUp = Effect.fnUntraced(function*(url: string, name: string) {
     client.api("/notifications"),
     (all) => all.flatMap(({ status, type }) => status ? [`${type} ${status.id}`] : [])
   )
+  const ofGroups = Effect.map(
+    client.api("/notifications?supported_types[]=mention"),
+    (all) => all.flatMap(({ fallback, type }) => fallback ? [type] : [])
+  )
   const search = (q: string) => client.api(`/../v2/search?q=${q}`)
-  return { ...client, ...person, search, groups, list, notified, homeIds: list("/timelines/home") }
+  return { ...client, ...person, search, groups, list, notified, ofGroups, homeIds: list("/timelines/home") }
 })
 
 /** Opens a stream. Returns an effect that gives the names of its events so far. */
@@ -79,7 +83,9 @@ const story = Effect.gen(function*() {
   const timelineOf = (one: typeof ann) => one.list(`/accounts/${id}/statuses`)
   const stateOf = (one: typeof ann) => Effect.map(one.groups("GET", `/${id}`), ({ membership }) => membership.state)
   yield* teacher.groups("POST", `/${id}/invitations`, { account_id: ann.id })
+  yield* becomes("ann's invitation", ann.ofGroups, ["group.invitation"])
   yield* ann.groups("POST", `/${id}/join`)
+  yield* becomes("ann's invitation", ann.ofGroups, [])
   yield* becomes("ann", stateOf(ann), "member")
   yield* teacher.groups("PUT", `/${id}/members/${ann.id}`, { role: "moderator" })
 
@@ -129,7 +135,10 @@ const story = Effect.gen(function*() {
   // A moderator admits somebody from a third datacenter, who gets the history of all.
   yield* ben.groups("POST", `/${id}/join`)
   yield* becomes("the requests", Effect.map(ann.groups("GET", `/${id}/requests`), idsOf), [ben.id])
+  for (const one of [teacher, ann]) yield* becomes("the request", one.ofGroups, ["group.request"])
   yield* ann.groups("POST", `/${id}/requests/${ben.id}/admit`)
+  for (const one of [teacher, ann]) yield* becomes("the request", one.ofGroups, [])
+  yield* becomes("the approval", ben.ofGroups, ["group.approval"])
   yield* becomes("ben's timeline", timelineOf(ben), history)
   yield* becomes("ben's home", ben.homeIds, idsOf([quote, question, welcome]))
   assert.deepStrictEqual(idsOf((yield* ben.api(`/statuses/${welcome.id}/context`)).descendants), [reply.id])
@@ -150,6 +159,11 @@ const story = Effect.gen(function*() {
   yield* becomes("ben's notifications", ben.notified, [`mention ${alone.id}`])
   yield* teacher.groups("DELETE", `/${id}/statuses/${alone.id}`)
   yield* becomes("ben's stream", stream, ["update", "status.update", "delete"])
+  yield* becomes("the deleted post", ann.ofGroups, ["group.post_removal"])
+  const report = yield* ben.api("/reports", { body: { account_id: ann.id, status_ids: [question.id] } })
+  yield* becomes("the reports", Effect.map(teacher.groups("GET", `/${id}/reports`), idsOf), [report.id])
+  yield* teacher.groups("POST", `/${id}/reports/${report.id}/resolve`)
+  yield* becomes("the decision", ben.ofGroups, ["report.decision", "group.approval"])
 
   // Repair brings back a lost post, and the group that an earlier version has dropped.
   const damage = `PERFORM set_config('rookery.quiet', 'on', true); DELETE FROM posts WHERE id = ${question.id};
@@ -159,6 +173,7 @@ const story = Effect.gen(function*() {
 
   yield* ann.groups("DELETE", `/${id}/members/${ben.id}`)
   yield* becomes("ben", stateOf(ben), "none")
+  yield* becomes("the removal", ben.ofGroups, ["group.removal", "report.decision", "group.approval"])
   yield* becomes("ben's home", ben.homeIds, [])
   yield* isShownNothing(ben)
 

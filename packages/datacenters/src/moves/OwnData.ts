@@ -119,7 +119,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
   announcement_dismissals: plain("announcement_dismissals", "announcement", ["announcement"]),
   for_you_controls: plain("for_you_controls", "1", ["strangers", "languages"]),
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
-  mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "digest", "language"]),
+  mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "groups", "digest", "language"]),
   presence_hidden: plain("presence_hidden", "1", []),
   write_keys: externalIds,
   bookmarks,

@@ -1,6 +1,21 @@
 /** Kinds of notifications, and how they are grouped and filtered. */
 
-/** The database stores the index, so never reorder these. */
+/** What happens in a group. Each is about a row of `group_events`. */
+export const groupKinds = [
+  "group.invitation",
+  "group.request",
+  "group.approval",
+  "group.removal",
+  "group.post_removal"
+] as const
+
+/** Kinds that Mastodon lacks. Some of its apps fail on a kind that they do not know, so clients must ask for these. */
+export const ownKinds = [...groupKinds, "report.decision"] as const
+export type OwnKind = (typeof ownKinds)[number]
+
+export const isOwn = (kind: string): kind is OwnKind => (ownKinds as ReadonlyArray<string>).includes(kind)
+
+/** The database stores the index, so never reorder these, or the lists above. */
 export const kinds = [
   "favourite",
   "reblog",
@@ -14,14 +29,21 @@ export const kinds = [
   "admin.sign_up",
   "moderation_warning",
   "quote",
-  "quoted_update"
+  "quoted_update",
+  ...ownKinds
 ] as const
 export type NotificationKind = (typeof kinds)[number]
 
 export const numberOf = (kind: NotificationKind): number => kinds.indexOf(kind)
 
 /** Kinds that are shown as one group if they are about the same post, or in the same period. */
-export const groupable: ReadonlyArray<NotificationKind> = ["favourite", "reblog", "follow", "admin.sign_up"]
+export const groupable: ReadonlyArray<NotificationKind> = [
+  "favourite",
+  "reblog",
+  "follow",
+  "admin.sign_up",
+  "group.request"
+]
 
 /** Length of a period, in hours. */
 export const groupHours = 12

@@ -283,7 +283,13 @@ export const ar: Texts = {
     "admin.sign_up": (name) => `تسجيل جديد: ${name}`,
     moderation_warning: "رسالة من المشرفين",
     quote: (name) => `اقتباس لمنشورك من ${name}`,
-    quoted_update: (name) => `تعديل من ${name} على منشور اقتبسته`
+    quoted_update: (name) => `تعديل من ${name} على منشور اقتبسته`,
+    "group.invitation": (name, group) => `دعوة من ${name} إلى ${isolated(group)}`,
+    "group.request": (name, group) => `طلب من ${name} للانضمام إلى ${isolated(group)}`,
+    "group.approval": (name) => `تم قبول طلب انضمامك إلى ${name}`,
+    "group.removal": (name) => `تمت إزالتك من ${name}`,
+    "group.post_removal": (name) => `حذف أحد المشرفين منشورك في ${name}`,
+    "report.decision": "بتّ أحد المشرفين في بلاغك"
   },
 
   activityMail: {

@@ -307,7 +307,13 @@ export const de: Texts = {
     "admin.sign_up": (name) => `${name} hat sich registriert`,
     moderation_warning: "Eine Nachricht der Moderation",
     quote: (name) => `${name} hat deinen Beitrag zitiert`,
-    quoted_update: (name) => `${name} hat einen Beitrag bearbeitet, den du zitiert hast`
+    quoted_update: (name) => `${name} hat einen Beitrag bearbeitet, den du zitiert hast`,
+    "group.invitation": (name, group) => `${name} hat dich in ${group} eingeladen`,
+    "group.request": (name, group) => `${name} möchte ${group} beitreten`,
+    "group.approval": (name) => `Du wurdest in ${name} aufgenommen`,
+    "group.removal": (name) => `Du wurdest aus ${name} entfernt`,
+    "group.post_removal": (name) => `Die Moderation hat deinen Beitrag in ${name} gelöscht`,
+    "report.decision": "Die Moderation hat über deine Meldung entschieden"
   },
 
   activityMail: {

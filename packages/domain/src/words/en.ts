@@ -315,7 +315,13 @@ export const en = {
     "admin.sign_up": (name: string) => `${name} signed up`,
     moderation_warning: "A message from the moderators",
     quote: (name: string) => `${name} quoted your post`,
-    quoted_update: (name: string) => `${name} edited a post you quoted`
+    quoted_update: (name: string) => `${name} edited a post you quoted`,
+    "group.invitation": (name: string, group: string) => `${name} invited you to ${group}`,
+    "group.request": (name: string, group: string) => `${name} asked to join ${group}`,
+    "group.approval": (name: string) => `Your request to join ${name} was approved`,
+    "group.removal": (name: string) => `You were removed from ${name}`,
+    "group.post_removal": (name: string) => `A moderator deleted your post in ${name}`,
+    "report.decision": "A moderator has decided on your report"
   },
 
   /** Mails about unread notifications, digests, and the page that ends them. */

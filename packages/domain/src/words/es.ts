@@ -305,7 +305,13 @@ export const es: Texts = {
     "admin.sign_up": (name) => `${name} se registró`,
     moderation_warning: "Un aviso de moderación",
     quote: (name) => `${name} citó tu publicación`,
-    quoted_update: (name) => `${name} editó una publicación que citaste`
+    quoted_update: (name) => `${name} editó una publicación que citaste`,
+    "group.invitation": (name, group) => `${name} te invitó a ${group}`,
+    "group.request": (name, group) => `${name} pidió unirse a ${group}`,
+    "group.approval": (name) => `Se aprobó tu solicitud para unirte a ${name}`,
+    "group.removal": (name) => `Te quitaron de ${name}`,
+    "group.post_removal": (name) => `Un moderador eliminó tu publicación en ${name}`,
+    "report.decision": "Un moderador resolvió tu denuncia"
   },
 
   activityMail: {

@@ -291,7 +291,13 @@ export const ja: Texts = {
     "admin.sign_up": (name) => `${name}さんが登録しました`,
     moderation_warning: "モデレーターからのお知らせ",
     quote: (name) => `${name}さんがあなたの投稿を引用しました`,
-    quoted_update: (name) => `${name}さんがあなたの引用した投稿を編集しました`
+    quoted_update: (name) => `${name}さんがあなたの引用した投稿を編集しました`,
+    "group.invitation": (name, group) => `${name}さんがあなたを${group}に招待しました`,
+    "group.request": (name, group) => `${name}さんが${group}への参加をリクエストしました`,
+    "group.approval": (name) => `${name}への参加が承認されました`,
+    "group.removal": (name) => `${name}のメンバーから外されました`,
+    "group.post_removal": (name) => `モデレーターが${name}でのあなたの投稿を削除しました`,
+    "report.decision": "あなたの通報への対応が完了しました"
   },
 
   activityMail: {

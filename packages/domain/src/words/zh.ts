@@ -280,7 +280,13 @@ export const zh: Texts = {
     "admin.sign_up": (name) => `${name} 注册了`,
     moderation_warning: "来自版主的通知",
     quote: (name) => `${name} 引用了你的帖子`,
-    quoted_update: (name) => `${name} 编辑了你引用过的帖子`
+    quoted_update: (name) => `${name} 编辑了你引用过的帖子`,
+    "group.invitation": (name, group) => `${name} 邀请你加入 ${group}`,
+    "group.request": (name, group) => `${name} 申请加入 ${group}`,
+    "group.approval": (name) => `你加入 ${name} 的申请已获批准`,
+    "group.removal": (name) => `你已被移出 ${name}`,
+    "group.post_removal": (name) => `版主删除了你在 ${name} 的帖子`,
+    "report.decision": "版主已处理你的举报"
   },
 
   activityMail: {

@@ -11,7 +11,7 @@ const replicated = {
     server_secrets sign_up_decisions sso_provider trend_reviews webhooks`,
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
     reports sign_ups`,
-  ofGroups: "deleted_private_groups groups group_invitations group_reports group_roles invitation_groups",
+  ofGroups: "deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups",
   ofApps: "app_accounts app_keys apps",
   forRevocationsAndEarlierVersions: "post_links quotes"
 }

@@ -79,6 +79,7 @@ import machineNumbers from "./migrations/0103_machine_numbers.ts"
 import privateGroups from "./migrations/0104_private_groups.ts"
 import groupCounts from "./migrations/0105_group_counts.ts"
 import joinLinks from "./migrations/0106_join_links.ts"
+import groupEvents from "./migrations/0107_group_events.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -159,7 +160,8 @@ const migrations = {
   "0103_machine_numbers": machineNumbers,
   "0104_private_groups": privateGroups,
   "0105_group_counts": groupCounts,
-  "0106_join_links": joinLinks
+  "0106_join_links": joinLinks,
+  "0107_group_events": groupEvents
 }
 
 const table = "rookery_migrations"

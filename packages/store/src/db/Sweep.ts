@@ -7,6 +7,7 @@ import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
 import { sweepEngagements } from "../forYou/EngagementStore.ts"
 import { sweepLists } from "../forYou/ForYouStore.ts"
+import * as GroupEvents from "../groups/GroupEvents.ts"
 import { sweepGroups } from "../groups/GroupSweep.ts"
 import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
@@ -195,6 +196,7 @@ export const sweep = (
   yield* drain(operation("sweep.oldDeliveries", WebhookSweep.sweepOld(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.surplusDeliveries", WebhookSweep.sweepSurplus(sql, 10 * rowsPerStep)))
   yield* operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql))
+  yield* drain(operation("sweep.groupEvents", GroupEvents.sweepOld(sql, notificationDays, rowsPerStep)))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
   return { changes, keys, reposts, expired, mutes, notifications }

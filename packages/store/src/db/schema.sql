@@ -468,6 +468,8 @@ ALTER TABLE follow_requests ADD CONSTRAINT follow_requests_account_fkey FOREIGN 
 ALTER TABLE follow_requests ADD CONSTRAINT follow_requests_pkey PRIMARY KEY (account, target);
 ALTER TABLE follow_requests ADD CONSTRAINT follow_requests_target_fkey FOREIGN KEY (target) REFERENCES accounts(id) ON DELETE CASCADE;
 CREATE INDEX follow_requests_list ON follow_requests USING btree (target, id DESC);
+CREATE CONSTRAINT TRIGGER group_request_ended AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION group_request_changed();
+CREATE TRIGGER group_requested AFTER INSERT ON follow_requests FOR EACH ROW EXECUTE FUNCTION group_request_changed();
 
 CREATE TABLE followed_tags (
   account bigint NOT NULL,
@@ -646,6 +648,20 @@ CREATE TABLE group_counts (
 );
 ALTER TABLE group_counts ADD CONSTRAINT group_counts_pkey PRIMARY KEY (group_id, id);
 
+CREATE TABLE group_events (
+  id bigint DEFAULT global_id() NOT NULL,
+  group_id bigint NOT NULL,
+  kind smallint NOT NULL,
+  account bigint NOT NULL,
+  sender bigint NOT NULL,
+  withdrawn boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE group_events ADD CONSTRAINT group_events_pkey PRIMARY KEY (id);
+CREATE INDEX group_events_of_person ON group_events USING btree (group_id, account);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_events DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
+
 CREATE TABLE group_invitations (
   group_id bigint NOT NULL,
   account bigint NOT NULL,
@@ -654,7 +670,9 @@ CREATE TABLE group_invitations (
 );
 ALTER TABLE group_invitations ADD CONSTRAINT group_invitations_pkey PRIMARY KEY (group_id, account);
 CREATE INDEX group_invitations_of_account ON group_invitations USING btree (account);
+CREATE CONSTRAINT TRIGGER group_invitation_ended AFTER DELETE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.inviter <> old.account) EXECUTE FUNCTION group_invitation_changed();
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'account');
+CREATE TRIGGER group_invited AFTER INSERT ON group_invitations FOR EACH ROW WHEN (new.inviter <> new.account) EXECUTE FUNCTION group_invitation_changed();
 
 CREATE TABLE group_joins (
   account bigint NOT NULL,
@@ -681,6 +699,7 @@ CREATE TABLE group_reports (
 ALTER TABLE group_reports ADD CONSTRAINT group_reports_pkey PRIMARY KEY (group_id, report);
 CREATE INDEX group_reports_of_report ON group_reports USING btree (report);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('group_id', 'report');
+CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved ON group_reports FOR EACH ROW WHEN (new.resolved AND NOT old.resolved) EXECUTE FUNCTION notify_of_decision('report');
 
 CREATE TABLE group_roles (
   group_id bigint NOT NULL,
@@ -927,7 +946,8 @@ CREATE TABLE mail_choices (
   messages boolean,
   follow_requests boolean,
   digest text,
-  language text
+  language text,
+  groups boolean
 );
 ALTER TABLE mail_choices ADD CONSTRAINT mail_choices_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE mail_choices ADD CONSTRAINT mail_choices_pkey PRIMARY KEY (account);
@@ -1021,6 +1041,7 @@ CREATE TABLE moderation_log (
 ALTER TABLE moderation_log ADD CONSTRAINT moderation_log_pkey PRIMARY KEY (id);
 CREATE INDEX moderation_log_of_account ON moderation_log USING btree (account, id DESC);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER group_post_removed AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION group_post_removed();
 
 CREATE TABLE mutes (
   account bigint NOT NULL,
@@ -1611,6 +1632,7 @@ CREATE INDEX reports_of_target ON reports USING btree (target, id DESC);
 CREATE INDEX reports_open ON reports USING btree (id DESC) WHERE resolved_at IS NULL;
 CREATE INDEX reports_resolved ON reports USING btree (id DESC) WHERE resolved_at IS NOT NULL;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved_at ON reports FOR EACH ROW WHEN (old.resolved_at IS NULL AND new.resolved_at IS NOT NULL) EXECUTE FUNCTION notify_of_decision('id');
 CREATE TRIGGER notify_of_report AFTER INSERT ON reports FOR EACH ROW WHEN (new.resolved_at IS NULL) EXECUTE FUNCTION notify_of_report();
 CREATE TRIGGER webhook_report_created AFTER INSERT ON reports FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.created', 'id');
 CREATE TRIGGER webhook_report_updated AFTER UPDATE OF category, rules, resolved_at ON reports FOR EACH ROW WHEN (old.category IS DISTINCT FROM new.category OR old.rules IS DISTINCT FROM new.rules OR old.resolved_at IS DISTINCT FROM new.resolved_at) EXECUTE FUNCTION webhook_report('report.updated', 'id');

@@ -19,6 +19,7 @@ import { onlyVisible } from "../posts/ShownToSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { beginningsOf } from "../search/SearchWords.ts"
 import * as GroupCreation from "./GroupCreation.ts"
+import * as GroupEvents from "./GroupEvents.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupNames from "./GroupNames.ts"
 import * as GroupReports from "./GroupReports.ts"
@@ -188,6 +189,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   return operations("GroupStore", {
     ...GroupReports.make(sql),
     ...GroupJoins.make(sql),
+    /** The groups that notifications with these subjects are about. */
+    ofEvents: (events: ReadonlyArray<bigint>) => GroupEvents.groupsOf(sql, events),
     /** Whether the server has, or had, any group. */
     exist: Effect.map(sql`SELECT 1 FROM groups LIMIT 1`, isAny),
     /** In any order, without unknown and deleted ones. */

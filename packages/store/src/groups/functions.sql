@@ -264,3 +264,78 @@ END $function$;
 CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility)) EXECUTE FUNCTION group_post_counted();
 CREATE TRIGGER group_post_recounted AFTER UPDATE OF deleted_at, parts ON posts FOR EACH ROW WHEN (((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) <> ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility))) EXECUTE FUNCTION group_post_counted();
 CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW WHEN ((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) EXECUTE FUNCTION group_post_counted();
+
+-- Records what people are notified of, in place of its earlier occurrence. What was withdrawn within a day returns silently.
+CREATE FUNCTION record_group_event(place bigint, what integer, person bigint, other bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM groups WHERE account = place) THEN RETURN; END IF;
+  UPDATE group_events SET withdrawn = false
+  WHERE group_id = place AND account = person AND kind = what AND sender = other AND withdrawn
+    AND created_at > now() - interval '1 day';
+  IF FOUND THEN RETURN; END IF;
+  DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what AND kind <> 17;
+  INSERT INTO group_events (group_id, kind, account, sender) VALUES (place, what, person, other);
+END $function$;
+
+-- Ends an invitation or a request: as used if the person is a member now, and otherwise as withdrawn. A granted request becomes an approval.
+CREATE FUNCTION end_group_event(place bigint, what integer, person bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM follows WHERE follower = person AND followee = place AND active) THEN
+    UPDATE group_events SET withdrawn = true WHERE group_id = place AND account = person AND kind = what AND NOT withdrawn;
+    RETURN;
+  END IF;
+  DELETE FROM group_events WHERE group_id = place AND account = person AND kind = what;
+  IF what = 14 THEN PERFORM record_group_event(place, 15, person, place); END IF;
+END $function$;
+
+-- Records a moderator's invitation and its end, in the group's datacenter. Joining by a link has no inviter.
+CREATE FUNCTION group_invitation_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(coalesce(NEW.group_id, OLD.group_id)) THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(NEW.group_id, 13, NEW.account, NEW.inviter);
+  ELSE PERFORM end_group_event(OLD.group_id, 13, OLD.account);
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE CONSTRAINT TRIGGER group_invitation_ended AFTER DELETE ON group_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.inviter <> old.account) EXECUTE FUNCTION group_invitation_changed();
+CREATE TRIGGER group_invited AFTER INSERT ON group_invitations FOR EACH ROW WHEN (new.inviter <> new.account) EXECUTE FUNCTION group_invitation_changed();
+
+-- Records a request to join and its end, in the group's datacenter.
+CREATE FUNCTION group_request_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  place bigint := coalesce(NEW.target, OLD.target);
+BEGIN
+  IF is_remote(place) OR NOT EXISTS (SELECT FROM groups WHERE account = place) THEN RETURN NULL; END IF;
+  IF TG_OP = 'INSERT' THEN PERFORM record_group_event(place, 14, NEW.account, NEW.account);
+  ELSIF NOT EXISTS (SELECT FROM follow_requests WHERE account = OLD.account AND target = place) THEN
+    PERFORM end_group_event(place, 14, OLD.account);
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE CONSTRAINT TRIGGER group_request_ended AFTER DELETE ON follow_requests DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION group_request_changed();
+CREATE TRIGGER group_requested AFTER INSERT ON follow_requests FOR EACH ROW EXECUTE FUNCTION group_request_changed();
+
+-- Records that a moderator has deleted somebody's post in a group, in the post's datacenter.
+CREATE FUNCTION group_post_removed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(NEW.post_id) OR current_setting('rookery.applying', true) = 'moderation_log' THEN RETURN NULL; END IF;
+  PERFORM record_group_event(place, 17, NEW.account, place)
+  FROM (SELECT (parts ->> 'group')::bigint FROM posts WHERE id = NEW.post_id) p (place) WHERE place IS NOT NULL;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_post_removed AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = 'delete_post'::text AND new.actor IS DISTINCT FROM new.account) EXECUTE FUNCTION group_post_removed();

@@ -4,7 +4,7 @@
  */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { Choices, Defaults } from "@rookery/domain/internal/mail/MailChoices"
-import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { type NotificationKind, ownKinds } from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
@@ -45,7 +45,7 @@ export interface DueMember {
   readonly attempts: number
 }
 
-export const mailedKinds: ReadonlyArray<NotificationKind> = ["mention", "quote", "follow_request"]
+export const mailedKinds: ReadonlyArray<NotificationKind> = ["mention", "quote", "follow_request", ...ownKinds]
 
 /** How long a front has for one step of the search, in milliseconds. */
 const stepMillis = 60_000
@@ -112,13 +112,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     choose: (account: AccountId, chosen: Partial<Choices>) =>
       Effect.asVoid(sql`
         WITH forgiven AS (UPDATE mail_progress SET refused_address = NULL WHERE account = ${account})
-        INSERT INTO mail_choices AS c (account, mentions, messages, follow_requests, digest, language)
+        INSERT INTO mail_choices AS c (account, mentions, messages, follow_requests, groups, digest, language)
         SELECT id, ${chosen.mentions ?? null}::boolean, ${chosen.messages ?? null}::boolean,
-          ${chosen.follow_requests ?? null}::boolean, ${chosen.digest ?? null}::text, ${chosen.language ?? null}::text
+          ${chosen.follow_requests ?? null}::boolean, ${chosen.groups ?? null}::boolean,
+          ${chosen.digest ?? null}::text, ${chosen.language ?? null}::text
         FROM accounts WHERE id = ${account}
         ON CONFLICT (account) DO UPDATE SET mentions = coalesce(excluded.mentions, c.mentions),
           messages = coalesce(excluded.messages, c.messages),
           follow_requests = coalesce(excluded.follow_requests, c.follow_requests),
+          groups = coalesce(excluded.groups, c.groups),
           digest = coalesce(excluded.digest, c.digest), language = coalesce(excluded.language, c.language)`),
     search,
     /** Nobody else gets these members for `millis`. */

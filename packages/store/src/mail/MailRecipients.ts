@@ -31,7 +31,7 @@ export const recipients = (sql: SqlClient.SqlClient, defaults: Defaults): Statem
     coalesce(c.language, u.locale, a.default_language, 'en') AS language,
     coalesce(p.refused_address = a.email, false) AS "isRefused",
     a.email IS NOT NULL AND p.refused_address IS DISTINCT FROM a.email AND ${sql.literal(inGoodStanding)} AS "getsMail",
-    (w.mentions OR w.messages OR w.follow_requests)
+    (w.mentions OR w.messages OR w.follow_requests OR w.groups)
       AND coalesce(p.notified_at + ${sql.literal(pauseInterval)} <= now(), true) AS "mayBeNotified",
     greatest(p.notified_up_to, ${sql.literal(marker("notifications"))}) AS "notifiedUpTo",
     ${sql.literal(marker("notifications"))} AS "readUpTo", ${sql.literal(marker("home"))} AS "homeReadUpTo",
@@ -47,6 +47,7 @@ export const recipients = (sql: SqlClient.SqlClient, defaults: Defaults): Statem
     SELECT coalesce(c.mentions, ${defaults.mail_notifications}) AS mentions,
       coalesce(c.messages, ${defaults.mail_notifications}) AS messages,
       coalesce(c.follow_requests, ${defaults.mail_notifications}) AS follow_requests,
+      coalesce(c.groups, c.follow_requests, ${defaults.mail_notifications}) AS groups,
       coalesce(c.digest, ${defaults.mail_digest}) AS digest
   ) w
   CROSS JOIN LATERAL (

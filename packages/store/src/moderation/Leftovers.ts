@@ -14,6 +14,7 @@ const reportIsDeleted = isDeleted("reports", "report")
 
 const conditions = {
   account_roles: accountIsDeleted,
+  group_events: accountIsDeleted,
   group_invitations: accountIsDeleted,
   group_roles: accountIsDeleted,
   group_reports: reportIsDeleted,

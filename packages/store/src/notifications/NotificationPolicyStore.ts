@@ -4,7 +4,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type PolicyAction, policyActions } from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
-import { SqlClient, type SqlError, type Statement } from "effect/sql"
+import { SqlClient, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
@@ -56,7 +56,7 @@ interface RequestRow extends Omit<NotificationRequest, "notifications" | "create
 /** The SQL function `limited_verdict` has the same default. */
 const limitedByDefault = policyActions.indexOf("filter")
 
-const verdictOf = (number: number | null) => policyActions[number ?? 0]!
+const verdictOf = (number: number | null | undefined) => policyActions[number ?? 0]!
 
 const numberOf = (verdict: (typeof policyActions)[number] | undefined): number | null =>
   verdict === undefined ? null : policyActions.indexOf(verdict)
@@ -87,29 +87,32 @@ const heldCount = (sql: SqlClient.SqlClient, account: AccountId): Statement.Frag
     ) held`
 
 const makePolicy = (sql: SqlClient.SqlClient) => {
-  const policy = (account: AccountId): Effect.Effect<PolicySummary, SqlError.SqlError> =>
+  const choices = (account: AccountId): Sql<NotificationPolicy> =>
     Effect.map(
-      sql<Numbers & { pendingRequests: bigint; pendingNotifications: bigint }>`
-        SELECT p.not_following AS "notFollowing", p.not_followers AS "notFollowers", p.new_accounts AS "newAccounts",
-          p.private_mentions AS "privateMentions", p.limited_accounts AS "limitedAccounts",
-          w.requests AS "pendingRequests", w.notifications AS "pendingNotifications"
-        FROM (
-          SELECT count(*) AS requests, coalesce(sum(held.count), 0)::bigint AS notifications FROM (
-            SELECT * FROM notification_requests r WHERE ${pending(sql, account)} ORDER BY r.id DESC LIMIT ${summaryMax}
-          ) r ${heldCount(sql, account)}
-        ) w LEFT JOIN notification_policies p ON p.account = ${account}`,
+      sql<Numbers>`
+        SELECT not_following AS "notFollowing", not_followers AS "notFollowers", new_accounts AS "newAccounts",
+          private_mentions AS "privateMentions", limited_accounts AS "limitedAccounts"
+        FROM notification_policies WHERE account = ${account}`,
       ([row]) => ({
-        notFollowing: verdictOf(row!.notFollowing),
-        notFollowers: verdictOf(row!.notFollowers),
-        newAccounts: verdictOf(row!.newAccounts),
-        privateMentions: verdictOf(row!.privateMentions),
-        limitedAccounts: verdictOf(row!.limitedAccounts ?? limitedByDefault),
-        pendingRequests: Number(row!.pendingRequests),
-        pendingNotifications: Number(row!.pendingNotifications)
+        notFollowing: verdictOf(row?.notFollowing),
+        notFollowers: verdictOf(row?.notFollowers),
+        newAccounts: verdictOf(row?.newAccounts),
+        privateMentions: verdictOf(row?.privateMentions),
+        limitedAccounts: verdictOf(row?.limitedAccounts ?? limitedByDefault)
       })
     )
 
-  const setPolicy = (account: AccountId, change: Partial<NotificationPolicy>) => {
+  const policy = (account: AccountId): Sql<PolicySummary> =>
+    Effect.zipWith(
+      choices(account),
+      sql<Omit<PolicySummary, keyof NotificationPolicy>>`
+        SELECT count(*)::int AS "pendingRequests", coalesce(sum(held.count), 0)::int AS "pendingNotifications" FROM (
+          SELECT * FROM notification_requests r WHERE ${pending(sql, account)} ORDER BY r.id DESC LIMIT ${summaryMax}
+        ) r ${heldCount(sql, account)}`,
+      (chosen, [counts]) => ({ ...chosen, ...counts! })
+    )
+
+  const choose = (account: AccountId, change: Partial<NotificationPolicy>) => {
     const numbers = [
       change.notFollowing,
       change.notFollowers,
@@ -132,9 +135,9 @@ const makePolicy = (sql: SqlClient.SqlClient) => {
       ON CONFLICT (account) DO UPDATE SET not_following = coalesce(${a}::int, p.not_following),
         not_followers = coalesce(${b}::int, p.not_followers), new_accounts = coalesce(${c}::int, p.new_accounts),
         private_mentions = coalesce(${d}::int, p.private_mentions),
-        limited_accounts = coalesce(${e}::int, p.limited_accounts)`.pipe(Effect.andThen(policy(account)))
+        limited_accounts = coalesce(${e}::int, p.limited_accounts)`
   }
-  return { policy, setPolicy }
+  return { choices, choose, policy }
 }
 
 const makeRequests = (sql: SqlClient.SqlClient) => {
@@ -175,14 +178,18 @@ const makeRequests = (sql: SqlClient.SqlClient) => {
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  const { policy, setPolicy } = makePolicy(sql)
+  const { choices, choose, policy } = makePolicy(sql)
   const { held, requests, select, settle } = makeRequests(sql)
   return {
     ...operations("NotificationPolicyStore", {
-      policy: (account: AccountId): Sql<PolicySummary> => policy(account),
+      choices,
       /** Missing fields stay as they are. */
+      choose: (account: AccountId, change: Partial<NotificationPolicy>): Sql<NotificationPolicy> =>
+        Effect.andThen(choose(account, change), choices(account)),
+      /** For programs of earlier releases, like `setPolicy`. Both also count what only a front can tell is hidden. */
+      policy,
       setPolicy: (account: AccountId, change: Partial<NotificationPolicy>): Sql<PolicySummary> =>
-        setPolicy(account, change),
+        Effect.andThen(choose(account, change), policy(account)),
       /** Returns the newest first, without dismissed and accepted requests. */
       requests: (account: AccountId, query: CursorQuery): Sql<ReadonlyArray<NotificationRequest>> =>
         requests(account, query),

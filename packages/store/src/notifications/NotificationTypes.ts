@@ -11,7 +11,7 @@ export interface NotificationRow {
   readonly fromNo: LocalNo
   /** The post that the notification is about. */
   readonly object: PostId | null
-  /** The id of the report, warning or new account that it is about. */
+  /** The id of the report, warning, new account or event of a group that it is about. */
   readonly subject?: bigint
   readonly groupKey: string
   readonly createdAt: number

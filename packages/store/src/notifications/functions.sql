@@ -82,12 +82,12 @@ CREATE FUNCTION shows_staff_notification(hearer bigint, what smallint, subject b
  LANGUAGE plpgsql
  STABLE
 AS $function$
-   BEGIN
-     RETURN what = 10 OR (EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
-       AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
-       AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
-       AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
-   END $function$;
+BEGIN
+  RETURN what = 10 OR (what IN (8, 9) AND EXISTS (SELECT FROM accounts WHERE id = hearer AND (admin OR role IS NOT NULL))
+    AND (has_second_factor(hearer) OR NOT needs_second_factor(hearer))
+    AND EXISTS (SELECT FROM accounts WHERE id = sender AND NOT gone AND username <> '')
+    AND (what <> 8 OR EXISTS (SELECT FROM reports r JOIN accounts a ON a.id = r.target WHERE r.id = subject)));
+END $function$;
 
 -- Keeps one notification for a post that mentions, quotes or rings a bell, and one for an edit.
 CREATE FUNCTION merge_notification()
@@ -149,3 +149,56 @@ BEGIN
   RETURN OLD;
 END $function$;
 CREATE TRIGGER keep_merged_notification BEFORE UPDATE OF withdrawn ON notifications FOR EACH ROW WHEN (new.withdrawn AND NOT old.withdrawn AND old.merged IS NOT NULL) EXECUTE FUNCTION keep_merged_notification();
+
+-- Notifies this datacenter's people of an event. Only invitations pass the policy: moderators must hear of strangers who
+-- ask to join. A sender whose account has not arrived yet is judged when the notification is read.
+CREATE FUNCTION notify_of_group_event()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  people bigint[] := ARRAY[NEW.account];
+  verdict smallint := 0;
+BEGIN
+  IF NEW.kind = 14 THEN people := ARRAY(SELECT account FROM group_roles WHERE group_id = NEW.group_id); END IF;
+  people := ARRAY(
+    SELECT p FROM unnest(people) p WHERE NOT is_remote(p) AND NOT silences_group(p, NEW.group_id) AND (
+      NEW.sender = NEW.group_id OR hears(p, NEW.sender) OR NOT EXISTS (SELECT FROM authors WHERE account = NEW.sender)));
+  IF people = '{}' THEN RETURN NULL; END IF;
+  IF NEW.kind = 13 AND hears(NEW.account, NEW.sender) THEN
+    verdict := greatest(notice_verdict(NEW.account, NEW.sender, NEW.kind, false),
+      (SELECT limited_verdict(NEW.account, NEW.sender) FROM restrictions WHERE account = NEW.sender AND limited));
+  END IF;
+  IF verdict = 0 THEN
+    PERFORM notify_about(people, NEW.kind, NEW.id, NEW.sender, CASE WHEN NEW.kind = 14 THEN
+      concat_ws('-', 'group.request', NEW.group_id, floor(extract(epoch FROM now()) / 43200)) END);
+  ELSIF verdict = 1 THEN
+    WITH held AS (
+      INSERT INTO notifications (account, kind, object, from_account, filtered)
+      VALUES (NEW.account, NEW.kind, -NEW.id, NEW.sender, true) ON CONFLICT DO NOTHING RETURNING account, from_account
+    )
+    INSERT INTO notification_requests (account, from_account) SELECT * FROM held
+    ON CONFLICT (account, from_account) DO UPDATE SET updated_at = now(), dismissed = false;
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
+
+-- Whether a notification about a group or a decided report is still shown. Only those who can decide a request see it.
+CREATE FUNCTION shows_own_notification(hearer bigint, what smallint, subject bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF what = 18 THEN
+    RETURN EXISTS (SELECT FROM reports WHERE id = subject AND resolved_at IS NOT NULL)
+      OR EXISTS (SELECT FROM group_reports WHERE report = subject AND resolved);
+  END IF;
+  RETURN what < 18 AND EXISTS (
+    SELECT FROM group_events e JOIN authors g ON g.account = e.group_id AND NOT g.disabled
+    WHERE e.id = subject AND NOT e.withdrawn AND NOT silences_group(hearer, e.group_id)
+      AND (e.sender = e.group_id OR hears(hearer, e.sender))
+      AND (e.kind <> 14 OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = hearer)
+        AND EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = e.group_id AND active)));
+END $function$;

@@ -8,6 +8,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s } from "../db/Statement.ts"
+import * as GroupEvents from "../groups/GroupEvents.ts"
 import { deleteNotifications, notificationKind } from "../notifications/NotificationWrites.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { type ChangedRow, edgeChange, edgeOf, flagColumns } from "./EdgeChange.ts"
@@ -126,6 +127,7 @@ const setBlock = (sql: SqlClient.SqlClient, input: Input, blocked: boolean): Sql
     }
     const out = yield* setEdge(sql, input, [account, other], false)
     const back = yield* setEdge(sql, input, [other, account], false)
+    if (back.changed) yield* GroupEvents.removed(sql, account, other)
     return { outcome: "changed", readers, edges: [...out.edges, ...back.edges] }
   })
 
@@ -170,17 +172,21 @@ const answer = (sql: SqlClient.SqlClient, input: Input, accepted: boolean): Sql<
         yield* sql`SELECT 1 AS one FROM follows WHERE follower = ${other} AND followee = ${account} AND active`
       return { outcome: accepted && stands.length > 0 ? "same" : "missing", readers: [other], edges: [] }
     }
-    if (!accepted) return { outcome: "changed", readers: [], edges: [] }
+    if (!accepted) {
+      yield* GroupEvents.rejected(sql, account, other)
+      return { outcome: "changed", readers: [], edges: [] }
+    }
     const { changed, edges } = yield* setEdge(sql, input, [other, account], true, request)
     return { outcome: changed ? "changed" : "full", readers: [other], edges }
   })
 
 const removeFollower = (sql: SqlClient.SqlClient, input: Input): Sql<Done> =>
-  Effect.map(setEdge(sql, input, [input.other, input.account], false), ({ changed, edges }) => ({
-    outcome: changed ? "changed" : "same",
-    readers: [input.other],
-    edges
-  }))
+  Effect.gen(function*() {
+    const { account, other } = input
+    const { changed, edges } = yield* setEdge(sql, input, [other, account], false)
+    if (changed) yield* GroupEvents.removed(sql, account, other)
+    return { outcome: changed ? "changed" : "same", readers: [other], edges }
+  })
 
 const carryOut = (sql: SqlClient.SqlClient, input: Input, change: RelationChange): Sql<Done> => {
   switch (change._tag) {

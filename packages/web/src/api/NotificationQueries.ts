@@ -2,6 +2,7 @@
  * Notifications, as queries. Everything under `notifications` loads again when one arrives; `notified` is the list,
  * which must not move.
  */
+import { kinds } from "@rookery/domain/internal/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import type { Api } from "./Api.ts"
@@ -20,6 +21,9 @@ const kindsOf: Readonly<Record<Show, ReadonlyArray<Kind> | undefined>> = {
   follows: ["follow", "follow_request"]
 }
 
+/** Without it, the server leaves out the kinds that Mastodon lacks. */
+const everyKind: object = { supportedTypes: kinds }
+
 /** Reads a page of groups, and keeps their posts where likes and edits find them. */
 const readGroups = async (
   api: Api,
@@ -30,7 +34,7 @@ const readGroups = async (
   const types = kindsOf[show]
   const { data, headers } = await api.v2.notifications.list.$raw({
     limit: 30,
-    ...(types === undefined ? {} : { types }),
+    ...(types === undefined ? everyKind : { types }),
     ...cursor
   })
   for (const post of data.statuses) queries.setQueryData(postQuery(api, post.id).queryKey, post)
@@ -60,7 +64,7 @@ export const newestNotificationsQuery = (api: Api, show: Show) =>
 export const unreadQuery = (api: Api) =>
   queryOptions({
     queryKey: ["notifications", "unread"],
-    queryFn: async () => (await api.v2.notifications.unreadCount.fetch()).count
+    queryFn: async () => (await api.v2.notifications.unreadCount.fetch(everyKind)).count
   })
 
 /** The id of the newest notification that the person has read, on any device. */

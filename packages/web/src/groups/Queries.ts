@@ -5,7 +5,7 @@ import { removeWhere } from "../api/Cache.ts"
 import { type Cursor, type Page, readPage } from "../api/Pages.ts"
 import { type Group, groupOf, isInPrivateGroup, isMember } from "./Group.ts"
 
-/** Nothing tells a person at once that they were invited or removed. So the app asks, while its tab is visible. */
+/** No notification tells of unread posts, or of a group that its reader has muted. So the app asks, while its tab is visible. */
 const live = { refetchInterval: 60_000, refetchOnWindowFocus: true }
 
 /** Removes the loaded posts of the private groups that the viewer is not in any more. */

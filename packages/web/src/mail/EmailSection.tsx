@@ -12,7 +12,7 @@ import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
 import { languages, useWords } from "../words/Words.ts"
 
-const topics = ["mentions", "messages", "followRequests"] as const
+const topics = ["mentions", "messages", "followRequests", "groups"] as const
 
 interface Preferences extends Readonly<Record<(typeof topics)[number], boolean>> {
   readonly digest: Digest

@@ -1,4 +1,5 @@
 /** Groups of notifications: those of the same kind about the same post, or from the same hours, are one entry. */
+import { kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { InfiniteData } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import type { Account } from "../api/Api.ts"
@@ -18,10 +19,11 @@ export type Kind =
   | "quoted_update"
 
 /** Notifications for or from the staff. */
-export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning"] as const
+export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning", "report.decision"] as const
+/** @public */
 export type StaffKind = (typeof staffKinds)[number]
 
-export interface Group<K = Kind | StaffKind> {
+export interface Group<K = NotificationKind> {
   readonly id: string
   readonly kind: K
   /** How many people did this. `people` has the newest of them. */
@@ -30,39 +32,30 @@ export interface Group<K = Kind | StaffKind> {
   /** The post that it is about. */
   readonly postId: string | undefined
   readonly report?: mastodon.v1.Report
+  /** The group of people that it is about. */
+  readonly place?: Account
   readonly newestId: string
   readonly at: string
 }
 
 export type GroupPages = InfiniteData<Page<Group>>
 
-const kinds: ReadonlySet<string> = new Set<Kind | StaffKind>([
-  ...staffKinds,
-  "favourite",
-  "reblog",
-  "follow",
-  "follow_request",
-  "mention",
-  "update",
-  "status",
-  "poll",
-  "quote",
-  "quoted_update"
-])
-
 /** Reads the groups of an answer. Kinds that this app does not know are left out. */
 export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNotificationsResults): Array<Group> => {
   const byId = new Map(accounts.map((account) => [account.id, account]))
   return notificationGroups.flatMap((group) => {
-    if (!kinds.has(group.type)) return []
+    const kind = kinds.find((one) => one === group.type)
+    if (kind === undefined) return []
+    const { group: place, report } = group as { readonly group?: Account; readonly report?: mastodon.v1.Report }
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
     return people.length === 0 ? [] : [{
       id: group.groupKey,
-      kind: group.type as Kind | StaffKind,
+      kind,
       count: Math.max(group.notificationsCount, people.length),
       people,
       postId: "statusId" in group ? group.statusId ?? undefined : undefined,
-      ...(group.type === "admin.report" ? { report: group.report } : {}),
+      ...(report && { report }),
+      ...(place && { place }),
       newestId: group.pageMaxId!,
       at: group.latestPageNotificationAt!
     }]

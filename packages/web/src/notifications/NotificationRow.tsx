@@ -16,6 +16,7 @@ import { excerpt } from "../posts/PlainText.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
+import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import { type Group, type Kind, staffKinds } from "./Groups.ts"
 import { StaffRow } from "./StaffRow.tsx"
 
@@ -122,6 +123,8 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
 
 const showsPost: ReadonlySet<Kind> = new Set(["mention", "update", "status", "poll", "quote", "quoted_update"])
 
+const isOfGroup = (group: Group): group is GroupEvent => group.place !== undefined
+
 const isOrdinary = (group: Group): group is Group<Kind> => !staffKinds.some((kind) => kind === group.kind)
 
 interface NotificationRowProps {
@@ -136,6 +139,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
       <span className="hidden">{words.notified.unread(1)}</span>
     </span>
   )
+  if (isOfGroup(group)) return <GroupEventRow event={group} who={<Who group={group} />}>{mark}</GroupEventRow>
   if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
   if (showsPost.has(group.kind)) {
     return (

@@ -1,4 +1,4 @@
-/** A notification for or from the staff: a report, new members, or a warning. */
+/** A notification for or from the staff: a report or its decision, new members, or a warning. */
 import type { ReactNode } from "react"
 import { Icon } from "../parts/Icon.tsx"
 import { Sentence } from "../parts/Sentence.tsx"
@@ -20,6 +20,7 @@ const Text = ({ group: { count, kind, report }, who }: Omit<StaffRowProps, "chil
   if (kind === "admin.sign_up") return <Sentence text={(names) => texts.signedUp(names, count)}>{who}</Sentence>
   if (report === undefined) return <a href="/settings/sanctions">{texts.warned}</a>
   const name = <bdi className="name">{nameOf(report.targetAccount)}</bdi>
+  if (kind === "report.decision") return <Sentence text={texts.decided}>{name}</Sentence>
   return (
     <a href={`/admin/reports/${report.id}`}>
       <Sentence text={texts.newReport}>{name}</Sentence>
@@ -30,7 +31,7 @@ const Text = ({ group: { count, kind, report }, who }: Omit<StaffRowProps, "chil
 export const StaffRow = ({ children, group, who }: StaffRowProps): ReactNode => (
   <article className="notification">
     {children}
-    <Icon name={group.kind === "admin.sign_up" ? "userPlus" : group.kind === "admin.report" ? "flag" : "shield"} />
+    <Icon name={group.kind === "admin.sign_up" ? "userPlus" : group.report === undefined ? "shield" : "flag"} />
     <div className="notification-body">
       <p>
         <Text group={group} who={who} />{" "}

@@ -1,5 +1,5 @@
 /** Turns push notifications on for this browser, and chooses which ones it gets. */
-import { kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { kinds, type NotificationKind, ownKinds } from "@rookery/domain/internal/notifications/Notification"
 import type { Policy } from "@rookery/domain/internal/push/WebPush"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
@@ -27,6 +27,7 @@ const topics: ReadonlyArray<readonly [keyof typeof push.topics, ReadonlyArray<No
   ["posts", ["status"]],
   ["polls", ["poll"]],
   ["edits", ["update", "quoted_update"]],
+  ["groups", ownKinds],
   ["staff", ["admin.report", "admin.sign_up"]]
 ]
 

@@ -2,6 +2,7 @@
  * The WebSocket with a person's live events. masto's client does not say when it has connected again, and the app must
  * catch up then.
  */
+import { ownKinds } from "@rookery/domain/internal/notifications/Notification"
 import type { mastodon } from "masto"
 import { SerializerNativeImpl } from "masto/adapters/serializers/index.js"
 import { groupOf } from "../groups/Group.ts"
@@ -11,6 +12,8 @@ import { groupOf } from "../groups/Group.ts"
  */
 const waitMillisMin = 1_000
 const waitMillisMax = 30_000
+
+const supported = ownKinds.map((kind) => `&supported_types[]=${kind}`).join("")
 
 const serializer = new SerializerNativeImpl()
 
@@ -77,7 +80,7 @@ export const listen = (
   }
   const connect = (): void => {
     const socket = current = new WebSocket(
-      `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user`,
+      `${location.origin.replace(/^http/, "ws")}/api/v1/streaming?stream=user${supported}`,
       token
     )
     const begin = async (): Promise<void> => {

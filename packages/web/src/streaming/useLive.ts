@@ -50,6 +50,7 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     // The event for the conversation comes by another way, on which it can be lost.
     if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
     if (payload.type === "admin.report") void queries.invalidateQueries({ queryKey: ["admin"] })
+    if (payload.type.startsWith("group.")) void queries.invalidateQueries({ queryKey: ["groups"] })
     reloadNotifications(queries)
   } else if (event.event?.startsWith("announcement")) {
     receiveAnnouncement(queries, event)

@@ -1,4 +1,5 @@
 /** Groups. What other features need of them is in GroupLookup.ts, which is a part of `Deps`. */
+import { groupKinds } from "@rookery/domain/internal/notifications/Notification"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
@@ -11,6 +12,7 @@ import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
 import type * as MediaFeature from "../media/MediaFeature.ts"
 import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
+import * as GroupJson from "./GroupJson.ts"
 import * as GroupPostRoutes from "./GroupPostRoutes.ts"
 import * as GroupRoutes from "./GroupRoutes.ts"
 import * as JoinLinkRoutes from "./JoinLinkRoutes.ts"
@@ -31,6 +33,7 @@ export const make = (
       relations: yield* RelationStore,
       savedPosts: yield* SavedPostStore
     }
+    for (const kind of groupKinds) deps.notificationSubjects.provide(kind, (ids) => GroupJson.ofEvents(deps, ids))
     return {
       routes: [GroupRoutes, MemberRoutes, JoinLinkRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs))
     }

@@ -51,3 +51,11 @@ export const answer = (
   group: Group
 ): Effect.Effect<Answer.Answer, StoreError> =>
   Effect.map(entities(deps, viewer, [group]), ([entity]) => Answer.json(entity))
+
+/** The accounts of the groups that notifications are about, by the ids of their events. */
+export const ofEvents = Effect.fnUntraced(function*(deps: Needs, ids: ReadonlyArray<bigint>) {
+  const events = yield* deps.groups.store.ofEvents(ids)
+  const rows = yield* deps.accounts.byIds([...new Set(events.map(({ group }) => group))])
+  const groups = new Map(rows.map((row) => [row.id, AccountJson.entity(row, deps.settings)]))
+  return new Map(events.flatMap(({ group, id }) => groups.has(group) ? [[id, groups.get(group)!] as const] : []))
+})

@@ -16,10 +16,11 @@ import type * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
-import { countLimit, FilterFields, filterOf, kindsOf, pageOf } from "./NotificationRoutes.ts"
+import { countLimit, FilterFields, filterOf, kindsOf, pageOf, supportedTypes } from "./NotificationRoutes.ts"
 import * as Notifications from "./Notifications.ts"
 import * as NotificationSchemas from "./NotificationSchemas.ts"
 import * as NotificationSubjects from "./NotificationSubjects.ts"
+import * as OwnKinds from "./OwnKinds.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "settings">, Notifications.NotificationDeps {
   readonly notifications: NotificationStore["Service"]
@@ -122,7 +123,7 @@ const readPage = (
 const results = (
   deps: Needs,
   { groups: shown, statuses }: VisibleGroups,
-  options: { readonly withPage: boolean; readonly partial: boolean }
+  options: { readonly withPage: boolean; readonly partial: boolean; readonly fallbackOf?: OwnKinds.FallbackOf }
 ): Effect.Effect<string, StoreError> =>
   Effect.gen(function*() {
     const full = new Set(shown.flatMap((group) => options.partial ? group.sample.slice(0, 1) : group.sample))
@@ -130,12 +131,16 @@ const results = (
     const fullList = yield* accountList(deps, [...full])
     const restList = yield* accountList(deps, [...rest])
     const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, shown)
+    const senders = new Map(fullList.map((account) => [account.id, account]))
     const body = {
       accounts: fullList,
       ...(options.partial ? { partial_accounts: restList.map(partial) } : {}),
       notification_groups: shown.flatMap((group) => {
         const fields = fieldsOf(group)
-        return fields === undefined ? [] : [{ ...entity(group, options.withPage), ...fields }]
+        if (fields === undefined) return []
+        const account = senders.get(String(group.sample[0]))
+        const fallback = account && options.fallbackOf?.(group.kind, () => ({ ...fields, type: group.kind, account }))
+        return [{ ...entity(group, options.withPage), ...fields, ...fallback }]
       })
     }
     const texts = [...statuses.values()].map((status) => status.toString("utf8"))
@@ -152,7 +157,11 @@ const list = (deps: Needs) =>
         pageOf(input),
         (query) => deps.notifications.groups(me.id, filterOf(input), query, groupedOf(input.grouped_types))
       )
-      const body = yield* results(deps, page, { withPage: true, partial: input.expand_accounts === "partial_avatars" })
+      const body = yield* results(deps, page, {
+        withPage: true,
+        partial: input.expand_accounts === "partial_avatars",
+        fallbackOf: OwnKinds.fallbackFor(request)
+      })
       return { status: 200, body, link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors) }
     }))
 
@@ -198,7 +207,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
     summary: "My notifications, in groups",
     input: decodePage,
-    fields: { grouped_types: "The types to group. Default: all that can be grouped" },
+    fields: { supported_types: supportedTypes, grouped_types: "The types to group. Default: all that can be grouped" },
     answer: Output.linked(NotificationSchemas.GroupedNotifications)
   }),
   documented(unread(deps), {

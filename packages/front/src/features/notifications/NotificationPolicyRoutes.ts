@@ -3,8 +3,7 @@ import { policyActions } from "@rookery/domain/internal/notifications/Notificati
 import type {
   NotificationPolicy,
   NotificationPolicyStore,
-  NotificationRequest,
-  PolicySummary
+  NotificationRequest
 } from "@rookery/store/internal/notifications/NotificationPolicyStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -39,11 +38,9 @@ const decodePolicy = Input.decoder(Schema.Struct({
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 const decodeIds = Input.decoder(Schema.Struct({ id: Schema.optionalKey(Input.listOf(Input.Id, idsMax)) }))
 
-const policyAnswer = (deps: Needs, me: Account, policy: PolicySummary) =>
+const policyAnswer = (deps: Needs, me: Account, policy: NotificationPolicy) =>
   Effect.map(
-    policy.pendingRequests === 0
-      ? Effect.succeed({ pending_requests_count: 0, pending_notifications_count: 0 })
-      : NotificationRequests.summary(deps, me),
+    NotificationRequests.summary(deps, me),
     (summary) =>
       Answer.json({
         for_not_following: policy.notFollowing,
@@ -60,7 +57,7 @@ const policy = (deps: Needs) =>
     "GET",
     "/api/v2/notifications/policy",
     "read:notifications",
-    (_, me) => Effect.flatMap(deps.notificationPolicies.policy(me.id), (found) => policyAnswer(deps, me, found))
+    (_, me) => Effect.flatMap(deps.notificationPolicies.choices(me.id), (found) => policyAnswer(deps, me, found))
   )
 
 const setPolicy = (deps: Needs, method: "PUT" | "PATCH") =>
@@ -77,7 +74,7 @@ const setPolicy = (deps: Needs, method: "PUT" | "PATCH") =>
       const given = Object.fromEntries(
         Object.entries(change).filter(([, value]) => value !== undefined && value !== null)
       ) as Partial<NotificationPolicy>
-      return yield* policyAnswer(deps, me, yield* deps.notificationPolicies.setPolicy(me.id, given))
+      return yield* policyAnswer(deps, me, yield* deps.notificationPolicies.choose(me.id, given))
     }))
 
 /** Renders notification requests, each with its sender and last post. It leaves out requests by deleted accounts. */

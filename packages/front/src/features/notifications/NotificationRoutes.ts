@@ -1,7 +1,7 @@
 /** Single notifications, without groups. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { kinds as allKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { isOwn, kinds as allKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { NotificationFilter, NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import { Effect, Exit, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -10,10 +10,12 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, personal, type Route } from "../../http/Route.ts"
+import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import { addressOf } from "../RouteSteps.ts"
+import type * as Headline from "./Headline.ts"
 import * as Notifications from "./Notifications.ts"
 import * as NotificationSchemas from "./NotificationSchemas.ts"
+import * as OwnKinds from "./OwnKinds.ts"
 
 interface Needs extends Pick<Deps, "hydration" | "notificationSubjects" | "reader" | "settings"> {
   readonly notifications: NotificationStore["Service"]
@@ -23,17 +25,20 @@ const pageDefault = 40
 const pageMost = 80
 const countDefault = 100
 const countMost = 1_000
-const typesMax = 64
 
-const Types = Schema.optionalKey(Schema.NullOr(Input.listOf(Input.Text, typesMax)))
+const Types = Schema.optionalKey(Schema.NullOr(Input.listOf(Input.Text, OwnKinds.typesMax)))
 
 /** Parameters that filter notifications. Unknown types match nothing. */
 export const FilterFields = {
   types: Types,
   exclude_types: Types,
+  supported_types: Types,
   account_id: Input.MaybeId,
   include_filtered: Schema.optionalKey(Input.Flag)
 }
+
+export const supportedTypes =
+  "The types that the app knows. With it, those of groups and reports are listed too, with a `fallback` unless it names them"
 
 type FilterInput = Schema.Struct.Type<typeof FilterFields>
 
@@ -46,7 +51,8 @@ export const kindsOf = (value: string | ReadonlyArray<string> | null | undefined
 
 export const filterOf = (input: FilterInput): NotificationFilter => {
   const excluded = listed(input.exclude_types)
-  const wanted = listed(input.types).length === 0 ? allKinds : kindsOf(input.types)
+  const usual = allKinds.filter((kind) => !isOwn(kind) || listed(input.supported_types).length > 0)
+  const wanted = listed(input.types).length === 0 ? usual : kindsOf(input.types)
   const from = Input.idOf(input.account_id)
   return {
     kinds: wanted.filter((kind) => !excluded.includes(kind)),
@@ -67,6 +73,14 @@ export const pathId = (text: string): Exit.Exit<bigint, ApiError> => {
   return id === undefined ? Exit.fail(notFound()) : Exit.succeed(id)
 }
 
+const jsonFor = (request: Request) => {
+  const fallbackOf = OwnKinds.fallbackFor(request)
+  return (one: Notifications.VisibleNotification): string => {
+    const fallback = fallbackOf(one.row.kind, () => JSON.parse(Notifications.json(one)) as Headline.About)
+    return Notifications.json({ ...one, fields: { ...one.fields, ...fallback } })
+  }
+}
+
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
@@ -76,7 +90,7 @@ const list = (deps: Needs) =>
       const cursors = first === undefined || last === undefined ? undefined : { first, last }
       return {
         status: 200,
-        body: `[${notifications.map(Notifications.json).join(",")}]`,
+        body: `[${notifications.map(jsonFor(request)).join(",")}]`,
         link: LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, cursors)
       }
     }))
@@ -123,7 +137,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps), {
     summary: "My notifications, newest first",
     input: decodePage,
-    fields: { account_id: "Only those from this account", include_filtered: "Also those that my policy has filtered" },
+    fields: {
+      supported_types: supportedTypes,
+      account_id: "Only those from this account",
+      include_filtered: "Also those that my policy has filtered"
+    },
     answer: Output.paged(NotificationSchemas.Notification)
   }),
   documented(read(deps), { summary: "One notification", answer: NotificationSchemas.Notification }),

@@ -26,7 +26,12 @@ const shared = () => ({
   type: oneOf(kinds),
   group_key: Text,
   report: optional(ReportSchemas.Report),
-  moderation_warning: optional(ModerationSchemas.AccountWarning)
+  moderation_warning: optional(ModerationSchemas.AccountWarning),
+  group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
+  fallback: about(
+    optional(object({ title: Text, summary: orNull(Text), details: orNull(Text) })),
+    "What to show for a type that is not among `supported_types`"
+  )
 })
 
 export const Notification = entity("Notification", "Something that somebody did, and that concerns the caller", () => ({

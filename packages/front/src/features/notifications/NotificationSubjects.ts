@@ -4,7 +4,16 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 
 /** The key of the entity in a notification, for each kind that has one. */
-const keys = { "admin.report": "report", moderation_warning: "moderation_warning" } as const
+const keys = {
+  "admin.report": "report",
+  moderation_warning: "moderation_warning",
+  "group.invitation": "group",
+  "group.request": "group",
+  "group.approval": "group",
+  "group.removal": "group",
+  "group.post_removal": "group",
+  "report.decision": "report"
+} as const
 
 type Kind = keyof typeof keys
 

@@ -32,7 +32,7 @@ export interface VisibleNotification {
   readonly from: RenderedAccount
   /** The `Status` entity, as JSON. */
   readonly status: Buffer | undefined
-  /** The `report` or `moderation_warning`. */
+  /** The `report`, `moderation_warning` or `group`. */
   readonly fields?: object
 }
 
@@ -90,7 +90,7 @@ export const allowed = Effect.fnUntraced(function*(
   })
 })
 
-/** Like `allowed`, also without those whose report or warning is missing. */
+/** Like `allowed`, also without those whose report, warning or group is missing. */
 const listed = Effect.fnUntraced(function*(
   deps: NotificationDeps,
   viewer: Account,

@@ -1,6 +1,7 @@
 /** The content of a push message: Mastodon's fields, and two for the web app. */
 import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
+import * as Headline from "../notifications/Headline.ts"
 import * as PlainText from "../posts/PlainText.ts"
 
 interface Person extends PlainText.Person {
@@ -22,6 +23,7 @@ export interface Shown {
   readonly account: Person
   readonly status: Status | null
   readonly report?: { readonly id: string; readonly target_account: Person | null }
+  readonly group?: Person
 }
 
 export interface Addressee {
@@ -41,16 +43,7 @@ const bodyOf = ({ account, report, status, type }: Shown): string => {
   return warning?.filter.title ?? (status.spoiler_text || PlainText.ofHtml(status.content))
 }
 
-const pathOf = ({ account, report, status, type }: Shown): string => {
-  if (status !== null) return `/@${status.account.acct}/${status.id}`
-  if (report !== undefined) return `/moderation/reports/${report.id}`
-  if (type === "follow_request") return "/follow-requests"
-  if (type === "moderation_warning") return "/settings/sanctions"
-  return type === "follow" ? `/@${account.acct}` : "/notifications"
-}
-
 export const payloadOf = (shown: Shown, { accountId, language, token }: Addressee): string => {
-  const title = wordsIn(language).push[shown.type]
   return JSON.stringify({
     access_token: token,
     preferred_locale: language,
@@ -58,9 +51,9 @@ export const payloadOf = (shown: Shown, { accountId, language, token }: Addresse
     notification_id: Number(shown.id),
     notification_type: shown.type,
     icon: shown.account.avatar_static,
-    title: typeof title === "string" ? title : title(PlainText.nameOf(shown.account)),
+    title: Headline.textOf(wordsIn(language), shown),
     body: PlainText.shortened(PlainText.oneLine(bodyOf(shown)), bodyMax),
     account_id: String(accountId),
-    path: pathOf(shown)
+    path: Headline.pathOf(shown)
   })
 }

@@ -2,6 +2,7 @@
  * One open stream, as a WebSocket or as server-sent events: its account, and what it listens to. It is small, since
  * there are tens of thousands.
  */
+import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import type { ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
@@ -23,6 +24,8 @@ export interface Client {
   /** Scopes that streams need, as far as the token has them. */
   readonly mayReadStatuses: boolean
   readonly mayReadNotifications: boolean
+  /** The kinds of notifications that it gets besides Mastodon's. */
+  readonly ownKinds?: ReadonlyArray<OwnKind> | undefined
   /** Keys of its streams (Subscriptions.ts); most have one. */
   streams: string | ReadonlyArray<string>
   /** Whether the client answered, or read what we wrote, since the last sweep. */

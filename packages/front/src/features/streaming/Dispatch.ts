@@ -4,6 +4,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as Notifications from "../notifications/Notifications.ts"
+import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as People from "./People.ts"
@@ -31,10 +32,15 @@ export const sendFiltersChanged = (
 }
 
 /** Sends a notification once to each connection. If a connection has several matching streams, `user` comes first. */
-const sendNotification = (deps: DispatchDeps, person: People.Person, frame: Frames.Frame): void => {
+const sendNotification = (
+  deps: DispatchDeps,
+  person: People.Person,
+  notification: Notifications.VisibleNotification
+): void => {
+  const frame = Frames.make("notification", Notifications.json(notification))
   for (const client of People.clientsOf(person)) {
     if (client.wake !== undefined) client.wake()
-    else if (!client.mayReadNotifications) continue
+    else if (!client.mayReadNotifications || !OwnKinds.isWanted(notification.row.kind, client.ownKinds)) continue
     else if (Subscriptions.listens(client, "user")) Client.send(client, frame, "user", deps.bufferMax)
     else if (Subscriptions.listens(client, "user:notification")) {
       Client.send(client, frame, "user:notification", deps.bufferMax)
@@ -63,9 +69,7 @@ const dispatchNotifications = (
     return Effect.forEach(people, (person) => {
       const own = (byAccount.get(person.account.id) ?? []).toSorted((a, b) => a.id < b.id ? -1 : 1)
       return Effect.map(Notifications.show(deps, person.account, own), (notifications) => {
-        for (const notification of notifications) {
-          sendNotification(deps, person, Frames.make("notification", Notifications.json(notification)))
-        }
+        for (const notification of notifications) sendNotification(deps, person, notification)
       })
     }, { concurrency: viewerStatesAtOnce, discard: true })
   })

@@ -10,6 +10,7 @@ import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import * as RequestId from "../../http/telemetry/RequestId.ts"
 import * as Writer from "../../http/Writer.ts"
 import type { Identity } from "../auth/Identity.ts"
+import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as ClientMessages from "./ClientMessages.ts"
 import * as Frames from "./Frames.ts"
 import * as People from "./People.ts"
@@ -93,11 +94,11 @@ const asConnected = (
 }
 
 const contractStream = (deps: EventStreamDeps, request: IncomingMessage, response: ServerResponse, isIn: () => void) =>
-  Effect.flatMap(StreamRequest.admit(deps.authorize, deps.clients.lists, request), ({ identity, stream }) => {
+  Effect.flatMap(StreamRequest.admit(deps.authorize, deps.clients.lists, request), ({ identity, ownKinds, stream }) => {
     if (stream === undefined) return Effect.fail(badRequest("Missing stream name"))
     return asConnected(deps, identity, (person) =>
       Effect.suspend((): Effect.Effect<void, ApiError> => {
-        const client = Streams.enter(deps.clients, response, person, identity)
+        const client = Streams.enter(deps.clients, response, person, identity, undefined, undefined, ownKinds)
         const left = Effect.sync(() => Streams.leave(deps.clients, client))
         if (ClientMessages.start(deps.clients, client, stream) !== undefined) {
           return Effect.andThen(left, Effect.fail(forbidden()))
@@ -121,7 +122,8 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
       deps.resume,
       identity.account!,
       response,
-      StreamRequest.permissionsOf(identity).mayReadNotifications
+      StreamRequest.permissionsOf(identity).mayReadNotifications,
+      OwnKinds.namedIn(fields)
     )
     yield* reading.check(from)
     yield* asConnected(deps, identity, (person) =>

@@ -4,6 +4,7 @@
  * when to read. If the content of an event is not available yet, the event is sent later.
  */
 import { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
 import type { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -19,6 +20,7 @@ import type { Hydration } from "../../read/Hydration.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Notifications from "../notifications/Notifications.ts"
+import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as Cursor from "./Cursor.ts"
 import * as Frames from "./Frames.ts"
@@ -107,13 +109,14 @@ const nothing: Shown = { frames: new Map(), absent: new Set() }
 const notifications = (
   deps: ResumableStreamDeps,
   viewer: Account,
-  events: ReadonlyArray<Cursor.PendingEvent>
+  events: ReadonlyArray<Cursor.PendingEvent>,
+  ownKinds: ReadonlyArray<OwnKind> | undefined
 ): Effect.Effect<Shown, StoreError> =>
   Effect.gen(function*() {
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.notification)
     if (wanted.length === 0) return nothing
     const rows = yield* deps.notifications.byIds(wanted.map(({ id }) => ({ account: viewer.id, id })))
-    const shown = yield* Notifications.show(deps, viewer, rows)
+    const shown = yield* Notifications.show(deps, viewer, rows.filter(({ kind }) => OwnKinds.isWanted(kind, ownKinds)))
     const byId = new Map(shown.map((notification) => [notification.row.id, notification]))
     const left = rows.flatMap((row) =>
       byId.has(row.id) || row.object === null ? [] : [{ id: row.id, object: row.object }]
@@ -137,11 +140,12 @@ const show = (
   deps: ResumableStreamDeps,
   viewer: Account,
   events: ReadonlyArray<Cursor.PendingEvent>,
-  withNotifications: boolean
+  withNotifications: boolean,
+  ownKinds: ReadonlyArray<OwnKind> | undefined
 ): Effect.Effect<Shown, StoreError> =>
   Effect.gen(function*() {
     const ofPosts = yield* posts(deps, viewer, events)
-    const ofNotifications = withNotifications ? yield* notifications(deps, viewer, events) : nothing
+    const ofNotifications = withNotifications ? yield* notifications(deps, viewer, events, ownKinds) : nothing
     const deletions = events.filter(({ kind }) => kind === streamEventKinds.delete).map((event) =>
       [event, Frames.deleted(event.id)] as const
     )
@@ -215,7 +219,8 @@ export const make = (
   deps: ResumableStreamDeps,
   viewer: Account,
   response: ServerResponse,
-  withNotifications: boolean
+  withNotifications: boolean,
+  ownKinds?: ReadonlyArray<OwnKind>
 ): ResumableStream => {
   const newEvents = Latch.makeUnsafe(false)
 
@@ -261,7 +266,7 @@ export const make = (
           cursor,
           due,
           page,
-          yield* show(deps, viewer, [...due, ...page.events], withNotifications)
+          yield* show(deps, viewer, [...due, ...page.events], withNotifications, ownKinds)
         )
         // Without events, send the new position only now and then. It keeps the cursor of a quiet stream from growing
         // too old.

@@ -1,4 +1,5 @@
 /** Checks requests that open a stream, as a WebSocket or as server-sent events: path, token and stream name. */
+import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
@@ -13,12 +14,14 @@ import * as RequestLog from "../../http/telemetry/RequestLog.ts"
 import type { Identity } from "../auth/Identity.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
+import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as StreamNames from "./StreamNames.ts"
 
 export interface Admitted {
   readonly identity: Identity
   /** The stream named in the address, if any. */
   readonly stream: string | undefined
+  readonly ownKinds?: ReadonlyArray<OwnKind> | undefined
 }
 
 export interface Address {
@@ -112,7 +115,7 @@ export const admit = (
     const access = stream === undefined ? anyStream : person(StreamNames.scopeOf(stream))
     return identify(authorize, request, address.fields, access).pipe(
       Effect.tap((identity) => stream === undefined ? Effect.void : lists.check(identity.account!, stream)),
-      Effect.map((identity) => ({ identity, stream }))
+      Effect.map((identity) => ({ identity, stream, ownKinds: OwnKinds.namedIn(address.fields) }))
     )
   })
 

@@ -49,7 +49,8 @@ export const enter = (
   person: People.Person,
   identity: StreamRequest.Admitted["identity"],
   wake?: () => void,
-  connection?: Duplex
+  connection?: Duplex,
+  ownKinds?: Client.Client["ownKinds"]
 ): Client.Client => {
   const client: Client.Client = {
     socket,
@@ -58,6 +59,7 @@ export const enter = (
     tokenHash: identity.tokenHash,
     hasEnded: identity.hasEnded,
     ...StreamRequest.permissionsOf(identity),
+    ownKinds,
     streams: [],
     alive: true,
     messages: 0,

@@ -90,9 +90,9 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
     socket: WebSocket,
     connection: Duplex,
     person: People.Person,
-    { identity, stream }: StreamRequest.Admitted
+    { identity, ownKinds, stream }: StreamRequest.Admitted
   ): void => {
-    const client = Streams.enter(clients, socket, person, identity, undefined, connection)
+    const client = Streams.enter(clients, socket, person, identity, undefined, connection, ownKinds)
     socket.on("message", onMessage)
     socket.on("ping", onPing)
     socket.on("pong", onPong)

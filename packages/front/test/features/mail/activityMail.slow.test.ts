@@ -9,6 +9,7 @@ import { type DefaultTreeAdapterMap, parse } from "parse5"
 import PostalMime, { type Email } from "postal-mime"
 import { SMTPServer } from "smtp-server"
 import { type Client, eventually, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
 import { nextMail } from "../../fixtures/SmtpSink.ts"
 
 const preferences = "/api/x/email_preferences"
@@ -116,7 +117,7 @@ scenario(
   "one mail collects what stays unread, by the rules of the moment at which it is sent",
   Effect.fnUntraced(function*({ as, client, during, notified }) {
     const [ann, bob, cat, dan] = yield* Effect.forEach(["ann", "bob", "cat", "dan"], client.signUp)
-    const none = { mentions: false, messages: false, follow_requests: false, digest: "off" }
+    const none = { mentions: false, messages: false, follow_requests: false, groups: false, digest: "off" }
     assert.deepStrictEqual(yield* as(ann!, "GET", preferences), { ...none, language: "en", obstacle: null })
     const bad = yield* client.call("PATCH", preferences, { token: bob!.token, json: { ...all, digest: "hourly" } })
     assert.deepStrictEqual([bad.status, bad.text.includes("digest")], [422, true])
@@ -273,5 +274,27 @@ scenario(
     behaviour.refusal = ""
     assert.strictEqual((yield* as(ann!, "GET", preferences)).obstacle, "refused")
     assert.isEmpty(yield* during("8 days"))
+  })
+)
+
+scenario(
+  "what happens in a group is mailed, unless it has been settled since",
+  Effect.fnUntraced(function*({ as, client, during }) {
+    const [teacher, ann, ben, cat] = yield* Effect.forEach(["teacher", "ann", "ben", "cat"], client.signUp)
+    for (const one of [teacher, ann]) yield* as(one, "PATCH", preferences, { groups: true })
+    yield* as(cat, "PATCH", preferences, { ...all, groups: false })
+    const group = yield* Groups.make(client, teacher, "class", { display_name: "<7b>", joining: "approval" })
+    for (const one of [ann, ben]) yield* group.ok(one, "POST", "/join")
+    yield* group.ok(teacher, "POST", "/invitations", { account_id: cat.id })
+    yield* group.ok(teacher, "POST", `/requests/${ann.id}/admit`)
+    yield* group.ok(teacher, "DELETE", `/statuses/${(yield* client.post(ann, "@class secret")).id}`)
+    const mails = (yield* during("11 minutes")).toSorted((a, b) => a.to[0].address.localeCompare(b.to[0].address))
+    assert.deepStrictEqual(mails.map(({ subject }) => subject), [
+      "Your request to join <7b> was approved, and 1 more",
+      "ben asked to join <7b>"
+    ])
+    assert.include(mails[0].text, "A moderator deleted your post in <7b>")
+    assert.include(mails[1].text, "/groups/@class/manage?show=requests")
+    for (const { html } of mails) assert.notMatch(html, /secret|<7b>/)
   })
 )

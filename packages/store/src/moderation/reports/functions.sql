@@ -39,3 +39,16 @@ CREATE FUNCTION keyword_restart()
 AS $function$
    UPDATE keyword_progress SET arrived = pg_snapshot_xmax(pg_current_snapshot()), post_id = 0, at = now(),
      floor = (millis_of(now() - interval '1 minute') - 1735689600000) << 22 $function$;
+
+-- Notifies the reporter, once for the staff and the group's moderators. Argument: the column with the report's id.
+CREATE FUNCTION notify_of_decision()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM notify_about(ARRAY[reporter], 18, id, reporter, NULL) FROM reports
+  WHERE id = (to_jsonb(NEW) ->> TG_ARGV[0])::bigint AND reporter IS NOT NULL AND resolved_by IS DISTINCT FROM reporter;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved ON group_reports FOR EACH ROW WHEN (new.resolved AND NOT old.resolved) EXECUTE FUNCTION notify_of_decision('report');
+CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved_at ON reports FOR EACH ROW WHEN (old.resolved_at IS NULL AND new.resolved_at IS NOT NULL) EXECUTE FUNCTION notify_of_decision('id');

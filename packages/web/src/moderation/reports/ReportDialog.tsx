@@ -6,6 +6,7 @@ import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { recentPostsQuery } from "../../api/PeopleQueries.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { groupOf } from "../../groups/Group.ts"
 import { limitedTo } from "../../LimitedTo.ts"
 import { focusAtOnce } from "../../parts/Focus.ts"
 import { say } from "../../parts/Messages.tsx"
@@ -51,6 +52,7 @@ const PostChoice = (
 const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
   const words = useWords()
   const texts = words.relations
+  const more = useTexts("reports", reports)
   const change = useChangeRelation(account)
   const name = nameOf(account)
   const mute = (): void => {
@@ -70,7 +72,7 @@ const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
       <output>
         <strong>{texts.reportSent}</strong>
       </output>
-      <p>{texts.reportAfter(name)}</p>
+      <p>{more.willHear} {texts.reportAfter(name)}</p>
       <p className="form-actions">
         <button type="button" className="button button-main" onClick={onClose}>{words.close}</button>
         <button type="button" className="button" onClick={mute}>{texts.muteNow}</button>
@@ -94,6 +96,9 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
   const { data: recent = [] } = useQuery(recentPostsQuery(api, account.id))
   const posts = first === undefined ? recent : [first, ...recent.filter(({ id }) => id !== first.id)]
   if (step === "sent") return <Sent account={account} onClose={onClose} />
+  // The moderators of a group get a report whose posts are all in their group.
+  const places = new Set(posts.filter(({ id }) => chosen.has(id)).map((post) => groupOf(post)?.id))
+  const isForGroup = places.size === 1 && !places.has(undefined)
   const toggle = (id: string) => (): void =>
     setChosen(chosen.has(id) ? new Set([...chosen].filter((one) => one !== id)) : new Set([...chosen, id]))
   const send = (comment: string): void => {
@@ -160,7 +165,9 @@ export default function ReportDialog({ account, onClose, post: first }: ReportDi
             {...limitedTo(commentMax)}
             dir="auto"
             ref={focusAtOnce}
+            aria-describedby="report-readers"
           />
+          <p id="report-readers" className="field-hint">{more.readByStaff} {isForGroup && more.readInGroup}</p>
         </div>
       )}
       <p className="form-actions">

@@ -7,7 +7,8 @@ export const mail = {
   topics: {
     mentions: "الإشارات والاقتباسات",
     messages: "الرسائل",
-    followRequests: "طلبات المتابعة"
+    followRequests: "طلبات المتابعة",
+    groups: "المجموعات وبلاغاتك"
   },
   away: "أثناء غيابك",
   awayHint: "أكثر منشورات صفحتك الرئيسية رواجًا. لا يصلك إلا إذا كنت غائبًا.",

@@ -7,7 +7,8 @@ export const mail = {
   topics: {
     mentions: "Erwähnungen und Zitate",
     messages: "Nachrichten",
-    followRequests: "Folgeanfragen"
+    followRequests: "Folgeanfragen",
+    groups: "Gruppen und deine Meldungen"
   },
   away: "Wenn du weg bist",
   awayHint: "Die beliebtesten Beiträge deiner Startseite. Sie kommen nur, wenn du nicht hier warst.",

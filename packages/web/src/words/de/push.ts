@@ -21,6 +21,7 @@ export const push = {
     posts: "Neue Beiträge, die du abonniert hast",
     polls: "Beendete Umfragen",
     edits: "Änderungen an Beiträgen, die du geteilt oder zitiert hast",
+    groups: "Gruppen und deine Meldungen",
     staff: "Meldungen und Registrierungen"
   }
 }

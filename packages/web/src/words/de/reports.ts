@@ -3,6 +3,11 @@ export const reports = {
   newReport: (name: string) => `Neue Meldung zu ${name}`,
   signedUp: (who: string, count: number) => `${who} ${count === 1 ? "hat" : "haben"} sich registriert`,
   warned: "Die Moderation hat dir zu deinem Konto geschrieben",
+  decided: (name: string) => `Die Moderation hat über deine Meldung zu ${name} entschieden`,
+  readByStaff:
+    "Die Moderation des Servers liest deinen Kommentar und sieht deinen Namen. Die gemeldete Person sieht beides nicht.",
+  readInGroup: "Auch die Moderatoren der Gruppe lesen ihn, ohne deinen Namen, außer die Meldung betrifft sie selbst.",
+  willHear: "Du wirst benachrichtigt, sobald entschieden ist.",
   breaksRules: "Es verstößt gegen die Serverregeln",
   whichRules: "Welche Regeln?",
   rules: "Regeln",

@@ -7,7 +7,8 @@ export const mail = {
   topics: {
     mentions: "Mentions and quotes",
     messages: "Messages",
-    followRequests: "Follow requests"
+    followRequests: "Follow requests",
+    groups: "Groups and your reports"
   },
   away: "While you are away",
   awayHint: "The most popular posts from your Home. It comes only if you have not been here.",

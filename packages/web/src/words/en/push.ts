@@ -21,6 +21,7 @@ export const push = {
     posts: "New posts that you asked to be notified of",
     polls: "Polls that have ended",
     edits: "Edits of posts you reposted or quoted",
+    groups: "Groups and your reports",
     staff: "Reports and sign-ups"
   }
 }

@@ -7,7 +7,8 @@ export const mail = {
   topics: {
     mentions: "Menciones y citas",
     messages: "Mensajes",
-    followRequests: "Solicitudes de seguimiento"
+    followRequests: "Solicitudes de seguimiento",
+    groups: "Grupos y tus denuncias"
   },
   away: "Cuando no estás",
   awayHint: "Las publicaciones más populares de tu inicio. Solo llega si no has pasado por aquí.",

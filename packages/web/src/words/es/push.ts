@@ -21,6 +21,7 @@ export const push = {
     posts: "Publicaciones nuevas de las que pediste aviso",
     polls: "Encuestas terminadas",
     edits: "Ediciones de publicaciones que republicaste o citaste",
+    groups: "Grupos y tus denuncias",
     staff: "Denuncias y registros"
   }
 }

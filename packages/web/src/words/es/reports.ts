@@ -3,6 +3,11 @@ export const reports = {
   newReport: (name: string) => `Nueva denuncia sobre ${name}`,
   signedUp: (who: string, count: number) => `${who} se ${count === 1 ? "registró" : "registraron"}`,
   warned: "Tienes un aviso de moderación sobre tu cuenta",
+  decided: (name: string) => `Un moderador resolvió tu denuncia sobre ${name}`,
+  readByStaff:
+    "Los moderadores del servidor leen tu comentario y ven tu nombre. La persona denunciada no ve ninguno de los dos.",
+  readInGroup: "Los moderadores del grupo también lo leen, sin tu nombre, salvo que la denuncia sea sobre ellos.",
+  willHear: "Recibirás una notificación cuando se resuelva.",
   breaksRules: "Incumple las normas del servidor",
   whichRules: "¿Qué normas?",
   rules: "Normas",

@@ -7,7 +7,8 @@ export const mail = {
   topics: {
     mentions: "メンションと引用",
     messages: "メッセージ",
-    followRequests: "フォローリクエスト"
+    followRequests: "フォローリクエスト",
+    groups: "グループと自分の通報"
   },
   away: "離れている間",
   awayHint: "ホームで人気のあった投稿です。しばらく訪れていないときだけ届きます。",

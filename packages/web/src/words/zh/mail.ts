@@ -7,7 +7,8 @@ export const mail = {
   topics: {
     mentions: "提及和引用",
     messages: "私信",
-    followRequests: "关注请求"
+    followRequests: "关注请求",
+    groups: "群组和你的举报"
   },
   away: "你不在的时候",
   awayHint: "首页中最受欢迎的帖子。只在你没来的时候发送。",

@@ -20,6 +20,7 @@ export const push = {
     posts: "你订阅的新帖子",
     polls: "已结束的投票",
     edits: "你转发或引用的帖子被编辑",
+    groups: "群组和你的举报",
     staff: "举报和注册"
   }
 }

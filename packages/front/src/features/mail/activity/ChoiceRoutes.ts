@@ -25,6 +25,7 @@ const decode = Input.decoder(Schema.Struct({
   mentions: Schema.optionalKey(Input.Flag),
   messages: Schema.optionalKey(Input.Flag),
   follow_requests: Schema.optionalKey(Input.Flag),
+  groups: Schema.optionalKey(Input.Flag),
   digest: Schema.optionalKey(Schema.Literals(MailChoices.digests)),
   language: Schema.optionalKey(Schema.Literals(codes))
 }))
@@ -38,9 +39,17 @@ const obstacleOf = ({ settings }: Needs, { email, isRefused }: Recipient): MailC
 const answer = Effect.fnUntraced(function*(needs: Needs, me: Account) {
   const found = yield* needs.activityMails.recipient(me.id, optionsOf(needs.settings))
   if (found === undefined) return yield* Effect.fail(notFound())
-  const { digest, follow_requests, mentions, messages } = found
+  const { digest, follow_requests, groups, mentions, messages } = found
   const language = wordsIn(found.language).language.code
-  return Answer.json({ mentions, messages, follow_requests, digest, language, obstacle: obstacleOf(needs, found) })
+  return Answer.json({
+    mentions,
+    messages,
+    follow_requests,
+    groups,
+    digest,
+    language,
+    obstacle: obstacleOf(needs, found)
+  })
 })
 
 const change = (needs: Needs) =>
@@ -51,7 +60,7 @@ const change = (needs: Needs) =>
     }))
 
 const EmailPreferences = Output.entity("EmailPreferences", "Which emails the caller gets", () => ({
-  ...Output.each(["mentions", "messages", "follow_requests"], Output.Flag),
+  ...Output.each(["mentions", "messages", "follow_requests", "groups"], Output.Flag),
   digest: Output.oneOf(MailChoices.digests),
   language: Output.Text,
   obstacle: Output.about(Output.orNull(Output.oneOf(["no_mail_server", "no_address", "refused"])), "Why they get none")
@@ -69,6 +78,7 @@ export const routes = (needs: Needs): ReadonlyArray<Route> => [
       mentions: "Whether unread mentions and quotes are mailed",
       messages: "Whether unread direct posts are mailed",
       follow_requests: "Whether unread follow requests are mailed",
+      groups: "Whether unread notifications of groups, and of decided reports, are mailed",
       digest: "How often you get a digest while you are away",
       language: "The language of these emails"
     },

@@ -1,4 +1,4 @@
-/** The mail that collects unread mentions, messages and follow requests. */
+/** The mail that collects unread mentions, messages, follow requests, and news of groups and reports. */
 import type { Topic } from "@rookery/domain/internal/mail/MailChoices"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
@@ -7,9 +7,8 @@ import { mailedKinds, type Recipient } from "@rookery/store/internal/mail/Activi
 import type { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
-import * as JsonBytes from "../../../read/JsonBytes.ts"
+import * as Headline from "../../notifications/Headline.ts"
 import * as Notifications from "../../notifications/Notifications.ts"
-import type { Person } from "../../posts/PlainText.ts"
 import * as Entries from "./Entries.ts"
 import type { Content } from "./Layout.ts"
 
@@ -35,9 +34,13 @@ const itemOf = ({ settings }: Needs, to: Recipient, shown: Notifications.Visible
   const { id, kind } = shown.row
   const words = wordsIn(to.language)
   if (shown.status === undefined) {
-    const from = JSON.parse(JsonBytes.textOf(shown.from.json)) as Person
-    const entry = Entries.about(from, words.push.follow_request, `${settings.publicUrl}/follow-requests`)
-    return { id, topic: "follow_requests", entry }
+    const about = JSON.parse(Notifications.json(shown)) as Headline.About
+    const entry = Entries.about(
+      about.account,
+      Headline.titleOf(words, about),
+      settings.publicUrl + Headline.pathOf(about)
+    )
+    return { id, topic: kind === "follow_request" ? "follow_requests" : "groups", entry }
   }
   const status = JSON.parse(shown.status.toString()) as Entries.Status
   if (status.muted) return undefined
@@ -62,7 +65,7 @@ const itemsOf = Effect.fnUntraced(function*(needs: Needs, to: Recipient) {
   const items: Array<Item> = []
   for (const shown of visible) {
     const item = itemOf(needs, to, shown)
-    if (item === undefined || !to[item.topic]) continue
+    if (item === undefined || to[item.topic] !== true) continue
     // Reading a conversation does not move the marker of notifications.
     const isRead = item.topic === "messages" &&
       !(yield* needs.conversations.ofPost(shown.row.object!, [to.id])).some(({ unread }) => unread)

@@ -30,7 +30,9 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | St
       posts: yield* PostStore,
       staff: yield* StaffStore
     }
-    deps.notificationSubjects.provide("admin.report", (ids) => ReportJson.byIds(needs, ids))
+    for (const kind of ["admin.report", "report.decision"] as const) {
+      deps.notificationSubjects.provide(kind, (ids) => ReportJson.byIds(needs, ids))
+    }
     yield* ReportJobs.start(needs)
     const modules = [
       ReportRoutes,

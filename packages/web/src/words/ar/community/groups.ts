@@ -94,6 +94,16 @@ export const groups: AreaTexts["groups"] = {
   joinFirst: (name) => `النشر في ${isolated(name)} للأعضاء فقط.`,
   otherGroup: (name) => `لا يمكن إرسال هذا المنشور إلى ${isolated(name)}. يجب ألا يبدأ بهذا الاسم.`,
 
+  notified: {
+    "group.invitation": (group, who) => `دعوة من ${who} إلى ${group}`,
+    "group.request": (group, who) => `طلب من ${who} للانضمام إلى ${group}`,
+    "group.approval": (group) => `تم قبول طلب انضمامك إلى ${group}`,
+    "group.removal": (group) => `تمت إزالتك من ${group}`,
+    "group.post_removal": (group) => `حذف أحد المشرفين منشورك في ${group}`
+  },
+  seeInvitation: "عرض الدعوة",
+  seeRequests: "عرض الطلبات",
+
   manage: "إدارة المجموعة",
   tabs: {
     requests: "الطلبات",

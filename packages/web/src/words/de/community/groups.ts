@@ -81,6 +81,16 @@ export const groups: AreaTexts["groups"] = {
   joinFirst: (name) => `Nur Mitglieder können in ${name} schreiben.`,
   otherGroup: (name) => `Dieser Beitrag kann nicht an ${name} gehen. Beginne ihn nicht mit diesem Namen.`,
 
+  notified: {
+    "group.invitation": (group, who) => `${who} hat dich in ${group} eingeladen`,
+    "group.request": (group, who, count) => `${who} ${count === 1 ? "möchte" : "möchten"} ${group} beitreten`,
+    "group.approval": (group) => `Du wurdest in ${group} aufgenommen`,
+    "group.removal": (group) => `Du wurdest aus ${group} entfernt`,
+    "group.post_removal": (group) => `Die Moderation hat deinen Beitrag in ${group} gelöscht`
+  },
+  seeInvitation: "Einladung ansehen",
+  seeRequests: "Anfragen ansehen",
+
   manage: "Gruppe verwalten",
   tabs: {
     requests: "Anfragen",

@@ -79,6 +79,16 @@ export const groups = {
   joinFirst: (name: string) => `Only members can post in ${name}.`,
   otherGroup: (name: string) => `This post can’t go to ${name}. Don’t begin it with that name.`,
 
+  notified: {
+    "group.invitation": (group: string, who: string) => `${who} invited you to ${group}`,
+    "group.request": (group: string, who: string, _count: number) => `${who} asked to join ${group}`,
+    "group.approval": (group: string) => `Your request to join ${group} was approved`,
+    "group.removal": (group: string) => `You were removed from ${group}`,
+    "group.post_removal": (group: string) => `A moderator deleted your post in ${group}`
+  },
+  seeInvitation: "View invitation",
+  seeRequests: "View requests",
+
   manage: "Manage group",
   tabs: {
     requests: "Requests",

@@ -80,6 +80,16 @@ export const groups: AreaTexts["groups"] = {
   joinFirst: (name) => `Solo los miembros pueden publicar en ${name}.`,
   otherGroup: (name) => `Esta publicación no puede ir a ${name}. No la empieces con ese nombre.`,
 
+  notified: {
+    "group.invitation": (group, who) => `${who} te invitó a ${group}`,
+    "group.request": (group, who, count) => `${who} ${count === 1 ? "pidió" : "pidieron"} unirse a ${group}`,
+    "group.approval": (group) => `Se aprobó tu solicitud para unirte a ${group}`,
+    "group.removal": (group) => `Te quitaron de ${group}`,
+    "group.post_removal": (group) => `Un moderador eliminó tu publicación en ${group}`
+  },
+  seeInvitation: "Ver invitación",
+  seeRequests: "Ver solicitudes",
+
   manage: "Gestionar grupo",
   tabs: {
     requests: "Solicitudes",

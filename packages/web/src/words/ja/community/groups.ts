@@ -81,6 +81,16 @@ export const groups: AreaTexts["groups"] = {
   joinFirst: (name) => `${name}に投稿できるのはメンバーだけです。`,
   otherGroup: (name) => `この投稿は${name}には送れません。先頭にその名前を書かないでください。`,
 
+  notified: {
+    "group.invitation": (group, who) => `${who}があなたを${group}に招待しました`,
+    "group.request": (group, who) => `${who}が${group}への参加をリクエストしました`,
+    "group.approval": (group) => `${group}への参加が承認されました`,
+    "group.removal": (group) => `${group}のメンバーから外されました`,
+    "group.post_removal": (group) => `モデレーターが${group}でのあなたの投稿を削除しました`
+  },
+  seeInvitation: "招待を見る",
+  seeRequests: "リクエストを見る",
+
   manage: "グループを管理",
   tabs: {
     requests: "リクエスト",

@@ -80,6 +80,16 @@ export const groups: AreaTexts["groups"] = {
   joinFirst: (name) => `只有成员才能在${name}发帖。`,
   otherGroup: (name) => `这条帖子不能发到${name}，请不要以该名称开头。`,
 
+  notified: {
+    "group.invitation": (group, who) => `${who} 邀请你加入 ${group}`,
+    "group.request": (group, who) => `${who} 申请加入 ${group}`,
+    "group.approval": (group) => `你加入 ${group} 的申请已获批准`,
+    "group.removal": (group) => `你已被移出 ${group}`,
+    "group.post_removal": (group) => `版主删除了你在 ${group} 的帖子`
+  },
+  seeInvitation: "查看邀请",
+  seeRequests: "查看申请",
+
   manage: "管理群组",
   tabs: {
     requests: "申请",

@@ -1,0 +1,36 @@
+/** A notification as one sentence and the page that it leads to: for push, mail, and apps that do not know its kind. */
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import type { Words } from "@rookery/domain/internal/words/Words"
+import * as PlainText from "../posts/PlainText.ts"
+
+/** Parts of the `Notification` entity. */
+export interface About {
+  readonly type: NotificationKind
+  readonly account: PlainText.Person
+  readonly status?: { readonly id: string; readonly account: PlainText.Person } | null
+  readonly report?: { readonly id: string }
+  readonly group?: PlainText.Person
+}
+
+/** Marks that change the direction of text. In a group's name, they would turn our words around. */
+const isDirectionMark = (character: string): boolean =>
+  (character >= "\u202a" && character <= "\u202e") || (character >= "\u2066" && character <= "\u2069")
+
+/** The sentence, with the place for the sender's name left open. */
+export const titleOf = (words: Words, { group, type }: Pick<About, "group" | "type">) => (name: string): string => {
+  const title = words.push[type]
+  const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
+  return typeof title === "string" ? title : title(name, groupName)
+}
+
+export const textOf = (words: Words, about: About): string => titleOf(words, about)(PlainText.nameOf(about.account))
+
+/** The path in the web app. */
+export const pathOf = ({ account, group, report, status, type }: About): string => {
+  if (status) return `/@${status.account.acct}/${status.id}`
+  if (group) return `/groups/@${group.acct}${type === "group.request" ? "/manage?show=requests" : ""}`
+  if (report && type === "admin.report") return `/moderation/reports/${report.id}`
+  if (type === "follow_request") return "/follow-requests"
+  if (type === "moderation_warning") return "/settings/sanctions"
+  return type === "follow" ? `/@${account.acct}` : "/notifications"
+}

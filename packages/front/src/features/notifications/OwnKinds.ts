@@ -1,0 +1,35 @@
+/** Which clients get the kinds of notifications that Mastodon lacks. It follows Mastodon's `supported_types`. */
+import { isOwn, type NotificationKind, type OwnKind } from "@rookery/domain/internal/notifications/Notification"
+import { wordsIn } from "@rookery/domain/internal/words/Words"
+import { Option, Schema } from "effect"
+import type { Fields } from "../../http/input/Fields.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Request } from "../../http/Route.ts"
+import * as Headline from "./Headline.ts"
+
+/** Most types in one parameter. */
+export const typesMax = 64
+
+const decode = Schema.decodeUnknownOption(Schema.Struct({ supported_types: Input.listOf(Input.Text, typesMax) }))
+
+/** Those that a request names in `supported_types`. Undefined without it, which costs a stream no memory. */
+export const namedIn = (fields: Fields): ReadonlyArray<OwnKind> | undefined => {
+  const named = Option.getOrUndefined(decode(fields))?.supported_types
+  return named === undefined ? undefined : Input.asList<string>(named).filter(isOwn)
+}
+
+export const isWanted = (kind: NotificationKind, named: ReadonlyArray<OwnKind> | undefined): boolean =>
+  !isOwn(kind) || named?.includes(kind) === true
+
+/** Returns the fields that let an app show a kind that it does not know. `about` is only called for such a kind. */
+export type FallbackOf = (kind: NotificationKind, about: () => Headline.About) => object
+
+export const fallbackFor = ({ fields, headers }: Request): FallbackOf => {
+  const named = namedIn(fields)
+  return (kind, about) =>
+    named === undefined || isWanted(kind, named)
+      ? {}
+      : {
+        fallback: { title: Headline.textOf(wordsIn(headers["accept-language"]), about()), summary: null, details: null }
+      }
+}
