@@ -35,6 +35,7 @@ import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
 import * as CardStates from "./features/links/CardStates.ts"
+import * as StepPages from "./features/logIn/StepPages.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
@@ -193,6 +194,7 @@ export const serve = (
       peers,
       limits,
       overload,
+      errorPage: StepPages.forUnreachable(instance.settings),
       uploads: Upload.make({
         fileBytesMax: limits.uploadBytesMax,
         fieldBytesMax: limits.bodyBytesMax,

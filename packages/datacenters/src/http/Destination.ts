@@ -4,6 +4,7 @@
  */
 import * as Media from "@rookery/domain/internal/media/Media"
 import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
+import { Unreachable } from "@rookery/front/internal/datacenters/Unreachable"
 import * as AuthorizePages from "@rookery/front/internal/features/auth/AuthorizePages"
 import * as SetupLink from "@rookery/front/internal/features/instance/SetupLink"
 import { logInPath } from "@rookery/front/internal/features/logIn/AccountPages"
@@ -18,7 +19,7 @@ import * as UnsubscribeUrl from "@rookery/front/internal/features/push/Unsubscri
 import * as StatusLink from "@rookery/front/internal/features/signUp/StatusLink"
 import { downloadPath } from "@rookery/front/internal/features/transfer/DownloadRoutes"
 import { tokenOf } from "@rookery/front/internal/http/Authorize"
-import { type ApiError, unavailable } from "@rookery/front/internal/http/Errors"
+import type { ApiError } from "@rookery/front/internal/http/Errors"
 import * as Fields from "@rookery/front/internal/http/input/Fields"
 import * as Input from "@rookery/front/internal/http/input/Input"
 import type { Route } from "@rookery/front/internal/http/Route"
@@ -69,6 +70,10 @@ const keyPaths = new Set([
   UnsubscribeLink.path
 ])
 
+/** Whether the route's address has a secret. Any other datacenter would call it expired. */
+export const isKeyed = ({ pattern }: Route): boolean =>
+  keyPaths.has(pattern) || pattern === LogInPaths.ssoCallback || pattern === downloadPath
+
 /** Returns the datacenter for a request to this route, from the headers and the URL. */
 export const ofRoute = (
   topology: Topology.Topology,
@@ -96,9 +101,8 @@ interface NameDeps {
   readonly refund?: Effect.Effect<void>
 }
 
-const maybeElsewhere = unavailable(
-  "A datacenter cannot be reached, and this address may be known there: log in with the username, or try again later",
-  5
+const maybeElsewhere = new Unreachable(
+  "A datacenter cannot be reached, and this address may be known there: log in with the username, or try again later"
 )
 
 /**

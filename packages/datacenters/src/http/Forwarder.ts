@@ -43,7 +43,7 @@ const streamOwner = (topology: Topology.Topology, request: IncomingMessage): Sec
 const isForAnybody = (route: Route, request: IncomingMessage): boolean =>
   (request.method === "GET" || request.method === "HEAD") && route.pattern !== MediaJson.path &&
   route.pattern !== EvidenceLinks.path &&
-  !Body.hasBody(request) &&
+  !Destination.isKeyed(route) && !Body.hasBody(request) &&
   (route.access.kind === "open" || (route.access.kind === "optional" && request.headers.authorization !== undefined))
 
 export interface ForwarderOptions {
@@ -92,10 +92,11 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
     }))
     const forwarder: RequestForwarder = {
       ownerOf: (route, request, rawQuery) => Destination.ofRoute(topology, route, request, rawQuery),
-      forward: (owner, route, request, response, { answerAnonymously, done }) =>
+      forward: (owner, route, request, response, { answerAnonymously, done, writeError }) =>
         forwarding.forward(owner, request, response, {
           isStream: false,
           done,
+          writeError,
           onUnreachable: isForAnybody(route, request) ? answerAnonymously : undefined
         }),
       forwardByFields: (route, request, fields, body) =>

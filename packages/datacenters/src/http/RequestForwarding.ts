@@ -22,6 +22,8 @@ export interface ForwardOptions {
   readonly done: (status: number) => void
   /** Called instead of sending an error if the other datacenter is unreachable. */
   readonly onUnreachable: (() => void) | undefined
+  /** Default: as JSON. */
+  readonly writeError?: ((failure: ApiError) => void) | undefined
 }
 
 /** Forwards requests. It counts streams separately, since a stopping front closes them and waits for other requests. */
@@ -173,9 +175,11 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
   const count = (owner: number, result: string): void =>
     void Metrics.forwardedRequests.at(Topology.nameOf(topology, owner), result).value++
 
-  const forward: RequestForwarding["forward"] = (owner, request, response, { done, isStream, onUnreachable }) => {
+  const forward: RequestForwarding["forward"] = (owner, request, response, how) => {
+    const { done, isStream, onUnreachable, writeError } = how
     const refuse = (failure: ApiError) => {
-      Writer.error(response, failure, request.method === "HEAD")
+      if (writeError === undefined) Writer.error(response, failure, request.method === "HEAD")
+      else writeError(failure)
       Body.discard(request)
       done(failure.status)
     }

@@ -2,7 +2,8 @@
  * Sends a request to a front of another datacenter, and waits for the headers of the answer. Every phase has a time
  * limit.
  */
-import { type ApiError, requestTooSlow, unavailable } from "@rookery/front/internal/http/Errors"
+import { Unreachable } from "@rookery/front/internal/datacenters/Unreachable"
+import { type ApiError, requestTooSlow } from "@rookery/front/internal/http/Errors"
 import { bytesPerMilli } from "@rookery/front/internal/http/input/Spool"
 import { Data, Effect } from "effect"
 import {
@@ -60,7 +61,7 @@ const idleMillis = 10_000
 const idleMax = 64
 
 export const unreachable = (retryAfter: number): ApiError =>
-  unavailable("The datacenter that owns this account cannot be reached, try again later", retryAfter)
+  new Unreachable("The datacenter that owns this account cannot be reached, try again later", "other", retryAfter)
 
 /** Sends a request to one front. Fails if the connection breaks, or if a time limit passes. */
 const sendOnce = (

@@ -1,4 +1,8 @@
-/** Counts the uses of an invitation in the datacenter that made it, so that their number is exact. */
+/**
+ * Counts the uses of an invitation in the datacenter that made it, so that their number is exact. While a cell is
+ * unavailable, its first deputy counts on its replicated copy. That may lack the last uses, but with two counters an
+ * invitation admits at most twice its limit.
+ */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import type { Invitations, InvitationUse } from "@rookery/store/internal/signUp/SignUpStore"
@@ -7,6 +11,7 @@ import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/Links.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
+import * as Deputies from "../site/Deputies.ts"
 import type * as Topology from "../Topology.ts"
 
 export const set = (
@@ -15,9 +20,15 @@ export const set = (
   use: InvitationUse
 ): Effect.Effect<boolean, DatacenterUnreachable | StoreError> => {
   const { account, invitation: { datacenter, id }, isUsed } = use
-  if (datacenter === topology.datacenters.own) return invitations.setUse(use)
   const question = { invitation: String(id), account: String(account), isUsed }
-  return Effect.map(ask(topology, datacenter, IdentityRequests.invitationUse, question), ({ isValid }) => isValid)
+  const at = (counter: number): Deputies.Call<boolean> =>
+    counter === topology.datacenters.own
+      ? invitations.setUse(use)
+      : Effect.map(ask(topology, counter, IdentityRequests.invitationUse, question), ({ isValid }) => isValid)
+  const [deputy] = Deputies.of(topology.datacenters, datacenter)
+  return deputy === undefined
+    ? at(datacenter)
+    : Effect.catchTag(at(datacenter), "DatacenterUnreachable", () => at(deputy))
 }
 
 /** Answers other datacenters until the scope closes. */

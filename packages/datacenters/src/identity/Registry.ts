@@ -7,7 +7,6 @@ import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect } from "effect"
 import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
 import * as Addresses from "../site/Addresses.ts"
-import * as CellStore from "../site/CellStore.ts"
 import type { Linked } from "../Topology.ts"
 import * as AccountMails from "./AccountMails.ts"
 import * as InvitationUses from "./InvitationUses.ts"
@@ -20,7 +19,7 @@ export const make = (topology: Linked) =>
     const oauth = yield* OAuthStore
     const reservations = { topology, usernameReservations: yield* UsernameReservationStore.make }
     const { invitations } = yield* SignUpStore
-    const addresses = { topology, store: yield* CellStore.make }
+    const addresses = yield* Addresses.makeDeps(topology)
     const registry: Registry = {
       setInvitationUse: (use) => InvitationUses.set(invitations, topology, use),
       createAccount: (account) => {

@@ -9,15 +9,24 @@ import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthSto
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { ofSecret } from "../http/SecretOwner.ts"
+import { askAll } from "../links/AskAll.ts"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import { shortened } from "../messages/Shortened.ts"
-import type * as Topology from "../Topology.ts"
+import * as Topology from "../Topology.ts"
 
 type OAuth = OAuthStore["Service"]
 
 /** In code units. With a longer name, release 0.2 refuses the answer, and nobody there could use the program. */
 const nameLengthMax = 200
+
+/** Programs never change and are never removed, so any copy is as good as the original. A cell's deputies have one. */
+const askForCopy = (topology: Topology.Linked, owner: number, clientId: string, failure: DatacenterUnreachable) =>
+  Effect.gen(function*() {
+    const among = Topology.otherCells(topology).filter((cell) => cell !== owner)
+    const { answers } = yield* askAll(topology, IdentityRequests.oauthApp, { clientId }, { among })
+    return answers.find(({ answer }) => answer !== null)?.answer ?? (yield* failure)
+  })
 
 /** Loads a program from the datacenter that registered it. Undefined if it does not exist there. */
 const fetch = (
@@ -27,7 +36,10 @@ const fetch = (
   clientId: string
 ): Effect.Effect<OAuthApp | undefined, DatacenterUnreachable | StoreError> =>
   Effect.gen(function*() {
-    const found = yield* ask(topology, owner, IdentityRequests.oauthApp, { clientId })
+    const found = yield* Effect.catch(
+      ask(topology, owner, IdentityRequests.oauthApp, { clientId }),
+      (failure) => askForCopy(topology, owner, clientId, failure)
+    )
     if (found === null || found.clientId !== clientId) return undefined
     yield* oauth.saveRemoteApp(found)
     return yield* oauth.appByClientId(clientId)

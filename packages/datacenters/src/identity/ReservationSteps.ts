@@ -1,6 +1,6 @@
 /**
- * The steps of username reservations. Each runs in the datacenter that decides about the names. One message has many
- * names.
+ * The steps of username reservations. Each runs in the datacenter that decides about the names, and in its deputies
+ * (site/Deputies.ts). One message has many names.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
@@ -8,7 +8,9 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
+import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
+import * as Deputies from "../site/Deputies.ts"
 import * as Topology from "../Topology.ts"
 import type { UsernameReservation, UsernameReservationStore } from "./UsernameReservationStore.ts"
 
@@ -136,20 +138,87 @@ export const runStepHere = (
     ? reserveHere(deps, reservations)
     : Effect.as(deps.usernameReservations[step](reservations), reservations.map(() => true))
 
-const runStepAt = (
-  deps: Deps,
-  owner: number,
-  step: Step,
-  reservations: ReadonlyArray<UsernameReservation>
-): Effect.Effect<ReadonlyArray<boolean>, DatacenterUnreachable | StoreError> =>
-  owner === deps.topology.datacenters.own
-    ? runStepHere(deps, step, reservations)
-    : askInParts(
-      deps.topology,
-      owner,
-      reservations,
-      (part) => ask(deps.topology, owner, IdentityRequests.usernameReservation, { step, claims: part })
-    )
+type Reservations = ReadonlyArray<UsernameReservation>
+type Answers = Deputies.Call<ReadonlyArray<boolean>>
+type StepAt = (step: Step, reservations: Reservations) => Answers
+
+/** Reserves names in two places. Those that the second refuses, or all if it fails, are released in the first. */
+const reserveBoth = (first: StepAt, second: StepAt, reservations: Reservations): Answers =>
+  Effect.gen(function*() {
+    const yes = yield* first("reserve", reservations)
+    const granted = reservations.filter((_, i) => yes[i])
+    const agreed = yield* Effect.tapError(second("reserve", granted), () => first("release", granted))
+    const refused = new Set(granted.filter((_, i) => !agreed[i]))
+    if (refused.size > 0) yield* first("release", [...refused])
+    return reservations.map((one, i) => yes[i]! && !refused.has(one))
+  })
+
+/** Runs a step for the names of another cell. */
+export const runStepAsDeputy = (deps: Deps, decider: number, asker: number): StepAt =>
+  Effect.fnUntraced(function*(step, reservations) {
+    const { deputies } = deps.usernameReservations
+    if (step === "reserve") {
+      yield* Deputies.requireMandate(deps.topology, deputies, decider, asker)
+      // Only the decider knows whether the successor has given up the name.
+      if (asker === decider) yield* deputies.forgetMoved(reservations.map(({ key }) => key))
+    }
+    return yield* runStepHere(deps, step, reservations)
+  })
+
+const atDeputy = (deps: Deps, decider: number, deputy: number, millis?: number): StepAt =>
+  deputy === deps.topology.datacenters.own ?
+    runStepAsDeputy(deps, decider, deputy) :
+    (step, reservations) =>
+      askInParts(
+        deps.topology,
+        deputy,
+        reservations,
+        (claims) => ask(deps.topology, deputy, DeputyRequests.reservation, { decider, step, claims }, millis)
+      )
+
+/** A reservation needs the answer of one deputy. The later steps are only told to them. */
+const atOwnDeputies = (deps: Deps): StepAt =>
+  Effect.fnUntraced(function*(step, reservations) {
+    const { topology, usernameReservations: { deputies } } = deps
+    const pair = yield* Deputies.needed(topology, deputies)
+    const call = (deputy: number, millis?: number) =>
+      atDeputy(deps, topology.datacenters.own, deputy, millis)(step, reservations)
+    if (pair !== undefined && step === "reserve") return yield* Deputies.atOne(pair, call)
+    if (pair !== undefined) yield* Deputies.tell(pair, call)
+    return reservations.map(() => true)
+  })
+
+/** Runs a step for names that this datacenter decides about. */
+export const runStepAsDecider = (deps: Deps, step: Step, reservations: Reservations): Answers => {
+  const here: StepAt = (one, some) => runStepHere(deps, one, some)
+  return step === "reserve"
+    ? reserveBoth(here, atOwnDeputies(deps), reservations)
+    : Effect.andThen(here(step, reservations), atOwnDeputies(deps)(step, reservations))
+}
+
+/** Reservations that the deputies have granted. Their later steps do not wait for the decider again. */
+const grantedByDeputies = new WeakSet<UsernameReservation>()
+
+const runStepAt = (deps: Deps, decider: number, step: Step, reservations: Reservations): Answers => {
+  const { topology } = deps
+  if (decider === topology.datacenters.own) return runStepAsDecider(deps, step, reservations)
+  const atDeputies = (pair: Deputies.Pair): Answers => {
+    const [first, second] = [atDeputy(deps, decider, pair[0]), atDeputy(deps, decider, pair[1])]
+    if (step !== "reserve") return Effect.andThen(first(step, reservations), second(step, reservations))
+    for (const one of reservations) grantedByDeputies.add(one)
+    return reserveBoth(first, second, reservations)
+  }
+  if (step !== "reserve" && grantedByDeputies.has(reservations[0]!)) {
+    return atDeputies(Deputies.pairOf(topology.datacenters, decider)!)
+  }
+  const atDecider = askInParts(
+    topology,
+    decider,
+    reservations,
+    (claims) => ask(topology, decider, IdentityRequests.usernameReservation, { step, claims })
+  )
+  return Deputies.instead(topology, decider, atDecider, atDeputies)
+}
 
 /** Runs a step in the datacenters that decide about the names. Returns the accounts for which it succeeded. */
 export const runStep = (

@@ -10,6 +10,7 @@ import { int2s, int8s, operation, operations, type Sql, type Stored, texts } fro
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Data, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import * as DeputyStore from "../site/DeputyStore.ts"
 
 /**
  * `key` is the name in the form used for comparison. `datacenter` is the number of the datacenter that owns the
@@ -184,7 +185,8 @@ export const make = Effect.gen(function*() {
         Effect.as(beginCreation(sql, people.map(({ id }) => id)), keys)
       )
     },
-    create
+    create,
+    deputies: yield* DeputyStore.make
   }
 })
 

@@ -17,9 +17,11 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { answer } from "../links/DatacenterCalls.ts"
+import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
+import { answerCells } from "../site/CellCalls.ts"
 import * as Topology from "../Topology.ts"
-import { type Deps, runStep, runStepHere, type Step } from "./ReservationSteps.ts"
+import { type Deps, runStep, runStepAsDecider, runStepAsDeputy, type Step } from "./ReservationSteps.ts"
 import type { UsernameReservation } from "./UsernameReservationStore.ts"
 
 type Person = Pick<NewAccount, "id" | "username">
@@ -70,7 +72,7 @@ const createReserved = (deps: Deps, account: NewAccount, reservations: ReadonlyA
 
 /**
  * Creates an account, like the store's `create`. Fails with `DatacenterUnreachable` if the datacenter that decides
- * about the name is unreachable.
+ * about the name is unreachable, and its deputies cannot act for it.
  */
 export const createAccount = (
   deps: Deps,
@@ -137,6 +139,13 @@ const violationOf = (
     : "another datacenter decides about the name"
 }
 
+const serveAsDeputy = (deps: Deps) =>
+  answerCells(deps.topology, DeputyRequests.reservation, ({ claims, decider, step }, from) => {
+    const ownerOf = (account: string): number => Datacenters.ownerOf(deps.topology.datacenters, BigInt(account)) ?? from
+    const reservations = claims.map((claim) => reservationOf(ownerOf(claim.account))(claim))
+    return Effect.map(runStepAsDeputy(deps, decider, from)(step, reservations), (yes) => ({ yes }))
+  })
+
 /** Answers other datacenters' questions about names, until the scope closes. */
 export const serve = (deps: Deps) =>
   Effect.andThen(
@@ -144,7 +153,7 @@ export const serve = (deps: Deps) =>
       const reservations = claims.map(reservationOf(from))
       const problem = violationOf(deps, reservations)
       return problem === undefined
-        ? Effect.map(runStepHere(deps, step, reservations), (yes) => ({ yes }))
+        ? Effect.map(runStepAsDecider(deps, step, reservations), (yes) => ({ yes }))
         : Effect.fail(problem)
     }),
     answer(deps.topology, IdentityRequests.reservedAccounts, ({ claims }) => {
@@ -153,4 +162,4 @@ export const serve = (deps: Deps) =>
         ? Effect.map(deps.usernameReservations.existsOrAbandon(reservations), (yes) => ({ yes }))
         : Effect.fail("the account does not belong to this datacenter")
     })
-  )
+  ).pipe(Effect.andThen(serveAsDeputy(deps)))

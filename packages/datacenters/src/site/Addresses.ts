@@ -1,7 +1,7 @@
 /**
  * Keeps e-mail addresses unique in a site (docs/decisions/0206). A cell that wants an address locks its hash in the
- * cell that decides about it, asks the others whether they have the address, and then writes it. The deciding cell
- * remembers who has locked a hash before. Only those cells must answer, so one that is away stops few sign-ups.
+ * cell that decides about it, asks the others whether they have the address, and then writes it. The deciding cell and
+ * its deputies remember who has locked a hash before. Only those cells must answer.
  */
 import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
@@ -10,22 +10,32 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schedule } from "effect"
 import { createHash, randomUUID } from "node:crypto"
 import * as Datacenters from "../Datacenters.ts"
+import { unanswered } from "../links/AskAll.ts"
 import { ask } from "../links/DatacenterCalls.ts"
+import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"
-import * as Topology from "../Topology.ts"
+import type * as Topology from "../Topology.ts"
 import { answerCells, askCells } from "./CellCalls.ts"
-import type { AddressClaim, CellStore } from "./CellStore.ts"
+import * as CellStore from "./CellStore.ts"
+import * as Deputies from "./Deputies.ts"
+import * as DeputyStore from "./DeputyStore.ts"
 
 export interface Deps {
   readonly topology: Topology.Linked
-  readonly store: CellStore
+  readonly store: CellStore.CellStore
+  readonly deputies: DeputyStore.DeputyStore
 }
 
+export const makeDeps = (topology: Topology.Linked) =>
+  Effect.map(Effect.all({ store: CellStore.make, deputies: DeputyStore.make }), (all): Deps => ({ ...all, topology }))
+
 /** A lock that a crash has left ends by itself. Its holder gives up long before. */
-const lockMillis = 60_000
+export const lockMillis = 60_000
 const holdMillis = 20_000
 const whileLocked = Schedule.spaced(100).pipe(Schedule.upTo({ times: 30 }))
+
+export const keyOf = (email: string): number => createHash("sha256").update(emailKey(email)).digest().readInt32BE()
 
 /** Cells that are added have no slots, so the result never changes. */
 const deciderOf = (datacenters: Datacenters.Datacenters, email: string): number => {
@@ -35,29 +45,89 @@ const deciderOf = (datacenters: Datacenters.Datacenters, email: string): number 
   return deciders[UsernameSlots.slotOf(email) % deciders.length] ?? datacenters.cells[0]!
 }
 
-const unreachable = ({ topology }: Deps, cell: number, reason: string) =>
-  new DatacenterUnreachable({ datacenter: Topology.nameOf(topology, cell), reason })
+type Call<A> = Deputies.Call<A>
+type Claim = CellStore.AddressClaim
 
-type Call<A> = Effect.Effect<A, DatacenterUnreachable | StoreError>
+/** The cells that may have the address, or null if somebody else has locked it. */
+type Locking = Call<ReadonlyArray<number> | null>
 
-const lock = ({ store, topology }: Deps, decider: number, claim: AddressClaim): Call<ReadonlyArray<number> | null> =>
-  decider === claim.cell
-    ? store.lockAddress(claim, lockMillis)
-    : Effect.map(ask(topology, decider, SiteRequests.lockAddress, claim), ({ cells }) => cells)
+/** Takes a second lock after the first, and keeps both or none. */
+const lockBoth = (first: Locking, second: Locking, undo: Call<unknown>): Locking =>
+  Effect.gen(function*() {
+    const cells = yield* first
+    if (cells === null) return null
+    const more = yield* Effect.tapError(second, () => undo)
+    return more === null ? yield* Effect.as(undo, null) : [...cells, ...more]
+  })
 
-const unlock = ({ store, topology }: Deps, decider: number, claim: AddressClaim): Effect.Effect<void> => {
-  const call: Call<unknown> = decider === claim.cell
+const lockAsDeputy = ({ deputies, store, topology }: Deps, decider: number, claim: Claim, asker: number): Locking =>
+  Effect.andThen(Deputies.requireMandate(topology, deputies, decider, asker), store.lockAddress(claim, lockMillis))
+
+const lockAtDeputy = (deps: Deps, decider: number, claim: Claim) => (deputy: number, millis?: number): Locking =>
+  deputy === deps.topology.datacenters.own
+    ? lockAsDeputy(deps, decider, claim, deputy)
+    : Effect.map(
+      ask(deps.topology, deputy, DeputyRequests.lockAddress, { ...claim, decider }, millis),
+      ({ cells }) => cells
+    )
+
+const unlockAtDeputy = ({ store, topology }: Deps, claim: Claim) => (deputy: number, millis?: number): Call<unknown> =>
+  deputy === topology.datacenters.own
     ? store.unlockAddress(claim)
-    : ask(topology, decider, SiteRequests.unlockAddress, claim)
-  return Effect.catch(Effect.asVoid(call), (error) => Effect.logWarning("an address stays locked for a minute", error))
+    : ask(topology, deputy, DeputyRequests.unlockAddress, claim, millis)
+
+const lockAsDecider = (deps: Deps, claim: Claim): Locking => {
+  const { deputies, store, topology } = deps
+  const atDeputy = Effect.flatMap(
+    Deputies.needed(topology, deputies),
+    (pair) => pair ? Deputies.atOne(pair, lockAtDeputy(deps, topology.datacenters.own, claim)) : Effect.succeed([])
+  )
+  return lockBoth(store.lockAddress(claim, lockMillis), atDeputy, store.unlockAddress(claim))
+}
+
+const unlockAsDecider = (deps: Deps, claim: Claim): Call<void> =>
+  Effect.gen(function*() {
+    const pair = yield* Deputies.needed(deps.topology, deps.deputies)
+    if (pair !== undefined) yield* Deputies.tell(pair, unlockAtDeputy(deps, claim))
+    yield* deps.store.unlockAddress(claim)
+  })
+
+interface Lock {
+  /** The cells that must say that they do not have the address. */
+  readonly required: ReadonlyArray<number>
+  readonly unlock: Call<unknown>
+}
+
+/** Null if somebody else has locked the address. */
+const lock = (deps: Deps, decider: number, claim: Claim): Call<Lock | null> => {
+  const { topology } = deps
+  const isHere = decider === claim.cell
+  const atDecider = isHere
+    ? lockAsDecider(deps, claim)
+    : Effect.map(ask(topology, decider, SiteRequests.lockAddress, claim), ({ cells }) => cells)
+  const unlock = isHere ? unlockAsDecider(deps, claim) : ask(topology, decider, SiteRequests.unlockAddress, claim)
+  return Deputies.instead<Lock | null>(
+    topology,
+    decider,
+    Effect.map(atDecider, (required) => required && { required, unlock }),
+    (pair) => {
+      const [lockAt, unlockAt] = [lockAtDeputy(deps, decider, claim), unlockAtDeputy(deps, claim)]
+      // The deputies have copied only the decider's own addresses, and not whom it has given the others.
+      const others = topology.datacenters.cells.filter((cell) => cell !== decider)
+      return Effect.map(
+        lockBoth(lockAt(pair[0]), lockAt(pair[1]), unlockAt(pair[0])),
+        (cells) => cells && { required: [...cells, ...others], unlock: Deputies.tell(pair, unlockAt) }
+      )
+    }
+  )
 }
 
 /** Whether another cell says that it has an account with this address. Fails if one of `required` does not answer. */
-export const isElsewhere = (deps: Deps, email: string, required: ReadonlyArray<number> = []): Call<boolean> =>
-  Effect.flatMap(askCells(deps.topology, IdentityRequests.emailAddress, { email }), (answers) => {
+export const isElsewhere = ({ topology }: Deps, email: string, required: ReadonlyArray<number> = []): Call<boolean> =>
+  Effect.flatMap(askCells(topology, IdentityRequests.emailAddress, { email }), (answers) => {
     if (answers.some(({ answer }) => answer?.known)) return Effect.succeed(true)
     const away = answers.find(({ answer, cell }) => answer === undefined && required.includes(cell))
-    return away ? Effect.fail(unreachable(deps, away.cell, "it may have the address")) : Effect.succeed(false)
+    return away ? Effect.fail(unanswered(topology, away.cell, "it may have the address")) : Effect.succeed(false)
   })
 
 /** Runs `write`, which gives an account of this cell the address, unless another cell has it. Then undefined. */
@@ -67,36 +137,49 @@ export const claim = <A, E>(
   write: Effect.Effect<A, E>
 ): Effect.Effect<A | undefined, DatacenterUnreachable | E | StoreError> =>
   Effect.gen(function*() {
-    const { datacenters } = deps.topology
+    const { topology } = deps
     const email = emailKey(typed)
-    const decider = deciderOf(datacenters, email)
-    const key = createHash("sha256").update(email).digest().readInt32BE()
-    const wanted = { key, cell: datacenters.own, lock: randomUUID() }
-    const earlier = yield* Effect.repeat(lock(deps, decider, wanted), {
-      until: (cells) => cells !== null,
+    const decider = deciderOf(topology.datacenters, email)
+    const wanted = { key: keyOf(email), cell: topology.datacenters.own, lock: randomUUID() }
+    const held = yield* Effect.repeat(lock(deps, decider, wanted), {
+      until: (found) => found !== null,
       schedule: whileLocked
     })
-    if (earlier === null) return yield* unreachable(deps, decider, "the address is locked")
-    return yield* isElsewhere(deps, email, earlier).pipe(
+    if (held === null) return yield* unanswered(topology, decider, "the address is locked")
+    const unlock = Effect.catch(
+      held.unlock,
+      (error) => Effect.logWarning("an address stays locked for a minute", error)
+    )
+    return yield* isElsewhere(deps, email, held.required).pipe(
       Effect.flatMap((isTaken) => isTaken ? Effect.undefined : write),
       // After other failures the write may still commit, so the lock stays.
-      Effect.tap(() => unlock(deps, decider, wanted)),
-      Effect.tapError((error) => error instanceof DatacenterUnreachable ? unlock(deps, decider, wanted) : Effect.void),
-      Effect.timeoutOrElse({ duration: holdMillis, orElse: () => unreachable(deps, wanted.cell, "it took too long") })
+      Effect.tap(() => unlock),
+      Effect.tapError((error) => error instanceof DatacenterUnreachable ? unlock : Effect.void),
+      Effect.timeoutOrElse({
+        duration: holdMillis,
+        orElse: () => unanswered(topology, wanted.cell, "it took too long")
+      })
     )
   })
 
 /** Answers the other cells until the scope closes. */
-export const serve = ({ store, topology }: Deps) =>
-  Effect.andThen(
-    answerCells(
-      topology,
-      SiteRequests.lockAddress,
-      (wanted, cell) => Effect.map(store.lockAddress({ ...wanted, cell }, lockMillis), (cells) => ({ cells }))
-    ),
-    answerCells(
-      topology,
-      SiteRequests.unlockAddress,
-      (wanted, cell) => Effect.as(store.unlockAddress({ ...wanted, cell }), {})
-    )
+export const serve = Effect.fnUntraced(function*(deps: Deps) {
+  const { store, topology } = deps
+  const answerOf = (locking: Locking) => Effect.map(locking, (cells) => ({ cells }))
+  yield* answerCells(
+    topology,
+    SiteRequests.lockAddress,
+    (wanted, cell) => answerOf(lockAsDecider(deps, { ...wanted, cell }))
   )
+  yield* answerCells(
+    topology,
+    SiteRequests.unlockAddress,
+    (wanted, cell) => Effect.as(unlockAsDecider(deps, { ...wanted, cell }), {})
+  )
+  yield* answerCells(
+    topology,
+    DeputyRequests.lockAddress,
+    ({ decider, ...wanted }, asker) => answerOf(lockAsDeputy(deps, decider, wanted, asker))
+  )
+  yield* answerCells(topology, DeputyRequests.unlockAddress, (wanted) => Effect.as(store.unlockAddress(wanted), {}))
+})

@@ -22,7 +22,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const lockAddress = Effect.fnUntraced(function*({ cell, key, lock }: AddressClaim, millis: number) {
     yield* sql`SELECT pg_advisory_xact_lock(hashtext('address_claims'), ${key}::int)`
     const claims = yield* sql<{ cell: number; isLocked: boolean | null }>`
-      SELECT cell, locked_until > now() AS "isLocked" FROM address_claims WHERE key = ${key}`
+      SELECT cell, locked_until > now() AND locked_by <> ${lock} AS "isLocked" FROM address_claims WHERE key = ${key}`
     if (claims.some(({ isLocked }) => isLocked)) return null
     yield* sql`
       INSERT INTO address_claims VALUES (${key}, ${cell}, ${lock}, now() + ${millis}::int * interval '1 millisecond')
@@ -64,7 +64,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             SELECT FROM topology_readers WHERE datacenters <= ${datacenter} AND seen_at >= ${readersSince}) AS "byAll"`,
         ([row]) => row!.byAll
       ),
-    /** Returns the cells that have locked the key before, or null if it is locked now. */
+    /** Returns the cells that have locked the key before, or null if another attempt has it now. */
     lockAddress: (claim: AddressClaim, millis: number) => sql.withTransaction(lockAddress(claim, millis)),
     unlockAddress: ({ cell, key, lock }: AddressClaim) =>
       Effect.asVoid(sql`

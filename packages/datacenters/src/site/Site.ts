@@ -8,7 +8,6 @@ import { ask } from "../links/DatacenterCalls.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"
 import * as Addresses from "./Addresses.ts"
 import { answerCells } from "./CellCalls.ts"
-import * as CellStore from "./CellStore.ts"
 import * as Placement from "./Placement.ts"
 
 /** The other cell asks a third one for the username, and a fourth for the address. */
@@ -19,7 +18,7 @@ const notOwn = Effect.fail("the account does not belong to this datacenter")
 /** Answers until the scope closes. `createAccount` creates an account of this cell. */
 export const make = Effect.fnUntraced(function*(topology: Placement.Limited, createAccount: Registry["createAccount"]) {
   const { datacenters } = topology
-  const deps = { topology, store: yield* CellStore.make }
+  const deps = yield* Addresses.makeDeps(topology)
   const { shardOf } = yield* ShardDirectory.make
   const ownerOf = (account: AccountId): number => Datacenters.ownerOf(datacenters, account)!
   const isHere = (account: AccountId): boolean => Datacenters.isOwn(datacenters, account)
@@ -41,7 +40,10 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited, cre
     place: yield* Placement.make(topology, deps.store),
     create: (account) =>
       Effect.flatMap(
-        ask(topology, ownerOf(account.id), SiteRequests.create, account, createMillis),
+        Effect.mapError(
+          ask(topology, ownerOf(account.id), SiteRequests.create, account, createMillis),
+          ({ datacenter, reason }) => new DatacenterUnreachable({ datacenter, reason, mayHaveCreated: true })
+        ),
         ({ result }) =>
           typeof result === "string" ? Effect.succeed(result) : Effect.fail(new DatacenterUnreachable(result))
       ),

@@ -19,7 +19,9 @@ export const features = {
   /** Tells a group's join link from an invitation to the server, which anybody could sign up with. */
   joinLinks: 2,
   /** Knows that ids of `formerMachines` in the topology stay with their datacenter. */
-  formerMachines: 2
+  formerMachines: 2,
+  /** Gives out usernames and addresses together with the deputies of its cell, and answers as a deputy. */
+  deputies: 2
 } as const
 
 export type Feature = keyof typeof features

@@ -80,6 +80,14 @@ export const de: Texts = {
     "Zu viele falsche Passwörter. Versuche es später, oder mit einem Gerät oder Netz, mit dem du schon angemeldet warst.",
   outdated: "Die Seite war zu lange offen. Versuche es noch einmal.",
   failed: () => "Das geht gerade nicht. Versuche es später noch einmal.",
+  unreachable: {
+    other:
+      "Ein Teil dieses Servers, der dafür nötig ist, ist gerade nicht erreichbar. Versuche es in ein paar Minuten noch einmal.",
+    noAccount:
+      "Ein Teil dieses Servers, der deine Registrierung prüfen muss, ist gerade nicht erreichbar. Es wurde kein Konto angelegt. Versuche es in ein paar Minuten noch einmal.",
+    maybeAccount:
+      "Ein Teil dieses Servers hat während deiner Registrierung nicht mehr geantwortet. Dein Konto gibt es vielleicht schon: Versuche in ein paar Minuten zuerst, dich anzumelden."
+  },
 
   signUp: "Konto erstellen",
   join: (server) => `Bei ${server} mitmachen`,

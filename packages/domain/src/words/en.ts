@@ -87,6 +87,13 @@ export const en = {
   outdated: "This page has expired. Try again.",
   /** The server gives its reason in English, so other languages have a general sentence. */
   failed: (reason: string) => `${reason}.`,
+  unreachable: {
+    other: "A part of this server that is needed for this is unavailable right now. Try again in a few minutes.",
+    noAccount:
+      "A part of this server that has to check your sign-up is unavailable right now. No account was created. Try again in a few minutes.",
+    maybeAccount:
+      "A part of this server stopped answering during your sign-up. Your account may already exist: in a few minutes, try to log in first."
+  },
 
   signUp: "Create an account",
   join: (server: string) => `Join ${server}`,

@@ -80,6 +80,14 @@ export const es: Texts = {
     "Demasiadas contraseñas incorrectas. Inténtalo más tarde, o desde un dispositivo o una red donde ya hayas iniciado sesión.",
   outdated: "La página llevaba demasiado tiempo abierta. Inténtalo de nuevo.",
   failed: () => "Ahora no es posible. Inténtalo más tarde.",
+  unreachable: {
+    other:
+      "Una parte de este servidor necesaria para esto no está disponible ahora. Inténtalo de nuevo en unos minutos.",
+    noAccount:
+      "Una parte de este servidor que debe comprobar tu registro no está disponible ahora. No se ha creado ninguna cuenta. Inténtalo de nuevo en unos minutos.",
+    maybeAccount:
+      "Una parte de este servidor dejó de responder durante tu registro. Puede que tu cuenta ya exista: dentro de unos minutos, prueba primero a iniciar sesión."
+  },
 
   signUp: "Crear una cuenta",
   join: (server) => `Únete a ${server}`,

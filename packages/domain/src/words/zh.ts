@@ -65,6 +65,11 @@ export const zh: Texts = {
   tooManyGuesses: "密码错误次数过多。请稍后再试，或换用你登录过的设备或网络。",
   outdated: "页面已过期，请重试。",
   failed: () => "暂时无法完成，请稍后再试。",
+  unreachable: {
+    other: "此操作所需的部分服务器暂时不可用，请几分钟后再试。",
+    noAccount: "负责核对注册信息的部分服务器暂时不可用，账号尚未创建。请几分钟后再试。",
+    maybeAccount: "注册过程中部分服务器停止了响应。你的账号可能已经创建，请几分钟后先尝试登录。"
+  },
 
   signUp: "注册账号",
   join: (server) => `加入 ${server}`,

@@ -20,7 +20,11 @@ export interface RequestForwarder {
     route: Route,
     request: IncomingMessage,
     response: ServerResponse,
-    ends: { readonly done: (status: number) => void; readonly answerAnonymously: () => void }
+    ends: {
+      readonly done: (status: number) => void
+      readonly answerAnonymously: () => void
+      readonly writeError?: (failure: ApiError) => void
+    }
   ) => void
   /**
    * Forwards a request if its fields belong to another datacenter. The answer is undefined if this datacenter must

@@ -37,6 +37,8 @@ export interface RequestHandlerOptions {
   readonly uploads: Upload.Uploads
   readonly limits: FrontLimits
   readonly overload: Overload
+  /** Returns the page that a browser gets instead of this error, if there is one. */
+  readonly errorPage?: (request: IncomingMessage, failure: ApiError) => Answer | undefined
 }
 
 export interface RequestHandler {
@@ -183,6 +185,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     })
   }
 
+  const writeError = (response: ServerResponse, failure: ApiError, own?: ReadonlyArray<string>): void => {
+    const [page, head] = [options.errorPage?.(response.req, failure), response.req.method === "HEAD"]
+    if (page === undefined) Writer.error(response, failure, head, own)
+    else Writer.answer(response, page, head, own)
+  }
+
   const finish = (
     counted: Throttle.CountedRequest,
     response: ServerResponse,
@@ -195,7 +203,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     }
     const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
     // A 429 already has the headers of the limit that refused the request.
-    Writer.error(response, failure, head, failure.status === 429 ? undefined : Throttle.headersOf(counted))
+    writeError(response, failure, failure.status === 429 ? undefined : Throttle.headersOf(counted))
     return failure.status
   }
 
@@ -258,6 +266,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         // The other datacenter counts it for the account. We count it for the address.
         countForAddress(peer, route.rateClass)
       },
+      writeError: (failure) => writeError(response, failure),
       answerAnonymously: () => {
         isLocal = true
         delete request.headers.authorization

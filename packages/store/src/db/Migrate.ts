@@ -80,6 +80,7 @@ import privateGroups from "./migrations/0104_private_groups.ts"
 import groupCounts from "./migrations/0105_group_counts.ts"
 import joinLinks from "./migrations/0106_join_links.ts"
 import groupEvents from "./migrations/0107_group_events.ts"
+import deputies from "./migrations/0108_deputies.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -161,7 +162,8 @@ const migrations = {
   "0104_private_groups": privateGroups,
   "0105_group_counts": groupCounts,
   "0106_join_links": joinLinks,
-  "0107_group_events": groupEvents
+  "0107_group_events": groupEvents,
+  "0108_deputies": deputies
 }
 
 const table = "rookery_migrations"

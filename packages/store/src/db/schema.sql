@@ -373,6 +373,22 @@ ALTER TABLE deleted_private_groups ADD CONSTRAINT deleted_private_groups_pkey PR
 CREATE INDEX deleted_private_groups_by_id ON deleted_private_groups USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON deleted_private_groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('username_key');
 
+CREATE TABLE deputies (
+  cell smallint NOT NULL,
+  since timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE deputies ADD CONSTRAINT deputies_pkey PRIMARY KEY (cell);
+
+CREATE TABLE deputy_copies (
+  cell smallint NOT NULL,
+  epoch text NOT NULL,
+  restored_at bigint NOT NULL,
+  part text,
+  after text,
+  last_app bigint NOT NULL
+);
+ALTER TABLE deputy_copies ADD CONSTRAINT deputy_copies_pkey PRIMARY KEY (cell);
+
 CREATE TABLE dismissed_suggestions (
   account bigint NOT NULL,
   target bigint NOT NULL,

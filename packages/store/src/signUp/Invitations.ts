@@ -163,7 +163,7 @@ export const make = (sql: SqlClient.SqlClient) => {
       ),
     revoke: (id: bigint, audit?: AuditInfo) =>
       operation("SignUpStore.revokeInvitation", sql.withTransaction(revoke(id, audit))),
-    /** Only for invitations of this datacenter. Safe to repeat. Returns false if the invitation is not valid. */
+    /** Only in the datacenter that counts its uses. Safe to repeat. Returns false if the invitation is not valid. */
     setUse: (use: InvitationUse): Stored<boolean> =>
       operation("SignUpStore.useInvitation", sql.withTransaction(setUse(use)))
   }

@@ -45,6 +45,16 @@ export const create = kind("cell-create", {
   ])
 })
 
+/** A client app, without the id that it has in one database. */
+export const SharedApp = Schema.Struct({
+  clientId: Schema.String,
+  secretHash: Schema.String,
+  name: Schema.String,
+  website: Schema.NullOr(Schema.String),
+  redirectUris: Schema.Array(Schema.String),
+  scopes: Schema.String
+})
+
 /** Asks the cell of a new account for its first secret. */
 export const welcome = kind(
   "cell-welcome",
@@ -52,14 +62,19 @@ export const welcome = kind(
     account: Account,
     address: Schema.String,
     access: Schema.Union([
-      Schema.Struct({ kind: Schema.Literal("token"), clientId: Schema.String, scopes: Schema.String }),
+      Schema.Struct({
+        kind: Schema.Literal("token"),
+        clientId: Schema.String,
+        scopes: Schema.String,
+        app: Schema.optionalKey(SharedApp)
+      }),
       Schema.Struct({ kind: Schema.Literals(["log-in", "status"]) })
     ])
   },
   { secret: Schema.String }
 )
 
-const Claim = { key: Schema.Int, lock: Schema.String }
+export const Claim = { key: Schema.Int, lock: Schema.String }
 
 /** Locks the hash of an address. Answers with the cells that may have the address, or null if it is locked already. */
 export const lockAddress = kind("address-lock", Claim, { cells: Schema.NullOr(Schema.Array(Schema.Int)) })

@@ -4,8 +4,9 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { timingSafeEqual } from "node:crypto"
 import { unescape } from "node:querystring"
+import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
-import { ApiError, oauthError, unavailable } from "../../http/Errors.ts"
+import { ApiError, oauthError } from "../../http/Errors.ts"
 import type { Request } from "../../http/Route.ts"
 import * as Scopes from "./Scopes.ts"
 import * as Secrets from "./Secrets.ts"
@@ -63,9 +64,8 @@ export const find = (deps: Needs, clientId: string): Effect.Effect<OAuthApp | un
       "DatacenterUnreachable",
       ({ datacenter }) =>
         Effect.fail(
-          unavailable(
-            `The datacenter ${datacenter}, where this app was registered, cannot be reached, try again later`,
-            5
+          new Unreachable(
+            `The datacenter ${datacenter}, where this app was registered, cannot be reached, try again later`
           )
         )
     )

@@ -11,7 +11,9 @@ import { Effect, Schema, type Scope } from "effect"
 /** Another datacenter did not answer. It may still have done what it was asked to do. */
 export class DatacenterUnreachable extends Schema.TaggedError<DatacenterUnreachable>()("DatacenterUnreachable", {
   datacenter: Schema.String,
-  reason: Schema.String
+  reason: Schema.String,
+  /** Whether it was asked to create an account, which may exist now. */
+  mayHaveCreated: Schema.optionalKey(Schema.Boolean)
 }) {}
 
 /** Reaches the second factors, passkeys and identities that other datacenters store. */
@@ -29,7 +31,13 @@ export interface Welcome {
   /** The client's. */
   readonly address: string
   readonly access:
-    | { readonly kind: "token"; readonly clientId: string; readonly scopes: string }
+    | {
+      readonly kind: "token"
+      readonly clientId: string
+      readonly scopes: string
+      /** A copy, since the datacenter that has registered it may be unavailable. */
+      readonly app?: Omit<OAuthApp, "id">
+    }
     | { readonly kind: "log-in" | "status" }
 }
 

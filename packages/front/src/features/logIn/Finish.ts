@@ -49,7 +49,7 @@ export const pageRoute = (
         Effect.flatMap((browser) => handle({ request, words, browser })),
         Effect.catchTag(
           "ApiError",
-          ({ error, status }) => Effect.succeed(StepPages.stopped(deps.settings, words, status, words.failed(error)))
+          (error) => Effect.succeed(StepPages.failed(deps.settings, words, error))
         )
       )
     })

@@ -1,9 +1,13 @@
 /** The pages of a log-in that follow the password, or replace it. Only passkeys need a script. */
 import type { Words } from "@rookery/domain/internal/words/Words"
+import type { IncomingMessage } from "node:http"
+import { explain, Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Answer } from "../../http/Answer.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
-import { html, type Markup, type Page, page } from "../pages/Html.ts"
+import { html, type Markup, type Page, page, wantsPage } from "../pages/Html.ts"
 import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
 import { checkbox, field, type Problems } from "./AccountPages.ts"
 import * as Paths from "./Paths.ts"
@@ -145,5 +149,20 @@ export const stopped = (server: Server, words: Words, status: number, problem: s
       body: again === undefined ? html`` : html`<p><a class="way" href="${again}">${words.steps.tryAgain}</a></p>`
     }
   )
+
+export const failed = (server: Server, words: Words, error: ApiError): Answer => {
+  const { retryAfter, status } = error
+  const headers = retryAfter === undefined ? [] : ["retry-after", String(retryAfter)]
+  return titled(
+    server,
+    words,
+    { status, headers, problem: explain(words, error) },
+    { title: words.steps.stopped, body: html`` }
+  )
+}
+
+/** Tells a browser that the datacenter of its account, link or app is unavailable. */
+export const forUnreachable = (server: Server) => (request: IncomingMessage, error: ApiError): Answer | undefined =>
+  error instanceof Unreachable && wantsPage(request) ? failed(server, wordsFor(request), error) : undefined
 
 export const expired = (server: Server, words: Words): Answer => stopped(server, words, 410, words.steps.expired)

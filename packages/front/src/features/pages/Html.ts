@@ -33,7 +33,8 @@ const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(
 const styleHash = hashOf(style)
 
 /** Whether the request comes from a browser. API clients do not name `text/html` in `Accept`. */
-export const wantsPage = (request: Request): boolean => (request.headers.accept ?? "").includes("text/html")
+export const wantsPage = (request: Pick<Request, "headers">): boolean =>
+  (request.headers.accept ?? "").includes("text/html")
 
 export interface Page {
   readonly title: string

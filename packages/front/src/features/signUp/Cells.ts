@@ -8,6 +8,7 @@ import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
+import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, unavailable } from "../../http/Errors.ts"
 import type { DatacenterUnreachable, Welcome } from "../auth/Registry.ts"
@@ -30,7 +31,7 @@ export const orUnavailable = <A>(call: Effect.Effect<A, ApiError | DatacenterUnr
   Effect.catchTag(
     call,
     "DatacenterUnreachable",
-    ({ datacenter }) => Effect.fail(unavailable(`The datacenter ${datacenter} cannot be reached: try again later`, 5))
+    ({ datacenter }) => Effect.fail(new Unreachable(`The datacenter ${datacenter} cannot be reached: try again later`))
   )
 
 export const isHere = ({ registry }: Linked, account: AccountId): boolean => registry.site?.isHere(account) ?? true
@@ -47,6 +48,17 @@ export const newAccountId = (deps: Minting, inviter?: AccountId): Call<AccountId
     ? ownAccountId(deps)
     : Effect.filterOrFail(deps.registry.site.place(inviter), (id) => id !== undefined, () => noOpenCell)
 
+const notChecked = ({ datacenter }: DatacenterUnreachable): ApiError =>
+  new Unreachable(
+    `The datacenter ${datacenter}, which may have given out this username or e-mail address, cannot be reached. No account was created: try again later`,
+    "noAccount"
+  )
+
+const unfinished = new Unreachable(
+  "The datacenter of the new account has stopped answering. The account may exist: try to log in later",
+  "maybeAccount"
+)
+
 /** Creates the account in the cell of its id. Returns that id, or the field that is taken. */
 export const createAccount = (deps: Linked, account: NewAccount): Call<{ readonly id: AccountId } | TakenField> => {
   const { id } = account
@@ -54,15 +66,20 @@ export const createAccount = (deps: Linked, account: NewAccount): Call<{ readonl
     isHere(deps, id)
       ? deps.registry.createAccount(account)
       : Effect.map(deps.registry.site!.create(account), (result) => result === "created" ? { id } : result)
-  return deps.registry.site === undefined ? orNameUnavailable(creating) : orUnavailable(creating)
+  if (deps.registry.site === undefined) return orNameUnavailable(creating)
+  return Effect.catchTag(
+    creating,
+    "DatacenterUnreachable",
+    (error) => Effect.fail(error.mayHaveCreated ? unfinished : notChecked(error))
+  )
 }
 
 export const orNameUnavailable = <A>(creating: Effect.Effect<A, DatacenterUnreachable | StoreError>): Call<A> =>
   Effect.catchTag(creating, "DatacenterUnreachable", ({ datacenter }) =>
     Effect.fail(
-      unavailable(
+      new Unreachable(
         `The datacenter ${datacenter}, which gives out this name, cannot be reached: try again later, or choose another name`,
-        5
+        "noAccount"
       )
     ))
 
@@ -76,6 +93,7 @@ export const settleIn = (deps: Needs, account: AccountId, address: string): Call
 const secretFor = (deps: Needs, { access, account }: Welcome): Call<string> => {
   if (access.kind === "token") {
     return Effect.gen(function*() {
+      if (access.app !== undefined) yield* deps.oauth.saveRemoteApp(access.app)
       const app = yield* orUnavailable(deps.registry.app(access.clientId))
       if (app === undefined) return yield* Effect.fail(unavailable("The app is not registered any more"))
       return (yield* giveToken(deps, app.id, account, access.scopes)).access_token
@@ -91,7 +109,9 @@ const secretFor = (deps: Needs, { access, account }: Welcome): Call<string> => {
  * its status page.
  */
 export const welcome = (deps: Needs, wanted: Welcome): Call<string> =>
-  isHere(deps, wanted.account) ? secretFor(deps, wanted) : orUnavailable(deps.registry.site!.welcome(wanted))
+  isHere(deps, wanted.account)
+    ? secretFor(deps, wanted)
+    : Effect.mapError(deps.registry.site!.welcome(wanted), () => unfinished)
 
 /** Welcomes the accounts that other cells have placed here, until the scope closes. */
 export const serve = (deps: Needs): Effect.Effect<void, never, Scope.Scope> =>

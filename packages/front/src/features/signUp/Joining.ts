@@ -6,9 +6,10 @@ import { type Invitation, type InvitedGroup, SignUpStore } from "@rookery/store/
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
 import type { Watched } from "../../cache/WatchedTables.ts"
+import { Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Deps } from "../../Deps.ts"
 import { isAmong, networkOf } from "../../http/ClientAddress.ts"
-import { type ApiError, forbidden, unavailable } from "../../http/Errors.ts"
+import { type ApiError, forbidden } from "../../http/Errors.ts"
 import { type FrontSettings, optionsOf } from "../../Settings.ts"
 import type { DatacenterUnreachable } from "../auth/Registry.ts"
 import * as Secrets from "../auth/Secrets.ts"
@@ -126,6 +127,8 @@ export const judgeEmail = (
     return "Blocked"
   })
 
+const isCertain = (error: ApiError): boolean => !(error instanceof Unreachable && error.outcome === "maybeAccount")
+
 /**
  * Takes a use of the invitation, then runs `create`. The use is given back only if it is certain that no account was
  * made: after a crash, an invitation admits too few people, and never too many.
@@ -145,11 +148,16 @@ export const withInvitation = <A extends object, Taken extends string>(
       Effect.catchTag(
         "DatacenterUnreachable",
         ({ datacenter }) =>
-          Effect.fail(unavailable(`The datacenter ${datacenter}, which made this invitation, cannot be reached`, 5))
+          Effect.fail(
+            new Unreachable(`The datacenter ${datacenter}, which made this invitation, cannot be reached`, "noAccount")
+          )
       )
     )
     if (!isValid) return yield* Effect.fail(refusals.BadInvitation)
-    const created = yield* Effect.tapError(create, (error) => error._tag === "ApiError" ? giveBack : Effect.void)
+    const created = yield* Effect.tapError(
+      create,
+      (error) => error._tag === "ApiError" && isCertain(error) ? giveBack : Effect.void
+    )
     if (typeof created === "string") yield* giveBack
     return created
   })

@@ -4,6 +4,7 @@ import type { Words } from "@rookery/domain/internal/words/Words"
 import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import { explain } from "../../datacenters/Unreachable.ts"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
@@ -98,7 +99,7 @@ type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" 
 const refusalOf = (words: Words, error: ApiError): Refusal => {
   const problems = problemsOf(words, error)
   const refusal = { status: error.status, headers: headersOf(error), problems }
-  return Object.keys(problems).length > 0 ? refusal : { ...refusal, problem: words.failed(error.error) }
+  return Object.keys(problems).length > 0 ? refusal : { ...refusal, problem: explain(words, error) }
 }
 
 interface Visit {

@@ -239,8 +239,8 @@ const firstToken = Effect.fnUntraced(function*(deps: Needs, request: Request, ac
   const { appId } = request.identity!
   const scopes = [...request.identity!.scopes].join(" ")
   if (Cells.isHere(deps, account)) return yield* giveToken(deps, appId, account, scopes)
-  const { clientId } = (yield* deps.oauth.appById(appId))!
-  const access = { kind: "token", clientId, scopes } as const
+  const app = (yield* deps.oauth.appById(appId))!
+  const access = { kind: "token", clientId: app.clientId, scopes, app } as const
   const secret = yield* Cells.welcome(deps, { account, address: request.address(), access })
   return tokenEntity(secret, scopes, yield* Clock.currentTimeMillis)
 })

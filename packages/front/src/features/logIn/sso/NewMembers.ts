@@ -6,11 +6,12 @@ import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Watched } from "../../../cache/WatchedTables.ts"
+import { explain } from "../../../datacenters/Unreachable.ts"
 import type { ApiError } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route } from "../../../http/Route.ts"
-import { goTo } from "../../auth/AuthorizeRoutes.ts"
+import { goTo, headersOf } from "../../auth/AuthorizeRoutes.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
 import * as Cells from "../../signUp/Cells.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
@@ -131,11 +132,15 @@ const create = (deps: Needs): Take => {
       const isAboutForm = "username" in problems || "agreement" in problems
       const reason = "email" in problems
         ? words.steps.addressRefused(data.email, problems["email"])
-        : words.failed(error.error)
+        : explain(words, error)
       const problem = problems["email"] === words.taken
         ? words.steps.addressTaken(data.email, provider.name)
         : `${reason} ${help}`
-      const refusal = { status: error.status, ...(isAboutForm && !("email" in problems) ? {} : { problem }) }
+      const refusal = {
+        status: error.status,
+        headers: headersOf(error),
+        ...(isAboutForm && !("email" in problems) ? {} : { problem })
+      }
       return StepPages.username(deps.settings, words, { ...member, problems }, refusal)
     }
     const joined = yield* Effect.catchTag(

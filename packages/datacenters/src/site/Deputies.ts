@@ -1,0 +1,83 @@
+/**
+ * Lets a site give out usernames and addresses while the cell that decides about them is unavailable
+ * (docs/decisions/0206). Each cell has two deputies, and a decision needs two of the three: the cell and one deputy, or
+ * both deputies. Any two decisions thus share a database, which refuses the later one. DeputyCopies.ts gives the
+ * deputies what the cell has decided before it had them.
+ */
+import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import type { Datacenters } from "../Datacenters.ts"
+import { unanswered } from "../links/AskAll.ts"
+import type * as Topology from "../Topology.ts"
+import type { DeputyStore } from "./DeputyStore.ts"
+
+export type Call<A> = Effect.Effect<A, DatacenterUnreachable | StoreError>
+
+export type Pair = readonly [first: number, second: number]
+
+/** The first two other cells, so they stay the same when a site grows. None for a datacenter of another site. */
+export const of = ({ cells }: Datacenters, cell: number): ReadonlyArray<number> =>
+  cells.includes(cell) ? cells.filter((other) => other !== cell).slice(0, 2) : []
+
+/** Undefined in a site of two cells: neither can tell whether the other has failed, or is only cut off. */
+export const pairOf = (datacenters: Datacenters, cell: number): Pair | undefined => {
+  const [first, second] = of(datacenters, cell)
+  return second === undefined ? undefined : [first!, second]
+}
+
+/**
+ * Returns the deputies that this cell needs for a decision. Call it after the decision is committed here: if it returns
+ * none, a deputy has yet to begin its copy, and will find the decision.
+ */
+export const needed = (
+  { datacenters }: Topology.Linked,
+  store: DeputyStore
+): Effect.Effect<Pair | undefined, StoreError> => {
+  const pair = pairOf(datacenters, datacenters.own)
+  return pair === undefined ? Effect.undefined : Effect.map(store.enrolled(), (count) => count < 2 ? undefined : pair)
+}
+
+/** Short, since the cell that has asked us waits only three seconds. */
+export const askMillis = 1_000
+
+/** Asks the second deputy if the first does not answer. */
+export const atOne = <A>([first, second]: Pair, call: (deputy: number, millis?: number) => Call<A>): Call<A> =>
+  Effect.catchTag(call(first, askMillis), "DatacenterUnreachable", () => call(second))
+
+/** Tells both deputies something that they can do without: their locks and reservations end by themselves. */
+export const tell = (pair: Pair, call: (deputy: number, millis: number) => Call<unknown>): Effect.Effect<void> =>
+  Effect.forEach(
+    pair,
+    (deputy) => Effect.catch(call(deputy, askMillis), (error) => Effect.logDebug("a deputy was not told", error)),
+    { concurrency: 2, discard: true }
+  )
+
+/** Runs `atDeputies` if `atDecider` gets no answer from another cell. If they fail too, the error names the decider. */
+export const instead = <A>(
+  { datacenters }: Topology.Linked,
+  decider: number,
+  atDecider: Call<A>,
+  atDeputies: (pair: Pair) => Call<A>
+): Call<A> => {
+  const pair = decider === datacenters.own ? undefined : pairOf(datacenters, decider)
+  return pair === undefined ? atDecider : Effect.catchTag(
+    atDecider,
+    "DatacenterUnreachable",
+    (error) => Effect.catchTag(atDeputies(pair), "DatacenterUnreachable", () => Effect.fail(error))
+  )
+}
+
+/** Fails unless this cell may act for the decider: at its own request, or with a copy of all its decisions. */
+export const requireMandate = (
+  topology: Topology.Linked,
+  store: DeputyStore,
+  decider: number,
+  asker: number
+): Call<void> =>
+  Effect.gen(function*() {
+    const { datacenters } = topology
+    if (asker === decider) return
+    if (of(datacenters, decider).includes(datacenters.own) && (yield* store.copyOf(decider))?.part === null) return
+    return yield* unanswered(topology, decider, "its deputy has not copied it yet")
+  })

@@ -1,0 +1,115 @@
+/**
+ * Gives a deputy what it needs while its cell is unavailable (Deputies.ts): once the usernames and the hashes of the
+ * addresses, and from then on each app that is registered there.
+ */
+import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as OAuthStore from "@rookery/store/internal/auth/OAuthStore"
+import * as FeatureLevelStore from "@rookery/store/internal/releases/FeatureLevelStore"
+import { Effect } from "effect"
+import * as Datacenters from "../Datacenters.ts"
+import { ofSecret } from "../http/SecretOwner.ts"
+import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
+import { ask, askPatiently } from "../links/DatacenterCalls.ts"
+import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
+import * as Topology from "../Topology.ts"
+import * as Addresses from "./Addresses.ts"
+import { answerCells } from "./CellCalls.ts"
+import * as CellStore from "./CellStore.ts"
+import * as Deputies from "./Deputies.ts"
+import { type Copy, rowsMax } from "./DeputyStore.ts"
+
+const makeDeps = Effect.fnUntraced(function*(topology: Topology.Linked) {
+  const names = yield* UsernameReservationStore.make
+  const [cell, levels, oauth] = yield* Effect.all([CellStore.make, FeatureLevelStore.make, OAuthStore.make])
+  return { topology, cell, levels, names, oauth, store: names.deputies }
+})
+
+type Deps = Effect.Success<ReturnType<typeof makeDeps>>
+
+/** A page of apps ends with the one that exceeds this. An answer may have twice as much. */
+const appBytesMax = 256 * 1_024
+
+const appsAfter = Effect.fnUntraced(function*({ store, topology }: Deps, after: bigint) {
+  const apps: Array<Omit<OAuthStore.OAuthApp, "id">> = []
+  let [lastApp, bytes] = [after, 0]
+  for (const { id, ...app } of yield* store.appsAfter(after)) {
+    if (bytes > appBytesMax) break
+    lastApp = id
+    if (!Secrets.isSecret(app.clientId) || ofSecret(topology, app.clientId) !== undefined) continue
+    apps.push(app)
+    bytes += Buffer.byteLength(JSON.stringify(app))
+  }
+  return { apps, lastApp }
+})
+
+const newsFor = Effect.fnUntraced(function*(deps: Deps, deputy: number, lastApp: bigint) {
+  const { cell, store, topology: { datacenters } } = deps
+  const enrolment = yield* store.enrolment(deputy, Addresses.lockMillis)
+  if (enrolment?.isQuiet === true) return { epoch: enrolment.epoch, ...yield* appsAfter(deps, lastApp) }
+  const isNew = enrolment === undefined && Deputies.of(datacenters, datacenters.own).includes(deputy)
+  if (isNew && (yield* cell.isKnownByAll(deputy))) yield* store.enrol(deputy)
+  return null
+})
+
+const pageOf = ({ store, topology: { datacenters } }: Deps, part: DeputyRequests.Part, after: string | null) =>
+  Effect.map(store.holders(part, after), (rows) => ({
+    names: rows.filter(({ key }) => Datacenters.usernameOwnerOf(datacenters, key) === datacenters.own),
+    addresses: rows.flatMap(({ email }) => email ? [Addresses.keyOf(email)] : []),
+    next: rows[rowsMax - 1]?.place ?? null
+  }))
+
+const copyPage = Effect.fnUntraced(
+  function*(deps: Deps, cell: number, part: DeputyRequests.Part, after: string | null) {
+    const { names, store, topology } = deps
+    const page = yield* askPatiently(topology, cell, DeputyRequests.page, { part, after })
+    yield* names.confirm(
+      page.names.map((name) => ({
+        ...name,
+        datacenter: Datacenters.ownerOf(topology.datacenters, name.account) ?? cell
+      }))
+    )
+    yield* store.addAddresses(cell, page.addresses)
+    const { parts } = DeputyRequests
+    return { part: page.next === null ? parts[parts.indexOf(part) + 1] ?? null : part, after: page.next }
+  }
+)
+
+const round = (deps: Deps, cell: number) =>
+  Effect.gen(function*() {
+    const { levels, oauth, store, topology } = deps
+    const copy = yield* store.copyOf(cell)
+    // The cell will need an answer from the fronts here.
+    if (copy === undefined && !(yield* levels.allEverywhere("deputies"))) return undefined
+    const { news } = yield* ask(topology, cell, DeputyRequests.poll, { lastApp: copy?.lastApp ?? 0n })
+    if (news === null) return undefined
+    const save = (next: Copy) => Effect.as(store.saveCopy(cell, next), Jobs.after(0))
+    const { apps, epoch, lastApp } = news
+    if (copy?.epoch !== epoch) return yield* save({ epoch, part: DeputyRequests.parts[0], after: null, lastApp: 0n })
+    if (copy.part === null && copy.lastApp === lastApp) return undefined
+    yield* Effect.forEach(apps, oauth.saveRemoteApp, { discard: true })
+    return yield* save({ ...copy, lastApp, ...copy.part && (yield* copyPage(deps, cell, copy.part, copy.after)) })
+  }).pipe(
+    // The metrics of the links show a cell that is unavailable. One of an earlier version does not answer either.
+    Effect.catchTag("DatacenterUnreachable", () => Effect.void)
+  )
+
+/** Answers this cell's deputies, and copies the cells whose deputy it is, until the scope closes. */
+export const start = Effect.fnUntraced(function*(topology: Topology.Linked) {
+  const { datacenters } = topology
+  if (datacenters.site === undefined) return
+  const deps = yield* makeDeps(topology)
+  yield* answerCells(
+    topology,
+    DeputyRequests.poll,
+    ({ lastApp }, deputy) => Effect.map(newsFor(deps, deputy, lastApp), (news) => ({ news }))
+  )
+  yield* answerCells(topology, DeputyRequests.page, ({ after, part }) => pageOf(deps, part, after))
+  yield* Topology.forEachOther(topology, (cell) => {
+    if (!Deputies.of(datacenters, cell).includes(datacenters.own)) return Effect.void
+    const name = Topology.nameOf(topology, cell)
+    const failure = `copying the usernames and apps of ${name} failed; retrying`
+    const job: Jobs.Job = { name: `deputy:${name}`, everyMillis: 1_000, retryMillis: "backoff", failure }
+    return Jobs.onOneRunner(`deputy-${name}`, Jobs.run(job, round(deps, cell)))
+  })
+})
