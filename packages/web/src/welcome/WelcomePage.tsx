@@ -19,6 +19,7 @@ const steps = [NameStep, PictureStep, PeopleStep]
 export default function WelcomePage({ query }: PageProps): ReactNode {
   const texts = useWords().setup.firstSteps
   const { id } = useMe()!
+  const ownAccount = useOwnAccount()
   const isForLater = query.has("later")
   useEffect(() => setPostponed(id, isForLater), [id, isForLater])
   if (isForLater) return <Moved to={nextIn(query)} />
@@ -36,7 +37,7 @@ export default function WelcomePage({ query }: PageProps): ReactNode {
         <span className="quiet">{texts.step(index + 1, steps.length)}</span>
         {steps.map((_, i) => <i key={i} data-reached={i <= index} />)}
       </div>
-      <Loaded query={useOwnAccount()}>
+      <Loaded query={ownAccount}>
         {(own) => (
           <Step
             own={own}
