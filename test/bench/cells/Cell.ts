@@ -6,6 +6,8 @@ export interface Cell {
   /** Of a front. */
   readonly port: number
   readonly sql: SqlClient.SqlClient
+  /** One round of the job that renews remote accounts' counters. A cell in other processes runs it by its own timer. */
+  readonly renewCounters?: Effect.Effect<unknown, unknown> | undefined
 }
 
 const patience = "300 seconds"

@@ -5,11 +5,12 @@ import type { Cell } from "./Cell.ts"
 import * as InProcess from "./InProcess.ts"
 import * as Pages from "./Pages.ts"
 import * as Processes from "./Processes.ts"
+import * as RemoteRows from "./RemoteRows.ts"
 import * as Report from "./Report.ts"
 import { run } from "./Run.ts"
 import * as Workload from "./Workload.ts"
 
-const parts = ["spread", "local", "real", "pages"] as const
+const parts = ["spread", "local", "real", "pages", "rows"] as const
 const realCells = 3
 const localCells = 4
 const cellsMax = 64
@@ -22,11 +23,12 @@ const countsOf = (options: BenchOptions): Array<number> => {
 
 export const cells: Bench = {
   name: "cells",
-  about: "log and rows of one cell, by table, when more cells share the same posts and likes",
+  about: "WAL and rows of one cell, by table, when more cells share the same posts and likes",
   options: {
     cells: "numbers of cells in this process, separated by commas (1,3,4,16)",
     followers: "mean number of an author's followers (200)",
-    parts: "spread; local: all people in one of 4 cells; real: 3 clusters; pages: CPU time of remote posts (all)"
+    parts: "spread; local: all people in one of 4 cells; real: 3 clusters; pages: CPU time of remote posts; " +
+      "rows: WAL of a remote row in a full cell (all)"
   },
   run: Effect.fnUntraced(function*(options) {
     const [chosen, counts] = [partsOf(options, parts), countsOf(options)]
@@ -54,7 +56,8 @@ export const cells: Bench = {
       pages: yield* part(
         "pages",
         on(Processes.start(realCells), (started) => Pages.measure(started, options.seconds, options.seed))
-      )
+      ),
+      rows: yield* part("rows", RemoteRows.measure(scaled(1_000_000)))
     })
   })
 }

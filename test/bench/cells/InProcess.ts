@@ -9,6 +9,7 @@ import * as Load from "@rookery/config/internal/Load"
 import * as TrendsElsewhere from "@rookery/datacenters/internal/discovery/TrendsElsewhere"
 import * as ForFronts from "@rookery/datacenters/internal/ForFronts"
 import * as GossipContext from "@rookery/datacenters/internal/gossip/GossipContext"
+import * as AccountRanks from "@rookery/datacenters/internal/rows/AccountRanks"
 import * as Front from "@rookery/front/internal/Front"
 import * as OtherDatacenters from "@rookery/front/internal/OtherDatacenters"
 import * as NoSnapshots from "@rookery/testkit/internal/NoSnapshots"
@@ -37,7 +38,8 @@ const serve = Effect.fnUntraced(function*(replication?: GossipContext.GossipCont
     Layer.fresh(SearchAndTrends.layer(configuration, replication && TrendsElsewhere.refresh(replication)))
   )
   const { port } = yield* Front.serve(settings, others)
-  return { port, sql: yield* SqlClient.SqlClient } satisfies Cell
+  const sql = yield* SqlClient.SqlClient
+  return { port, sql, renewCounters: replication && AccountRanks.step(sql, replication, 0n) } satisfies Cell
 })
 
 const alone = Effect.fnUntraced(function*(postgresUrl: string) {
@@ -46,21 +48,15 @@ const alone = Effect.fnUntraced(function*(postgresUrl: string) {
   return [yield* Effect.provideContext(serve(), context)]
 })
 
-/** These loops find nothing to write here, and those of all pairs of cells would keep this one process busy. */
-const rarely = { repairMillis: 600_000, fullScanMillis: 600_000, searchTextMillis: 600_000 }
-
-/**
- * Every five minutes, a cell renews the counters of 1,000 remote accounts, however few posts there are. Only some runs
- * last long enough for that.
- */
-const withoutSweeps = { sweepMillis: 3_600_000 }
+/** The jobs that run every five minutes would fall into some runs and not into others. `Run.ts` starts their round. */
+const sweepMillis = 3_600_000
 
 const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
   const { all } = yield* Deployment.make({
     postgresUrl,
     seed: 1,
     datacenters: count,
-    gossip: { ...GossipContext.defaults, ...rarely, ...withoutSweeps, rowMillis: 7 * 86_400_000 }
+    gossip: { ...GossipContext.defaults, sweepMillis, rowMillis: 7 * 86_400_000 }
   })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!

@@ -29,7 +29,7 @@ const freeMachine = ({ sql }: Cell) =>
 
 const inCell = ({ sql }: Cell) => Effect.provideService(SqlClient.SqlClient, sql)
 
-/** The bench has no autovacuum. */
+/** Autovacuum would come only after a minute. */
 const analyze = (cells: ReadonlyArray<Cell>) =>
   Effect.forEach(cells, ({ sql }) => sql`VACUUM (ANALYZE) accounts, authors, readers, follows, oauth_tokens`)
 

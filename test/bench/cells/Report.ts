@@ -3,6 +3,7 @@ import type { Goal, Report } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"
 import type { Table } from "../harness/Table.ts"
 import type { PageCosts } from "./Pages.ts"
+import * as RemoteRows from "./RemoteRows.ts"
 import type { Run } from "./Run.ts"
 import { type ByTable, mean, total } from "./Usage.ts"
 
@@ -16,10 +17,9 @@ export interface Results {
   /** People spread over real clusters. */
   readonly real: Run | undefined
   readonly pages: PageCosts | undefined
+  readonly rows: ReadonlyArray<RemoteRows.RowCosts> | undefined
 }
 
-/** The highest share of a single database's log, by the number of cells. */
-const logGoals: ReadonlyMap<number, number> = new Map([[4, 0.55], [16, 0.2]])
 /** A cell of N keeps at most this many Nths of a single database's bytes. */
 const keptGoal = 2.5
 /** Tables with less than this share of every column are summed up. */
@@ -28,6 +28,14 @@ const smallShare = 0.005
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`
 const sizeOf = (run: Run): number => run.written.length
 const logOf = (run: Run): ByTable => mean(run.written.map(({ log }) => log))
+const imagesOf = (run: Run): ByTable => mean(run.written.map(({ images }) => images))
+/** All that a cell writes if the run is one interval between two checkpoints. */
+const walOf = (run: Run): ByTable => ({
+  "posts and likes": total(logOf(run)),
+  "their page images": total(imagesOf(run)),
+  "renewed counters": total(mean(run.renewed.map(({ log }) => log))),
+  "page images of these": total(mean(run.renewed.map(({ images }) => images)))
+})
 const rowsOf = (run: Run): ByTable => mean(run.written.map(({ insertedRows }) => insertedRows))
 const keptOf = (run: Run): ByTable => mean(run.kept)
 const average = (values: ReadonlyArray<number>): number => values.reduce((sum, value) => sum + value, 0) / values.length
@@ -68,39 +76,44 @@ const tablesOf = ({ local, people, posts, real, spread }: Results): Array<Table>
   const each = (run: Run, of: "log" | "insertedRows") => run.written.map((cell, i) => [`${i + 1}`, cell[of]] as const)
   return [
     ...(runs.length === 0 ? [] : [
-      compared("Bytes of log in the mean cell, for a post with its likes", logOf, posts),
+      compared("Bytes of WAL in the mean cell, for a post with its likes", walOf, posts),
+      compared("Of these, bytes for posts and likes, without page images", logOf, posts),
+      compared("Bytes of their page images", imagesOf, posts),
       compared("Rows that the mean cell inserts, for a post with its likes", rowsOf, posts),
       compared("Bytes that the mean cell keeps, for a post with its likes", keptOf, posts),
       compared("Bytes in the mean cell before the first post, for a person", (run) => mean(run.before), people)
     ]),
-    ...spread.slice(-1).map((run) => byTable(`Bytes of log in each of ${sizeOf(run)} cells`, each(run, "log"), posts)),
+    ...spread.slice(-1).map((run) =>
+      byTable(`Bytes of WAL in each of ${sizeOf(run)} cells, without page images`, each(run, "log"), posts)
+    ),
     ...(local === undefined ? [] : [
-      byTable("All people in cell 1: bytes of log in each cell", each(local, "log"), posts),
+      byTable("All people in cell 1: bytes of WAL in each cell, without page images", each(local, "log"), posts),
       byTable("All people in cell 1: all rows that each cell inserts", each(local, "insertedRows"), 1)
     ])
   ]
 }
 
-const spreadGoals = (single: Run, run: Run): Array<Goal> => {
-  const [size, logGoal] = [sizeOf(run), logGoals.get(sizeOf(run))]
-  return logGoal === undefined ? [] : [
-    atMost(`log of one cell of ${size}`, total(logOf(run)) / total(logOf(single)), logGoal),
-    atMost(`bytes that one cell of ${size} keeps`, total(keptOf(run)) / total(keptOf(single)), keptGoal / size)
+const spreadGoals = (single: Run, run: Run): Array<Goal> =>
+  run === single ? [] : [
+    atMost(
+      `bytes that one cell of ${sizeOf(run)} keeps`,
+      total(keptOf(run)) / total(keptOf(single)),
+      keptGoal / sizeOf(run)
+    )
   ]
-}
 
 const localGoals = ({ written: [owner, ...others] }: Run): Array<Goal> => {
   const rows = Math.max(...others.map(({ insertedRows }) => total(insertedRows)))
   const share = Math.max(...others.map(({ log }) => total(log))) / total(owner!.log)
   return [
-    atMost("log of a cell without any of the people", share, 0.1),
+    atMost("WAL of a cell without any of the people", share, 0.1),
     { what: "its new rows", goal: "0", measured: String(rows), isMet: rows === 0 }
   ]
 }
 
 const realGoals = (real: Run, spread: ReadonlyArray<Run>): Array<Goal> =>
   spread.filter((run) => sizeOf(run) === sizeOf(real)).map((run) =>
-    atMost("difference from the log of real clusters", Math.abs(total(logOf(run)) / total(logOf(real)) - 1), 0.2)
+    atMost("difference from the WAL of real clusters", Math.abs(total(logOf(run)) / total(logOf(real)) - 1), 0.2)
   )
 
 const chartOf = (single: Run, spread: ReadonlyArray<Run>): Chart => {
@@ -112,7 +125,8 @@ const chartOf = (single: Run, spread: ReadonlyArray<Run>): Chart => {
     x: { label: "cells" },
     y: { label: "% of a single database" },
     series: [
-      { label: "log written", points: shares(logOf) },
+      { label: "WAL", points: shares(walOf) },
+      { label: "WAL of posts and likes, without page images", points: shares(logOf) },
       { label: "bytes kept after expiry", points: shares(keptOf) },
       { label: "an even split", points: spread.map((run) => [sizeOf(run), 100 / sizeOf(run)]) }
     ]
@@ -126,10 +140,14 @@ const pageTable = ({ local, remote }: PageCosts): Table => ({
 })
 
 export const of = (results: Results): Report => {
-  const { local, pages, real, spread } = results
+  const { local, pages, real, rows, spread } = results
   const single = spread.find((run) => sizeOf(run) === 1)
   return {
-    tables: [...tablesOf(results), ...(pages === undefined ? [] : [pageTable(pages)])],
+    tables: [
+      ...tablesOf(results),
+      ...(pages === undefined ? [] : [pageTable(pages)]),
+      ...(rows === undefined ? [] : [RemoteRows.table(rows)])
+    ],
     charts: single === undefined ? [] : [chartOf(single, spread)],
     goals: [
       ...(single === undefined ? [] : spread.flatMap((run) => spreadGoals(single, run))),

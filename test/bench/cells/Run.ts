@@ -11,6 +11,8 @@ import type { Workload } from "./Workload.ts"
 export interface Run {
   /** For each cell, what the posts and likes made it write. */
   readonly written: ReadonlyArray<Usage.Written>
+  /** For each cell, what one round of the job that runs every five minutes made it write. */
+  readonly renewed: ReadonlyArray<Usage.Written>
   /** For each cell, the bytes by which its rows have grown. */
   readonly kept: ReadonlyArray<Usage.ByTable>
   /** For each cell, the bytes of rows before the first post. */
@@ -25,8 +27,14 @@ export const run = Effect.fnUntraced(
     const before = yield* Effect.forEach(cells, Usage.stored)
     yield* say(`${workload.posts.length} posts and their likes`)
     const written = yield* Usage.writtenBy(cells, Traffic.play(cells, people, workload.posts))
+    const renewed = yield* Usage.writtenBy(cells, Effect.forEach(cells, (cell) => cell.renewCounters ?? Effect.void))
     yield* Effect.forEach(cells, ({ sql }) => Expiry.expireNow(sql, 1))
     const after = yield* Effect.forEach(cells, Usage.stored)
-    return { written, before, kept: after.map((sizes, i) => Usage.difference(sizes, before[i]!)) } satisfies Run
+    return {
+      written,
+      renewed,
+      before,
+      kept: after.map((sizes, i) => Usage.difference(sizes, before[i]!))
+    } satisfies Run
   }
 )

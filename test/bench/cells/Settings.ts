@@ -1,10 +1,8 @@
 /** The settings that all kinds of cells in this bench share. */
-import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
 
-/** The log has no images of pages and no work of the vacuum: both depend on the time of a run, not on its writes. */
+/** Page images, checkpoints and vacuum are as Postgres has them. `fsync` does not change what it writes. */
 export const postgresSettings: Readonly<Record<string, string>> = {
-  ...UNSAFE_BUT_FAST,
-  autovacuum: "off",
+  fsync: "off",
   wal_keep_size: "4GB",
   max_wal_size: "8GB"
 }

@@ -5,13 +5,12 @@ import type { Person } from "./Population.ts"
 import { likesPerPost, type Post } from "./Workload.ts"
 
 /**
- * Requests for all cells together. Each cell gets its share at once, but the cells take turns, and the next waits until
- * all have done what follows. They share one machine: if it falls behind, posts arrive late and claims expire, which
- * costs rows that cells with machines of their own would not write.
+ * Simultaneous requests, for all cells together. The next ones wait until all cells have done what follows. They share
+ * one machine: if it falls behind, posts arrive late and claims expire, which costs further rows.
  */
 const wave = 250
 
-const turnMillis = 30
+const pauseMillis = 30
 
 const send = ({ cell, token }: Person, method: string, path: string, json?: object) =>
   Effect.tryPromise(async (signal) => {
@@ -33,24 +32,14 @@ export const greet = (people: ReadonlyArray<Person>) =>
 /** Publishes and likes posts, in cells that have none. Fails unless owners count every like and index every post. */
 export const play = Effect.fnUntraced(
   function*(cells: ReadonlyArray<Cell>, people: ReadonlyArray<Person>, posts: ReadonlyArray<Post>) {
-    const inWaves = Effect.fnUntraced(
-      function*<A, E>(
-        items: ReadonlyArray<A>,
-        by: (item: A) => number,
-        request: (item: A) => Effect.Effect<unknown, E>
-      ) {
-        for (const all of Arrays.chunksOf(items, wave)) {
-          for (const some of Map.groupBy(all, (item) => people[by(item)]!.cell).values()) {
-            yield* Effect.forEach(some, request, { concurrency: wave, discard: true })
-            yield* awaitQuiet(cells, turnMillis)
-          }
-        }
-      }
-    )
+    const inWaves = <A, E>(items: ReadonlyArray<A>, request: (item: A) => Effect.Effect<unknown, E>) =>
+      Effect.forEach(
+        Arrays.chunksOf(items, wave),
+        (some) => Effect.andThen(Effect.forEach(some, request, { concurrency: wave }), awaitQuiet(cells, pauseMillis))
+      )
     const made = new Map<Post, string>()
     yield* inWaves(
       posts,
-      ({ author }) => author,
       (post) =>
         Effect.map(
           send(people[post.author]!, "POST", "/api/v1/statuses", { status: post.text }),
@@ -60,7 +49,6 @@ export const play = Effect.fnUntraced(
     const likes = posts.flatMap((post) => post.likers.map((liker) => ({ liker, post: made.get(post)! })))
     yield* inWaves(
       likes,
-      ({ liker }) => liker,
       ({ liker, post }) => send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`)
     )
     const own = "WHERE NOT is_remote(post_id)"

@@ -6,8 +6,10 @@ import type { Cell } from "./Cell.ts"
 export type ByTable = Readonly<Record<string, number>>
 
 export interface Written {
-  /** Bytes of the write-ahead log. Records without a page, such as commits, are under `commits`. */
+  /** Bytes of WAL without page images. Records without a page, such as commits, are under `commits`. */
   readonly log: ByTable
+  /** Bytes of page images. */
+  readonly images: ByTable
   readonly insertedRows: ByTable
 }
 
@@ -32,24 +34,29 @@ const asLongQuery = <A, E>({ sql }: Cell, query: Effect.Effect<A, E>) =>
 /** Databases may share a server and so a log. A record without a page belongs to the database of its transaction. */
 const writtenBetween = ({ sql }: Cell, from: string, to: string) =>
   Effect.map(
-    sql<{ name: string; bytes: number; inserts: number }>`
+    sql<{ name: string; bytes: number; images: number; inserts: number }>`
       WITH pages AS MATERIALIZED (
-        SELECT start_lsn, xid::text, relfilenode, record_length, resource_manager = 'Heap' AND record_type LIKE 'INSERT%' AS inserts
+        SELECT xid::text, relfilenode, block_fpi_length AS images,
+          CASE block_id WHEN 0 THEN record_length ELSE 0 END - block_fpi_length AS bytes,
+          block_id = 0 AND resource_manager = 'Heap' AND record_type LIKE 'INSERT%' AS inserts
         FROM pg_get_wal_block_info(${from}::pg_lsn, ${to}::pg_lsn, false)
-        WHERE block_id = 0 AND reldatabase = (SELECT oid FROM pg_database WHERE datname = current_database())
+        WHERE reldatabase = (SELECT oid FROM pg_database WHERE datname = current_database())
       ), files AS (
-        SELECT pg_filenode_relation(0, relfilenode) AS relation, sum(record_length) AS bytes, count(*) FILTER (WHERE inserts) AS inserts
+        SELECT pg_filenode_relation(0, relfilenode) AS relation, sum(bytes) AS bytes, sum(images) AS images,
+          count(*) FILTER (WHERE inserts) AS inserts
         FROM pages GROUP BY relfilenode
       ), tables AS (
-        SELECT coalesce((SELECT indrelid FROM pg_index WHERE indexrelid = relation), relation)::regclass AS relation, bytes, inserts FROM files
+        SELECT coalesce((SELECT indrelid FROM pg_index WHERE indexrelid = relation), relation)::regclass AS relation, bytes, images, inserts FROM files
       )
-      SELECT coalesce(coalesce(pg_partition_root(relation), relation)::text, 'dropped') AS name, sum(bytes)::float8 AS bytes, sum(inserts)::float8 AS inserts
+      SELECT coalesce(coalesce(pg_partition_root(relation), relation)::text, 'dropped') AS name, sum(bytes)::float8 AS bytes,
+        sum(images)::float8 AS images, sum(inserts)::float8 AS inserts
       FROM tables GROUP BY 1
       UNION ALL
-      SELECT 'commits', coalesce(sum(record_length), 0)::float8, 0 FROM pg_get_wal_records_info(${from}::pg_lsn, ${to}::pg_lsn)
+      SELECT 'commits', coalesce(sum(record_length), 0)::float8, 0, 0 FROM pg_get_wal_records_info(${from}::pg_lsn, ${to}::pg_lsn)
       WHERE block_ref IS NULL AND xid::text IN (SELECT xid FROM pages WHERE xid <> '0')`,
     (rows): Written => ({
       log: Object.fromEntries(rows.map(({ bytes, name }) => [name, bytes])),
+      images: Object.fromEntries(rows.map(({ images, name }) => [name, images])),
       insertedRows: Object.fromEntries(rows.map(({ inserts, name }) => [name, inserts]))
     })
   )
