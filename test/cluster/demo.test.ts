@@ -58,6 +58,7 @@ it.live(
       for (
         const path of [
           "/api/v1/conversations",
+          "/api/v1/bookmarks",
           "/api/v1/instance/rules",
           "/api/v1/trends/tags",
           "/api/v1/trends/statuses",
@@ -69,6 +70,16 @@ it.live(
           "/api/x/admin/appeals"
         ]
       ) assert.isNotEmpty(yield* read(path), path)
+      const [list] = yield* read("/api/v1/lists")
+      assert.isNotEmpty(yield* read(`/api/v1/timelines/list/${list.id}`))
+      const newest = (yield* read("/api/v1/timelines/public?limit=40")).filter(({ reblog }) => reblog === null)
+      assert.isAtLeast(newest.slice(0, 10).filter((post) => post.replies_count > 0).length, 4)
+      const cards = new Map(newest.flatMap(({ card }) => card ? [[card.url, card]] : []))
+      const drawings = [...newest.flatMap((post) => post.media_attachments), ...cards.values()].map((one) =>
+        one.blurhash
+      )
+      assert.isAtLeast(drawings.length, 10)
+      assert.deepStrictEqual([...new Set(drawings)], drawings)
       const groups = yield* read("/api/x/groups/mine")
       assert.sameMembers(groups.map(({ visibility }) => visibility), ["private", "public"])
       for (const { id } of groups) assert.lengthOf(yield* read(`/api/x/groups/${id}/timeline`), 5)

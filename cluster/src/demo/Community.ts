@@ -1,4 +1,5 @@
 /** The sample community of the demo: neighbours in a town by a river. All of it is invented. */
+import type { Scene } from "./Drawings.ts"
 
 /** The fields of the setup page. */
 export const server = {
@@ -42,6 +43,12 @@ export const follows: Partial<Record<Name, ReadonlyArray<Name>>> = {
   [member]: ["ada", "alex", "ivy", "kenji", "lena", "marta", "noor", "sam"]
 }
 
+/** A list for each of the two, with people whom they follow. */
+export const lists: ReadonlyArray<readonly [of: Name, title: string, people: ReadonlyArray<Name>]> = [
+  [owner, "Getting around", ["lena", "sam", "tomas"]],
+  [member, "Birds and drawings", ["ada", "kenji", "noor"]]
+]
+
 export const rules = [
   { text: "Be a good neighbour", hint: "Argue about the idea, and leave the person in peace." },
   { text: "No advertising", hint: "Saying what is fresh in your own shop is fine." },
@@ -59,7 +66,7 @@ export interface Post {
   readonly language?: string
   readonly warning?: string
   readonly isDirect?: boolean
-  readonly pictures?: ReadonlyArray<{ readonly scene: number; readonly description: string }>
+  readonly pictures?: ReadonlyArray<{ readonly scene: Scene; readonly description: string }>
   /** The description of the demo's video, if the post has it. */
   readonly video?: string
   /** The options, each with the people who vote for it. */
@@ -67,6 +74,7 @@ export interface Post {
   /** How many people like it. By default a few. */
   readonly likes?: number
   readonly repostedBy?: ReadonlyArray<Name>
+  readonly bookmarkedBy?: ReadonlyArray<Name>
   readonly replies?: ReadonlyArray<Post>
   readonly quotes?: ReadonlyArray<Post>
   /** The rule that it is reported for, counted from 0, and what came of the report. */

@@ -1,15 +1,18 @@
 /** All pictures of the demo, ready to upload. */
 import sharp from "sharp"
 import { people } from "./Community.ts"
-import { landscape, portrait } from "./Pictures.ts"
+import { jpeg, landscape, portrait } from "./Pictures.ts"
+import { subjects } from "./Subjects.ts"
 
-/** The landscapes of Pictures.ts. */
-export const scenes = { mist: 0, evening: 1, night: 2, morning: 3 }
+/** In the order of Pictures.ts. */
+const landscapes = ["mist", "evening", "night", "morning"] as const
+
+/** The demo shows each of them in one place. */
+export type Scene = typeof landscapes[number] | keyof typeof subjects
 
 export interface Drawings {
   readonly portraits: ReadonlyMap<string, Buffer | undefined>
-  /** By scene. */
-  readonly landscapes: ReadonlyArray<Buffer>
+  readonly scenes: ReadonlyMap<string, Buffer>
   /** By shortcode. */
   readonly emoji: ReadonlyMap<string, Buffer>
 }
@@ -35,7 +38,12 @@ const drawEmoji = (shapes: string): Promise<Buffer> =>
 
 export const drawAll = async (): Promise<Drawings> => ({
   portraits: new Map(await Promise.all(Object.keys(people).map(async (name) => [name, await portrait(name)] as const))),
-  landscapes: await Promise.all(Object.values(scenes).map(landscape)),
+  scenes: new Map(
+    await Promise.all([
+      ...landscapes.map(async (name, n) => [name, await landscape(n)] as const),
+      ...Object.entries(subjects).map(async ([name, subject]) => [name, await jpeg(...subject)] as const)
+    ])
+  ),
   emoji: new Map(
     await Promise.all(
       Object.entries(emojiShapes).map(async ([name, shapes]) => [name, await drawEmoji(shapes)] as const)

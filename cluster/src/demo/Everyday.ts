@@ -76,23 +76,28 @@ export const past: ReadonlyArray<Line> = [
   ["omar", "من ترك دراجة خضراء عندي منذ الصيف: لقد أصلحتها، وهي تسأل عنك.", "ar"]
 ]
 
-/** In this order. */
+/** In this order. A line that starts with a name replies to the last line of that person. */
 export const later: ReadonlyArray<Line> = [
   ["marta", "@alex @robin The rye is out of the oven. I have put one aside for each of you. :bread:"],
   ["sam", "Somebody left a red bicycle bell on the tram. It rings for its owner at every bend."],
   ["kenji", "橋の上でスケッチしていたら、カラスに鉛筆を持っていかれた。 #birds", "ja"],
+  ["priya", "@sam What note is it? We are short of an F sharp."],
   ["lena", "Die erste Bank steht. Sie ist schon besetzt.", "de"],
+  ["jonas", "@lena Von mir. Sie wackelt nicht, ich bin fast enttäuscht.", "de"],
   ["ada", "Correction: 95 nests. One was hiding behind the station clock. :rook: #birds"],
   ["tomas", "A pencil has just fallen out of the sky onto my ferry. Anybody? #river"],
   ["kenji", "@tomas It is a 2B, slightly chewed. Not by me."],
   ["ivy", "Three leeks are on my gate, free to a good soup. #garden"],
+  ["marta", "@ivy I know a soup that would give them a loving home."],
   ["noor", "Off to work. Good night, everybody who gets one."],
   ["omar", "القهوة جاهزة، والباب مفتوح. :coffee:", "ar"],
   ["lin", "The returns box had a library book from another town in it. We are treating it as a guest. #books"],
   ["priya", "Humming in the post office, and a stranger took the lower part. #music"],
   ["marta", "Quedan dos empanadas. Bueno, una.", "es"],
+  ["tomas", "@marta Guárdamela. Estoy a cuatro minutos, como siempre.", "es"],
   ["jonas", "One screw is left over and the clock runs better than before. I will not be asking questions. #repair"],
   ["sam", "The heron is back on the tracks. We are running four minutes late, with dignity. #birds"],
+  ["ada", "@sam Give him my regards, and a wide berth."],
   ["ivy", "The leeks have gone, and somebody left a jar of soup. That was quick. #garden"],
   ["bea", "It was an otter. The log has been cleared of all suspicion. #river"],
   ["lena", "Somebody has fallen asleep on the new bench. Project complete."],

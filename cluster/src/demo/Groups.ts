@@ -1,12 +1,12 @@
 /** The groups of the sample community: a public one that the visitor can join, and a private one that they are in. */
 import { formOf } from "./Client.ts"
 import { member, type Name, owner, type Post } from "./Community.ts"
-import { type Drawings, scenes } from "./Drawings.ts"
+import type { Drawings, Scene } from "./Drawings.ts"
 import type { Town } from "./Town.ts"
 
 export interface Group {
   readonly settings: { readonly username: string; readonly visibility: "private" | "public" } & Record<string, string>
-  readonly scene: number
+  readonly scene: Scene
   readonly founder: Name
   readonly moderator: Name
   readonly members: ReadonlyArray<Name>
@@ -24,7 +24,7 @@ const allotments: Group = {
     note: "Seeds, tools and advice from the plots behind the station.",
     rules: "Bring back what you borrow.\nNobody has to accept a courgette."
   },
-  scene: scenes.morning,
+  scene: "vegetables",
   founder: "ivy",
   moderator: "jonas",
   members: [owner, "ada", "marta"],
@@ -54,7 +54,7 @@ const choir: Group = {
     note: "Rehearsals, lifts and lost scores. Only singers can read along.",
     rules: "What happens in rehearsal stays in rehearsal."
   },
-  scene: scenes.evening,
+  scene: "score",
   founder: "priya",
   moderator: owner,
   members: [member, "sam", "noor"],
@@ -77,14 +77,14 @@ const choir: Group = {
 export const groups: ReadonlyArray<Group> = [allotments, choir]
 
 /** Creates a group with its members, and returns its id. */
-export const found = async (town: Town, group: Group, { landscapes }: Drawings): Promise<string> => {
+export const found = async (town: Town, group: Group, { scenes }: Drawings): Promise<string> => {
   const { applicant, founder, members, moderator, scene, settings } = group
   const { as, idOf } = town
   const joining = [moderator, ...members, ...applicant === undefined ? [] : [applicant]]
   for (const name of [founder, ...joining]) if (!town.has(name)) await town.join(name)
   const { id } = await as(founder, "POST", "/api/x/groups", settings)
   const path = `/api/x/groups/${id}`
-  await as(founder, "PATCH", path, formOf({ header: landscapes[scene] }))
+  await as(founder, "PATCH", path, formOf({ header: scenes.get(scene) }))
   for (const name of joining) {
     if (name !== applicant) await as(founder, "POST", `${path}/invitations`, { account_id: idOf(name) })
     await as(name, "POST", `${path}/join`)

@@ -1,6 +1,6 @@
 /** The posts and likes that arrive while the demo runs. */
 import { Effect } from "effect"
-import { member, type Name, owner, postOf } from "./Community.ts"
+import { type Line, member, type Name, owner, postOf } from "./Community.ts"
 import * as Everyday from "./Everyday.ts"
 import type { Town } from "./Town.ts"
 
@@ -36,9 +36,15 @@ const likeOne = async (town: Town, step: number): Promise<void> => {
 
 /** A step fails if the visitor has, for example, suspended its person. The next one goes on. */
 export const run = (town: Town): Effect.Effect<void> => {
+  const newest = new Map<string | undefined, string>()
+  const say = async (line: Line): Promise<void> => {
+    const post = postOf(line)
+    const addressed = post.text.startsWith("@") ? post.text.slice(1, post.text.indexOf(" ")) : undefined
+    newest.set(post.by, (await town.publish(post, { replyTo: newest.get(addressed) })).id)
+  }
   const act = (step: number) => {
     const line = lineAt(step)
-    return Effect.tryPromise(async () => void await (line ? town.publish(postOf(line)) : likeOne(town, step))).pipe(
+    return Effect.tryPromise(() => line ? say(line) : likeOne(town, step)).pipe(
       Effect.catch(({ cause }) => Effect.logInfo("a sample person could not act", String(cause))),
       Effect.delay(stepInterval)
     )

@@ -94,10 +94,13 @@ const scenes: ReadonlyArray<readonly [height: number, content: string]> = [
   ]
 ]
 
+export const jpeg = (width: number, height: number, content: string): Promise<Buffer> =>
+  sharp(svg(width, height, content)).jpeg({ quality: 88 }).toBuffer()
+
 /** A small landscape, 1,200 pixels wide. */
 export const landscape = (scene: number): Promise<Buffer> => {
   const [height, content] = scenes[scene % scenes.length]!
-  return sharp(svg(1_200, height, content)).jpeg({ quality: 88 }).toBuffer()
+  return jpeg(1_200, height, content)
 }
 
 const face = (

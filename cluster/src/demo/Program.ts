@@ -105,7 +105,7 @@ export const program = Effect.scoped(Effect.gen(function*() {
   const variant: Variant = {
     ids: past.ids,
     front: {
-      outgoing: { standIn: Sites.make(drawings.landscapes) },
+      outgoing: { standIn: Sites.make(drawings) },
       demoLogins: {
         member: { username: member, password: passwords.member },
         owner: { username: owner, password: passwords.owner }

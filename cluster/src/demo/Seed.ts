@@ -1,6 +1,6 @@
 /** Plays the sample community's past weeks through, from its first day. */
 import { formOf, until } from "./Client.ts"
-import { announcement, member, owner, type Post, postOf, rules } from "./Community.ts"
+import { announcement, lists, member, owner, type Post, postOf, rules } from "./Community.ts"
 import type { Drawings } from "./Drawings.ts"
 import * as Everyday from "./Everyday.ts"
 import * as Groups from "./Groups.ts"
@@ -91,10 +91,15 @@ export const seed = async (town: Town, past: Past, now: number, drawings: Drawin
     ids.set(post, made.id)
     await town.react(post, made)
     for (const name of post.repostedBy ?? []) await as(name, "POST", `/api/v1/statuses/${made.id}/reblog`)
+    for (const name of post.bookmarkedBy ?? []) await as(name, "POST", `/api/v1/statuses/${made.id}/bookmark`)
     if (post.report !== undefined) await report(town, post, made.id, ruleIds)
   }
   past.goTo(undefined)
   await as(owner, "POST", "/api/x/admin/announcements", { text: announcement })
+  for (const [name, title, people] of lists) {
+    const { id } = await as(name, "POST", "/api/v1/lists", { title })
+    await as(name, "POST", `/api/v1/lists/${id}/accounts`, { account_ids: people.map(town.idOf) })
+  }
   for (const [post, id] of ids) {
     if (!post!.text.includes("https://")) continue
     await until("a link preview", async () => (await as(owner, "GET", `/api/v1/statuses/${id}`)).card !== null)

@@ -1,6 +1,6 @@
 /** The websites that sample posts link to. Their names are reserved for examples, and the demo answers for them. */
 import type { OutgoingSettings } from "@rookery/front/internal/outgoing/GuardedClient"
-import { scenes } from "./Drawings.ts"
+import type { Drawings } from "./Drawings.ts"
 
 export const links = {
   bridge: "https://gazette.example/old-bridge",
@@ -13,27 +13,27 @@ const pages = new Map([
     site: "The River Gazette",
     title: "The old bridge turns 300, and gets its lanterns back",
     description: "Six arches, two floods and one runaway circus horse: a short history, and the plans for the party.",
-    scene: scenes.mist
+    scene: "oldMap"
   }],
   [links.trees, {
     site: "Town hall",
     title: "Twelve trees and four benches for Mill Street",
     description: "What changes in spring, where deliveries will stop, and how to adopt a tree.",
-    scene: scenes.morning
+    scene: "street"
   }],
   [links.stars, {
     site: "The River Gazette",
     title: "For one hour, the town will switch off its lights",
     description: "The school lends out telescopes. The best view is from the ferry landing.",
-    scene: scenes.night
+    scene: "telescope"
   }]
 ])
 
-/** Replaces the network. `landscapes` are the pictures by scene. */
-export const make = (landscapes: ReadonlyArray<Buffer>): NonNullable<OutgoingSettings["standIn"]> => (url) => {
+/** Replaces the network. */
+export const make = ({ scenes }: Drawings): NonNullable<OutgoingSettings["standIn"]> => (url) => {
   const page = pages.get(url.href.replace(/\.jpg$/, ""))
   if (page === undefined) return undefined
-  if (url.href.endsWith(".jpg")) return { type: "image/jpeg", body: landscapes[page.scene]! }
+  if (url.href.endsWith(".jpg")) return { type: "image/jpeg", body: scenes.get(page.scene)! }
   const tags = { site_name: page.site, title: page.title, description: page.description, image: `${url.href}.jpg` }
   const head = Object.entries(tags).map(([name, value]) => `<meta property="og:${name}" content="${value}">`)
   return { type: "text/html; charset=utf-8", body: Buffer.from(`<!doctype html><head>${head.join("")}</head>`) }

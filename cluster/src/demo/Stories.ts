@@ -1,6 +1,5 @@
 /** The demo's posts with replies, media, links, polls and reports. */
 import type { Post } from "./Community.ts"
-import { scenes } from "./Drawings.ts"
 import { links } from "./Sites.ts"
 
 /** Replies and quotes follow their post by some minutes each. */
@@ -13,8 +12,8 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   }],
   [290, {
     by: "kenji",
-    text: "The town from the hospital roof, drawn with cold fingers. #drawing",
-    pictures: [{ scene: scenes.evening, description: "Dark towers under an orange sky, with three birds" }],
+    text: "Somebody's umbrella, waiting for the tram by itself. Drawn with cold fingers. #drawing",
+    pictures: [{ scene: "rain", description: "A red umbrella in grey rain" }],
     likes: 8
   }],
   [130, {
@@ -23,7 +22,11 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     likes: 7,
     repostedBy: ["alex"],
     replies: [
-      { by: "marta", text: "@robin Bread: at mine, behind the market. Come before nine for the rye. :bread:" },
+      {
+        by: "marta",
+        text: "@robin Bread: at mine, behind the market. Come before nine for the rye. :bread:",
+        bookmarkedBy: ["robin"]
+      },
       { by: "ada", text: "@robin Noise: about two hundred rooks. You will miss them when you travel. Welcome! :rook:" }
     ]
   }],
@@ -47,6 +50,7 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   [40, {
     by: "priya",
     text: `We will sing at this, in the dark, from memory. Bring a blanket. ${links.stars}`,
+    bookmarkedBy: ["alex", "robin"],
     likes: 9
   }],
   [30, {
@@ -96,9 +100,9 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     by: "noor",
     text: "One window, three times of day. #drawing",
     pictures: [
-      { scene: scenes.morning, description: "Trees in front of green hills, under a pale morning sun" },
-      { scene: scenes.evening, description: "Dark towers under an orange sky, with three birds" },
-      { scene: scenes.night, description: "The same towers at night, with lit windows and a crescent moon" }
+      { scene: "morning", description: "Trees in front of green hills, under a pale morning sun" },
+      { scene: "evening", description: "Dark towers under an orange sky, with three birds" },
+      { scene: "night", description: "The same towers at night, with lit windows and a crescent moon" }
     ],
     likes: 11
   }],
@@ -116,7 +120,9 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   [8, {
     by: "tomas",
     text: "Tomorrow the ferry is free for anybody who brings a lantern for the bridge. #river #history",
+    pictures: [{ scene: "ferry", description: "A red ferry at night, with a string of coloured lanterns" }],
     likes: 10,
+    bookmarkedBy: ["alex"],
     replies: [{ by: "jonas", text: "@tomas And I will mend any lantern that doesn't light." }]
   }],
   [7, {
@@ -153,7 +159,13 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   [5, {
     by: "robin",
     text: "Day twelve: found the ferry, the library and a loaf called Gerald. I think I live here now. #bread",
-    likes: 8
+    pictures: [{ scene: "loaves", description: "Six round loaves on two shelves. Gerald is the dark one on top" }],
+    likes: 8,
+    replies: [{
+      by: "marta",
+      text: "@robin You live here when I stop asking what you would like.",
+      replies: [{ by: "robin", text: "@marta You didn't ask this morning." }]
+    }]
   }],
   [4.5, {
     by: "alex",
@@ -167,25 +179,47 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       "Along the tram line": ["sam", "jonas"],
       "On the market square": ["marta", "noor", "omar", "priya", "tomas"],
       "At the school": ["ada", "lin", "ivy"]
-    }
+    },
+    replies: [{
+      by: "sam",
+      text: "@lena Anything but limes along the line, please. In autumn their leaves turn my rails to soap.",
+      replies: [{ by: "lena", text: "@sam Noted: hornbeam. This is why I ask." }]
+    }]
   }],
   [3, {
     by: "noor",
     text: "Taught my drawing to move. Six seconds took me three night shifts. #drawing",
     video: "A drawing of a stone bridge in the mist. Birds fly across it, from left to right",
-    likes: 10
+    likes: 10,
+    bookmarkedBy: ["robin"],
+    replies: [{
+      by: "kenji",
+      text: "@noor How many drawings is that? I have needed ten years for three hundred.",
+      replies: [{ by: "noor", text: "@kenji A hundred and twenty, but the bridge kindly kept still." }]
+    }]
   }],
   [2.4, { by: "lena", text: `Dreihundert Jahre, und endlich wieder Licht. ${links.bridge}`, language: "de", likes: 6 }],
   [1.7, {
     by: "sam",
     text: "A heron stood on the tracks and looked at my tram until I apologised. #birds",
+    pictures: [{ scene: "heron", description: "A grey heron stands between two rails" }],
     likes: 12,
-    repostedBy: ["tomas"]
+    repostedBy: ["tomas"],
+    replies: [
+      {
+        by: "ada",
+        text: "@sam By the depot? The drain there is full of frogs, and he knows the timetable.",
+        replies: [{ by: "sam", text: "@ada That makes one of us.", likes: 9 }]
+      },
+      { by: "tomas", text: "@sam He does the same to my ferry. I go around." }
+    ]
   }],
   [0.4, {
     by: "ada",
     text: "This morning's count: 94 nests, six more than last time. :rook: #birds",
+    pictures: [{ scene: "nests", description: "Three bare trees full of dark nests, in front of a low sun" }],
     likes: 8,
+    replies: [{ by: "robin", text: "@ada I counted 91, and then they swapped trees." }],
     quotes: [{
       by: "lena",
       text: "Six new homes, and not one building permit. I am choosing to be happy about it.",
@@ -195,8 +229,8 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   [0.9, {
     by: "kenji",
     language: "ja",
-    text: "朝の霧と古い橋。カラスたちが川の上を渡っていった。 #birds #drawing",
-    pictures: [{ scene: scenes.mist, description: "霧の中の石橋と丘。空に五羽の鳥が飛んでいる" }],
-    likes: 9
+    text: "朝の霧が濃くて、橋が見えない。今日は記憶で描くことにする。 #drawing",
+    likes: 9,
+    replies: [{ by: "lin", language: "ja", text: "@kenji 図書館に百年前の写真があります。橋はちゃんと写っています。" }]
   }]
 ]

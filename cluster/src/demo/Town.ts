@@ -3,7 +3,7 @@ import { hash, randomBytes } from "node:crypto"
 import { type Answer, type Call, formOf, makeCall, send, until } from "./Client.ts"
 import clip from "./clip.json" with { type: "json" }
 import { follows, member, type Name, owner, people, type Post, server, spammer } from "./Community.ts"
-import { type Drawings, scenes } from "./Drawings.ts"
+import type { Drawings } from "./Drawings.ts"
 
 export interface Passwords {
   readonly owner: string
@@ -67,7 +67,7 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
 
   /** The server takes this video without ffmpeg too. */
   const uploadVideo = async (by: Name, description: string): Promise<Answer> => {
-    const [file, thumbnail] = [Buffer.from(clip.mp4, "base64"), drawings.landscapes[scenes.mist]]
+    const [file, thumbnail] = [Buffer.from(clip.mp4, "base64"), drawings.scenes.get("mist")]
     const made = await as(by, "POST", "/api/v2/media", formOf({ file, thumbnail, description }))
     await until("the video", async () => (await as(by, "GET", `/api/v1/media/${made.id}`)).url !== null)
     return made
@@ -77,7 +77,7 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
     const { by, language = "en", pictures = [], poll, video } = post
     const uploads = await Promise.all([
       ...pictures.map(({ description, scene }) =>
-        as(by, "POST", "/api/v2/media", formOf({ file: drawings.landscapes[scene], description }))
+        as(by, "POST", "/api/v2/media", formOf({ file: drawings.scenes.get(scene), description }))
       ),
       ...video === undefined ? [] : [uploadVideo(by, video)]
     ])
