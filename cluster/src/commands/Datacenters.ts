@@ -1,7 +1,6 @@
 /** `rookery datacenters …` */
 import { load } from "@rookery/config/internal/Load"
 import type { Topology } from "@rookery/config/internal/Topology"
-import type { Summary } from "@rookery/datacenters/internal/rejoin/Rejoin"
 import { Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"
@@ -11,6 +10,7 @@ import * as FirstCell from "../admin/datacenters/FirstCell.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
+import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as Derive from "../programs/Derive.ts"
@@ -43,10 +43,11 @@ const describe = (link: LinkStatus.LinkStatus): string => {
 const show = Effect.gen(function*() {
   const found = yield* LinkStatus.read
   if (found === undefined) return yield* Console.log("there is only one datacenter")
-  const { backlog, cacheHitRate, links, own } = found
+  const { backlog, cacheHitRate, links, own, unasked = [] } = found
   yield* Console.log([
     `this is ${own}`,
     ...links.map(describe),
+    ...RejoinReport.ofUnasked(unasked),
     `to be sent: ${number(backlog.rows)} changes, the oldest ${backlog.oldestSeconds.toFixed(1)} s old`,
     `contents of remote posts: ${
       cacheHitRate === undefined ? "none was requested" : `${(cacheHitRate * 100).toFixed(1)} % found in the cache`
@@ -67,19 +68,6 @@ const withShards = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
     Effect.flatMap(load, (configuration) => Effect.provide(effect, LocalSharding.layer(Derive.knobs(configuration))))
   )
 
-const describeRejoin = (summary: Summary): string =>
-  [
-    `accounts: ${number(summary.accountsRecovered)} recovered, ${number(summary.accountsDeleted)} deleted again`,
-    `posts: ${number(summary.postsRecovered)} recovered, ${number(summary.postsLost)} lost, ${
-      number(summary.postsDeleted)
-    } deleted again`,
-    `edits: ${number(summary.editsRecovered)} recovered, ${number(summary.editsLost)} lost`,
-    ...(summary.accountsRecovered > 0
-      ? ['people without a password need a link from "rookery accounts password NAME"']
-      : []),
-    "this datacenter has rejoined: start its runners and fronts"
-  ].join("\n")
-
 const rejoinCommand = Command.make(
   "rejoin",
   {
@@ -93,7 +81,9 @@ const rejoinCommand = Command.make(
     )
   },
   ({ acceptOldBackup, without }) =>
-    withShards(Effect.flatMap(rejoin(without, acceptOldBackup), (summary) => Console.log(describeRejoin(summary))))
+    withShards(
+      Effect.flatMap(rejoin(without, acceptOldBackup), (summary) => Console.log(RejoinReport.ofDatacenter(summary)))
+    )
 ).pipe(
   Command.withDescription(
     "After a restore and before servers start: recover the changes since the backup from the other datacenters"

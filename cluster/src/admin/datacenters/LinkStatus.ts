@@ -1,5 +1,6 @@
 /** Reads the state of the links to other datacenters: what waits on each side, and what went wrong. */
 import * as Status from "@rookery/datacenters/internal/postgres/Status"
+import * as Restored from "@rookery/datacenters/internal/rejoin/Restored"
 import { Effect } from "effect"
 import * as Scrape from "../Scrape.ts"
 import * as status from "../Status.ts"
@@ -32,6 +33,8 @@ export interface DatacentersStatus {
   readonly backlog: { readonly rows: number; readonly oldestSeconds: number }
   /** Share of requested remote posts that were in the cache, 0…1. Undefined if none was requested. */
   readonly cacheHitRate: number | undefined
+  /** The datacenters that the last rejoin has left out. */
+  readonly unasked?: ReadonlyArray<string>
 }
 
 const delayOf = (samples: ReadonlyArray<Scrape.Sample>, datacenter: string): LinkStatus["delay"] => {
@@ -77,7 +80,8 @@ export const read = Effect.gen(function*() {
     own,
     links: others.map((name) => linkOf(samples, refusals, name)),
     backlog: waiting,
-    cacheHitRate: requests === 0 ? undefined : hits / requests
+    cacheHitRate: requests === 0 ? undefined : hits / requests,
+    unasked: yield* Restored.unaskedNames
   }
   return found
 })

@@ -158,6 +158,18 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
   }
 }
 
+const scannedAtOnce = 1_000
+
+/** Deletes all copies. After the restore of their owners, the same id and version may come to mean another text. */
+export const clear = (settings: Connection & Pick<Settings, "keyPrefix">) =>
+  Effect.scoped(Effect.flatMap(acquire(settings), (redis) =>
+    attemptAlways("RemotePostCache.clear", async () => {
+      const match = `${settings.keyPrefix}cop[yi]*`
+      for await (const keys of redis.scanStream({ match, count: scannedAtOnce })) {
+        if (keys.length > 0) await redis.unlink(keys)
+      }
+    })))
+
 /** Can also start while Redis is down, since the cache can be empty. */
 export const layer = (settings: Settings): Layer.Layer<RemotePostCache> =>
   Layer.effect(RemotePostCache, Effect.map(acquire(settings), (redis) => make(redis, settings)))

@@ -12,6 +12,7 @@ import * as PostContentCodec from "../messages/PostContentCodec.ts"
 import * as RejoinRequests from "../messages/requests/RejoinRequests.ts"
 import * as ReplicationRequests from "../messages/requests/ReplicationRequests.ts"
 import { nameOf } from "../Topology.ts"
+import * as Restored from "./Restored.ts"
 
 const { names, rowsMax } = RejoinRequests
 
@@ -44,11 +45,12 @@ const contents = Effect.fnUntraced(function*({ copies, datacenters }: GossipCont
 })
 
 /** If the asker's stream has survived, it may have changes that the backup lacks. They must be among the copies. */
-const ready = (context: GossipContext, asker: number) => {
+const ready = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, asker: number) {
   const { connected, pending } = context.links.state(nameOf(context, asker))
-  if (!connected) return Effect.fail("its link to this datacenter is down")
-  return pending > 0 ? Effect.fail(`it has not applied ${pending} messages of this datacenter yet`) : Effect.succeed({})
-}
+  if (!connected) return yield* Effect.fail("its link to this datacenter is down")
+  if (pending > 0) return yield* Effect.fail(`it has not applied ${pending} messages of this datacenter yet`)
+  return (yield* Restored.unasked(sql)).includes(asker) ? { isBehind: true } : {}
+})
 
 const votes = (sql: SqlClient.SqlClient, asker: number, after: RejoinRequests.VoteKey | null) =>
   Effect.map(
@@ -100,7 +102,7 @@ export const start = (context: GossipContext) =>
       ),
       OwnerAnswers.answer(context, names.changes, (asker, data) => changes(context, asker, data)),
       OwnerAnswers.answer(context, names.content, (asker, data) => contents(context, asker, data)),
-      DatacenterCalls.answer(context, RejoinRequests.ready, (_, asker) => ready(context, asker)),
+      DatacenterCalls.answer(context, RejoinRequests.ready, (_, asker) => ready(sql, context, asker)),
       DatacenterCalls.answer(context, RejoinRequests.votes, ({ after }, asker) => votes(sql, asker, after)),
       DatacenterCalls.answer(context, RejoinRequests.moves, ({ after }, asker) => moves(sql, asker, after)),
       DatacenterCalls.answer(

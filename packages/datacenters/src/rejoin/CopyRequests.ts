@@ -28,12 +28,16 @@ const fullPass = (context: GossipContext, other: number): Repair.Pass => ({
   asksMax: Infinity
 })
 
-/**
- * Applies the records of `other` that differ here. Its stream does not repeat the messages that the lost database
- * acknowledged.
- */
+/** Applies the records of `other` that differ here. Returns whether any did. */
+export const repair = Effect.fnUntraced(function*(context: GossipContext, other: number, kind: GossipKind) {
+  const pass = fullPass(context, other)
+  yield* Repair.compare(pass, [wholeRange(kind, other, context.datacenters.own)])
+  return pass.repaired > 0
+})
+
+/** The stream of `other` does not repeat the messages that the lost database acknowledged. */
 export const catchUp = (context: GossipContext, other: number, kind: GossipKind) =>
-  Repair.compare(fullPass(context, other), [wholeRange(kind, other, context.datacenters.own)])
+  Effect.asVoid(repair(context, other, kind))
 
 const copiesOfRange = Effect.fnUntraced(function*(context: GossipContext, range: GossipRange) {
   const name = nameOf(context, range.asker)

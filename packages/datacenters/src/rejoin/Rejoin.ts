@@ -4,7 +4,7 @@
  * again.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { markRestored } from "@rookery/store/internal/backup/Restored"
+import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { GossipContext } from "../gossip/GossipContext.ts"
@@ -18,7 +18,7 @@ import * as ChangeSet from "../postgres/ChangeSet.ts"
 import { ageMarginMillis, type Settings } from "../postgres/Settings.ts"
 import { Refused } from "../Refused.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
-import { nameOf } from "../Topology.ts"
+import { nameOf, others as allOthers } from "../Topology.ts"
 import * as AdoptAccounts from "./AdoptAccounts.ts"
 import { adoptPosts, type Outcome, recountPolls } from "./AdoptPosts.ts"
 import { adoptRecords } from "./AdoptRecords.ts"
@@ -42,7 +42,8 @@ export interface Options {
 /** What this run did with the changes since the backup. */
 export type Summary = Record<Outcome | "accountsRecovered" | "accountsDeleted", number>
 
-const check = Effect.fnUntraced(
+/** Fails unless the running datacenters `others` can complete this backup. It changes nothing. */
+export const check = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, context: GossipContext, { acceptOldBackup, others, waitMillis }: Options) {
     if (!acceptOldBackup && (yield* Restored.ageMillis(sql)) > context.settings.tombstoneMillis - ageMarginMillis) {
       return yield* new Refused({
@@ -65,7 +66,8 @@ const check = Effect.fnUntraced(
   }
 )
 
-const fetchVotesAndUsernames = Effect.fnUntraced(
+/** Confirms the names that this datacenter decides about, for its own accounts and those of `others`. */
+export const fetchUsernames = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, context: GossipContext, others: ReadonlyArray<number>) {
     const { datacenters } = context
     yield* CopyRequests.forEachPage(
@@ -77,6 +79,13 @@ const fetchVotesAndUsernames = Effect.fnUntraced(
         (after: string | null) => askPatiently(context, other, RejoinRequests.usernames, { after }),
         (rows) => assignUsernames(sql, rows)
       )
+    }
+  }
+)
+
+const fetchVotes = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, context: GossipContext, others: ReadonlyArray<number>) {
+    for (const other of others) {
       yield* CopyRequests.forEachPage(
         (after: RejoinRequests.VoteKey | null) => askPatiently(context, other, RejoinRequests.votes, { after }),
         (rows) => saveVotes(sql, rows)
@@ -123,10 +132,14 @@ const adoptQuietly = (sql: SqlClient.SqlClient, settings: Settings, copies: Chan
   }))
 
 /**
- * Runs all steps. No server of this datacenter may run meanwhile. Nothing changes until all others have sent their
- * copies.
+ * Brings the own records up to the copies of all `options.others`. Nothing changes until all have sent them. The records
+ * of others are fetched only from `current`: one that is restored too would call posts deleted that it may yet recover.
  */
-export const run = Effect.fnUntraced(function*(context: GossipContext, options: Options) {
+export const recover = Effect.fnUntraced(function*(
+  context: GossipContext,
+  options: Options,
+  current: ReadonlyArray<number>
+) {
   const sql = yield* SqlClient.SqlClient
   const { others, report, shardOf } = options
   const settings = { datacenters: context.datacenters, shardOf, tombstoneMillis: context.settings.tombstoneMillis }
@@ -139,7 +152,6 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
     editsRecovered: 0,
     editsLost: 0
   }
-  yield* check(sql, context, options)
   yield* context.gossip.enable
 
   const table = yield* CopyTable.make
@@ -175,7 +187,7 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
   }
 
   // Our answers to follows are back now. Without them, we would accept a follower again whom somebody has removed.
-  for (const other of others) {
+  for (const other of current) {
     yield* report(`fetching the changes of ${nameOf(context, other)}`)
     for (const kind of gossipKinds) yield* CopyRequests.catchUp(context, other, kind)
   }
@@ -194,12 +206,29 @@ export const run = Effect.fnUntraced(function*(context: GossipContext, options: 
 
   yield* report("recovering polls and usernames")
   yield* table.forEachPage("Poll", (copies) => adoptQuietly(sql, settings, copies))
-  yield* fetchVotesAndUsernames(sql, context, others)
+  yield* fetchVotes(sql, context, others)
+  yield* fetchUsernames(sql, context, current)
 
   // A deletion raises the versions of follows, so it comes after they are adopted.
   yield* report("deleting accounts that were deleted since the backup")
   summary.accountsDeleted = yield* AdoptAccounts.removeQueued
   for (const other of others) yield* fetchMoves(sql, context, other, report)
-  yield* Restored.unmark
   return summary
 }, Effect.scoped)
+
+/** Runs all steps. No server of this datacenter may run meanwhile. */
+export const run = Effect.fnUntraced(function*(context: GossipContext, options: Options) {
+  const sql = yield* SqlClient.SqlClient
+  yield* check(sql, context, options)
+  const due = (yield* mustRejoin) ? allOthers(context) : yield* Restored.unasked(sql)
+  const summary = yield* recover(context, options, options.others)
+  yield* Restored.finish(due.filter((other) => !options.others.includes(other)))
+  return summary
+})
+
+/** Returns those of `others` that have rejoined without this datacenter. They may lack changes that only it knows. */
+export const behind = (context: GossipContext, others: ReadonlyArray<number>) =>
+  Effect.filter(
+    others,
+    (other) => Effect.map(askPatiently(context, other, RejoinRequests.ready, {}), ({ isBehind }) => isBehind === true)
+  )

@@ -12,6 +12,32 @@ export const unmark = Effect.flatMap(
   (sql) => sql`DELETE FROM cluster_settings WHERE name = ${mustRejoinSetting}`
 )
 
+const unaskedSetting = "rejoinedWithout"
+
+/** Numbers of the datacenters whose copies this database has not seen since its restore, since they were lost too. */
+export const unasked = (sql: SqlClient.SqlClient) =>
+  Effect.map(
+    sql<{ value: string }>`SELECT value FROM cluster_settings WHERE name = ${unaskedSetting}`,
+    ([row]): ReadonlyArray<number> => row === undefined ? [] : JSON.parse(row.value)
+  )
+
+/** The same by name. */
+export const unaskedNames = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const rows = yield* sql<{ name: string }>`
+    SELECT name FROM gossip_datacenters WHERE number = ANY(${int2s(yield* unasked(sql))}) ORDER BY number`
+  return rows.map(({ name }) => name)
+})
+
+/** Ends a rejoin that has left these datacenters out. */
+export const finish = Effect.fnUntraced(function*(leftOut: ReadonlyArray<number>) {
+  const sql = yield* SqlClient.SqlClient
+  yield* sql`
+    INSERT INTO cluster_settings (name, value) VALUES (${unaskedSetting}, ${JSON.stringify(leftOut)})
+    ON CONFLICT (name) DO UPDATE SET value = excluded.value`
+  yield* unmark
+})
+
 /**
  * Fails if the database has not rejoined. A server on it would show deleted posts, and the others would ignore its
  * changes.
@@ -19,8 +45,8 @@ export const unmark = Effect.flatMap(
 export const requireRejoined = Effect.gen(function*() {
   if (!(yield* mustRejoin)) return
   return yield* new Refused({
-    message:
-      'this database comes from a backup, and other datacenters may know later changes: run "rookery datacenters rejoin" first'
+    message: "this database comes from a backup, and other datacenters may know later changes: " +
+      'run "rookery datacenters rejoin" first, or "rookery site rejoin" if all cells of the site were restored'
   })
 })
 

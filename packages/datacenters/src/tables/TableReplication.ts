@@ -68,8 +68,8 @@ export const catchUp = Effect.fnUntraced(
   }
 )
 
-/** Runs until the scope closes. */
-export const start = (topology: Topology.Linked) =>
+/** Answers the other datacenters until the scope closes. */
+export const serve = (topology: Topology.Linked) =>
   Effect.gen(function*() {
     const rows = yield* TableRows.make
     const sql = yield* SqlClient.SqlClient
@@ -89,6 +89,15 @@ export const start = (topology: Topology.Linked) =>
       TableRequests.changes,
       ({ after, table }) => Effect.map(rows.changes(table, after), (versions) => ({ versions }))
     )
+  })
+
+/** Runs until the scope closes. */
+export const start = (topology: Topology.Linked) =>
+  Effect.gen(function*() {
+    yield* serve(topology)
+    const rows = yield* TableRows.make
+    const sql = yield* SqlClient.SqlClient
+    const levels = yield* FeatureLevelStore.make
     yield* Topology.forEachOther(topology, (from) => {
       const name = Topology.nameOf(topology, from)
       const failure = `copying the tables of ${name} failed; retrying`

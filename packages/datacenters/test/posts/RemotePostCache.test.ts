@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import { acquire } from "@rookery/store/internal/redis/Connection"
 import { Effect, type Layer, Redacted, Schedule } from "effect"
 import { randomBytes } from "node:crypto"
 import { inject } from "vitest"
@@ -132,4 +133,16 @@ describe.each(kinds)("copies %s", (_, layerOf) => {
         )
         assert.isDefined((yield* copies.get([idOf(2)])).get(idOf(2)))
       }), { idleMillis: 300, readMillis: 60_000 }))
+})
+
+it.live("clearing the cache in Redis removes all copies, and no other keys", () => {
+  const at = { url: Redacted.make(inject("redisUrl")), keyPrefix: `test ${randomBytes(6).toString("hex")} ` }
+  return Effect.gen(function*() {
+    const [copies, redis] = [yield* RemotePostCache, yield* acquire(at)]
+    yield* Effect.promise(() => redis.set(`${at.keyPrefix}count`, 1, "EX", 600))
+    yield* copies.put([content(1, 2)])
+    yield* copies.putMissing([idOf(2)])
+    yield* RemotePostCacheRedis.clear(at)
+    assert.deepEqual(yield* Effect.promise(() => redis.keys(`${at.keyPrefix}*`)), [`${at.keyPrefix}count`])
+  }).pipe(Effect.provide(RemotePostCacheRedis.layer({ ...defaults, ...at })))
 })

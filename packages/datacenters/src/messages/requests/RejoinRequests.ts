@@ -8,8 +8,11 @@ export const names = { digest: "copy-digest", changes: "copy-changes", content: 
 
 export const ChangesRequest = Schema.fromJsonString(Range)
 
-/** Is refused while messages of the asker still wait to be applied. */
-export const ready = kind("copy-ready", {}, {})
+/**
+ * Is refused while messages of the asker still wait to be applied. `isBehind`: the one who answers has rejoined without
+ * the asker.
+ */
+export const ready = kind("copy-ready", {}, { isBehind: Schema.optionalKey(Schema.Boolean) })
 
 /** Rows that one request for votes, usernames or moves reads. The answer has those that concern the asker. */
 export const rowsMax = 2_000
