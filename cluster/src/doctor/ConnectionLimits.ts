@@ -23,19 +23,25 @@ export const hasPooler = Effect.scoped(Effect.gen(function*() {
   return row![0] !== sessionOf(connection).driver.processId
 }))
 
-/** How many connections are left for this role in this database. Those of Rookery itself count as free. */
-const available = Effect.gen(function*() {
+/**
+ * How many connections are left for this role in this database. Those of Rookery itself count as free. A process of
+ * another cell on this server counts with at least `neighbour`, since its pool grows under load.
+ */
+const available = Effect.fnUntraced(function*(neighbour: number) {
   const sql = yield* SqlClient.SqlClient
   const [row] = yield* sql<{ count: number }>`
     WITH others AS (
-      SELECT usesysid, datid FROM pg_stat_activity
+      SELECT usesysid, datid,
+        greatest(count(*), CASE WHEN application_name LIKE 'rookery % % %' THEN ${neighbour}::int END) AS n
+      FROM pg_stat_activity
       WHERE usesysid IS NOT NULL AND datid IS NOT NULL
-        AND NOT (datname = current_database() AND application_name LIKE 'rookery %'))
+        AND NOT (datname = current_database() AND application_name LIKE 'rookery %')
+      GROUP BY usesysid, datid, application_name)
     SELECT least(
-      current_setting('max_connections')::int - (SELECT count(*) FROM others) - CASE WHEN rolsuper THEN 0
+      current_setting('max_connections')::int - (SELECT coalesce(sum(n), 0) FROM others) - CASE WHEN rolsuper THEN 0
         ELSE current_setting('superuser_reserved_connections')::int + current_setting('reserved_connections')::int END,
-      CASE WHEN NOT rolsuper THEN nullif(rolconnlimit, -1) - (SELECT count(*) FROM others WHERE usesysid = r.oid) END,
-      CASE WHEN NOT rolsuper THEN nullif(datconnlimit, -1) - (SELECT count(*) FROM others WHERE datid = d.oid) END
+      CASE WHEN NOT rolsuper THEN nullif(rolconnlimit, -1) - (SELECT coalesce(sum(n), 0) FROM others WHERE usesysid = r.oid) END,
+      CASE WHEN NOT rolsuper THEN nullif(datconnlimit, -1) - (SELECT coalesce(sum(n), 0) FROM others WHERE datid = d.oid) END
     )::int AS count
     FROM pg_roles r, pg_database d WHERE rolname = session_user AND datname = current_database()`
   return Math.max(0, row!.count)
@@ -60,13 +66,15 @@ export interface Demand {
   readonly isCluster: boolean
   /** Whether a server runs. Its connections must not be taken away. */
   readonly isServed: boolean
+  /** Whether it is one of several cells, which may share the server. */
+  readonly isCell?: boolean
 }
 
-export const check = Effect.fnUntraced(function*({ isCluster, isServed, poolMax, url }: Demand) {
+export const check = Effect.fnUntraced(function*({ isCell = false, isCluster, isServed, poolMax, url }: Demand) {
   const each = poolMax + extra
   const needed = each * (isCluster ? membersMin : 1)
   const who = isCluster ? `a runner and a front need ${needed}` : `the process needs ${needed}`
-  const count = yield* available
+  const count = yield* available(isCell ? each : 0)
   if (count < needed) return failure(`${count} connections are available, and ${who}`, advice)
   const processes = Math.floor(count / each)
   const room = `${count} connections are available${

@@ -191,7 +191,14 @@ export const make = (configuration: Configuration, url: string, isCluster: boole
   ).pipe(Effect.map(([row]) => ok(`database ${row!.name} at ${addressOf(url)}, as ${row!.role}`)))
   const limits = Effect.flatMap(
     isServed,
-    (served) => ConnectionLimits.check({ url, poolMax: configuration.databasePoolMax, isCluster, isServed: served })
+    (served) =>
+      ConnectionLimits.check({
+        url,
+        poolMax: configuration.databasePoolMax,
+        isCluster,
+        isServed: served,
+        isCell: configuration.links !== undefined
+      })
   )
   const primary = [
     { name: connectionName, advise, run: on(url, login) },
