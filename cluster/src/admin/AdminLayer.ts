@@ -87,9 +87,28 @@ export const withAnyShardCount = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
 export const withAnySchema = (options: { readonly mustExist: boolean }) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.provide(effect, layerPool(options.mustExist, () => Effect.void, true)).pipe(Effect.provide(layerLogs))
 
+const layerMedia = Layer.unwrap(Effect.map(Effect.flatMap(load, Database.findMedia), MediaStorage.layer))
+
 /** Provides the store of pictures. */
-export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
-  Effect.provide(effect, Layer.unwrap(Effect.map(Effect.flatMap(load, Database.findMedia), MediaStorage.layer)))
+export const withMedia = <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.provide(effect, layerMedia)
+
+/** Shares no part with other builds, so that a command can hold the databases of several cells. */
+const buildApart = <A, E, R>(layer: Layer.Layer<A, E, R>) =>
+  Effect.flatMap(Effect.scope, (scope) => Layer.buildWithMemoMap(layer, Layer.makeMemoMapUnsafe(), scope))
+
+/** Opens what `withAnySchema` and `withMedia` provide, until the scope closes. */
+export const openAnySchema = (options: { readonly mustExist: boolean }) =>
+  buildApart(Layer.provideMerge(layerMedia, layerPool(options.mustExist, () => Effect.void, true)))
+
+/** Opens the stores and the shards of accounts on a database of this version, until the scope closes. */
+export const openStores = Effect.gen(function*() {
+  const configuration = yield* load
+  yield* requireSchema
+  yield* checkShardCount(configuration.shardsPerGroup)
+  return yield* buildApart(Layer.merge(layerPostgres, layerSharding(configuration)))
+})
+
+export const withLogs = <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.provide(effect, layerLogs)
 
 /**
  * For commands that create accounts. They may run before the first start, so they create a missing embedded database.

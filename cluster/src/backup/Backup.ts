@@ -128,14 +128,14 @@ export const backup = Effect.fnUntraced(
       return counted
     }))
     yield* attempt(() => file.sync())
-    const { keys = [] } = yield* BackupFile.check(draft, (share) => options.onStep("check", share))
+    const { createdAt, keys = [] } = yield* BackupFile.check(draft, (share) => options.onStep("check", share))
     const target = counts.missing === 0 ? path : `${path}.incomplete`
     yield* attempt(() => rename(draft, target))
     if (counts.missing === 0) {
       // The file is complete, also if the database may only be read.
       yield* Effect.catch(LastBackup.note, (error) => Effect.logWarning("the backup's time could not be saved", error))
     }
-    return { ...counts, keys, path: target, bytes: (yield* attempt(() => file.stat())).size }
+    return { ...counts, createdAt, keys, path: target, bytes: (yield* attempt(() => file.stat())).size }
   },
   Effect.scoped
 )

@@ -22,6 +22,7 @@ const loaders = {
   "backup": async () => (await import("./Backup.ts")).backup,
   "restore": async () => (await import("./Backup.ts")).restore,
   "recovered": async () => (await import("./Backup.ts")).recovered,
+  "site": async () => (await import("./Site.ts")).command,
   "secrets": async () => (await import("./Secrets.ts")).command,
   "media": async () => (await import("./Media.ts")).command,
   "counters": async () => (await import("./Counters.ts")).command,

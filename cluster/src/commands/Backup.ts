@@ -15,11 +15,12 @@ import { withSteps } from "../admin/ProgressBar.ts"
 import { withReplicas } from "../admin/ReadReplicas.ts"
 import * as Backup from "../backup/Backup.ts"
 import * as Restore from "../backup/Restore.ts"
+import * as Manifest from "../backup/site/Manifest.ts"
 import * as Keys from "../secrets/Keys.ts"
 
 const file = pathArgument("file", "the file of the backup")
 
-const toggle = (name: string, description: string) =>
+export const toggle = (name: string, description: string) =>
   Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
 
 const needs = (keys: ReadonlyArray<string>): string => `it needs the encryption key ${keys.join(" and ")}`
@@ -47,6 +48,10 @@ export const backup = Command.make(
         count(written.pictures)
       } files of pictures, ${bytes(written.bytes)}`
     )
+    const others = BackupOwner.otherCells(yield* load)
+    if (others.length > 0) {
+      yield* Console.log(`it lacks the cells ${others.join(", ")}: "rookery site backup" takes all`)
+    }
     const { current } = Keys.keyringOf(yield* load)
     if (written.keys.length > 0) yield* Console.log(needs(written.keys))
     if (current !== undefined && !written.keys.includes(current.id)) {
@@ -75,6 +80,9 @@ export const restore = Command.make(
     withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost")
   },
   Effect.fnUntraced(function*({ check, file, replace, withoutKey }) {
+    if (Manifest.isIn(file)) {
+      return yield* new AdminError({ message: `${file} is the backup of a site: use "rookery site restore"` })
+    }
     const checked = yield* withSteps((onStep) => Restore.check(file, onStep))
     const { createdAt, hasPictures, keys = [], layout } = checked.header
     yield* Console.log(

@@ -86,17 +86,24 @@ const gossipSettings = (configuration: Configuration): GossipContext.GossipSetti
   tombstoneMillis: configuration.tombstoneDays * dayMillis
 })
 
-/** Makes the parts that replication needs. */
-export const gossipContext = Effect.fnUntraced(
-  function*(configuration: Configuration, linked: Linked, copies: Copies.RemotePostCache["Service"]) {
+/** Makes the parts of replication that need no links. */
+export const gossipParts = Effect.fnUntraced(
+  function*(configuration: Configuration, datacenters: Datacenters.Datacenters) {
     const settings = gossipSettings(configuration)
     const { shardOf } = yield* ShardDirectory.make
     const stores = yield* Layer.build(
-      GossipStore.layer({ datacenters: linked.datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis })
+      GossipStore.layer({ datacenters, shardOf, tombstoneMillis: settings.tombstoneMillis })
     )
-    return { ...linked, gossip: Context.get(stores, GossipStore.GossipStore), copies, settings }
+    return { gossip: Context.get(stores, GossipStore.GossipStore), settings }
   }
 )
+
+/** Makes the parts that replication needs. */
+export const gossipContext = (
+  configuration: Configuration,
+  linked: Linked,
+  copies: Copies.RemotePostCache["Service"]
+) => Effect.map(gossipParts(configuration, linked.datacenters), (parts) => ({ ...linked, ...parts, copies }))
 
 const connected = (configuration: Configuration, linked: TopologyWatch.Growing) =>
   Effect.gen(function*() {

@@ -61,7 +61,8 @@ const otherCell = Effect.fnUntraced(function*(folder: string, name: string) {
   const links = { TOPOLOGY: join(folder, "topology.json"), LINK_CREDENTIALS: join(dataDir, "links.json") }
   const isKnown = file["TOPOLOGY"] === links.TOPOLOGY || file["DATABASE_URL"] !== undefined
   const cleared = Object.fromEntries(ownSettings.map((key) => [settings[key].name, undefined]))
-  const env = { ...process.env, ...cleared, DATA_DIR: dataDir, DATACENTER: name }
+  // This process has the settings of one cell, such as its bucket and its key. So here the file wins.
+  const env = { ...process.env, ...cleared, ...file, DATA_DIR: dataDir, DATACENTER: name }
   const cell: Cell = {
     name,
     isOwn: false,

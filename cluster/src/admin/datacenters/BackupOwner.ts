@@ -28,11 +28,25 @@ export const requireSettings = (owner: string | undefined, { datacenter, datacen
     ? Effect.void
     : Effect.fail(refuse(owner, `DATACENTER is ${datacenter}`))
 
+/** The datacenter that the database belongs to. Undefined if it is empty, or that of a server that is alone. */
+export const ofDatabase = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* sql`SELECT WHERE to_regclass(${table}) IS NOT NULL`).length === 0) return undefined
+  const [own] = yield* sql<{ name: string; number: number }>`SELECT name, number FROM gossip_datacenters WHERE own`
+  return own
+})
+
+/** The other cells of this site, whose data a backup of this one lacks. */
+export const otherCells = ({ datacenter, datacenters }: Configuration): ReadonlyArray<string> => {
+  const { site } = datacenters.find(({ name }) => name === datacenter)!
+  return datacenters.flatMap((one) =>
+    site !== undefined && one.site === site && one.name !== datacenter ? one.name : []
+  )
+}
+
 /** Fails if the database is that of another datacenter, also if the settings name none. */
 export const requireDatabase = Effect.fnUntraced(function*(owner: string | undefined) {
-  const sql = yield* SqlClient.SqlClient
-  if ((yield* sql`SELECT WHERE to_regclass(${table}) IS NOT NULL`).length === 0) return
-  const [own] = yield* sql<{ name: string; number: number }>`SELECT name, number FROM gossip_datacenters WHERE own`
+  const own = yield* ofDatabase
   if (own === undefined || (owner === undefined ? own.number === 0 : own.name === owner)) return
   return yield* refuse(owner, `the database belongs to ${own.name}`)
 })

@@ -25,6 +25,21 @@ export const mustRejoin = Effect.flatMap(
   (sql) => Effect.map(sql`SELECT FROM cluster_settings WHERE name = ${mustRejoinSetting}`, (rows) => rows.length > 0)
 )
 
+/** Notes which backup of a site this cell comes from. The note keeps servers off, and ends with the rejoin. */
+export const noteSiteBackup = (id: string) =>
+  Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
+    INSERT INTO cluster_settings (name, value) VALUES (${mustRejoinSetting}, ${id})
+    ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
+
+/** Reads that note. The database may be empty. */
+export const siteBackup = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  if ((yield* sql`SELECT WHERE to_regclass('cluster_settings') IS NOT NULL`).length === 0) return undefined
+  const [row] = yield* sql<{ value: string }>`
+    SELECT value FROM cluster_settings WHERE name = ${mustRejoinSetting} AND value <> 'true'`
+  return row?.value
+})
+
 /** Run it while no server uses the database. Safe to repeat. */
 export const markRestored = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient

@@ -1,0 +1,66 @@
+/** Opens the cells of a site for a command that works on all of them. */
+import { type Configuration, load } from "@rookery/config/internal/Load"
+import { Cause, Effect } from "effect"
+import { AdminError } from "../../admin/AdminError.ts"
+import * as AdminLayer from "../../admin/AdminLayer.ts"
+import * as BackupOwner from "../../admin/datacenters/BackupOwner.ts"
+import * as CellFolder from "../../local/CellFolder.ts"
+import * as SiteCells from "../../local/SiteCells.ts"
+import { failureText } from "../../programs/FailureText.ts"
+import { hashOf } from "./Manifest.ts"
+
+export interface Cell {
+  readonly name: string
+  readonly configuration: Configuration
+  readonly environment: CellFolder.Environment
+}
+
+/** Runs an effect with the settings of a cell. Its errors name the cell. */
+export const within =
+  ({ environment, name }: Omit<Cell, "configuration">) => <A, E, R>(effect: Effect.Effect<A, E, R>) =>
+    Effect.mapError(
+      CellFolder.withEnvironment(environment)(effect),
+      (error) => new AdminError({ message: `cell ${name}: ${failureText(Cause.fail(error))}` })
+    )
+
+const known = ({ environment, name, settingsFile }: SiteCells.Cell): Effect.Effect<Cell, AdminError> =>
+  environment === undefined
+    ? Effect.fail(
+      new AdminError({
+        message:
+          `the database of the cell ${name} is not known here: run this with the settings of the first cell, or ` +
+          `write its DATABASE_URL, its REDIS_URL and the settings of its media into ${settingsFile}`
+      })
+    )
+    : within({ name, environment })(Effect.map(load, (configuration) => ({ name, environment, configuration })))
+
+/** Fails unless the settings of all cells are known. Starts nothing. */
+export const all = Effect.gen(function*() {
+  const cells = yield* Effect.forEach(yield* SiteCells.list(yield* load), known)
+  for (const same of Map.groupBy(cells, ({ configuration, name }) => configuration.databaseUrl ?? name).values()) {
+    if (same.length === 1) continue
+    const message = `the cells ${
+      same.map(({ name }) => name).join(" and ")
+    } have the same DATABASE_URL: each needs its own database`
+    return yield* new AdminError({ message })
+  }
+  return cells
+})
+
+export const fingerprintOf = ({ configuration: { links } }: Cell): string | null =>
+  links === undefined ? null : hashOf(links.credentials.own.password)
+
+/** Opens the database and the media of a cell, until the scope closes. Fails if they are those of another cell. */
+export const open = Effect.fnUntraced(function*(cell: Cell, options: { readonly mustExist: boolean }) {
+  const services = yield* within(cell)(AdminLayer.openAnySchema(options))
+  const run = <A, E, R>(effect: Effect.Effect<A, E, R>) => within(cell)(Effect.provideContext(effect, services))
+  const owner = yield* run(BackupOwner.ofDatabase)
+  if (owner !== undefined && owner.name !== cell.name) {
+    return yield* new AdminError({
+      message: `the settings of the cell ${cell.name} lead to the database of ${owner.name}`
+    })
+  }
+  return { ...cell, services, run }
+})
+
+export type Open = Effect.Success<ReturnType<typeof open>>

@@ -1,0 +1,91 @@
+/**
+ * The backup of a site is a folder. It has an ordinary backup for each cell, and `site.json`, which names them. That file
+ * is written last and at once, so the folder holds a whole backup at every moment.
+ */
+import * as Paths from "@rookery/config/internal/Paths"
+import * as Topology from "@rookery/config/internal/Topology"
+import { unicodeText } from "@rookery/domain/internal/tables/Encoding"
+import { Effect, Option, Schema } from "effect"
+import { createHash } from "node:crypto"
+import { existsSync, statSync } from "node:fs"
+import { readFile, rename, stat, writeFile } from "node:fs/promises"
+import { basename, isAbsolute, join } from "node:path"
+import { AdminError } from "../../admin/AdminError.ts"
+
+const MAGIC = "rookery-site-backup"
+const FORMAT = 1
+/** The configuration of NATS grows with the cube of the number of cells. */
+const BYTES_MAX = 256 * 2 ** 20
+
+export const names = { complete: "site.json", incomplete: "site.incomplete.json" } as const
+
+const staysInside = (path: string): boolean =>
+  !isAbsolute(path) && !path.replaceAll("\\", "/").split("/").includes("..")
+
+const Part = Schema.Struct({
+  cell: Schema.String,
+  /** In the same folder. */
+  file: Schema.String.check(Schema.makeFilter((file) => file === basename(file))),
+  /** As in the header of that file. It tells the file from other backups of the cell. */
+  createdAt: Schema.String,
+  shardsPerGroup: Schema.Int,
+  /** A hash of the password of its links. It tells sites with equal names and topologies apart. */
+  fingerprint: Schema.NullOr(Schema.String)
+})
+export type Part = typeof Part.Type
+
+const Manifest = Schema.Struct({
+  createdAt: Schema.String,
+  datacenters: Schema.Array(Topology.Datacenter),
+  parts: Schema.NonEmptyArray(Part),
+  /** The settings of a site that lives in a data folder. Paths are relative to it. */
+  files: Schema.Array(Schema.Struct({ path: Schema.String.check(Schema.makeFilter(staysInside)), text: Schema.String }))
+})
+export type Manifest = typeof Manifest.Type
+
+const Envelope = Schema.Struct({ [MAGIC]: Schema.Int, sha256: Schema.Unknown, site: Schema.Unknown })
+
+export const hashOf = (text: string): string => createHash("sha256").update(text).digest("hex")
+
+/** Neither the layout of the JSON nor the order of its keys counts, so a program that formats it does no harm. */
+const checksumOf = (site: unknown): string =>
+  hashOf(
+    JSON.stringify(site, (_, value: unknown) =>
+      typeof value === "object" && value !== null && !Array.isArray(value)
+        ? Object.fromEntries(Object.entries(value).toSorted(([one], [other]) => one < other ? -1 : 1))
+        : value) ?? ""
+  )
+
+export const write = async (file: string, site: Manifest): Promise<void> => {
+  const text = JSON.stringify({ [MAGIC]: FORMAT, sha256: checksumOf(site), site }, undefined, 2)
+  // It has passwords.
+  await writeFile(`${file}.part`, `${text}\n`, { mode: 0o600, flush: true })
+  await rename(`${file}.part`, file)
+}
+
+export const isIn = (folder: string): boolean => Object.values(names).some((name) => existsSync(join(folder, name)))
+
+/** `path` is the folder of a backup, or one of its manifests. */
+export const fileOf = (path: string): string => {
+  if (!existsSync(path) || !statSync(path).isDirectory()) return path
+  const [complete, incomplete] = [join(path, names.complete), join(path, names.incomplete)]
+  return !existsSync(complete) && existsSync(incomplete) ? incomplete : complete
+}
+
+export const read = Effect.fnUntraced(function*(file: string) {
+  const refuse = (problem: string) => new AdminError({ message: `${file} ${problem}` })
+  const text = yield* Effect.tryPromise({
+    try: async () => (await stat(file)).size > BYTES_MAX ? undefined : unicodeText(await readFile(file)),
+    catch: (cause) => refuse(`cannot be read: ${Paths.failureOf(file, cause)}`)
+  })
+  const envelope = Option.getOrUndefined(Schema.decodeUnknownOption(Schema.fromJsonString(Envelope))(text))
+  if (envelope === undefined) {
+    return yield* refuse('is damaged, or is not the backup of a site. The backup of one cell is for "rookery restore"')
+  }
+  if (envelope[MAGIC] > FORMAT) return yield* refuse("comes from a newer Rookery: restore it with that version")
+  if (envelope.sha256 !== checksumOf(envelope.site)) return yield* refuse("is damaged: its checksum is wrong")
+  return yield* Effect.mapError(
+    Schema.decodeUnknownEffect(Manifest)(envelope.site),
+    () => refuse("is damaged: it has invalid content")
+  )
+})

@@ -1,0 +1,76 @@
+/** Writes a backup of all cells of a site, while they run. */
+import { load } from "@rookery/config/internal/Load"
+import * as Paths from "@rookery/config/internal/Paths"
+import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
+import { type Array as Arrays, Clock, Effect } from "effect"
+import { existsSync } from "node:fs"
+import { rm } from "node:fs/promises"
+import { basename, join } from "node:path"
+import { AdminError } from "../../admin/AdminError.ts"
+import { withReplicas } from "../../admin/ReadReplicas.ts"
+import * as Backup from "../Backup.ts"
+import * as Cells from "./Cells.ts"
+import * as Manifest from "./Manifest.ts"
+import * as SiteFiles from "./SiteFiles.ts"
+
+/** A manifest that cannot be read names no files, so they stay. */
+const partsOf = (manifest: string): Effect.Effect<ReadonlyArray<string>> =>
+  existsSync(manifest)
+    ? Effect.match(Manifest.read(manifest), {
+      onSuccess: ({ parts }) => parts.map(({ file }) => file),
+      onFailure: () => []
+    })
+    : Effect.succeed([])
+
+/**
+ * An earlier backup in the folder stays whole until this one is. If pictures are missing, it stays for good, and this one
+ * gets another manifest.
+ */
+export const backup = Effect.fnUntraced(function*(folder: string, options: { readonly withPictures: boolean }) {
+  const attempt = (run: () => Promise<unknown>) =>
+    Effect.tryPromise({
+      try: run,
+      catch: (cause) => new AdminError({ message: `${folder} cannot be written: ${Paths.failureOf(folder, cause)}` })
+    })
+  const remove = (files: ReadonlyArray<string>) =>
+    Effect.forEach(files, (file) => attempt(() => rm(join(folder, file), { force: true })), { discard: true })
+  const { dataDir, datacenters, topology } = yield* load
+  const cells = yield* Effect.forEach(yield* Cells.all, (cell) => Cells.open(cell, { mustExist: true }))
+  const files = yield* SiteFiles.read(dataDir, topology)
+  yield* attempt(() => makeFolder(folder))
+
+  const now = yield* Clock.currentTimeMillis
+  let leftovers: Array<string> = []
+  yield* Effect.addFinalizer(() => Effect.catch(remove(leftovers), ({ message }) => Effect.logWarning(message)))
+  // All begin together, so that their snapshots are only moments apart.
+  const written = yield* Effect.forEach(
+    cells,
+    (cell) =>
+      Backup.backup(join(folder, `${cell.name}-${now}.backup`), { ...options, onStep: () => {} }).pipe(
+        Effect.tap(({ path }) => Effect.sync(() => leftovers.push(basename(path)))),
+        Effect.map((result) => ({ ...result, cell })),
+        withReplicas,
+        cell.run
+      ),
+    { concurrency: "unbounded" }
+  )
+
+  const parts = written.map(({ cell, createdAt, path }): Manifest.Part => ({
+    cell: cell.name,
+    file: basename(path),
+    createdAt,
+    shardsPerGroup: cell.configuration.shardsPerGroup,
+    fingerprint: Cells.fingerprintOf(cell)
+  })) as Arrays.NonEmptyArray<Manifest.Part>
+  const isComplete = written.every(({ missing }) => missing === 0)
+  const manifest = join(folder, isComplete ? Manifest.names.complete : Manifest.names.incomplete)
+  const replaced = [
+    ...yield* partsOf(join(folder, Manifest.names.incomplete)),
+    ...isComplete ? [Manifest.names.incomplete, ...yield* partsOf(manifest)] : []
+  ]
+  yield* attempt(async () => {
+    await Manifest.write(manifest, { createdAt: new Date(now).toISOString(), datacenters, parts, files })
+    leftovers = replaced
+  }).pipe(Effect.uninterruptible)
+  return { manifest, written }
+}, Effect.scoped)

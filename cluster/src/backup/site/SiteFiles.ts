@@ -1,0 +1,53 @@
+/** The settings of a site that lives in a data folder. With them, a restore needs nothing but an empty folder. */
+import { settings } from "@rookery/config/internal/Settings"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { Effect } from "effect"
+import { existsSync, globSync } from "node:fs"
+import { readFile, rm } from "node:fs/promises"
+import { basename, dirname, join, resolve, sep } from "node:path"
+import { parseEnv } from "node:util"
+import { AdminError } from "../../admin/AdminError.ts"
+import * as SiteCells from "../../local/SiteCells.ts"
+import * as StateFile from "../../local/StateFile.ts"
+import type { Manifest } from "./Manifest.ts"
+
+const keys = [settings.encryptionKey.name, settings.encryptionOldKeys.name]
+
+/** A backup must not have the key of its own secrets. */
+const withoutKeys = (text: string): string =>
+  text.split("\n").filter((line) => !keys.some((key) => key in parseEnv(line))).join("\n")
+
+const attempt = <A>(file: string, what: string, run: () => Promise<A>): Effect.Effect<A, AdminError> =>
+  Effect.tryPromise({ try: run, catch: (cause) => new AdminError({ message: `${file} ${what}: ${reasonOf(cause)}` }) })
+
+/** There are none unless `topology` is that of the site in this data folder. */
+export const read = (dataDir: string, topology: string): Effect.Effect<Manifest["files"], AdminError> =>
+  topology !== resolve(dataDir, "site", "topology.json") ? Effect.succeed([]) : Effect.forEach(
+    [...SiteCells.filesIn(dataDir), ...globSync("{,site/*/}push-token-secret", { cwd: dataDir })],
+    (path) =>
+      Effect.map(
+        attempt(join(dataDir, path), "cannot be read", () => readFile(join(dataDir, path), "utf8")),
+        (text) => ({ path: path.replaceAll(sep, "/"), text: basename(path) === "cell.env" ? withoutKeys(text) : text })
+      )
+  )
+
+/** The file itself, or the highest of its folders that does not exist. */
+const firstMissing = (path: string): string => existsSync(dirname(path)) ? path : firstMissing(dirname(path))
+
+/** Writes the files that the folder lacks. `undo` removes them again, with the folders that were made for them. */
+export const restorer = (dataDir: string, files: Manifest["files"]) => {
+  const missing = files.map(({ path, text }) => ({ file: resolve(dataDir, path), text })).filter(({ file }) =>
+    !existsSync(file)
+  )
+  const made = new Set(missing.map(({ file }) => firstMissing(file)))
+  return {
+    write: Effect.forEach(
+      missing,
+      ({ file, text }) => attempt(file, "cannot be written", () => StateFile.writeText(file, text)),
+      { discard: true }
+    ),
+    undo: Effect.forEach(made, (path) => Effect.promise(() => rm(path, { recursive: true, force: true })), {
+      discard: true
+    })
+  }
+}

@@ -1,0 +1,170 @@
+/**
+ * Restores all cells of a site, and brings them to one state. Each cell is one transaction, and stays unable to start
+ * until all are done. A run that was interrupted goes on with the cells that are left.
+ */
+import { loadOne } from "@rookery/config/internal/Load"
+import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
+import { hasData } from "@rookery/store/internal/backup/Load"
+import * as Restored from "@rookery/store/internal/backup/Restored"
+import { migrate } from "@rookery/store/internal/db/Migrate"
+import { requireRights } from "@rookery/store/internal/db/ServerChecks"
+import * as Keyring from "@rookery/store/internal/secrets/Keyring"
+import { Console, Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { existsSync } from "node:fs"
+import { dirname, join, resolve } from "node:path"
+import { AdminError } from "../../admin/AdminError.ts"
+import * as Database from "../../admin/Database.ts"
+import * as CellFolder from "../../local/CellFolder.ts"
+import * as Keys from "../../secrets/Keys.ts"
+import * as Restore from "../Restore.ts"
+import * as Cells from "./Cells.ts"
+import * as Manifest from "./Manifest.ts"
+import * as SiteFiles from "./SiteFiles.ts"
+import * as SiteRejoin from "./SiteRejoin.ts"
+
+/** Cells that are read or loaded at the same time. */
+const CELLS_AT_ONCE = 4
+
+const onStep = (): void => {}
+const refuse = (message: string) => new AdminError({ message })
+
+type Part = Manifest.Part & Restore.Checked
+
+/** A backup that {@link check} has found complete. */
+export interface Checked extends Omit<Manifest.Manifest, "parts"> {
+  readonly parts: ReadonlyArray<Part>
+}
+
+/** Fails unless this version can restore every part. Needs no settings and no database. */
+export const check = Effect.fnUntraced(function*(path: string) {
+  const file = Manifest.fileOf(path)
+  const manifest = yield* Manifest.read(file)
+  const checkPart = Effect.fnUntraced(function*(part: Manifest.Part) {
+    const checked = yield* Restore.check(join(dirname(file), part.file), onStep)
+    if (checked.header.createdAt !== part.createdAt || (checked.owner ?? part.cell) !== part.cell) {
+      return yield* refuse(`${checked.path} belongs to another backup than ${file}`)
+    }
+    return { ...part, ...checked }
+  })
+  return { ...manifest, parts: yield* Effect.forEach(manifest.parts, checkPart, { concurrency: CELLS_AT_ONCE }) }
+})
+
+export interface Options extends SiteRejoin.Options {
+  readonly replace: boolean
+  readonly withoutKey: boolean
+  /** Accepts a site whose links have other passwords. */
+  readonly otherSite: boolean
+}
+
+/** The site may have got more cells since the backup. */
+const requireSameSite = Effect.fnUntraced(
+  function*({ datacenters, parts }: Checked, cells: ReadonlyArray<Cells.Cell>, { otherSite }: Options) {
+    const cellOf = (part: Part) => cells.find(({ name }) => name === part.cell)
+    const { configuration } = cells[0]!
+    const fits = parts.every(cellOf) && Datacenters.isExtendedBy(
+      Datacenters.make(datacenters, parts[0]!.cell),
+      Datacenters.make(configuration.datacenters, parts[0]!.cell)
+    )
+    if (!fits) {
+      return yield* refuse(
+        `this is the backup of another site: the names, machine numbers or slots of its cells (${
+          parts.map(({ cell }) => cell).join(", ")
+        }) differ from those of TOPOLOGY (${cells.map(({ name }) => name).join(", ")})`
+      )
+    }
+    if (otherSite || parts.some((part) => part.fingerprint === Cells.fingerprintOf(cellOf(part)!))) return
+    return yield* refuse(
+      "this is the backup of another site: its links have other passwords. If you have changed them all, or want a copy, add --other-site"
+    )
+  }
+)
+
+const requireSettings = Effect.fnUntraced(function*({ configuration }: Cells.Cell, part: Part, options: Options) {
+  if (configuration.shardsPerGroup !== part.shardsPerGroup) {
+    return yield* refuse(`its backup needs SHARDS_PER_GROUP=${part.shardsPerGroup}`)
+  }
+  const keyring = Keys.keyringOf(configuration)
+  const missing = Keys.missingOf(keyring, part.header.keys ?? [])
+  if (missing.length > 0 && !options.withoutKey) {
+    return yield* refuse(
+      `its backup needs ${Keyring.describeMissing(keyring, missing)}. If it is lost, add --without-key`
+    )
+  }
+  for (const id of missing) yield* Console.log(`${part.cell} starts only with the key ${id}. ${Keys.ifLost(id)}`)
+})
+
+const requireStopped = Restore.whileStopped(Effect.void)
+
+const requireReplaceable = Effect.fnUntraced(function*({ createdAt }: Checked, { replace }: Options) {
+  yield* requireRights
+  if (replace || !(yield* hasData) || (yield* Restored.siteBackup) === createdAt) return
+  return yield* refuse("its database is not empty: add --replace to delete everything in it")
+})
+
+const hasNoDatabase = ({ configuration: { dataDir, databaseUrl } }: Cells.Cell): boolean =>
+  databaseUrl === undefined && !existsSync(Database.embeddedFolder(dataDir))
+
+const partOf = ({ parts }: Checked, { name }: Cells.Cell): Part | undefined => parts.find(({ cell }) => cell === name)
+
+/** Checks all that can be known in advance. Returns the effect that changes the cells. */
+const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
+  const cells = yield* Cells.all
+  yield* requireSameSite(backup, cells, options)
+  const existing = new Map<Cells.Cell, Cells.Open>()
+  for (const cell of cells) {
+    const part = partOf(backup, cell)
+    if (part !== undefined) yield* Cells.within(cell)(requireSettings(cell, part, options))
+    if (!hasNoDatabase(cell)) existing.set(cell, yield* Cells.open(cell, { mustExist: true }))
+  }
+  yield* Effect.forEach(existing.values(), ({ run }) => run(requireStopped), { concurrency: "unbounded" })
+  for (const cell of existing.values()) if (partOf(backup, cell)) yield* cell.run(requireReplaceable(backup, options))
+  const rejoin = yield* SiteRejoin.prepare(cells, options)
+
+  const restoreCell = Effect.fnUntraced(function*(cell: Cells.Cell) {
+    const open = existing.get(cell) ?? (yield* Cells.open(cell, { mustExist: false }))
+    yield* Console.log(`${cell.name}: ${yield* open.run(load(backup, cell))}`)
+    return open
+  })
+  return Effect.flatMap(Effect.forEach(cells, restoreCell, { concurrency: CELLS_AT_ONCE }), rejoin)
+})
+
+/** Returns what it has done, for people. */
+const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
+  const sql = yield* SqlClient.SqlClient
+  const part = partOf(backup, cell)
+  if ((yield* Restored.siteBackup) === backup.createdAt) return "restored by an earlier run"
+  const leftOut = yield* sql.withTransaction(Effect.tap(
+    part === undefined ? Effect.as(migrate, []) : Restore.restore(part, { replace: true, onStep }),
+    cell.configuration.links === undefined ? Effect.void : Restored.noteSiteBackup(backup.createdAt)
+  ))
+  if (part === undefined) return "it was added after the backup, and keeps what it has"
+  return leftOut.length === 0 ? "restored" : `restored without ${leftOut.join(", ")}, which are not Rookery's`
+})
+
+/** If a check fails, the data folder is left as it was too. */
+export const restore = Effect.fnUntraced(function*(backup: Checked, options: Options) {
+  const dataDir = yield* loadOne("dataDir")
+  const topology = process.env["TOPOLOGY"]
+  const isInFolder = !topology || resolve(topology) === resolve(dataDir, "site", "topology.json")
+  const files = SiteFiles.restorer(dataDir, isInFolder ? backup.files : [])
+  let hasBegun = false
+  const run = Effect.flatMap(prepare(backup, options), (change) => {
+    hasBegun = true
+    return change
+  })
+  return yield* Effect.andThen(files.write, CellFolder.provide(Effect.scoped(run))).pipe(
+    Effect.onError(() => hasBegun ? Effect.void : files.undo)
+  )
+})
+
+/** For cells that were restored one by one, or with the tools of Postgres. */
+export const rejoin = Effect.fnUntraced(function*(options: SiteRejoin.Options) {
+  const cells = yield* Cells.all
+  const open = yield* Effect.forEach(cells, (cell) => Cells.open(cell, { mustExist: true }))
+  yield* Effect.forEach(open, ({ run }) => run(requireStopped), { concurrency: "unbounded" })
+  if (new Set(yield* Effect.forEach(open, ({ run }) => run(Restored.siteBackup))).size > 1) {
+    return yield* refuse('"rookery site restore" was interrupted before it had restored all cells: run it again')
+  }
+  return yield* (yield* SiteRejoin.prepare(cells, options))(open)
+}, Effect.scoped)

@@ -1,0 +1,98 @@
+/** `rookery site …` */
+import { Console, Effect } from "effect"
+import { Command, Flag } from "effect/cli"
+import { resolve } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
+import { withLogs } from "../admin/AdminLayer.ts"
+import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
+import { bytes, count } from "../admin/Figures.ts"
+import { pathArgument } from "../admin/PathArgument.ts"
+import * as SiteBackup from "../backup/site/SiteBackup.ts"
+import type * as SiteRejoin from "../backup/site/SiteRejoin.ts"
+import * as SiteRestore from "../backup/site/SiteRestore.ts"
+import { toggle } from "./Backup.ts"
+
+const folder = pathArgument("folder", "the folder of the backup")
+
+const printKeys = (keys: ReadonlyArray<string>) =>
+  keys.length === 0 ? Effect.void : Console.log(`it needs the encryption key ${[...new Set(keys)].join(" and ")}`)
+
+const backup = Command.make(
+  "backup",
+  {
+    folder,
+    withoutPictures: toggle("without-pictures", "only the databases, if you copy the pictures in another way")
+  },
+  Effect.fnUntraced(function*({ folder, withoutPictures }) {
+    const { manifest, written } = yield* SiteBackup.backup(folder, { withPictures: !withoutPictures })
+    for (const { bytes: size, cell, pictures, rows } of written) {
+      yield* Console.log(`${cell.name}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`)
+    }
+    yield* printKeys(written.flatMap(({ keys }) => keys))
+    const lacking = written.find(({ missing }) => missing > 0)
+    if (lacking === undefined) return yield* Console.log(`wrote and checked ${resolve(folder)}`)
+    return yield* new AdminError({
+      message:
+        `${resolve(manifest)} lacks ${count(lacking.missing)} files of pictures of ${lacking.cell.name}, such as ` +
+        `${lacking.missingKey}: check MEDIA_STORE and MEDIA_FOLDER of that cell`
+    })
+  }, withLogs)
+).pipe(Command.withDescription("Write the databases and pictures of all cells into a folder, also while they run"))
+
+const rejoinFlags = {
+  without: Flag.String("without").pipe(
+    Flag.atLeast(0),
+    Flag.withDescription("a datacenter of another site that is lost too, and cannot be asked; may be repeated")
+  ),
+  acceptOldBackup: toggle("accept-old-backup", "go on although deletions older than TOMBSTONE_DAYS may be undone")
+}
+
+const printResult = Effect.fnUntraced(function*(result: SiteRejoin.Result, without: ReadonlyArray<string>) {
+  if (result === undefined) return yield* Console.log("You can start Rookery now")
+  for (const { name, summary } of result.cells) {
+    for (const line of RejoinReport.ofChanges(summary)) yield* Console.log(`${name}: ${line}`)
+  }
+  if (result.differences.length > 0) {
+    return yield* new AdminError({
+      message:
+        `the cells still differ: ${result.differences.join("; ")}. You can start them, and their repair goes on: ` +
+        'watch "rookery datacenters status"'
+    })
+  }
+  for (const line of RejoinReport.ofUnasked(without, "site rejoin")) yield* Console.log(line)
+  yield* Console.log("all cells agree: start them now")
+})
+
+const restore = Command.make(
+  "restore",
+  {
+    folder,
+    replace: toggle("replace", "delete everything that is in the databases of the cells now"),
+    check: toggle("check", "only check the backup; change nothing"),
+    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost"),
+    otherSite: toggle("other-site", "restore although the links of this site have other passwords than the backup's"),
+    ...rejoinFlags
+  },
+  Effect.fnUntraced(function*({ check, folder, ...options }) {
+    const checked = yield* SiteRestore.check(folder)
+    const { createdAt, parts } = checked
+    yield* Console.log(
+      `${folder} is complete: a backup of ${createdAt} with the cells ${parts.map(({ cell }) => cell).join(", ")}, ${
+        parts[0].header.hasPictures ? "with" : "without"
+      } pictures`
+    )
+    yield* printKeys(parts.flatMap(({ header }) => header.keys ?? []))
+    if (!check) yield* printResult(yield* SiteRestore.restore(checked, options), options.without)
+  }, withLogs)
+).pipe(Command.withDescription("Restore all cells and bring them to one state, while they are stopped. Safe to repeat"))
+
+const rejoin = Command.make(
+  "rejoin",
+  rejoinFlags,
+  (options) => withLogs(Effect.flatMap(SiteRestore.rejoin(options), (result) => printResult(result, options.without)))
+).pipe(Command.withDescription("Bring stopped cells to one state, after they were restored one by one"))
+
+export const command = Command.make("site").pipe(
+  Command.withDescription("Back up and restore all cells of a site together"),
+  Command.withSubcommands([backup, restore, rejoin])
+)
