@@ -24,6 +24,7 @@ import * as Fields from "@rookery/front/internal/http/input/Fields"
 import * as Input from "@rookery/front/internal/http/input/Input"
 import type { Route } from "@rookery/front/internal/http/Route"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
@@ -107,16 +108,19 @@ const maybeElsewhere = new Unreachable(
 
 /**
  * Asks all other datacenters at the same time who has an account with this e-mail address. Datacenters do not share
- * addresses in advance.
+ * addresses in advance. The account with the typed spelling wins, and then one of this datacenter (`isHere`).
  */
 const ofAddress = (
   { admit, refund = Effect.void, topology }: NameDeps,
-  email: string
+  email: string,
+  isHere: boolean
 ): Effect.Effect<Destination, ApiError> =>
   Effect.gen(function*() {
     yield* admit
     const gathered = yield* askAll(topology, IdentityRequests.emailAddress, { email })
-    const found = yield* Effect.mapError(find(gathered, ({ known }) => known), () => maybeElsewhere)
+    const exact = gathered.answers.find(({ answer }) => answer.known && answer.isOtherSpelling !== true)
+    if (exact === undefined && isHere) return yield* Effect.as(refund, undefined)
+    const found = exact ?? (yield* Effect.mapError(find(gathered, ({ known }) => known), () => maybeElsewhere))
     // At a site, most log-ins reach another cell than their own, and must not use up the limit.
     if (found !== undefined && topology.datacenters.cells.includes(found.datacenter)) yield* refund
     return found?.datacenter
@@ -143,8 +147,9 @@ export const ofLogin = (deps: NameDeps, login: unknown): Effect.Effect<Destinati
     const row = yield* deps.accounts.byUsername(name)
     if (row !== undefined) return onlyRemote(deps.topology, Datacenters.ownerOf(deps.topology.datacenters, row.id))
     if (!name.includes("@")) return yield* ofNewName(deps, name)
-    if ((yield* deps.accounts.credentials(name)) !== undefined) return undefined
-    return yield* ofAddress(deps, name)
+    const own = yield* deps.accounts.credentials(name)
+    if (own !== undefined && !EmailSpellings.isOtherSpelling(name, own.email)) return undefined
+    return yield* ofAddress(deps, name, own !== undefined)
   })
 
 const ofTokenRequest = (deps: NameDeps, fields: Fields.Fields): Effect.Effect<Destination, ApiError | StoreError> => {

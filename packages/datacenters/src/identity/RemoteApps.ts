@@ -5,6 +5,7 @@
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -74,6 +75,9 @@ export const serve = (
     answer(
       topology,
       IdentityRequests.emailAddress,
-      ({ email }) => Effect.map(accounts.credentials(email), (found) => ({ known: found !== undefined }))
+      ({ email }) => Effect.map(accounts.credentials(email), (found) => ({
+        known: found !== undefined,
+        isOtherSpelling: EmailSpellings.isOtherSpelling(email, found?.email ?? null)
+      }))
     )
   )

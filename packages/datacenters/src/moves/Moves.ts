@@ -8,6 +8,7 @@ import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Invalidations from "@rookery/entities/internal/Invalidations"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { type AccountRow, AccountStore, usernameKey } from "@rookery/store/internal/accounts/AccountStore"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { isMember } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
@@ -184,8 +185,8 @@ export const serve = Effect.fnUntraced(function*({ datacenters, links }: Linked)
     context,
     MoveRequests.prepare,
     Effect.fnUntraced(function*({ email }) {
-      const holders = yield* sql`SELECT FROM accounts WHERE email = ${email}::text`
-      return { id: AccountId.make(yield* ids.mint), isEmailTaken: holders.length > 0 }
+      const isEmailTaken = email !== null && (yield* EmailSpellings.isTaken(sql, email))
+      return { id: AccountId.make(yield* ids.mint), isEmailTaken }
     })
   )
 })

@@ -15,6 +15,7 @@ import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
 import { removeAccount } from "./AccountRemoval.ts"
 import type { AccountRow, Credentials, DirectoryOrder, NewAccount, ProfileChange, TakenField } from "./AccountTypes.ts"
 import { directory, type DirectoryQuery } from "./Directory.ts"
+import * as EmailSpellings from "./EmailSpellings.ts"
 
 export * from "./AccountTypes.ts"
 
@@ -68,7 +69,8 @@ const accountOf = (row: Row): AccountRow => ({
 /** Normalises a username for comparison: NFKC, lower case. */
 export const usernameKey = (username: string): string => storable(username).normalize("NFKC").toLowerCase()
 
-export const emailKey = (email: string): string => storable(email).trim().toLowerCase()
+/** Normalises an e-mail address for comparison. */
+export const emailKey = EmailSpellings.keyOf
 
 const takenBy = (error: SqlError.SqlError): TakenField | undefined => {
   if (error.reason._tag !== "UniqueViolation") return undefined
@@ -108,7 +110,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at,
           display_name)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
-          ${email === null ? null : emailKey(email)}, ${account.passwordHash}, ${account.admin}, ${
+          ${email === null ? null : EmailSpellings.storedFormOf(email)}, ${account.passwordHash}, ${account.admin}, ${
             account.locked === true
           },
           CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")})
@@ -124,8 +126,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /** Creates the account with its author and reader rows. Returns the new row, or the field that is already taken. */
   const create = (account: NewAccount): Sql<AccountRow | TakenField> =>
-    write(account).pipe(
-      Effect.andThen(Effect.map(byIds([account.id]), (rows): AccountRow | TakenField => rows[0]!)),
+    EmailSpellings.unlessTaken(sql, account.email ?? "", write(account)).pipe(
+      Effect.flatMap((done): Sql<AccountRow | TakenField> =>
+        done === "Taken" ? Effect.succeed("email") : Effect.map(byIds([account.id]), (rows) => rows[0]!)
+      ),
       Effect.catch((error) => {
         const taken = takenBy(error)
         return taken === undefined ? Effect.fail(error) : Effect.succeed(taken)
@@ -176,16 +180,18 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (effect) => operation("AccountStore.update", effect)
     )
 
-  /** Finds credentials by username or e-mail address. */
-  const credentials = (login: string): Sql<Credentials | undefined> =>
-    Effect.map(
+  /** Finds credentials by username or e-mail address. Of two accounts with one address, the typed spelling decides. */
+  const credentials = (login: string): Sql<Credentials | undefined> => {
+    const forms = texts(EmailSpellings.formsOf(login))
+    return Effect.map(
       sql<Omit<Credentials, "disabledAt"> & { disabledAt: Date | null }>`
         SELECT id, username, email, ${sql.literal(waitsForSql("accounts.id"))} AS "waitsFor",
           password_hash AS "passwordHash", disabled_at AS "disabledAt" FROM accounts
-        WHERE NOT remote AND (username_key = ${usernameKey(login)} OR email = ${emailKey(login)})
-        ORDER BY username_key = ${usernameKey(login)} DESC LIMIT 1`,
+        WHERE NOT remote AND (username_key = ${usernameKey(login)} OR email = ANY(${forms}))
+        ORDER BY username_key = ${usernameKey(login)} DESC, array_position(${forms}, email) LIMIT 1`,
       ([row]): Credentials | undefined => row && { ...row, disabledAt: row.disabledAt?.getTime() ?? null }
     )
+  }
 
   /** Counts this datacenter's own accounts. */
   const totals = Effect.map(

@@ -6,7 +6,8 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
-import { emailKey, usernameKey } from "../accounts/AccountStore.ts"
+import { usernameKey } from "../accounts/AccountStore.ts"
+import * as EmailSpellings from "../accounts/EmailSpellings.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { mailsMax } from "../mail/MailStore.ts"
 import { waitsForSql } from "./Applications.ts"
@@ -86,19 +87,25 @@ export const make = (sql: SqlClient.SqlClient) => {
       WHERE account = ${account} AND NOT confirmed`
   })
 
+  /** An account keeps its own address, also if an earlier release gave it to another one in the other spelling. */
+  const moveTo = (before: AddressState, email: string, isConfirmed: boolean): Sql<"Done" | "Taken"> => {
+    const write = Effect.as(setAddress(before.id, email, isConfirmed), "Done" as const)
+    return EmailSpellings.isSame(email, before.email) ? write : EmailSpellings.unlessTaken(sql, email, write)
+  }
+
   const change = Effect.fnUntraced(function*({ account, language, needsConfirmation, ...rest }: AddressChange) {
-    const email = emailKey(rest.email)
     yield* lock(account)
     const before = yield* state(account)
     if (before === undefined) return "Done"
-    const others = yield* sql`SELECT 1 FROM accounts WHERE email = ${email} AND id <> ${account}`
-    if (others.length > 0) return "Taken"
+    const isOwn = EmailSpellings.isSame(rest.email, before.email)
+    const email = isOwn ? before.email! : EmailSpellings.storedFormOf(rest.email)
+    if (!isOwn && (yield* EmailSpellings.isTaken(sql, email))) return "Taken"
     if (needsConfirmation && before.waitsFor !== "confirmation") {
       yield* cancelChange(account)
       yield* sql`
         INSERT INTO account_keys (key_hash, account, purpose, email, expires_at)
         VALUES (gen_random_uuid()::text, ${account}, 'new-email', ${email}, now() + ${sql.literal(linkInterval)})`
-    } else yield* setAddress(account, email, !needsConfirmation)
+    } else if ((yield* moveTo(before, email, !needsConfirmation)) === "Taken") return "Taken"
     if (needsConfirmation) yield* queue("confirm-address", before, email, language)
     if (rest.tellsOldAddress && before.email !== null) yield* queue("address-changes", before, before.email, language)
     return "Done"
@@ -110,7 +117,7 @@ export const make = (sql: SqlClient.SqlClient) => {
     yield* lock(unlocked.id)
     const found = yield* stateByKey(keyHash, "email")
     if (found === undefined) return "Invalid"
-    yield* setAddress(found.id, found.unconfirmed!, true)
+    if ((yield* moveTo(found, found.unconfirmed!, true)) === "Taken") return "Taken"
     return (yield* state(found.id)) ?? "Invalid"
   })
 

@@ -70,7 +70,9 @@ export const oauthApp = {
 export const emailAddress = {
   name: "address",
   request: Schema.fromJsonString(Schema.Struct({ email: Text(320) })),
-  answer: Schema.fromJsonString(Schema.Struct({ known: Schema.Boolean }))
+  answer: Schema.fromJsonString(
+    Schema.Struct({ known: Schema.Boolean, isOtherSpelling: Schema.optionalKey(Schema.Boolean) })
+  )
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Writes the mails that wait in the database: who gets each kind, and where its link leads. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type AccessChange, english, type MailKind, wordsIn } from "@rookery/domain/internal/words/Words"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { DueMail } from "@rookery/store/internal/mail/MailStore"
 import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
@@ -41,6 +42,10 @@ const filled = ({ settings }: Needs, { kind, language }: DueMail, to: string, us
     return { to, server: facts.server, subject: subject(facts), text: `${body(facts)}\n` }
   })
 
+/** An account of another datacenter may have the address as it was typed. The mail from here does not wait for that. */
+const passToTwin = ({ registry }: Needs, mail: DueMail) =>
+  Effect.catch(registry.passMail(mail), (error) => Effect.logWarning("a mail could not be passed on", error))
+
 /**
  * A mail to the account that `login` names. Names that nobody has get none. Another datacenter may have the account;
  * then it sends the mail.
@@ -49,6 +54,7 @@ const toAccount = (link: (deps: Needs, account: AccountId) => Link): Writer => (
   Effect.gen(function*() {
     const found = yield* deps.accounts.credentials(mail.login)
     if (found === undefined) return yield* Effect.as(deps.registry.passMail(mail), undefined)
+    if (EmailSpellings.isOtherSpelling(mail.login, found.email)) yield* passToTwin(deps, mail)
     if (found.email === null || (found.disabledAt !== null && !(yield* deps.oauth.isLockedOut(found.id)))) {
       return undefined
     }

@@ -1,5 +1,6 @@
 /** Gives an account another e-mail address, or sends the link for the awaited one again. */
 import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -47,7 +48,8 @@ export const make = (deps: Needs): ChangeAddress => {
       const email = typed.trim().toLowerCase()
       const isMember = account.waitsFor === null
       if (!EmailAddress.isPublic(email)) return yield* refuse(emailDetails.invalid)
-      if (email === account.email) {
+      const isOwn = EmailSpellings.isSame(email, account.email)
+      if (isOwn) {
         if (isMember) return yield* joining.store.addresses.cancelChange(account.id)
       } else {
         // A new account must not get around the approval that its real address needs.
@@ -63,9 +65,11 @@ export const make = (deps: Needs): ChangeAddress => {
         email,
         language: wordsFor(request).language.code,
         needsConfirmation: Joining.needsConfirmation(settings),
-        tellsOldAddress: isMember && settings.mail !== undefined && email !== account.unconfirmed
+        tellsOldAddress: isMember && settings.mail !== undefined && !EmailSpellings.isSame(email, account.unconfirmed)
       })
-      if ((yield* Cells.withAddress(deps, email, write)) === "Taken") return yield* refuse(emailDetails.taken)
+      if ((yield* isOwn ? write : Cells.withAddress(deps, email, write)) === "Taken") {
+        return yield* refuse(emailDetails.taken)
+      }
       joining.proceed()
       if (!isMember) yield* AccountChanges.access(deps, account)
     })

@@ -1,4 +1,5 @@
 /** The API for confirming and changing one's e-mail address. */
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import { Effect, Schema } from "effect"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden } from "../../http/Errors.ts"
@@ -26,7 +27,8 @@ const resend = (deps: Needs, change: AddressChanges.ChangeAddress) =>
       const { email } = yield* decode(request.fields)
       const state = yield* stateOf(deps, me)
       // A member needs the password to choose another address.
-      if (state.unconfirmed === null || (state.waitsFor === null && email && email !== state.unconfirmed)) {
+      const isOther = email && !EmailSpellings.isSame(email, state.unconfirmed)
+      if (state.unconfirmed === null || (state.waitsFor === null && isOther)) {
         return yield* Effect.fail(forbidden("This method is only available while the e-mail is awaiting confirmation"))
       }
       yield* change(request, state, email || state.unconfirmed)

@@ -1,5 +1,6 @@
 /** The forms in which blocks compare addresses and domains. */
 import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import { domainToASCII } from "node:url"
 import * as Secrets from "../auth/Secrets.ts"
 
@@ -10,8 +11,8 @@ export const domainOf = (text: string): string | undefined => {
 }
 
 const hostOf = (email: string): string => {
-  const host = email.slice(email.lastIndexOf("@") + 1)
-  return domainOf(host) ?? host.toLowerCase()
+  const host = EmailSpellings.keyOf(email).split("@").at(-1)!
+  return domainOf(host) ?? host
 }
 
 /** Returns the domain of an address and all domains above it. */

@@ -3,6 +3,7 @@ import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
+import * as EmailSpellings from "../../accounts/EmailSpellings.ts"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql, texts } from "../../db/Statement.ts"
 import { isPerson } from "../../groups/GroupSql.ts"
@@ -87,10 +88,14 @@ const conditionsOf = (sql: SqlClient.SqlClient, filter: AccountFilter): Readonly
     ...given(filter.displayName, beginsWith("a.display_name")),
     ...given(
       filter.email,
-      (text) =>
-        text.startsWith("@")
-          ? sql`right(${sql.literal(email)}, length(${text}::text)) = lower(${text}::text)`
-          : beginsWith(email)(text)
+      (typed) =>
+        sql.or(
+          EmailSpellings.formsOf(typed).map((text) =>
+            text.startsWith("@")
+              ? sql`right(${sql.literal(email)}, length(${text}::text)) = ${text}::text`
+              : beginsWith(email)(text)
+          )
+        )
     ),
     ...given(filter.ip, (network) => sql`u.ip <<= ${network}::text::inet`),
     ...given(filter.invitedBy, (id) => sql`u.invited_by = ${id}`)

@@ -3,6 +3,7 @@ import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
 import * as Logs from "@rookery/observe/internal/Logs"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -106,7 +107,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const refuse = (reason: string) => Effect.as(record(login, found?.id, reason), undefined)
     const counted = yield* Effect.tapError(
       loginThrottle.take({
-        name: Secrets.digest(name.trim().normalize("NFKC").toLowerCase()),
+        name: Secrets.digest(EmailSpellings.keyOf(name.normalize("NFKC"))),
         network,
         device,
         isNetworkKnown: known.has(places.network)

@@ -2,6 +2,7 @@
  * Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
@@ -56,7 +57,8 @@ const askForLink = (deps: Needs) => {
   return (request: Request, name: string) =>
     Effect.gen(function*() {
       const used = yield* networks.take(networkOf(request.address()))
-      const usage = used.isAllowed ? yield* names.take(Secrets.digest(name.normalize("NFKC").toLowerCase())) : used
+      const key = Secrets.digest(EmailSpellings.keyOf(name.normalize("NFKC")))
+      const usage = used.isAllowed ? yield* names.take(key) : used
       if (!usage.isAllowed) return yield* Effect.fail(tooMany(usage.limit, usage.resetAt))
       // Nobody looks for the account before the answer, so its time does not tell whether there is one.
       yield* deps.mails.add({ kind: "recovery", login: name, language: wordsFor(request).language.code })

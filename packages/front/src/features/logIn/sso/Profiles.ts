@@ -1,4 +1,5 @@
 /** Reads what a provider says about a person. */
+import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 
 /** Texts that the provider left out are empty. */
 export interface Profile {
@@ -27,9 +28,10 @@ export const isComplete = (claims: Claims): boolean =>
 export const of = (...sources: ReadonlyArray<Claims>): Profile => {
   const first = (name: string): string => sources.map((claims) => text(claims[name])).find(Boolean) ?? ""
   const email = first("email")
+  const isAboutIt = (claims: Claims): boolean => EmailSpellings.isSame(text(claims["email"] ?? email), email)
   return {
     username: first("preferred_username") || first("nickname"),
     email,
-    isEmailVerified: email !== "" && sources.some((claims) => verifies(claims) && (claims["email"] ?? email) === email)
+    isEmailVerified: email !== "" && sources.some((claims) => verifies(claims) && isAboutIt(claims))
   }
 }
