@@ -186,7 +186,7 @@ const mail = {
   smtpUrl: url("SMTP_URL", ["smtp:", "smtps:"], {
     example: "smtp://user:password@mail.example.org:587",
     doc:
-      "The mail server through which people get links to recover their password. With smtps: it uses TLS from the start. Without it, only operators can give out such links"
+      "The mail server through which people get links to recover their password. With smtps: it uses TLS from the start. Without it, the owner can set one up in the administration area"
   }),
   smtpFrom: text("SMTP_FROM", {
     fallback: "",
@@ -328,7 +328,8 @@ const outgoing = {
   webhookAllowedNetworks: list("WEBHOOK_ALLOWED_NETWORKS", isNetwork, {
     countMax: 64,
     allowed: "at most 64 IP addresses or networks such as 10.1.2.0/24, separated by commas",
-    doc: "Private addresses that webhooks may reach, such as 127.0.0.1. Only the owner chooses the URLs of webhooks"
+    doc:
+      "Private addresses that webhooks and the owner's mail server may have, such as 127.0.0.1. Only the owner chooses these"
   }),
   pushTokenSecret: secret(
     "PUSH_TOKEN_SECRET",

@@ -37,7 +37,7 @@ const resultOf = (problem: Problem): RunChecks.Result => ({
 
 const fact = (name: string, message: string): Check => ({ name, run: Effect.succeed(ok(message)), advise: () => "" })
 
-const groupsOf = Effect.fnUntraced(function*(configuration: Configuration) {
+const groupsOf = Effect.fnUntraced(function*(configuration: Configuration, millisMax: number) {
   const { databaseUrl } = configuration
   const running: Database.Database | undefined = yield* Database.findRunning(configuration)
   const postgresUrl = running?.url
@@ -59,7 +59,7 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration) {
     configuration.videoMaxBytes === 0
       ? []
       : MediaChecks.video(configuration.ffmpegPath, Derive.videoWorkFolder(configuration)),
-    MailChecks.make(Derive.front(configuration, "doctor").mail),
+    yield* MailChecks.make(configuration, postgresUrl, millisMax / 4),
     PublicUrlChecks.make(
       yield* Database.findPublicUrl(configuration),
       configuration.publicUrl !== undefined,
@@ -75,7 +75,7 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration) {
 const start = Effect.fnUntraced(
   function*(millisMax: number) {
     const configuration = yield* load
-    const { groups, purpose } = yield* groupsOf(configuration)
+    const { groups, purpose } = yield* groupsOf(configuration, millisMax)
     const hide = makeHider(configuration)
     const results = yield* RunChecks.start(groups, millisMax)
     return [

@@ -1,41 +1,62 @@
-/** Checks the mail server without sending a mail. */
+/** Checks the mail server without sending a mail: that of `SMTP_URL`, or else the one that the owner has set up. */
+import type { Configuration } from "@rookery/config/internal/Load"
+import * as OwnersServer from "@rookery/front/internal/features/mail/OwnersServer"
 import * as Smtp from "@rookery/front/internal/features/mail/Smtp"
+import * as MailServerRows from "@rookery/store/internal/mail/MailServerRows"
+import * as Secrets from "@rookery/store/internal/secrets/Secrets"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { whatToDo } from "../dependencies/AwaitDependency.ts"
+import * as Derive from "../programs/Derive.ts"
+import * as Keys from "../secrets/Keys.ts"
 import { type Check, failure, type Finding, type Group, ok, skipped } from "./Check.ts"
 import * as Encryption from "./Encryption.ts"
+import * as PostgresChecks from "./PostgresChecks.ts"
 
 const connection = "Mail connection"
 
-const advise = (reason: string): string => {
-  if (/Invalid login|Missing credentials/.test(reason)) return "correct the user or the password in SMTP_URL"
+/** Where an operator corrects the mail server and the sender. */
+interface Places {
+  readonly server: string
+  readonly sender: string
+  readonly ports: string
+}
+
+const ofEnvironment: Places = {
+  server: "SMTP_URL",
+  sender: "SMTP_FROM",
+  ports: "use smtps: for port 465 and smtp: for others"
+}
+const ofOwner: Places = { server: "Administration > Email", sender: "the sender", ports: "try port 587 or 465" }
+
+const adviceFor = ({ ports, server }: Places) => (reason: string): string => {
+  if (/Invalid login|Missing credentials/.test(reason)) return `correct the user or the password in ${server}`
   if (/no answer|Greeting never|wrong version number/.test(reason)) {
-    return "use smtps: for port 465 and smtp: for others in SMTP_URL, and check that no firewall blocks the port"
+    return `${ports} in ${server}, and check that no firewall blocks the port`
   }
   if (/Invalid (greeting|[EH]{2}LO)/.test(reason)) {
     return "let the mail server accept this machine, which greets with the host of PUBLIC_URL"
   }
-  return whatToDo(reason, "the mail server", "SMTP_URL")
+  if (reason.includes("no public address")) return `correct the host in ${server}, or allow its address`
+  return whatToDo(reason, "the mail server", server)
 }
 
-const relayOf = (sender: string, { refusal }: Smtp.Rehearsal): Finding => {
+const relayOf = (places: Places, sender: string, { refusal }: Smtp.Rehearsal): Finding => {
   if (refusal === undefined) return ok(`takes mails from ${sender} for other domains; none was sent`)
+  const logIn = `add a user and a password to ${places.server}`
   return refusal.of === "sender"
     ? failure(
       `refuses the sender ${sender}: ${refusal.response}`,
-      "add a user and a password to SMTP_URL, or set SMTP_FROM to an address that this user may send from"
+      `${logIn}, or set ${places.sender} to an address that this user may send from`
     )
     : failure(
       `refuses mails from ${sender} for other domains: ${refusal.response}`,
-      "add a user and a password to SMTP_URL, correct SMTP_FROM, or let the mail server relay for this machine"
+      `${logIn}, correct ${places.sender}, or let the mail server relay for this machine`
     )
 }
 
-export const make = (settings: Smtp.MailSettings | undefined): Group => {
-  if (settings === undefined) {
-    const none = skipped("SMTP_URL is not set, so only you can give out links for new passwords")
-    return [{ name: connection, advise, run: Effect.succeed(none) }]
-  }
+const checksOf = (settings: Smtp.MailSettings, places: Places): Group => {
+  const advise = adviceFor(places)
   const { host, hostname } = new URL(settings.smtpUrl)
   const rehearsal = Effect.runSync(Effect.cached(Effect.mapError(Smtp.rehearse(settings), ({ reason }) => reason)))
   const later = (name: string, judge: (found: Smtp.Rehearsal) => Finding): Check => ({
@@ -50,6 +71,39 @@ export const make = (settings: Smtp.MailSettings | undefined): Group => {
       "Mail TLS",
       ({ isEncrypted }) => Encryption.judge([hostname], isEncrypted, "turn on STARTTLS in the mail server")
     ),
-    later("Mail relay", (found) => relayOf(Smtp.senderAddress(settings), found))
+    later("Mail relay", (found) => relayOf(places, Smtp.senderAddress(settings), found))
   ]
+}
+
+const without = (reason: string): Group => [{
+  name: connection,
+  advise: () => "",
+  run: Effect.succeed(skipped(reason))
+}]
+
+const unknown = without("SMTP_URL is not set, and a mail server that the owner has set up cannot be read now")
+const none = without(
+  `neither ${ofOwner.server} nor SMTP_URL names a mail server, so only you can give out links for new passwords`
+)
+
+/** Without `postgresUrl`, the embedded database is stopped. Other checks say why a database cannot be read. */
+export const make = (
+  configuration: Configuration,
+  postgresUrl: string | undefined,
+  millisMax: number
+): Effect.Effect<Group> => {
+  const front = Derive.front(configuration, "doctor")
+  if (front.mail !== undefined) return Effect.succeed(checksOf(front.mail, ofEnvironment))
+  if (postgresUrl === undefined) return Effect.succeed(unknown)
+  const saved = Effect.flatMap(SqlClient.SqlClient, (sql) => {
+    Secrets.attach(sql, Keys.keyringOf(configuration))
+    return MailServerRows.make(sql).mailServer
+  })
+  return PostgresChecks.on(postgresUrl, saved).pipe(
+    Effect.timeout(millisMax),
+    Effect.match({
+      onFailure: () => unknown,
+      onSuccess: (server) => server === undefined ? none : checksOf(OwnersServer.settingsOf(front, server), ofOwner)
+    })
+  )
 }

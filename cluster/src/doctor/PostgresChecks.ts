@@ -26,9 +26,9 @@ import * as Encryption from "./Encryption.ts"
 import * as MachineChecks from "./MachineChecks.ts"
 import * as UpgradeChecks from "./UpgradeChecks.ts"
 
-export type Query = Effect.Effect<Finding, unknown, SqlClient.SqlClient | Scope.Scope>
+export type Query<A = Finding> = Effect.Effect<A, unknown, SqlClient.SqlClient | Scope.Scope>
 
-export const on = (url: string, query: Query): Effect.Effect<Finding, unknown> =>
+export const on = <A>(url: string, query: Query<A>): Effect.Effect<A, unknown> =>
   Effect.provide(Effect.scoped(query), Client.operatorLayer({ url: Redacted.make(url), applicationName: clientName }))
 
 /** Whether a single process or a member of a cluster runs on the database. */

@@ -51,7 +51,10 @@ export interface FrontSettings extends Addresses {
   readonly reservedUsernames?: ReadonlyArray<string>
   /** Whether apps may log people in with `grant_type=password`. */
   readonly passwordGrant: boolean
-  /** The server for outgoing mails. Without it, people cannot recover their password by themselves. */
+  /**
+   * The server for outgoing mails. Without it, people cannot recover their password by themselves. If it is not set,
+   * the owner's takes its place: read it for each use.
+   */
   readonly mail?: MailSettings | undefined
   /**
    * Addresses and networks of trusted proxies, which report the client's address in `X-Forwarded-For`. None unless set.
@@ -75,7 +78,7 @@ export interface FrontSettings extends Addresses {
   readonly forYou?: Score.Settings
   /** How to reach URLs that users choose. */
   readonly outgoing?: OutgoingSettings
-  /** Private addresses and networks that webhooks may reach. None unless set. */
+  /** Private addresses and networks that webhooks and the owner's mail server may have. None unless set. */
   readonly webhookNetworks?: ReadonlyArray<string>
   /** Only the demo has these. Its login page offers them to everybody. */
   readonly demoLogins?: Readonly<Record<"member" | "owner", { readonly username: string; readonly password: string }>>

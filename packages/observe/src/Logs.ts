@@ -104,6 +104,7 @@ export const names = {
   logInFailed: "a log-in failed",
   logInMethodChanged: "somebody changed how they log in",
   mailFailed: "a mail could not be sent; trying again",
+  mailUnanswered: "the mail server got a mail but did not answer; it is not sent again",
   mailLost: "a mail could not be sent, and nobody will try again",
   catchUpFailed: "missed live events could not be loaded",
   streamsNotHandedOver: "streams could not be handed over; their clients miss events until they reconnect",

@@ -11,6 +11,8 @@ import * as Metrics from "./Metrics.ts"
 export interface Queue<A, E, R> extends Pick<Jobs.Job, "name" | "everyMillis" | "sign" | "retryMillis" | "failure"> {
   /** Most items under way in this process. */
   readonly atOnce: number
+  /** Items that take longer than `afterMillis` do not count for `atOnce`, as long as at most `totalMax` are under way. */
+  readonly slow?: { readonly afterMillis: number; readonly totalMax: number }
   /** Items that arrive or end within this time share the next claim. */
   readonly gatherMillis?: number
   /** Claims at most `free` items, or says when to look again. */
@@ -24,28 +26,38 @@ export interface Queue<A, E, R> extends Pick<Jobs.Job, "name" | "everyMillis" | 
 /** Works until the scope closes. Returns a function that tells the worker of a new item. */
 export const start = <A, E, R>(queue: Queue<A, E, R>): Effect.Effect<() => void, never, R | Scope.Scope> =>
   Effect.gen(function*() {
-    const { atOnce, gatherMillis, name } = queue
+    const { atOnce, gatherMillis, name, slow } = queue
     const fibers = yield* FiberSet.make()
     const underWay = new Set<A>()
+    const slowItems = new Set<A>()
     const due = Latch.makeUnsafe()
+    const free = (): number => Math.min(atOnce + slowItems.size, slow?.totalMax ?? atOnce) - underWay.size
+
+    const watched = (item: A) => {
+      const work = Effect.suspend(() => queue.handle(item))
+      if (slow === undefined) return work
+      const makeRoom = Effect.andThen(Effect.sync(() => slowItems.add(item)), due.open)
+      return Effect.raceFirst(work, Effect.andThen(Effect.delay(makeRoom, slow.afterMillis), Effect.never))
+    }
 
     const handle = (item: A) =>
-      Effect.suspend(() => queue.handle(item)).pipe(
+      watched(item).pipe(
         Effect.catchCause((cause) => {
           Metrics.jobFailures.at(name).value++
           return Effect.annotateLogs(Effect.logWarning(queue.itemFailure ?? Logs.names.jobFailed, cause), { job: name })
         }),
         Effect.ensuring(Effect.sync(() => {
           underWay.delete(item)
+          slowItems.delete(item)
           due.openUnsafe()
         }))
       )
 
     const round = Effect.gen(function*() {
       // Within the round, so that the job becomes overdue if all items hang.
-      while (underWay.size >= atOnce) yield* Effect.andThen(due.await, due.close)
+      while (free() <= 0) yield* Effect.andThen(due.await, due.close)
       if (gatherMillis !== undefined) yield* Effect.andThen(Effect.sleep(gatherMillis), due.close)
-      const items = yield* queue.claim(atOnce - underWay.size, [...underWay])
+      const items = yield* queue.claim(free(), [...underWay])
       if (items instanceof Jobs.Pause) return items
       for (const item of items) {
         underWay.add(item)

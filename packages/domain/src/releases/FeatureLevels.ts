@@ -21,7 +21,9 @@ export const features = {
   /** Knows that ids of `formerMachines` in the topology stay with their datacenter. */
   formerMachines: 2,
   /** Gives out usernames and addresses together with the deputies of its cell, and answers as a deputy. */
-  deputies: 2
+  deputies: 2,
+  /** Sends mail through the server that the owner has set up, and encrypts its password. */
+  ownersMailServer: 2
 } as const
 
 export type Feature = keyof typeof features

@@ -311,6 +311,8 @@ export const ar: Texts = {
     attachments: (count) => `المرفقات: ${count}`,
     poll: "استطلاع",
     open: "فتح",
+    quote: "يقتبس منشورًا",
+    inGroup: (group) => `في ${isolated(group)}`,
     seeAll: "عرض الكل",
     why: (server, username) => `هذه الرسالة تخص حسابك ${isolated(username)} على ${isolated(server)}.`,
     settings: "إعدادات البريد الإلكتروني",
@@ -390,6 +392,11 @@ ${change}
 إن لم تكن تتوقع ذلك، فاختر كلمة مرور جديدة الآن. ويمكنك هناك إنهاء طرق الدخول الأخرى:
 
 ${link}`
+  },
+
+  testMail: {
+    subject: (server) => `رسالة تجريبية من ${isolated(server)}`,
+    body: (server) => `هذه رسالة تجريبية من ${isolated(server)}. خادم البريد يعمل.`
   },
 
   mails: {

@@ -337,6 +337,8 @@ export const de: Texts = {
     attachments: (count) => `Anhänge: ${count}`,
     poll: "Umfrage",
     open: "Öffnen",
+    quote: "Zitiert einen Beitrag",
+    inGroup: (group) => `In ${group}`,
     seeAll: "Alles ansehen",
     why: (server, username) => `Diese E-Mail betrifft dein Konto ${username} auf ${server}.`,
     settings: "E-Mail-Einstellungen",
@@ -418,6 +420,11 @@ ${change}
 Wenn du das nicht erwartet hast, wähle jetzt ein neues Passwort. Dabei kannst du auch andere Zugänge beenden:
 
 ${link}`
+  },
+
+  testMail: {
+    subject: (server) => `Test-E-Mail von ${server}`,
+    body: (server) => `Das ist eine Test-E-Mail von ${server}. Der Mailserver funktioniert.`
   },
 
   mails: {

@@ -345,6 +345,8 @@ export const en = {
     attachments: (count: number) => `Attachments: ${count}`,
     poll: "Poll",
     open: "Open",
+    quote: "Quotes a post",
+    inGroup: (group: string) => `In ${group}`,
     seeAll: "See everything",
     why: (server: string, username: string) => `This email is for your account ${username} on ${server}.`,
     settings: "Email settings",
@@ -429,6 +431,11 @@ ${link}`
   },
 
   /** By the kind of mail. */
+  testMail: {
+    subject: (server: string) => `Test email from ${server}`,
+    body: (server: string) => `This is a test email from ${server}. Its mail server works.`
+  },
+
   mails: {
     "provider-ended": {
       subject: ({ server }: MailFacts) => `Single sign-on for ${server} has changed`,

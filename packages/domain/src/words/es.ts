@@ -335,6 +335,8 @@ export const es: Texts = {
     attachments: (count) => `Adjuntos: ${count}`,
     poll: "Encuesta",
     open: "Abrir",
+    quote: "Cita una publicación",
+    inGroup: (group) => `En ${group}`,
     seeAll: "Ver todo",
     why: (server, username) => `Este correo es para tu cuenta ${username} en ${server}.`,
     settings: "Ajustes de correo",
@@ -414,6 +416,11 @@ ${change}
 Si no lo esperabas, elige ahora una contraseña nueva. Allí también puedes eliminar otras formas de entrar:
 
 ${link}`
+  },
+
+  testMail: {
+    subject: (server) => `Correo de prueba de ${server}`,
+    body: (server) => `Este es un correo de prueba de ${server}. Su servidor de correo funciona.`
   },
 
   mails: {

@@ -320,6 +320,8 @@ export const ja: Texts = {
     attachments: (count) => `添付：${count}件`,
     poll: "アンケート",
     open: "開く",
+    quote: "投稿を引用しています",
+    inGroup: (group) => `グループ: ${group}`,
     seeAll: "すべて見る",
     why: (server, username) => `このメールは${server}のアカウント ${username} 宛てです。`,
     settings: "メールの設定",
@@ -398,6 +400,11 @@ ${change}
 お心当たりがない場合は、今すぐパスワードを再設定してください。ほかのログイン方法もそこで解除できます。
 
 ${link}`
+  },
+
+  testMail: {
+    subject: (server) => `${server} からのテストメール`,
+    body: (server) => `${server} からのテストメールです。メールサーバーは正しく動作しています。`
   },
 
   mails: {

@@ -307,6 +307,8 @@ export const zh: Texts = {
     attachments: (count) => `附件：${count} 个`,
     poll: "投票",
     open: "打开",
+    quote: "引用了一条帖子",
+    inGroup: (group) => `群组：${group}`,
     seeAll: "查看全部",
     why: (server, username) => `这封邮件发给你在 ${server} 的账号 ${username}。`,
     settings: "邮件设置",
@@ -382,6 +384,11 @@ ${change}
 如果这不在你的预料之中，请立即重设密码。你也可以在那里停用其他登录方式：
 
 ${link}`
+  },
+
+  testMail: {
+    subject: (server) => `来自 ${server} 的测试邮件`,
+    body: (server) => `这是来自 ${server} 的测试邮件。邮件服务器工作正常。`
   },
 
   mails: {

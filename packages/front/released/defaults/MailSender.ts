@@ -1,12 +1,15 @@
 /** `MailSender` for programs that were written against a release. */
 import { Effect } from "effect"
 import * as Live from "../../src/features/mail/MailSender.ts"
+import type { MailSettings } from "../../src/features/mail/Smtp.ts"
 import { supply } from "./Defaults.ts"
 
 export * from "../../src/features/mail/MailSender.ts"
 
+const startWith = (needs: Parameters<typeof Live.start>[0], server: MailSettings) => Live.start(needs, () => server)
+
 /** @public */
-export const start = supply(Live.start, {
+export const start = supply(startWith, {
   // Mails about sanctions and sign-ups are dropped.
   sanctions: { byIds: () => Effect.succeed([]) },
   signUps: { addresses: { createLinkKey: () => Effect.succeed(false) }, applications: { mailStaff: Effect.void } }

@@ -77,7 +77,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const hasWebApp = web !== undefined
 
     // These have a name, because something below needs a part of them.
-    const mail = yield* MailFeature.make(deps)
+    const mail = yield* MailFeature.make(deps, instance)
     const auth = yield* AuthFeature.make({ ...deps, ...mail.shared }, hasWebApp)
     const server = yield* InstanceFeature.make({ ...deps, ...auth.shared, instance }, hasWebApp)
     const signUp = yield* SignUpFeature.make({ ...deps, ...auth.shared }, hasWebApp)

@@ -40,9 +40,12 @@ export const allowing = (networks: ReadonlyArray<string>): (address: string) => 
 /** Returns the host of a URL without the brackets around an IPv6 address. */
 export const hostOf = ({ hostname }: URL): string => hostname.startsWith("[") ? hostname.slice(1, -1) : hostname
 
-/** Returns why a URL may not be requested, wherever its host is. Other ports below 1024 belong to other protocols. */
+/** `usual` are the ports of the protocol. Others below 1024 belong to other protocols. */
+export const allowsPort = (port: number, usual: ReadonlyArray<number>): boolean => port >= 1_024 || usual.includes(port)
+
+/** Returns why a URL may not be requested, wherever its host is. */
 export const problemOf = ({ password, port, protocol, username }: URL): string | undefined => {
   if (protocol !== "http:" && protocol !== "https:") return "only http and https are allowed"
   if (username !== "" || password !== "") return "a URL may not contain a username or password"
-  return Number(port) >= 1_024 || ["", "80", "443"].includes(port) ? undefined : `port ${port} is not allowed`
+  return port === "" || allowsPort(Number(port), [80, 443]) ? undefined : `port ${port} is not allowed`
 }

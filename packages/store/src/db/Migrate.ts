@@ -81,6 +81,7 @@ import groupCounts from "./migrations/0105_group_counts.ts"
 import joinLinks from "./migrations/0106_join_links.ts"
 import groupEvents from "./migrations/0107_group_events.ts"
 import deputies from "./migrations/0108_deputies.ts"
+import mailServer from "./migrations/0109_mail_server.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -163,7 +164,8 @@ const migrations = {
   "0105_group_counts": groupCounts,
   "0106_join_links": joinLinks,
   "0107_group_events": groupEvents,
-  "0108_deputies": deputies
+  "0108_deputies": deputies,
+  "0109_mail_server": mailServer
 }
 
 const table = "rookery_migrations"

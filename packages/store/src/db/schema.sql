@@ -989,6 +989,18 @@ CREATE TABLE mail_search (
 ALTER TABLE mail_search ADD CONSTRAINT mail_search_pkey PRIMARY KEY (single);
 ALTER TABLE mail_search ADD CONSTRAINT mail_search_single_check CHECK (single);
 
+CREATE TABLE mail_server (
+  single boolean DEFAULT true NOT NULL,
+  host text NOT NULL,
+  port integer NOT NULL,
+  username text NOT NULL,
+  password text NOT NULL,
+  sender text NOT NULL
+);
+ALTER TABLE mail_server ADD CONSTRAINT mail_server_pkey PRIMARY KEY (single);
+ALTER TABLE mail_server ADD CONSTRAINT mail_server_single_check CHECK (single);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON mail_server DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
+
 CREATE TABLE mails (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   kind text NOT NULL,
@@ -1802,6 +1814,7 @@ CREATE INDEX sign_ups_pending ON sign_ups USING btree (account) WHERE pending;
 CREATE INDEX sign_ups_with_ip ON sign_ups USING btree (created_at) WHERE ip IS NOT NULL;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sign_ups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER applied AFTER INSERT OR UPDATE ON sign_ups FOR EACH ROW WHEN (new.confirmed AND NOT new.approved) EXECUTE FUNCTION sign_up_applied();
+CREATE TRIGGER begin_digests AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION begin_digests();
 CREATE TRIGGER completed AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION sign_up_completed();
 CREATE TRIGGER notify_of_late_sign_up AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();
 CREATE TRIGGER notify_of_sign_up AFTER INSERT ON sign_ups FOR EACH ROW WHEN (NOT new.pending) EXECUTE FUNCTION notify_of_sign_up();

@@ -6,6 +6,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
+import * as MailServerRows from "../mail/MailServerRows.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
 import * as RoleWrites from "../moderation/sanctions/RoleWrites.ts"
@@ -143,6 +144,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   })
 
   return {
+    ...MailServerRows.make(sql),
     ...operations("InstanceStore", {
       settings,
       options,

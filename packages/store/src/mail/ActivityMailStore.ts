@@ -8,7 +8,7 @@ import { type NotificationKind, ownKinds } from "@rookery/domain/internal/notifi
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
-import { operations, type Sql } from "../db/Statement.ts"
+import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { kindNumbers } from "../notifications/NotificationRows.ts"
 import { newestBefore, recipients, unreadInterval } from "./MailRecipients.ts"
 
@@ -123,6 +123,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           groups = coalesce(excluded.groups, c.groups),
           digest = coalesce(excluded.digest, c.digest), language = coalesce(excluded.language, c.language)`),
     search,
+    /** Returns the first posts of the threads that these posts are in, each once. */
+    threadsOf: (posts: ReadonlyArray<bigint>): Sql<ReadonlyArray<bigint>> =>
+      Effect.map(
+        sql<{ thread: bigint }>`
+          SELECT DISTINCT coalesce((SELECT conversation FROM posts WHERE id = given.id), given.id) AS thread
+          FROM unnest(${int8s(posts)}) given (id)`,
+        (rows) => rows.map(({ thread }) => thread)
+      ),
     /** Nobody else gets these members for `millis`. */
     claim: (limit: number, millis: number): Sql<ReadonlyArray<DueMember>> =>
       Claims.claim<DueMember>(sql, {

@@ -25,6 +25,7 @@ const lastRead = "(SELECT max(updated_at) FROM markers WHERE account = a.id)"
 /**
  * Only accounts of this datacenter, so one datacenter mails each member. Postgres computes only the columns that the
  * outer query uses. Tokens record their first use of a day, so the member may have been there for a day after it.
+ * Somebody without a token or a marker has never been here, and so is not away.
  */
 export const recipients = (sql: SqlClient.SqlClient, defaults: Defaults): Statement.Fragment => sql`
   SELECT a.id, a.no, a.shard, a.username, a.email, w.*,
@@ -36,7 +37,7 @@ export const recipients = (sql: SqlClient.SqlClient, defaults: Defaults): Statem
     greatest(p.notified_up_to, ${sql.literal(marker("notifications"))}) AS "notifiedUpTo",
     ${sql.literal(marker("notifications"))} AS "readUpTo", ${sql.literal(marker("home"))} AS "homeReadUpTo",
     CASE WHEN d.period IS NULL OR p.digest_at + d.period > now() THEN false ELSE coalesce(
-      greatest(${sql.literal(firstUse)} + interval '1 day', ${sql.literal(lastRead)}) + d.period <= now(), true
+      greatest(${sql.literal(firstUse)} + interval '1 day', ${sql.literal(lastRead)}) + d.period <= now(), false
     ) END AS "isDigestDue",
     p.digest_at::text AS "lastDigest",
     greatest(p.digest_at, ${sql.literal(firstUse)}, ${sql.literal(lastRead)}, now() - 2 * d.period) AS "awaySince"

@@ -45,6 +45,14 @@ export const columns = {
     substitute: () => "lost",
     afterLoss: "the owner must enter it again"
   },
+  mailPassword: {
+    table: "mail_server",
+    column: "password",
+    key: ["single", "boolean"],
+    title: "passwords for the mail server",
+    substitute: () => "",
+    afterLoss: "the owner must enter it again"
+  },
   serverKey: {
     table: "server_secrets",
     column: "value",

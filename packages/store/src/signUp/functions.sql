@@ -98,3 +98,15 @@ AS $function$
     RETURN NULL;
   END $function$;
 CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
+
+-- The wait for a confirmation or an approval is no absence, although an app may have used the account before it.
+CREATE FUNCTION begin_digests()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO mail_progress (account, digest_at) SELECT id, now() FROM accounts WHERE id = NEW.account
+  ON CONFLICT (account) DO UPDATE SET digest_at = excluded.digest_at;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER begin_digests AFTER UPDATE ON sign_ups FOR EACH ROW WHEN (old.pending AND NOT new.pending) EXECUTE FUNCTION begin_digests();

@@ -35,6 +35,8 @@ const fill = Effect.fnUntraced(function*(name: string) {
   yield* oauth.savePending(name, { step: "app", holderHash: "h", account: id, data: { secret } })
   const provider = { name, issuer: "https://id.example", clientId: "c", clientSecret: "hush", admitsEverybody: false }
   yield* oauth.setProvider(provider, { by: null, reason: "" })
+  const mailServer = { host: "mail.example", port: 587, username: "u", password: "hush", sender: "a@mail.example" }
+  yield* instance.saveMailServer(mailServer, { by: null, reason: "" })
   yield* instance.secrets(name, () => secret)
   yield* invitations.create({ account: id, code: secret, maxUses: null, note: "", expirySeconds: null })
   const device = { p256dh: "p", standard: true, serverKey: "k", language: "en", sealedToken: null, alerts: [] }
@@ -46,6 +48,7 @@ const fill = Effect.fnUntraced(function*(name: string) {
     Effect.map(oauth.methods(id), ([method]) => method?.secret),
     Effect.map(oauth.pending(name), (pending) => pending?.data["secret"]),
     Effect.map(oauth.provider, (found) => found?.clientSecret.replace("hush", secret)),
+    Effect.map(instance.mailServer, (found) => found?.password.replace("hush", secret)),
     Effect.map(instance.secrets(name, () => "new"), (all) => all.join()),
     Effect.map(invitations.list(id, { limit: 1 }), ([invitation]) => invitation?.code),
     Effect.map(hooks.receivers, (all) => all[0]?.secrets.join().replace("hush", secret)),
@@ -135,10 +138,10 @@ it.live(
       yield* sql.withTransaction(Rotation.forget(firstId))
       assert.isEmpty(yield* Rotation.neededKeys)
       assert.deepStrictEqual(yield* sql`SELECT has_second_factor(${id}) AS has`, [{ has: true }])
-      const [app, pending, , serverKey, code, hookSecret, endpoint] = yield* Effect.all(reads)
+      const [app, pending, , mailPassword, serverKey, code, hookSecret, endpoint] = yield* Effect.all(reads)
       assert.match(`${app} ${code}`, /^[A-Z2-7]{32} [0-9a-f]{24}$/)
       assert.match(hookSecret, /^whsec_/)
-      assert.deepStrictEqual([pending, serverKey, endpoint], [undefined, "new", undefined])
+      assert.deepStrictEqual([pending, mailPassword, serverKey, endpoint], [undefined, "", "new", undefined])
     }).pipe(Effect.provide(makeLayer())),
   120_000
 )

@@ -1,14 +1,14 @@
-/** The owner's options for mails about activity. */
+/** The owner's mail server, and the options for mails about activity. */
 import type { ReactNode } from "react"
 import { Panel } from "../admin/Panel.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Switch } from "../parts/Switch.tsx"
 import { useOptions } from "../settings/useOptions.ts"
-import { Guide } from "../welcome/Guide.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { mail } from "../words/en/mail.ts"
 import { useWords } from "../words/Words.ts"
 import { DigestChoice } from "./EmailSection.tsx"
+import { ServerPanels } from "./ServerPanels.tsx"
 
 export default function MailOptionsSection(): ReactNode {
   const words = useWords()
@@ -18,9 +18,7 @@ export default function MailOptionsSection(): ReactNode {
     <Loaded query={query}>
       {(options) => (
         <>
-          <Panel title={texts.owner.server} hint={options.sendsMail ? undefined : texts.obstacles.no_mail_server}>
-            {options.sendsMail ? <p>{texts.owner.hasServer}</p> : <Guide step="mail" />}
-          </Panel>
+          <ServerPanels confirmsEmails={options.confirmEmails} />
           <Panel title={texts.owner.defaults} hint={texts.owner.defaultsHint}>
             <Switch
               label={texts.unread}

@@ -11,7 +11,13 @@ import { admin } from "../words/en/admin.ts"
 import { useWords } from "../words/Words.ts"
 import { Guide, type Guided, guides } from "./Guide.tsx"
 
-const pages = { logo: "/admin/look", rules: "/admin/rules", post: "/write", invite: "/admin/invitations" }
+const pages = {
+  logo: "/admin/look",
+  rules: "/admin/rules",
+  post: "/write",
+  invite: "/admin/invitations",
+  mail: "/admin/email"
+}
 
 type Step = Guided | keyof typeof pages
 

@@ -5,10 +5,6 @@ import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 
 export const guides = {
-  mail: {
-    lines: ["SMTP_URL=smtps://USER:PASSWORD@smtp.example.org", "SMTP_FROM=rookery@example.org"],
-    manual: "docs/operations/mail.md"
-  },
   address: {
     lines: ["PUBLIC_URL=https://social.example.org", "TRUSTED_PROXIES=127.0.0.1"],
     manual: "docs/operations/install.md"

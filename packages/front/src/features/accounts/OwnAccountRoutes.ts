@@ -65,13 +65,13 @@ const changePassword = (deps: Needs) => {
           yield* deps.oauth.setPassword(me.id, hash, request.identity!.tokenHash)
           yield* rememberNetwork(deps, me.id, request.address())
           yield* AccountChanges.access(deps, me)
-          if (deps.mailSender !== undefined) {
+          if (deps.settings.mail !== undefined) {
             yield* deps.mails.add({
               kind: "password-changed",
               login: found.username,
               language: wordsFor(request).language.code
             })
-            deps.mailSender.wake()
+            deps.mailSender?.wake()
           }
           return Answer.json({})
         }))

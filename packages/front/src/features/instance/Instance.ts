@@ -1,7 +1,7 @@
 /**
- * The server's name, description, contact address and options, as they are now. An environment variable that is set
- * wins, then what the owner has saved, then the default. Each front reads the saved values regularly, so a change needs
- * no restart and no message that could get lost.
+ * The server's name, description, contact address, mail server and options, as they are now. An environment variable
+ * that is set wins, then what the owner has saved, then the default. Each front reads the saved values regularly, so a
+ * change needs no restart and no message that could get lost.
  */
 import type * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
 import * as Options from "@rookery/domain/internal/instance/Options"
@@ -13,6 +13,7 @@ import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import * as OwnersServer from "../mail/OwnersServer.ts"
 import * as MediaLinks from "../membersOnly/MediaLinks.ts"
 import * as ServerKeys from "../push/ServerKeys.ts"
 import type { OtherInstances } from "./OtherInstances.ts"
@@ -23,8 +24,8 @@ const exchangeMillis = 5_000
 
 export interface Instance {
   /**
-   * The front's settings. `title`, `description`, `contactEmail` and `registrationsOpen` are getters: a copy of the
-   * object would not follow changes.
+   * The front's settings. `title`, `description`, `contactEmail`, `mail` and `registrationsOpen` are getters: a copy
+   * of the object would not follow changes.
    */
   readonly settings: FrontSettings
   /** When the owner last saved the settings, in milliseconds since 1970. */
@@ -64,6 +65,10 @@ export const start = (
     )
     const mediaLinks = yield* MediaLinks.make(store, tables)
     const pushKeys = yield* ServerKeys.watch(store, tables)
+    const mail = yield* tables.watch(
+      ["mail_server"],
+      Effect.map(store.mailServer, (server) => server && OwnersServer.settingsOf(configured, server))
+    )
     let saved: SavedSettings | undefined
     const current = (name: InstanceSettings.Name): string =>
       configured.fixedBy?.[name] === undefined ? saved?.[name] ?? configured[name] : configured[name]
@@ -75,6 +80,9 @@ export const start = (
       vapidKey: () => ServerKeys.announced(pushKeys()[0]!.publicKey),
       get registrationsOpen() {
         return SignUp.admitsStrangers(SignUp.modeOf(options.current().sign_up, configured.registrationsOpen))
+      },
+      get mail() {
+        return configured.mail ?? mail.current()
       },
       get title() {
         return current("title")
@@ -109,7 +117,7 @@ export const start = (
       settings,
       isSignUpLimited: !configured.registrationsOpen,
       changedAt: () => saved?.changedAt,
-      reload: Effect.andThen(reload, options.reload),
+      reload: Effect.all([reload, options.reload, mail.reload], { discard: true }),
       onMembersOnlyChange: (listener) => void listeners.push(listener),
       mediaLinks,
       pushKeys,

@@ -1,34 +1,35 @@
-/** Mails that the server sends. Other features queue them. */
+/** Mails that the server sends, and the owner's choice of a mail server. Other features queue the mails. */
+import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { MailStore } from "@rookery/store/internal/mail/MailStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import type { Instance } from "../instance/Instance.ts"
 import * as MailSender from "./MailSender.ts"
+import * as ServerRoutes from "./ServerRoutes.ts"
 
 export interface Shared {
   readonly mails: MailStore["Service"]
-  /** Undefined if this server sends no mails. */
-  readonly mailSender: MailSender.MailSender | undefined
+  /** It sends only while `settings.mail` names a mail server. */
+  readonly mailSender: MailSender.MailSender
 }
 
+type Stores = FeatureLevelStore | MailStore | OAuthStore | RateLimits | SanctionStore | SignUpStore
+
 export const make = (
-  deps: Deps
-): Effect.Effect<
-  Feature & { readonly shared: Shared },
-  never,
-  MailStore | OAuthStore | SanctionStore | Scope.Scope | SignUpStore
-> =>
+  deps: Deps,
+  instance: Instance
+): Effect.Effect<Feature & { readonly shared: Shared }, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
-    const { mail } = deps.settings
     const mails = yield* MailStore
-    const signUps = yield* SignUpStore
-    const mailSender = mail &&
-      (yield* MailSender.start(
-        { ...deps, mails, signUps, sanctions: yield* SanctionStore, oauth: yield* OAuthStore },
-        mail
-      ))
-    return { shared: { mails, mailSender } }
+    const mailSender = yield* MailSender.start(
+      { ...deps, mails, signUps: yield* SignUpStore, sanctions: yield* SanctionStore, oauth: yield* OAuthStore },
+      () => deps.settings.mail
+    )
+    const needs = { ...deps, instance, featureLevels: yield* FeatureLevelStore, rateLimits: yield* RateLimits }
+    return { routes: ServerRoutes.routes(needs), shared: { mails, mailSender } }
   })

@@ -1,6 +1,6 @@
 /**
  * Sends the mails that wait in the database. Every front does this; each mail is claimed by one. If a front dies,
- * another one sends its mails when their claims expire. So a mail may rarely come twice, but is never lost.
+ * another one sends its mails when their claims expire. Only then may a mail come twice.
  */
 import * as Logs from "@rookery/observe/internal/Logs"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
@@ -8,6 +8,7 @@ import type { DueMail, MailStore } from "@rookery/store/internal/mail/MailStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Clock, Effect, type Scope } from "effect"
+import * as Delivery from "./Delivery.ts"
 import * as Mails from "./Mails.ts"
 import type * as Smtp from "./Smtp.ts"
 
@@ -21,53 +22,55 @@ export interface MailSender {
 }
 
 const mailsAtOnce = 4
+/** With those that wait for a slow answer. Mail servers limit the connections of a client, Postfix to 50. */
+const connectionsMax = 32
 const pauseMillis = 5_000
-/** How long a claim lasts, in milliseconds. A delivery takes less. */
-const claimMillis = 120_000
 const retryMillis = 30_000
 /** Maximum age of a mail, in milliseconds. Later, the person has given up or asked again. */
 const ageMillisMax = 3_600_000
 
-type Send = ReturnType<typeof Smtp.make>
-
-const deliver = (deps: Needs, send: Send, mail: DueMail) =>
+const deliver = (deps: Needs, server: Smtp.MailSettings, mail: DueMail) =>
   Effect.gen(function*() {
     const write = Mails.writerOf(mail.kind)
     // During an upgrade, another front may know it.
     if (write === undefined) return yield* Effect.fail({ _tag: "UnknownKind", reason: "unknown kind" } as const)
     const written = yield* write(deps, mail)
-    if (written !== undefined) yield* send(written)
+    const claim = { renew: deps.mails.retry(mail.id, Delivery.claimMillis), settle: deps.mails.complete(mail.id) }
+    yield* written === undefined ? claim.settle : Delivery.send(server, written, claim)
   })
 
-const process = (deps: Needs, send: Send, mail: DueMail): Effect.Effect<void, StoreError> =>
-  deliver(deps, send, mail).pipe(
-    Effect.matchEffect({
-      onSuccess: () => deps.mails.complete(mail.id),
-      onFailure: (error) => Effect.flatMap(Clock.currentTimeMillis, (now) => {
-        const isLost = (error._tag === "MailFailed" && error.isFinal) || now - mail.createdAt > ageMillisMax
-        return Effect.logWarning(isLost ? Logs.names.mailLost : Logs.names.mailFailed).pipe(
-          Effect.annotateLogs({ kind: mail.kind, reason: "reason" in error ? error.reason : error.message }),
-          Effect.andThen(isLost ? deps.mails.complete(mail.id) : deps.mails.retry(mail.id, retryMillis))
-        )
-      })
-    })
-  )
+const process = (deps: Needs, server: Smtp.MailSettings, mail: DueMail): Effect.Effect<void, StoreError> =>
+  Effect.catch(deliver(deps, server, mail), (error) =>
+    Effect.flatMap(Clock.currentTimeMillis, (now) => {
+      const isLost = (error._tag === "MailFailed" && error.isFinal) || now - mail.createdAt > ageMillisMax
+      return Effect.logWarning(isLost ? Logs.names.mailLost : Logs.names.mailFailed).pipe(
+        Effect.annotateLogs({ kind: mail.kind, reason: "reason" in error ? error.reason : error.message }),
+        Effect.andThen(isLost ? deps.mails.complete(mail.id) : deps.mails.retry(mail.id, retryMillis))
+      )
+    }))
 
-/** Sends mails until the scope closes. */
-export const start = (deps: Needs, settings: Smtp.MailSettings): Effect.Effect<MailSender, never, Scope.Scope> =>
-  Effect.gen(function*() {
-    // Many servers send no mail, and the library takes a while to load.
-    const send = (yield* Effect.promise(() => import("./Smtp.ts"))).make(settings)
-    const wake = yield* QueueWorker.start({
+/** Sends mails until the scope closes, whenever `serverNow` gives a mail server. */
+export const start = (
+  deps: Needs,
+  serverNow: () => Smtp.MailSettings | undefined
+): Effect.Effect<MailSender, never, Scope.Scope> =>
+  Effect.map(
+    QueueWorker.start({
       name: "mail",
       everyMillis: pauseMillis,
       sign: WorkSigns.dueIn("mails", "attempt_at"),
       retryMillis: pauseMillis,
       atOnce: mailsAtOnce,
-      claim: (free) => deps.mails.claim(free, claimMillis),
-      handle: (mail: DueMail) => process(deps, send, mail),
+      slow: { afterMillis: Delivery.slowMillis, totalMax: connectionsMax },
+      claim: (free) => {
+        const server = serverNow()
+        if (server === undefined) return Effect.succeed([])
+        return Effect.map(deps.mails.claim(free, Delivery.claimMillis), (due) => due.map((mail) => ({ mail, server })))
+      },
+      handle: ({ mail, server }: { readonly mail: DueMail; readonly server: Smtp.MailSettings }) =>
+        process(deps, server, mail),
       failure: Logs.names.mailFailed,
       itemFailure: Logs.names.mailFailed
-    })
-    return { wake }
-  })
+    }),
+    (wake) => ({ wake })
+  )

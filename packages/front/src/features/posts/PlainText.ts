@@ -31,9 +31,14 @@ const entities: Readonly<Record<string, string>> = {
   "&#39;": "'"
 }
 
-/** For our own HTML. The link that stands in for a quoted post is left out. */
-export const ofHtml = (html: string): string =>
-  html.slice(html.startsWith('<p class="quote-inline">') ? html.indexOf("</p>") : 0)
-    .replaceAll(/<[^<>]*>/g, (tag) => tag === "</p>" ? "\n\n" : tag.startsWith("<br") ? "\n" : "")
+/** Leaves out the link that stands in for a quoted post. */
+export const withoutQuoteLink = (html: string): string =>
+  html.startsWith('<p class="quote-inline">') ? html.slice(html.indexOf("</p>") + "</p>".length) : html
+
+/** For any part of our own HTML. */
+export const ofFragment = (html: string): string =>
+  html.replaceAll(/<[^<>]*>/g, (tag) => tag === "</p>" ? "\n\n" : tag.startsWith("<br") ? "\n" : "")
     .replaceAll(/&[#a-z0-9]{2,4};/g, (entity) => entities[entity] ?? entity)
-    .trim()
+
+/** For the content of a post. */
+export const ofHtml = (html: string): string => ofFragment(withoutQuoteLink(html)).trim()

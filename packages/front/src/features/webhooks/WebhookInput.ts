@@ -4,8 +4,9 @@ import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import type { Choices } from "@rookery/store/internal/webhooks/WebhookStore"
 import { isIP } from "node:net"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
+import { notAllowedHint } from "../../outgoing/OwnersHosts.ts"
 
-export const notAllowedHint = "The setting WEBHOOK_ALLOWED_NETWORKS allows private addresses"
+export { notAllowedHint }
 
 export const tooMany = `a server can have at most ${Webhooks.hooksMax} webhooks`
 

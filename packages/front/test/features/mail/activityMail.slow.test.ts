@@ -3,13 +3,13 @@ import { assert, it } from "@effect/vitest"
 import { Effect, SubscriptionRef } from "effect"
 import { SqlClient } from "effect/sql"
 import { mkdirSync, writeFileSync } from "node:fs"
-import type { AddressInfo } from "node:net"
 import { buffer } from "node:stream/consumers"
 import { type DefaultTreeAdapterMap, parse } from "parse5"
 import PostalMime, { type Email } from "postal-mime"
-import { SMTPServer } from "smtp-server"
 import { type Client, eventually, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
+import { refusal, startMailServer } from "../../fixtures/MailServer.ts"
+import { makeApply } from "../../fixtures/SignUps.ts"
 import { nextMail } from "../../fixtures/SmtpSink.ts"
 
 const preferences = "/api/x/email_preferences"
@@ -19,15 +19,12 @@ const all = { mentions: true, messages: true, follow_requests: true }
 const mailServer = Effect.gen(function*() {
   const mails: Array<Email> = []
   const behaviour = { refusal: "", refusals: 0, hangsUp: false }
-  const server = new SMTPServer({
-    authOptional: true,
+  const server = yield* startMailServer({
     hideSTARTTLS: true,
-    disableReverseLookup: true,
-    closeTimeout: 100,
     onRcptTo: (_, __, answer) => {
       if (behaviour.refusal === "") return answer()
       behaviour.refusals++
-      answer(Object.assign(new Error(behaviour.refusal.slice(4)), { responseCode: Number.parseInt(behaviour.refusal) }))
+      answer(refusal(behaviour.refusal))
     },
     onData: (data, _, answer) =>
       void buffer(data).then((bytes) => PostalMime.parse(bytes)).then((mail) => {
@@ -38,16 +35,10 @@ const mailServer = Effect.gen(function*() {
         }
         mails.push(mail)
         if (!behaviour.hangsUp) return answer()
-        for (const connection of server.connections) connection.close()
+        server.hangUp()
       })
   })
-  const port = yield* Effect.acquireRelease(
-    Effect.callback<number>((resume) =>
-      void server.listen(0, "127.0.0.1", () => resume(Effect.succeed((server.server.address() as AddressInfo).port)))
-    ),
-    () => Effect.callback<void>((resume) => server.close(() => resume(Effect.void)))
-  )
-  return { mails, behaviour, mail: { smtpUrl: `smtp://127.0.0.1:${port}`, from: "a@rookery.example", pollMillis: 40 } }
+  return { mails, behaviour, mail: { smtpUrl: server.url, from: "a@rookery.example", pollMillis: 40 } }
 })
 
 const toolsFor = (client: Client, sql: SqlClient.SqlClient, mails: Array<Email>) => {
@@ -186,6 +177,68 @@ scenario(
 )
 
 scenario(
+  "a mail shows a post as the web app does, and refers to its thread",
+  Effect.fnUntraced(function*({ as, behaviour, client, during, notified }) {
+    const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
+    const group = yield* Groups.make(client, bob!, "class7", { display_name: "Class 7b" })
+    yield* group.add(ann!)
+    const [own, inGroup] = [yield* client.post(ann!, "mine"), { group_id: group.id }]
+    yield* as(ann!, "PATCH", preferences, { mentions: true })
+    const link = `https://example.org/${"worksheet/".repeat(60)}?a=1&b=2`
+    const first = yield* client.post(bob!, `@ann مرحبا بالجميع!\n\nHomework: ${link} #maths`, inGroup)
+    const mistake = yield* client.post(bob!, "@ann wrong person")
+    yield* eventually(as(ann!, "GET", "/api/v1/notifications?types[]=mention"), ({ length }) => length === 2)
+    yield* as(bob!, "PUT", `/api/v1/statuses/${mistake.id}`, { status: "wrong person" })
+    yield* eventually(as(ann!, "GET", `/api/v1/statuses/${mistake.id}`), ({ edited_at }) => edited_at !== null)
+
+    const mail = only(yield* during("11 minutes"))
+    assert.strictEqual(mail.subject, "[Class 7b] bob mentioned you")
+    assert.include(mail.text, `In Class 7b\n> \u200f\u2068@ann\u2069 مرحبا بالجميع!\n>\n> Homework: ${link} #maths\n`)
+    assert.match(mail.html!, /Class 7b<[^]*<div dir="rtl"><a [^>]*@ann"[^]*<div dir="ltr">Homework: <a /)
+    assert.include(mail.html, `href="${link.replace("&", "&amp;")}"`)
+    assert.strictEqual(header(mail, "list-id"), "<notifications.rookery.example>")
+    const thread = `<thread.${first.id}@rookery.example>`
+    assert.deepStrictEqual([mail.references, mail.inReplyTo], [thread, thread])
+
+    // A mail server that hangs up after the final dot gets the mail once.
+    behaviour.hangsUp = true
+    yield* client.post(bob!, "@ann by Friday", { ...inGroup, in_reply_to_id: first.id })
+    assert.strictEqual(only(yield* during("2 hours")).references, thread)
+    behaviour.hangsUp = false
+
+    const quoting = { quoted_status_id: own.id }
+    const quote = yield* client.post(bob!, "@ann well said", quoting)
+    yield* client.post(bob!, "@ann and a pen", { ...inGroup, in_reply_to_id: first.id })
+    yield* notified(ann!, 5)
+    yield* as(bob!, "PUT", `/api/v1/statuses/${quote.id}`, { status: "well said" })
+    yield* eventually(as(ann!, "GET", `/api/v1/statuses/${quote.id}`), ({ edited_at }) => edited_at !== null)
+    const mixed = only(yield* during("2 hours"))
+    assert.deepStrictEqual([mixed.subject, mixed.references], ["bob quoted your post, and 1 more", undefined])
+    assert.include(mixed.text, "> well said\n[Quotes a post]\n")
+  })
+)
+
+scenario(
+  "nobody is away before they were here",
+  Effect.fnUntraced(function*({ as, client, during, sql }) {
+    const [ann, bob] = yield* Effect.forEach(["ann", "bob"], client.signUp)
+    const cat = { token: (yield* (yield* makeApply(client))("cat")).body.access_token, id: "" }
+    for (const one of [ann!, cat]) {
+      yield* as(one, "POST", `/api/v1/accounts/${bob!.id}/follow`)
+      yield* as(one, "PATCH", preferences, { digest: "daily" })
+    }
+    yield* client.post(bob!, "news")
+    // Ann has signed up on the page and not logged in. Cat has used an app, and waits for days.
+    yield* sql`DELETE FROM oauth_tokens WHERE account = ${BigInt(ann!.id)}`
+    yield* sql`UPDATE sign_ups SET confirmed = false WHERE username = 'cat'`
+    assert.isEmpty(yield* during("3 days"))
+    yield* sql`UPDATE sign_ups SET confirmed = true WHERE username = 'cat'`
+    assert.isEmpty(yield* during("1 hour"))
+    assert.strictEqual(only(yield* during("1 day")).to![0]!.address, "cat@rookery.example")
+  })
+)
+
+scenario(
   "the owner's defaults reach members in good standing, and one click ends them, also in members-only mode",
   Effect.fnUntraced(function*({ as, client, during, notified, sql }) {
     const names = ["ann", "off", "frozen", "pending", "bob"]
@@ -246,6 +299,7 @@ scenario(
     assert.match(digest.text!, /94 nests[^]*What shall I bake\?\n\[Poll\][^]*Unread notifications: 1\n/)
     assert.notMatch(digest.text!, /secret|noise/)
     assert.include(unsubscribePath(digest), "list=digest")
+    assert.deepStrictEqual([header(digest, "list-id"), digest.references], ["<digest.rookery.example>", undefined])
     assert.isEmpty(yield* during("6 days"))
 
     // As if the front had died before it finished: the row comes again.

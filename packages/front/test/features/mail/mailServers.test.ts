@@ -1,20 +1,21 @@
 /** Sends mails to a real SMTP server that behaves as those of operators do. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Certificates from "@rookery/testkit/internal/Certificates"
-import { Effect } from "effect"
-import type { AddressInfo } from "node:net"
-import { SMTPServer, type SMTPServerOptions, type SMTPServerSession } from "smtp-server"
+import { Effect, Fiber, Queue } from "effect"
+import { TestClock } from "effect/testing"
+import type { SMTPServerOptions, SMTPServerSession } from "smtp-server"
+import * as Delivery from "../../../src/features/mail/Delivery.ts"
+import * as OwnersServer from "../../../src/features/mail/OwnersServer.ts"
 import * as Smtp from "../../../src/features/mail/Smtp.ts"
+import { refusal, startMailServer } from "../../fixtures/MailServer.ts"
 
 /** It offers STARTTLS with a self-signed certificate for another name, as Debian's Postfix and Exim do. */
 const serverWith = Effect.fnUntraced(function*(options: SMTPServerOptions = {}) {
   const { cert, key } = yield* Certificates.makeAuthority
   const sessions: Array<SMTPServerSession> = []
-  const server = new SMTPServer({
+  const { port } = yield* startMailServer({
     cert,
     key,
-    authOptional: true,
-    disableReverseLookup: true,
     onAuth: ({ password }, _, answer) => password === "p@ss" ? answer(null, { user: "ann" }) : answer(new Error("no")),
     onData: (data, session, answer) => {
       sessions.push({ ...session })
@@ -22,20 +23,11 @@ const serverWith = Effect.fnUntraced(function*(options: SMTPServerOptions = {}) 
     },
     ...options
   })
-  const port = yield* Effect.acquireRelease(
-    Effect.callback<number>((resume) =>
-      void server.listen(0, "127.0.0.1", () => resume(Effect.succeed((server.server.address() as AddressInfo).port)))
-    ),
-    () => Effect.callback<void>((resume) => server.close(() => resume(Effect.void)))
-  )
   return { address: `127.0.0.1:${port}`, sessions }
 })
 
 const from = "no-reply@rookery.example"
 const mail = { to: "ann@example.org", subject: "s", text: "t" }
-
-const refusal = (answer: string) =>
-  Object.assign(new Error(answer.slice(4)), { responseCode: Number(answer.slice(0, 3)) })
 
 describe("a mail server on this machine", () => {
   it.live("gets mails although its certificate is self-signed, also if it wants TLS before a login", () =>
@@ -100,4 +92,64 @@ describe("a refused mail", () => {
         assert.strictEqual(failure.isFinal, isFinal, failure.reason)
       }
     })))
+})
+
+describe("the owner's mail server", () => {
+  const settings = { publicUrl: "https://rookery.example", title: "Test", webhookNetworks: ["127.0.0.1"] }
+
+  it("needs a mail port, or one from 1024", () => {
+    const ports = [0, 22, 25, 80, 443, 465, 587, 1_023, 1_024, 2_525, 65_536]
+    const allowed = ports.filter((port) => OwnersServer.problemOf(settings, { host: "127.0.0.1", port }) === undefined)
+    assert.deepStrictEqual(allowed, [25, 465, 587, 1_024, 2_525])
+  })
+
+  it.live("must have a certificate for its name, wherever the name leads", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { address, sessions } = yield* serverWith()
+      const named = { ...settings, outgoing: { resolve: async () => ["127.0.0.1"] } }
+      const server = { port: Number(address.split(":")[1]), username: "ann", password: "p@ss", sender: from }
+      const sendTo = (host: string) => Smtp.make(OwnersServer.settingsOf(named, { ...server, host }))(mail)
+      assert.include((yield* Effect.flip(sendTo("mail.rookery.test"))).reason, "certificate")
+      yield* sendTo("localhost")
+      assert.deepStrictEqual(sessions.map(({ secure, user }) => [secure, user]), [[true, "ann"]])
+    })))
+})
+
+describe("a mail whose final dot gets no answer yet", () => {
+  const waiting = Effect.gen(function*() {
+    const dots = yield* Queue.unbounded<(error?: Error) => void>()
+    const { hangUp, url } = yield* startMailServer({
+      hideSTARTTLS: true,
+      onData: (data, _, answer) => void data.resume().on("end", () => Queue.offerUnsafe(dots, answer))
+    })
+    const row = { renewals: 0, isSettled: false }
+    const claim = {
+      renew: Effect.sync(() => void row.renewals++),
+      settle: Effect.sync(() => void (row.isSettled = true))
+    }
+    const fiber = yield* Effect.forkChild(Delivery.send({ smtpUrl: url, from }, mail, claim))
+    return { answer: yield* Queue.take(dots), fiber, hangUp, row }
+  })
+
+  it.effect("keeps its claim, and stays in the queue if it is then refused", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { answer, fiber, row } = yield* waiting
+      yield* TestClock.adjust("10 minutes")
+      assert.isAbove(row.renewals, 600_000 / Delivery.claimMillis)
+      answer(refusal("451 4.3.0 Try again"))
+      assert.include((yield* Effect.flip(Fiber.join(fiber))).reason, "451")
+      assert.isFalse(row.isSettled)
+    })))
+
+  it.effect.each(["the server hangs up", "the time is over", "the front stops"])(
+    "is not sent again if %s",
+    (end) =>
+      Effect.scoped(Effect.gen(function*() {
+        const { fiber, hangUp, row } = yield* waiting
+        if (end === "the server hangs up") hangUp()
+        if (end === "the time is over") yield* TestClock.adjust("31 minutes")
+        yield* end === "the front stops" ? Fiber.interrupt(fiber) : Fiber.join(fiber)
+        assert.isTrue(row.isSettled)
+      }))
+  )
 })

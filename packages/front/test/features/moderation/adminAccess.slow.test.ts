@@ -100,6 +100,10 @@ moderator admin:write:reports                DELETE x/keywords/:id
 moderator admin:read                         GET    x/log
 owner     admin:write                        PUT    x/logo
 owner     admin:write                        DELETE x/logo
+owner     admin:read                         GET    x/mail
+owner     admin:write                        PUT    x/mail
+owner     admin:write                        DELETE x/mail
+owner     admin:write                        POST   x/mail/test
 moderator admin:write                        DELETE x/posts/:id
 moderator admin:read                         GET    x/overview
 admin     admin:read                         POST   x/preview

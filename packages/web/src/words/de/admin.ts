@@ -117,8 +117,6 @@ export const admin = {
       backup: "Sicherung erstellen"
     },
     guides: {
-      mail:
-        "Mit E-Mail können Mitglieder ihr Passwort zurücksetzen und erfahren, was sie verpasst haben. Besorge ein SMTP-Konto, setze diese Umgebungsvariablen und starte den Server neu.",
       address:
         "Links und Einladungen haben jetzt eine Adresse, die nur auf diesem Rechner oder in diesem Netz funktioniert. Richte eine Domain auf den Server, schalte einen Proxy mit HTTPS davor, setze diese Umgebungsvariablen und starte den Server neu.",
       backup:

@@ -26,8 +26,40 @@ export const mail = {
   },
   changeAddress: "E-Mail-Adresse ändern",
   owner: {
-    hint: "Welche E-Mails Mitglieder standardmäßig bekommen",
+    hint: "Der Mailserver, und welche E-Mails Mitglieder bekommen",
     server: "Mailserver",
+    serverHint:
+      "Mit E-Mail können Mitglieder ihr Passwort zurücksetzen und erfahren, was sie verpasst haben. Diese Angaben findest du bei deinem Mailanbieter unter „SMTP“.",
+    fields: {
+      host: "Host",
+      port: "Port",
+      portHint: "Meist 587 oder 465.",
+      username: "Benutzername",
+      password: "Passwort",
+      passwordKept: "Ein Passwort ist gespeichert. Lass das Feld leer, um es zu behalten.",
+      passwordCleared: "Das gespeicherte Passwort geht an keinen anderen Host. Gib es neu ein.",
+      sender: "Absenderadresse",
+      senderHint: "E-Mails kommen von dieser Adresse, mit dem Namen deines Servers."
+    },
+    willConfirm:
+      "Sobald du speicherst, müssen neue Konten ihre E-Mail-Adresse bestätigen. Für bisherige Mitglieder ändert sich nichts.",
+    confirms: "Neue Konten müssen jetzt ihre E-Mail-Adresse bestätigen. Für bisherige Mitglieder ändert sich nichts.",
+    noConfirmation: "Neue Konten müssen ihre E-Mail-Adresse nicht bestätigen.",
+    changeConfirmation: "Unter Registrierung ändern",
+    remove: "Entfernen",
+    removeMeaning:
+      "Der Server verschickt dann keine E-Mails mehr, und Mitglieder können ihr Passwort nicht mehr selbst zurücksetzen. Das gespeicherte Passwort wird gelöscht.",
+    test: {
+      title: "Test",
+      hint: "Schickt mit den gespeicherten Einstellungen eine E-Mail an deine eigene Adresse.",
+      send: "Test-E-Mail senden",
+      sending: "Warten auf den Mailserver …",
+      accepted: (to) => `Der Mailserver hat die E-Mail an ${to} angenommen. Seine Antwort:`,
+      refused: (to) => `Der Mailserver hat die E-Mail an ${to} abgelehnt. Seine Antwort:`,
+      failed: (to) => `Die E-Mail an ${to} hat den Mailserver nicht erreicht. Prüfe Host und Port.`,
+      unanswered: (to) =>
+        `Der Mailserver hat die E-Mail an ${to} bekommen, aber nicht geantwortet. Sie kann noch ankommen.`
+    },
     hasServer: "E-Mails gehen über den Mailserver aus SMTP_URL hinaus.",
     defaults: "Vorgaben für Mitglieder",
     defaultsHint: "Sie gelten, bis Mitglieder selbst wählen. Was ein Mitglied ausgeschaltet hat, bleibt aus.",

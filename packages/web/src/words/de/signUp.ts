@@ -18,7 +18,7 @@ export const signUp = {
     },
     confirm: "E-Mail-Adressen bestätigen",
     confirmHint: "Neue Konten und Adressen gelten erst, wenn der Link in einer E-Mail geöffnet wurde.",
-    noMail: "Das wirkt erst, wenn ein Mailserver eingerichtet ist (SMTP_URL)."
+    noMail: "Das wirkt erst, wenn du unter E-Mail einen Mailserver einrichtest."
   },
   invitations: {
     one: "Einladung",

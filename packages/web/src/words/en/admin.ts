@@ -117,8 +117,6 @@ export const admin = {
       backup: "Make a backup"
     },
     guides: {
-      mail:
-        "With email, members can reset their password and hear what they missed. Get an SMTP account from a mail provider, set these environment variables, and restart the server.",
       address:
         "Links and invitations now have an address that works only on this machine or network. Point a domain at the server, put a proxy with HTTPS in front of it, set these environment variables, and restart the server.",
       backup:

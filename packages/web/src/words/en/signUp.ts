@@ -18,7 +18,7 @@ export const signUp = {
     },
     confirm: "Confirm email addresses",
     confirmHint: "New accounts and new addresses count once the link in a mail is opened.",
-    noMail: "This has no effect until the operator sets a mail server (SMTP_URL)."
+    noMail: "This has no effect until you set up a mail server under Email."
   },
   invitations: {
     one: "Invitation",

@@ -117,8 +117,6 @@ export const admin = {
       backup: "Haz una copia de seguridad"
     },
     guides: {
-      mail:
-        "Con el correo, los miembros pueden restablecer su contraseña y saber qué se han perdido. Consigue una cuenta SMTP, define estas variables de entorno y reinicia el servidor.",
       address:
         "Los enlaces y las invitaciones tienen ahora una dirección que solo funciona en este equipo o esta red. Apunta un dominio al servidor, pon delante un proxy con HTTPS, define estas variables de entorno y reinicia el servidor.",
       backup:

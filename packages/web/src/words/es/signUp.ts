@@ -18,7 +18,7 @@ export const signUp = {
     },
     confirm: "Confirmar direcciones de correo",
     confirmHint: "Las cuentas y direcciones nuevas valen al abrir el enlace de un correo.",
-    noMail: "No tiene efecto hasta que se configure un servidor de correo (SMTP_URL)."
+    noMail: "No tiene efecto hasta que configures un servidor en Correo."
   },
   invitations: {
     one: "Invitación",

@@ -18,7 +18,7 @@ export const signUp = {
     },
     confirm: "メールアドレスを確認する",
     confirmHint: "新しいアカウントとアドレスは、メールのリンクを開くと有効になります。",
-    noMail: "メールサーバー（SMTP_URL）が設定されるまで効果はありません。"
+    noMail: "「メール」でメールサーバーを設定するまで効果はありません。"
   },
   invitations: {
     one: "招待",

@@ -18,7 +18,7 @@ export const signUp = {
     },
     confirm: "验证邮箱地址",
     confirmHint: "新账号和新邮箱需打开邮件中的链接后才生效。",
-    noMail: "设置邮件服务器（SMTP_URL）后才会生效。"
+    noMail: "在“邮件”中设置邮件服务器后才会生效。"
   },
   invitations: {
     one: "邀请",

@@ -23,6 +23,6 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Stores | Scope.S
       instances: yield* InstanceStore,
       notifications: yield* NotificationStore
     }
-    if (deps.settings.mail !== undefined) yield* ActivityMailer.start(needs, deps.settings.mail)
+    yield* ActivityMailer.start(needs)
     return { routes: [...ChoiceRoutes.routes(needs), ...UnsubscribeRoutes.routes(needs)] }
   })

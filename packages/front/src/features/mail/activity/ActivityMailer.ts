@@ -11,7 +11,9 @@ import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import type { ActivityMailStore, DueMember, Recipient } from "@rookery/store/internal/mail/ActivityMailStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../../Deps.ts"
+import * as AddressRule from "../../../outgoing/AddressRule.ts"
 import { optionsOf } from "../../../Settings.ts"
+import * as Delivery from "../Delivery.ts"
 import type * as Smtp from "../Smtp.ts"
 import * as Digest from "./Digest.ts"
 import * as Layout from "./Layout.ts"
@@ -22,11 +24,12 @@ type Needs = Digest.Needs & Unread.Needs & UnsubscribeLink.Needs & Pick<Deps, "o
   readonly activityMails: ActivityMailStore["Service"]
 }
 
-type Sending = Needs & { readonly send: ReturnType<typeof Smtp.make> }
+type Sending = Needs & { readonly server: Smtp.MailSettings }
 
 /** Mails about passwords have connections of their own. */
 const atOnce = 2
-const claimMillis = 300_000
+/** With those that wait for a slow answer. */
+const connectionsMax = 16
 const usualPollMillis = 60_000
 /** The pause after a failure is this many polls, and doubles. All attempts together take about five hours. */
 const retryPolls = 5
@@ -37,9 +40,13 @@ const stepPauseMillis = 100
 
 const count = (result: string): void => void Metrics.activityMails.at(result).value++
 
+/** Ids in headers have no brackets or colons, which an IPv6 address has. */
+const hostOf = ({ publicUrl }: Needs["settings"]): string => AddressRule.hostOf(new URL(publicUrl)).replaceAll(":", "-")
+
 const mailOf = ({ instances, settings }: Needs, to: Recipient, list: List, content: Layout.Content) =>
   Effect.map(UnsubscribeLink.make({ instances, settings }, to.id, list), (unsubscribeLink): Smtp.Mail => {
     const words = wordsIn(to.language)
+    const host = hostOf(settings)
     const settingsLink = settings.publicUrl + UnsubscribeLink.settingsPath
     const frame = { words, server: settings.title, username: to.username, settingsLink, unsubscribeLink }
     return {
@@ -49,17 +56,22 @@ const mailOf = ({ instances, settings }: Needs, to: Recipient, list: List, conte
       text: Layout.textOf(content, frame),
       html: Layout.htmlOf(content, frame),
       language: words.language.code,
-      unsubscribeLink
+      unsubscribeLink,
+      listId: `${list}.${host}`,
+      threadId: content.thread === undefined ? undefined : `thread.${content.thread}@${host}`
     }
   })
+
+const send = ({ activityMails, server }: Sending, to: Recipient, mail: Smtp.Mail, settle: Delivery.Claim["settle"]) =>
+  Delivery.send(server, mail, { renew: activityMails.postpone(to.id, Delivery.claimMillis), settle })
 
 const notify = Effect.fnUntraced(function*(needs: Sending, to: Recipient) {
   if (!to.mayBeNotified || to.overdueUpTo <= to.notifiedUpTo) return
   const content = yield* Unread.contentFor(needs, to)
   if (content === undefined) return yield* needs.activityMails.markNotified(to.id, to.overdueUpTo, false)
-  yield* needs.send(yield* mailOf(needs, to, "notifications", content))
+  const mail = yield* mailOf(needs, to, "notifications", content)
+  yield* send(needs, to, mail, needs.activityMails.markNotified(to.id, to.settledUpTo, true))
   count("notifications")
-  yield* needs.activityMails.markNotified(to.id, to.settledUpTo, true)
 })
 
 const sendDigest = Effect.fnUntraced(function*(needs: Sending, to: Recipient) {
@@ -67,10 +79,7 @@ const sendDigest = Effect.fnUntraced(function*(needs: Sending, to: Recipient) {
   const content = yield* Digest.contentFor(needs, to)
   const mail = content && (yield* mailOf(needs, to, "digest", content))
   if (!(yield* needs.activityMails.takeDigest(to)) || mail === undefined) return
-  yield* Effect.tapError(
-    needs.send(mail),
-    ({ mayHaveArrived }) => mayHaveArrived === true ? Effect.void : needs.activityMails.returnDigest(to)
-  )
+  yield* Effect.tapError(send(needs, to, mail, Effect.void), () => needs.activityMails.returnDigest(to))
   count("digest")
 })
 
@@ -103,23 +112,27 @@ const work = Effect.fnUntraced(function*(needs: Sending, pollMillis: number, { a
   })
 })
 
-/** Works until the scope closes. */
-export const start = (needs: Needs, settings: Smtp.MailSettings): Effect.Effect<void, never, Scope.Scope> =>
+/** Works until the scope closes, whenever there is a mail server. */
+export const start = (needs: Needs): Effect.Effect<void, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const { activityMails, overload } = needs
-    const { pollMillis = usualPollMillis } = settings
-    const sending = { ...needs, send: (yield* Effect.promise(() => import("../Smtp.ts"))).make(settings) }
+    const { activityMails, overload, settings } = needs
+    const pollMillis = settings.mail?.pollMillis ?? usualPollMillis
+    const rests = (): boolean => settings.mail === undefined || overload.isSaving()
     const wake = yield* QueueWorker.start({
       name: "activity-mail",
       everyMillis: pollMillis,
       retryMillis: pollMillis,
       atOnce,
-      claim: (free) => overload.isSaving() ? Effect.succeed([]) : activityMails.claim(free, claimMillis),
-      handle: (member: DueMember) => work(sending, pollMillis, member),
+      slow: { afterMillis: Delivery.slowMillis, totalMax: connectionsMax },
+      claim: (free) => rests() ? Effect.succeed([]) : activityMails.claim(free, Delivery.claimMillis),
+      handle: (member: DueMember) =>
+        settings.mail === undefined
+          ? activityMails.finish(member.account)
+          : work({ ...needs, server: settings.mail }, pollMillis, member),
       itemFailure: Logs.names.mailFailed
     })
     const search = Effect.gen(function*() {
-      if (overload.isSaving()) return undefined
+      if (rests()) return undefined
       const goesOn = yield* activityMails.search(optionsOf(needs.settings), membersPerStep, pollMillis)
       wake()
       return goesOn ? Jobs.after(stepPauseMillis) : undefined

@@ -64,11 +64,14 @@ export const contentFor = Effect.fnUntraced(function*(needs: Needs, to: Recipien
   if (posts.length === 0 && !unread.some(({ row }) => row.createdAt > since)) return undefined
   const words = wordsIn(to.language)
   const texts = words.activityMail
+  const groupNames = yield* Entries.groupNamesOf(needs.hydration, posts)
   const count = unread.length > notificationsMax ? `${notificationsMax}+` : `${unread.length}`
   return {
     subject: texts.digestSubject(settings.title),
     heading: texts.digestHeading,
-    entries: posts.map((post) => Entries.ofPost({ settings, words, context: "home" }, post, (name) => name)),
+    entries: posts.map((post) =>
+      Entries.ofPost({ settings, words, context: "home", groupNames }, post, (name) => name)
+    ),
     more: unread.length === 0 ? undefined : texts.unread(count),
     action: { label: texts.seeAll, link: `${settings.publicUrl}/${posts.length === 0 ? "notifications" : ""}` }
   } satisfies Content

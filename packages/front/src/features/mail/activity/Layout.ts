@@ -1,8 +1,10 @@
 /** A mail about activity as plain text and as HTML. It loads nothing, so it tells nobody that it was opened. */
+import { ofFirstLetter } from "@rookery/domain/internal/text/Direction"
 import { isolated } from "@rookery/domain/internal/words/Languages"
 import type { Words } from "@rookery/domain/internal/words/Words"
 import { html, inSentence, type Markup } from "../../pages/Html.ts"
 import type { Entry } from "./Entries.ts"
+import type { Line, Run } from "./PostLines.ts"
 
 export interface Content {
   readonly subject: string
@@ -10,6 +12,8 @@ export interface Content {
   readonly entries: ReadonlyArray<Entry>
   /** A sentence after the entries. */
   readonly more: string | undefined
+  /** The id of the first post of the thread, if all entries are in one. */
+  readonly thread?: bigint | undefined
   /** The main link. */
   readonly action: { readonly label: string; readonly link: string }
 }
@@ -22,14 +26,27 @@ export interface Frame {
   readonly unsubscribeLink: string
 }
 
+const directionMarks = { ltr: "\u200e", rtl: "\u200f" }
+
+/**
+ * Mail programs take the direction of plain text from the first letter of a line, so a mark precedes a misleading one.
+ * Addresses get no marks, which could become a part of the link.
+ */
+const lineText = ({ direction, runs }: Line): string => {
+  const isName = ({ link, text }: Run): boolean => link !== undefined && link !== text
+  const text = runs.map((run) => direction === "rtl" && isName(run) ? isolated(run.text) : run.text).join("").trim()
+  return (ofFirstLetter(text) ?? direction) === direction ? text : directionMarks[direction] + text
+}
+
 /** Members' lines are quoted, so that none can pass for one of ours. */
 export const textOf = ({ action, entries, heading, more }: Content, frame: Frame): string => {
   const texts = frame.words.activityMail
   const handle = (name: string) => frame.words.language.direction === "rtl" ? isolated(`@${name}`) : `@${name}`
-  const entryText = ({ lines, link, name, notes, title, username }: Entry) =>
+  const entryText = ({ group, lines, link, name, notes, title, username }: Entry) =>
     [
       title(`${name} (${handle(username)})`),
-      ...lines.map((line) => `> ${line}`.trimEnd()),
+      ...group === undefined ? [] : [texts.inGroup(group)],
+      ...lines.map((line) => `> ${lineText(line)}`.trimEnd()),
       ...notes.map((note) => `[${note}]`),
       link
     ].join("\n")
@@ -52,17 +69,31 @@ const darkStyle = `@media (prefers-color-scheme: dark) {
 const quiet = "color:#67636f;font-size:14px"
 const line = "border-top:1px solid #e4dfd5"
 
-const linesHtml = (lines: Entry["lines"]): Markup => ({ markup: lines.map((one) => html`${one}`.markup).join("<br>") })
+/** As in the web app, a link has its own direction, and an address no scheme. */
+const runHtml = ({ link, text }: Run): Markup =>
+  link === undefined
+    ? html`${text}`
+    : html`<a class="link" dir="auto" href="${link}" style="color:#4a3fc0">${
+      link === text ? text.slice(text.indexOf("//") + 2) : text
+    }</a>`
+
+const lineHtml = ({ direction, runs }: Line): Markup =>
+  runs.length === 0 ? html`<div style="height:12px"></div>` : html`<div dir="${direction}">${runs.map(runHtml)}</div>`
+
+const groupHtml = ({ inGroup }: Words["activityMail"], name: string): Markup =>
+  html`<div class="quiet" style="${quiet}">${inSentence(inGroup, html`<b dir="auto">${name}</b>`)}</div>`
 
 const personHtml = (name: string, username: string): Markup =>
   html`<b dir="auto">${name}</b> <span class="quiet" dir="ltr" style="${quiet}">@${username}</span>`
 
-const entryHtml = (open: string) => ({ lines, link, name, notes, title, username }: Entry): Markup => html`
+const entryHtml =
+  (texts: Words["activityMail"]) => ({ group, lines, link, name, notes, title, username }: Entry): Markup => html`
 <div class="entry" style="${line};padding:16px 0">
+${group === undefined ? undefined : groupHtml(texts, group)}
 <div>${inSentence(title, personHtml(name, username))}</div>
-${lines.length === 0 ? undefined : html`<div dir="auto" style="margin-top:4px">${linesHtml(lines)}</div>`}
+${lines.length === 0 ? undefined : html`<div style="margin-top:4px">${lines.map(lineHtml)}</div>`}
 ${notes.map((note) => html`<div class="quiet" style="${quiet};margin-top:4px">${note}</div>`)}
-<div style="margin-top:4px"><a class="link" href="${link}" style="color:#4a3fc0;font-size:14px">${open}</a></div>
+<div style="margin-top:4px"><a class="link" href="${link}" style="color:#4a3fc0;font-size:14px">${texts.open}</a></div>
 </div>`
 
 /** Some programs replace the elements `html` and `body`, so the page has the direction too. */
@@ -77,7 +108,7 @@ export const htmlOf = ({ action, entries, heading, more, subject }: Content, fra
 <div style="max-width:560px;margin:0 auto">
 <div class="link" style="color:#4a3fc0;font-weight:700"><span dir="auto">${frame.server}</span></div>
 <h1 class="text" style="margin:8px 0 20px;font-size:24px;line-height:1.25">${heading}</h1>
-${entries.map(entryHtml(texts.open))}
+${entries.map(entryHtml(texts))}
 ${more === undefined ? undefined : html`<div class="entry" style="${line};padding:16px 0">${more}</div>`}
 <p style="margin:8px 0 32px"><a class="button" href="${action.link}" style="display:inline-block;padding:10px 20px;border-radius:10px;background:#4a3fc0;color:#ffffff;font-weight:600;text-decoration:none">${action.label}</a></p>
 <div class="entry quiet" style="${line};padding-top:16px;${quiet}">${texts.why(frame.server, `@${frame.username}`)}<br>
