@@ -2,6 +2,7 @@
  * Finds the datacenter that must answer a request. It is the one that stores the request's token or other secret
  * (SecretOwner.ts). For a log-in, it is the one that owns the account.
  */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import * as Media from "@rookery/domain/internal/media/Media"
 import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
 import { Unreachable } from "@rookery/front/internal/datacenters/Unreachable"
@@ -24,7 +25,6 @@ import * as Fields from "@rookery/front/internal/http/input/Fields"
 import * as Input from "@rookery/front/internal/http/input/Input"
 import type { Route } from "@rookery/front/internal/http/Route"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"

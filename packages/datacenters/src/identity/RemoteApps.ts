@@ -2,10 +2,10 @@
  * Finds client programs that other datacenters registered, and stores a copy of each. Also answers other datacenters'
  * questions about programs and e-mail addresses.
  */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"

@@ -8,7 +8,7 @@ import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Invalidations from "@rookery/entities/internal/Invalidations"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { type AccountRow, AccountStore, usernameKey } from "@rookery/store/internal/accounts/AccountStore"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
+import * as EmailSql from "@rookery/store/internal/accounts/EmailSql"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { isMember } from "@rookery/store/internal/posts/AudienceSql"
 import { Effect } from "effect"
@@ -185,7 +185,7 @@ export const serve = Effect.fnUntraced(function*({ datacenters, links }: Linked)
     context,
     MoveRequests.prepare,
     Effect.fnUntraced(function*({ email }) {
-      const isEmailTaken = email !== null && (yield* EmailSpellings.isTaken(sql, email))
+      const isEmailTaken = email !== null && (yield* EmailSql.isTaken(sql, email))
       return { id: AccountId.make(yield* ids.mint), isEmailTaken }
     })
   )

@@ -44,7 +44,7 @@ const story = Effect.fnUntraced(function*({ all }: DatacentersFixture) {
   }
 
   for (const email of [`@${unicode}`, `ada@${unicode}`]) {
-    const { body } = yield* owner.as("GET", `/api/v2/admin/accounts?${new URLSearchParams({ email })}`)
+    const { body } = yield* owner.as("GET", `/api/v2/admin/accounts?email=${encodeURIComponent(email)}`)
     assert.include(body.map(({ username }) => username), "ada")
   }
   yield* owner.as("POST", "/api/v1/admin/email_domain_blocks", { domain: unicode })

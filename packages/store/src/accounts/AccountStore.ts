@@ -1,4 +1,5 @@
 /** Accounts as rows: profiles, counters and credentials. */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Context, Effect } from "effect"
@@ -15,7 +16,7 @@ import { ownRecords } from "../transfer/OwnRecordsPostgres.ts"
 import { removeAccount } from "./AccountRemoval.ts"
 import type { AccountRow, Credentials, DirectoryOrder, NewAccount, ProfileChange, TakenField } from "./AccountTypes.ts"
 import { directory, type DirectoryQuery } from "./Directory.ts"
-import * as EmailSpellings from "./EmailSpellings.ts"
+import * as EmailSql from "./EmailSql.ts"
 
 export * from "./AccountTypes.ts"
 
@@ -70,7 +71,7 @@ const accountOf = (row: Row): AccountRow => ({
 export const usernameKey = (username: string): string => storable(username).normalize("NFKC").toLowerCase()
 
 /** Normalises an e-mail address for comparison. */
-export const emailKey = EmailSpellings.keyOf
+export const emailKey = (email: string): string => EmailSpellings.keyOf(storable(email))
 
 const takenBy = (error: SqlError.SqlError): TakenField | undefined => {
   if (error.reason._tag !== "UniqueViolation") return undefined
@@ -110,9 +111,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at,
           display_name)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
-          ${email === null ? null : EmailSpellings.storedFormOf(email)}, ${account.passwordHash}, ${account.admin}, ${
-            account.locked === true
-          },
+          ${
+            email === null ? null : EmailSpellings.storedFormOf(storable(email))
+          }, ${account.passwordHash}, ${account.admin}, ${account.locked === true},
           CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")})
         RETURNING id, no, username, email
       ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}${linked}
@@ -126,7 +127,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /** Creates the account with its author and reader rows. Returns the new row, or the field that is already taken. */
   const create = (account: NewAccount): Sql<AccountRow | TakenField> =>
-    EmailSpellings.unlessTaken(sql, account.email ?? "", write(account)).pipe(
+    EmailSql.unlessTaken(sql, account.email ?? "", write(account)).pipe(
       Effect.flatMap((done): Sql<AccountRow | TakenField> =>
         done === "Taken" ? Effect.succeed("email") : Effect.map(byIds([account.id]), (rows) => rows[0]!)
       ),
@@ -182,7 +183,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   /** Finds credentials by username or e-mail address. Of two accounts with one address, the typed spelling decides. */
   const credentials = (login: string): Sql<Credentials | undefined> => {
-    const forms = texts(EmailSpellings.formsOf(login))
+    const forms = texts(EmailSpellings.formsOf(storable(login)))
     return Effect.map(
       sql<Omit<Credentials, "disabledAt"> & { disabledAt: Date | null }>`
         SELECT id, username, email, ${sql.literal(waitsForSql("accounts.id"))} AS "waitsFor",

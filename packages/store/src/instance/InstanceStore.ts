@@ -13,6 +13,10 @@ import * as RoleWrites from "../moderation/sanctions/RoleWrites.ts"
 import * as Secrets from "../secrets/Secrets.ts"
 import * as DoctorKey from "./DoctorKey.ts"
 
+export type { Change as MailServerChange, MailServer } from "../mail/MailServerRows.ts"
+/** No secret may begin with it. */
+export { mark as encryptedMark } from "../secrets/Keyring.ts"
+
 /** What an owner has saved. Null for a value that was never saved. */
 export interface SavedSettings extends Readonly<Record<Name, string | null>> {
   /** Milliseconds since 1970. It rises with every change. */

@@ -2,13 +2,14 @@
  * Confirms and changes e-mail addresses. A change that waits is a row of `account_keys` with the purpose `new-email`,
  * so it expires, and a new password cancels it. Links have the purpose `email`; those of the status page, `sign-up`.
  */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
-import * as EmailSpellings from "../accounts/EmailSpellings.ts"
-import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
+import * as EmailSql from "../accounts/EmailSql.ts"
+import { operation, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
 import { mailsMax } from "../mail/MailStore.ts"
 import { waitsForSql } from "./Applications.ts"
 
@@ -90,7 +91,7 @@ export const make = (sql: SqlClient.SqlClient) => {
   /** An account keeps its own address, also if an earlier release gave it to another one in the other spelling. */
   const moveTo = (before: AddressState, email: string, isConfirmed: boolean): Sql<"Done" | "Taken"> => {
     const write = Effect.as(setAddress(before.id, email, isConfirmed), "Done" as const)
-    return EmailSpellings.isSame(email, before.email) ? write : EmailSpellings.unlessTaken(sql, email, write)
+    return EmailSpellings.isSame(email, before.email) ? write : EmailSql.unlessTaken(sql, email, write)
   }
 
   const change = Effect.fnUntraced(function*({ account, language, needsConfirmation, ...rest }: AddressChange) {
@@ -98,8 +99,8 @@ export const make = (sql: SqlClient.SqlClient) => {
     const before = yield* state(account)
     if (before === undefined) return "Done"
     const isOwn = EmailSpellings.isSame(rest.email, before.email)
-    const email = isOwn ? before.email! : EmailSpellings.storedFormOf(rest.email)
-    if (!isOwn && (yield* EmailSpellings.isTaken(sql, email))) return "Taken"
+    const email = isOwn ? before.email! : EmailSpellings.storedFormOf(storable(rest.email))
+    if (!isOwn && (yield* EmailSql.isTaken(sql, email))) return "Taken"
     if (needsConfirmation && before.waitsFor !== "confirmation") {
       yield* cancelChange(account)
       yield* sql`

@@ -1,8 +1,8 @@
 import { assert, it } from "@effect/vitest"
+import { isSame, spellingsOf, storedFormOf } from "@rookery/domain/internal/accounts/EmailSpellings"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
-import { isSame, spellingsOf, storedFormOf } from "../../src/accounts/EmailSpellings.ts"
 import { SignUpStore } from "../../src/signUp/SignUpStore.ts"
 import { account, makeLayer } from "../Database.ts"
 

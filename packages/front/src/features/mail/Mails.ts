@@ -1,7 +1,7 @@
 /** Writes the mails that wait in the database: who gets each kind, and where its link leads. */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type AccessChange, english, type MailKind, wordsIn } from "@rookery/domain/internal/words/Words"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { DueMail } from "@rookery/store/internal/mail/MailStore"
 import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"

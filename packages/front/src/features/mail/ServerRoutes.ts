@@ -1,9 +1,8 @@
 /** Lets the owner set up the mail server, and try it. No answer contains its password. */
 import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
 import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
-import type { Change } from "@rookery/store/internal/mail/MailServerRows"
+import { encryptedMark, type MailServerChange } from "@rookery/store/internal/instance/InstanceStore"
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import { mark } from "@rookery/store/internal/secrets/Keyring"
 import { Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import { domainToASCII } from "node:url"
@@ -76,12 +75,12 @@ const hostOf = (text: string): string => {
   return EmailAddress.isValid(`a@${name}`) ? domainToASCII(name) : ""
 }
 
-const problemOf = ({ settings }: Needs, change: Change): string | undefined => {
+const problemOf = ({ settings }: Needs, change: MailServerChange): string | undefined => {
   if (OwnersServer.isFixed(settings)) return "the mail server is set by the environment variable SMTP_URL"
   if (change.host === "") return "host must be a name such as smtp.example.org, or an IP address, without a port"
   if (!EmailAddress.isValid(change.sender)) return "sender must be an email address, without a name"
   if (change.username === "" && change.password !== "") return "a password needs a username"
-  if (change.password?.startsWith(mark) === true) return `password must not begin with ${mark}`
+  if (change.password?.startsWith(encryptedMark) === true) return `password must not begin with ${encryptedMark}`
   return OwnersServer.problemOf(settings, change)
 }
 

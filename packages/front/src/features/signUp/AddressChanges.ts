@@ -1,6 +1,6 @@
 /** Gives an account another e-mail address, or sends the link for the awaited one again. */
 import * as EmailAddress from "@rookery/domain/internal/accounts/EmailAddress"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"

@@ -1,9 +1,9 @@
 /** Accounts of all datacenters as the staff sees them, and their roles. */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { Role } from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
-import * as EmailSpellings from "../../accounts/EmailSpellings.ts"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operations, type Sql, texts } from "../../db/Statement.ts"
 import { isPerson } from "../../groups/GroupSql.ts"

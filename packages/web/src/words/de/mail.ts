@@ -54,10 +54,10 @@ export const mail = {
       hint: "Schickt mit den gespeicherten Einstellungen eine E-Mail an deine eigene Adresse.",
       send: "Test-E-Mail senden",
       sending: "Warten auf den Mailserver …",
-      accepted: (to) => `Der Mailserver hat die E-Mail an ${to} angenommen. Seine Antwort:`,
-      refused: (to) => `Der Mailserver hat die E-Mail an ${to} abgelehnt. Seine Antwort:`,
-      failed: (to) => `Die E-Mail an ${to} hat den Mailserver nicht erreicht. Prüfe Host und Port.`,
-      unanswered: (to) =>
+      accepted: (to: string): string => `Der Mailserver hat die E-Mail an ${to} angenommen. Seine Antwort:`,
+      refused: (to: string): string => `Der Mailserver hat die E-Mail an ${to} abgelehnt. Seine Antwort:`,
+      failed: (to: string): string => `Die E-Mail an ${to} hat den Mailserver nicht erreicht. Prüfe Host und Port.`,
+      unanswered: (to: string): string =>
         `Der Mailserver hat die E-Mail an ${to} bekommen, aber nicht geantwortet. Sie kann noch ankommen.`
     },
     hasServer: "E-Mails gehen über den Mailserver aus SMTP_URL hinaus.",

@@ -55,10 +55,12 @@ export const mail = {
       hint: "Envía un correo a tu propia dirección con los ajustes guardados.",
       send: "Enviar un correo de prueba",
       sending: "Esperando al servidor de correo…",
-      accepted: (to) => `El servidor de correo aceptó el correo para ${to}. Respondió:`,
-      refused: (to) => `El servidor de correo rechazó el correo para ${to}. Respondió:`,
-      failed: (to) => `El correo para ${to} no llegó al servidor de correo. Comprueba el host y el puerto.`,
-      unanswered: (to) => `El servidor de correo recibió el correo para ${to}, pero no ha respondido. Aún puede llegar.`
+      accepted: (to: string): string => `El servidor de correo aceptó el correo para ${to}. Respondió:`,
+      refused: (to: string): string => `El servidor de correo rechazó el correo para ${to}. Respondió:`,
+      failed: (to: string): string =>
+        `El correo para ${to} no llegó al servidor de correo. Comprueba el host y el puerto.`,
+      unanswered: (to: string): string =>
+        `El servidor de correo recibió el correo para ${to}, pero no ha respondido. Aún puede llegar.`
     },
     hasServer: "El correo sale por el servidor indicado en SMTP_URL.",
     defaults: "Valores por defecto para los miembros",

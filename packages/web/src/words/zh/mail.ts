@@ -51,10 +51,10 @@ export const mail = {
       hint: "使用已保存的设置向你自己的邮箱发送一封邮件。",
       send: "发送测试邮件",
       sending: "正在等待邮件服务器…",
-      accepted: (to) => `邮件服务器已接受发往 ${to} 的邮件。它的回复：`,
-      refused: (to) => `邮件服务器拒绝了发往 ${to} 的邮件。它的回复：`,
-      failed: (to) => `发往 ${to} 的邮件未能到达邮件服务器。请检查主机和端口。`,
-      unanswered: (to) => `邮件服务器已收到发往 ${to} 的邮件，但尚未回复。邮件仍可能送达。`
+      accepted: (to: string): string => `邮件服务器已接受发往 ${to} 的邮件。它的回复：`,
+      refused: (to: string): string => `邮件服务器拒绝了发往 ${to} 的邮件。它的回复：`,
+      failed: (to: string): string => `发往 ${to} 的邮件未能到达邮件服务器。请检查主机和端口。`,
+      unanswered: (to: string): string => `邮件服务器已收到发往 ${to} 的邮件，但尚未回复。邮件仍可能送达。`
     },
     hasServer: "邮件通过 SMTP_URL 中的邮件服务器发送。",
     defaults: "成员的默认设置",

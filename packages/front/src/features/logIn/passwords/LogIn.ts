@@ -1,9 +1,9 @@
 /** Checks a name and a password. Names that do not exist get the same answer after the same time. */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { statusPath } from "@rookery/domain/internal/moderation/Sanctions"
 import * as Logs from "@rookery/observe/internal/Logs"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"

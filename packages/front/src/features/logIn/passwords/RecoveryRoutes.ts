@@ -1,8 +1,8 @@
 /**
  * Lets people choose a new password when they forgot theirs, with a link that they get by e-mail or from an operator.
  */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as EmailSpellings from "@rookery/store/internal/accounts/EmailSpellings"
 import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { Provider } from "@rookery/store/internal/logIn/LogInStore"

@@ -2,13 +2,11 @@
  * An international domain has two spellings, such as `bücher.example` and `xn--bcher-kva.example`, and browsers differ
  * in which one they send. Both are one address. It is stored as it was typed, which is how earlier releases look it up.
  * They also let two accounts have one address: each of these keeps its own spelling.
+ * Not for the web app: browsers cannot convert a domain to Unicode.
  */
-import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
 import { domainToASCII, domainToUnicode } from "node:url"
-import { type Sql, storable, texts } from "../db/Statement.ts"
 
-const plain = (text: string): string => storable(text).trim().toLowerCase()
+const plain = (text: string): string => text.trim().toLowerCase()
 
 const international = /xn--|\P{ASCII}/u
 /** Node's conversion reads the host of a URL, so it would stop at a slash and decode a percent sign. */
@@ -41,14 +39,3 @@ export const formsOf = (text: string): ReadonlyArray<string> => [...new Set([pla
 /** A form that no look-up would find, such as one with a combining accent, is stored in ASCII. */
 export const storedFormOf = (text: string): string =>
   spellingsOf(text).includes(plain(text)) ? plain(text) : keyOf(text)
-
-/** Whether an account of this datacenter has the address. */
-export const isTaken = (sql: SqlClient.SqlClient, email: string): Sql<boolean> =>
-  Effect.map(sql`SELECT FROM accounts WHERE email = ANY(${texts(formsOf(email))})`, (rows) => rows.length > 0)
-
-/** Runs a write that gives an account the address, unless one has it. The unique index sees only equal spellings. */
-export const unlessTaken = <A>(sql: SqlClient.SqlClient, email: string, write: Sql<A>): Sql<A | "Taken"> =>
-  spellingsOf(email).length === 1 ? write : sql.withTransaction(Effect.gen(function*() {
-    yield* sql`SELECT FROM pg_advisory_xact_lock(hashtextextended(${`email ${keyOf(email)}`}, 0))`
-    return (yield* isTaken(sql, email)) ? "Taken" as const : yield* write
-  }))
