@@ -1,5 +1,5 @@
-/** Where a checkout keeps the programs that it has downloaded. The npm package downloads none. */
-import { fileURLToPath } from "node:url"
+/** Where a checkout keeps the programs that it has downloaded. The npm package downloads none, and lacks the folder. */
+import { join } from "node:path"
 
 /** In `node_modules`, so that they are deleted with the dependencies. */
-export const DOWNLOADS = fileURLToPath(new URL("../../../node_modules/.cache/rookery", import.meta.url))
+export const DOWNLOADS = join(import.meta.dirname, "../../../node_modules/.cache/rookery")
