@@ -8,10 +8,11 @@ import { program } from "./programs/Start.ts"
 
 const usage = `npm start
 
-Runs Rookery in one process with its own PostgreSQL, until Ctrl-C. It takes no arguments, only settings, for example:
+Runs Rookery in one process with its own PostgreSQL, until Ctrl-C. For example:
 
   PORT=9000 npm start             another port (8080)
   DATA_DIR=/srv/rookery npm start another folder for its data (.data)
+  npm start -- --fronts 4         more cores: four fronts and a runner, on the same data and port
 
 All settings and their allowed values: npm run rookery -- config. More: docs/operations/README.md`
 

@@ -8,6 +8,7 @@ import "@rookery/cluster/internal/programs/NodeVersion"
 import * as NodeServices from "@effect/platform-node/NodeServices"
 import { AdminError } from "@rookery/cluster/internal/admin/AdminError"
 import { clusterFolder } from "@rookery/cluster/internal/admin/Database"
+import * as CellFolder from "@rookery/cluster/internal/local/CellFolder"
 import type * as ClusterFile from "@rookery/cluster/internal/local/ClusterFile"
 import type * as ControlServer from "@rookery/cluster/internal/local/ControlServer"
 import * as DataFolder from "@rookery/cluster/internal/local/DataFolder"
@@ -89,6 +90,9 @@ const run = Effect.fnUntraced(function*(given: Given) {
     return yield* new AdminError({ message: "give either --cells or --datacenters" })
   }
   const folder = resolve(Paths.expand(given.folder))
+  if (CellFolder.isCell(folder)) {
+    return yield* new AdminError({ message: `${folder} is the data folder of a cell: choose another with --data` })
+  }
   const options = optionsOf(given, folder)
   yield* DataFolder.lock(folder)
   yield* ensureServers(["redis-server", "nats-server"], say)

@@ -3,10 +3,13 @@ import { load } from "@rookery/config/internal/Load"
 import type { Topology } from "@rookery/config/internal/Topology"
 import { Console, Effect, Option, Schema } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
+import { AdminError } from "../admin/AdminError.ts"
 import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as AddDatacenters from "../admin/datacenters/AddDatacenters.ts"
 import * as Cells from "../admin/datacenters/Cells.ts"
 import * as FirstCell from "../admin/datacenters/FirstCell.ts"
+import * as Grow from "../admin/datacenters/Grow.ts"
+import * as GrowthSteps from "../admin/datacenters/GrowthSteps.ts"
 import * as LinkStatus from "../admin/datacenters/LinkStatus.ts"
 import { moveAccount } from "../admin/datacenters/MoveAccount.ts"
 import { rejoin } from "../admin/datacenters/Rejoin.ts"
@@ -154,16 +157,18 @@ const describeAdded = ({ folder, names }: AddDatacenters.Wanted, { datacenters }
     `the files are in ${folder}. Next:`,
     `1. start ${
       names.join(", ")
-    }, with TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf`,
-    ...datacenters.length === names.length ? [] : [
-      "2. give the NATS servers of the others their nats-accounts.conf and nats-remotes.conf, and restart them one by one",
-      "3. give the others their links.json and topology.json. " + (
-        datacenters.length === names.length + 1
-          ? "A server that was alone needs a restart"
-          : "Their processes read them while they run"
-      ),
-      'a new cell takes accounts when "rookery datacenters cells" shows it as open'
-    ]
+    }, with DATACENTER=NAME, TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf`,
+    ...datacenters.length === names.length ?
+      [`2. if ${names[0]} is a server that runs already, restart it with these settings`] :
+      [
+        "2. give the NATS servers of the others their nats-accounts.conf and nats-remotes.conf, and restart them one by one",
+        "3. give the others their links.json and topology.json. " + (
+          datacenters.length === names.length + 1
+            ? "A server that was alone needs a restart, with the settings of step 1"
+            : "Their processes read them while they run"
+        ),
+        'a new cell takes accounts when "rookery datacenters cells" shows it as open'
+      ]
   ].join("\n")
 
 const add = Command.make(
@@ -193,9 +198,36 @@ const add = Command.make(
     )
 ).pipe(Command.withDescription("Add cells or datacenters: write the topology, credentials and NATS configuration"))
 
+const grow = Command.make(
+  "grow",
+  {
+    name: Argument.String("name").pipe(Argument.withDescription("the new cell. A server that was alone becomes a")),
+    port: Flag.Int("port").pipe(
+      Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: 65_535 }))),
+      Flag.optional,
+      Flag.map(Option.getOrUndefined),
+      Flag.withDescription("for a cell on this machine: its PORT; a free one by default")
+    ),
+    nats: optionalText("nats", "for a cell elsewhere: URL of its NATS server, for its own processes"),
+    leaf: optionalText("leaf", "URL of that server, for the others. With {name} in all URLs, they also describe a"),
+    fronts: text("fronts", "URL of its fronts, for those of the others; may be repeated").pipe(Flag.atLeast(0)),
+    media: optionalText("media", "its MEDIA_BASE_URL"),
+    tls: optionalText("tls", "the folder on its machines with ca.pem, cert.pem and key.pem for NATS"),
+    here: optionalText("here", "the IP address at which other machines reach the cells on this one")
+  },
+  Effect.fnUntraced(function*({ fronts, leaf, media, nats, ...wanted }) {
+    const isElsewhere = nats !== undefined && leaf !== undefined && fronts.length > 0
+    if (isElsewhere ? wanted.port !== undefined : (nats ?? leaf ?? fronts[0] ?? media) !== undefined) {
+      return yield* new AdminError({ message: "a cell elsewhere needs --nats, --leaf and --fronts, and no --port" })
+    }
+    const grown = yield* Grow.grow({ ...wanted, elsewhere: isElsewhere ? { nats, leaf, fronts, media } : undefined })
+    yield* Console.log(yield* GrowthSteps.describe(grown, wanted.name))
+  })
+).pipe(Command.withDescription("Add a cell, also to a server that is alone, and say what to start and restart"))
+
 export const command = Command.make("datacenters").pipe(
   Command.withDescription(
     "Inspect the links between datacenters, manage cells, bring back a lost one, or move an account"
   ),
-  Command.withSubcommands([status, rejoinCommand, move, add, ...cellCommands])
+  Command.withSubcommands([status, rejoinCommand, move, grow, add, ...cellCommands])
 )

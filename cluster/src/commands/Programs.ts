@@ -1,11 +1,21 @@
 /** `rookery start`, and the programs of a cluster: `runner`, `front`, `migrate`. Each is loaded only when it runs. */
-import { Effect } from "effect"
-import { Command } from "effect/cli"
+import { Effect, Option, Schema } from "effect"
+import { Command, Flag } from "effect/cli"
+
+const fronts = Flag.Int("fronts").pipe(
+  Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: 32 }))),
+  Flag.optional,
+  Flag.withDescription("use more cores: run 1 to 32 fronts and a runner as processes. Needs Redis and NATS installed")
+)
 
 export const start = Command.make(
   "start",
-  {},
-  () => Effect.flatMap(Effect.promise(() => import("../programs/Start.ts")), ({ program }) => program)
+  { fronts },
+  Effect.fnUntraced(function*({ fronts }) {
+    const Start = yield* Effect.promise(() => import("../programs/Start.ts"))
+    if (Option.isNone(fronts)) yield* Start.program
+    else yield* Start.withFronts(fronts.value)
+  })
 ).pipe(
   Command.withDescription(
     'Run everything in one process, until Ctrl-C (settings such as PORT and DATA_DIR; see "config")'

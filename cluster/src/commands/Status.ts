@@ -49,7 +49,8 @@ const describeSingleProcess = Effect.fnUntraced(function*({ opsUrl }: { readonly
 
 const show = Effect.gen(function*() {
   const singleProcess = yield* status.singleProcess
-  const members = yield* status.members
+  // Killed members stay registered until a runner removes them.
+  const members = singleProcess === undefined ? yield* status.members : []
   const processes = [
     ...(singleProcess === undefined ? [] : [yield* describeSingleProcess(singleProcess)]),
     ...(yield* Effect.forEach(

@@ -39,6 +39,20 @@ export const read = (dataDir: string): Effect.Effect<Environment, AdminError> =>
       ) => [name, paths.has(name) ? resolve(dataDir, Paths.expand(value)) : value])
     ))
 
+const heading = "# The settings of this cell. You may add others. Those of the environment win.\n"
+
+/** Returns the text of the file with these settings, or undefined if it has them. Other lines and proxies stay. */
+export const changed = Effect.fnUntraced(function*(dataDir: string, settings: Environment) {
+  const before = yield* readText(dataDir)
+  const known = parseEnv(before)
+  const { TRUSTED_PROXIES } = merge({ TRUSTED_PROXIES: settings["TRUSTED_PROXIES"] }, known)
+  const changes = withValues({ ...settings, TRUSTED_PROXIES }).filter(([name, value]) => known[name] !== value)
+  if (changes.length === 0) return undefined
+  const kept = (before || heading).trimEnd().split("\n")
+    .filter((line) => !changes.some(([name]) => line.startsWith(`${name}=`)))
+  return `${[...kept, ...changes.map(([name, value]) => `${name}=${value}`)].join("\n")}\n`
+})
+
 /** The environment wins. Proxies add up, since the file names the other cells, and the environment the operator's own. */
 export const merge = (file: Environment, env: Environment): Environment => {
   const proxies = new Set([env, file].flatMap((one) => one["TRUSTED_PROXIES"] ? one["TRUSTED_PROXIES"].split(",") : []))

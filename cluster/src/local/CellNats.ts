@@ -4,6 +4,7 @@ import * as Paths from "@rookery/config/internal/Paths"
 import { Deferred, Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { resolve } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
 import * as NatsServer from "../servers/NatsServer.ts"
 import { ServerError } from "../servers/ServerProcess.ts"
 import type { Supervision } from "../servers/Supervise.ts"
@@ -20,6 +21,14 @@ const serverOf = ({ dataDir, linkNatsConfig: file, links }: Configuration) =>
       catch: (cause) => new ServerError({ server: "NATS", reason: `${file}: ${Paths.failureOf(file, cause)}` })
     })
   }
+
+/** Without a load balancer, the other cells reach such a cell only at the port that the topology has for it. */
+export const requireOwnPort = ({ datacenter, datacenters, port }: Configuration): Effect.Effect<void, AdminError> => {
+  const { fronts = [] } = datacenters.find(({ name }) => name === datacenter)!
+  if (fronts.length === 0 || fronts.some((url) => Number(new URL(url).port || 80) === port)) return Effect.void
+  const message = `PORT is ${port}, but the other cells reach ${datacenter} at ${fronts.join(", ")}: leave PORT out`
+  return Effect.fail(new AdminError({ message }))
+}
 
 /** Runs it until the scope closes. Restarts it after a crash, and when its file changes, as it does for a new cell. */
 export const keepRunning = Effect.fnUntraced(function*(configuration: Configuration, supervision: Supervision) {

@@ -16,6 +16,8 @@ export interface Command {
   readonly env: Readonly<Record<string, string | undefined>>
   /** Receives every line that the member writes. */
   readonly onLine: (line: string) => void
+  /** Receives what it sends over its IPC channel, except that it is ready. */
+  readonly onMessage?: (message: unknown) => void
 }
 
 export interface MemberProcess {
@@ -90,6 +92,7 @@ const launch = (command: Command): Launched => {
   const ready = new Promise<void>((resolve) => {
     child.on("message", (message) => {
       if (message === READY_MESSAGE) resolve()
+      else command.onMessage?.(message)
     })
   })
   const isRunning = () => child.pid !== undefined && child.exitCode === null && child.signalCode === null

@@ -14,5 +14,9 @@ export const quietRookery: string = installed ?? "npm run --silent rookery --"
 /** Starts the single process. */
 export const start: string = installed === undefined ? "npm start" : `${installed} start`
 
+/** Quotes a value for the shell if necessary. */
+export const quote = (value: string): string =>
+  /^[\w./:@%+,-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`
+
 /** Rewrites the commands in an error message. The packages that write them do not know how they were installed. */
 export const localize = (message: string): string => message.replaceAll(IN_CHECKOUT, () => rookery)

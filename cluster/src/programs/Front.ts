@@ -1,5 +1,6 @@
 /** A front: serves clients. It holds no shards and no data that must not be lost. */
 import { load } from "@rookery/config/internal/Load"
+import { IsPortShared } from "@rookery/front/internal/http/Listeners"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -11,6 +12,7 @@ import * as Logs from "../telemetry/Logs.ts"
 import * as Derive from "./Derive.ts"
 import * as Member from "./Member.ts"
 import { serveClients } from "./ServeClients.ts"
+import * as ServerDefaults from "./ServerDefaults.ts"
 
 const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>): Effect.Effect<void> =>
   Effect.matchEffect(setupLink, {
@@ -26,14 +28,17 @@ const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>):
 
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
-  const settings = Derive.front(configuration, Member.addressOf(configuration))
+  const { isPartOfServer } = ServerDefaults
+  const settings = (isPartOfServer ? ServerDefaults : Derive).front(configuration, Member.addressOf(configuration))
   const web = yield* Effect.provide(WebApp.load(configuration), Logs.layer(configuration))
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
     const { readiness, setupLink } = yield* serveClients(settings, yield* others.connectFront(settings), ended, web)
-    // Other datacenters are asked whether they have an owner, and a start never waits for them.
-    yield* Effect.forkScoped(logSetupLink(setupLink))
+    // The parent puts the link into its start message.
+    if (isPartOfServer) process.send?.({ setupLink: yield* setupLink })
+    // Other datacenters are asked whether they have an owner, and the start of a cluster never waits for them.
+    else yield* Effect.forkScoped(logSetupLink(setupLink))
     return readiness
   })
-  yield* Member.run(configuration, "front", serve)
+  yield* Effect.provideService(Member.run(configuration, "front", serve), IsPortShared, isPartOfServer)
 })

@@ -1,5 +1,5 @@
 /** Updates a database to the schema of this version. */
-import { load } from "@rookery/config/internal/Load"
+import { type Configuration, load } from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import * as Client from "@rookery/store/internal/db/Client"
 import {
@@ -19,19 +19,18 @@ import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import { enableReplication, requireOwnIds } from "../dependencies/OtherDatacenters.ts"
 import * as Derive from "./Derive.ts"
 
+/** What a migrated database needs before runners and fronts start. */
+export const forCluster = (configuration: Configuration) =>
+  Effect.all([
+    requireOwnIds(configuration),
+    replaceSharedSettings(Derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
+    enableReplication(configuration)
+  ], { discard: true })
+
 export const program = Effect.scoped(Effect.gen(function*() {
   const configuration = yield* load
   const found = yield* database.find(configuration)
-  yield* on(
-    found.url,
-    Derive.retryPolicy(configuration),
-    configuration.shardsPerGroup,
-    Effect.all([
-      requireOwnIds(configuration),
-      replaceSharedSettings(Derive.clusterWideSettings(configuration), DatabaseLock.LOCK),
-      enableReplication(configuration)
-    ], { discard: true })
-  )
+  yield* on(found.url, Derive.retryPolicy(configuration), configuration.shardsPerGroup, forCluster(configuration))
   yield* Console.log(`${found.what} is up to date`)
 }))
 

@@ -1,4 +1,4 @@
-/** The default of `PUSH_TOKEN_SECRET` in the single process: a file in the data folder, which backups leave out. */
+/** The default of `PUSH_TOKEN_SECRET` under `rookery start`: a file in the data folder, which backups leave out. */
 import { Effect, Redacted } from "effect"
 import { randomBytes } from "node:crypto"
 import { existsSync } from "node:fs"

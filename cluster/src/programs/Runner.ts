@@ -3,6 +3,7 @@ import { load } from "@rookery/config/internal/Load"
 import * as Entities from "@rookery/entities/internal/Entities"
 import * as Dependencies from "@rookery/observe/internal/Dependencies"
 import { Effect, Layer } from "effect"
+import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
@@ -15,6 +16,7 @@ import { withPorts } from "../local/FreePort.ts"
 import * as TracedActors from "../telemetry/TracedActors.ts"
 import * as Derive from "./Derive.ts"
 import * as Member from "./Member.ts"
+import { isPartOfServer } from "./ServerDefaults.ts"
 
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
@@ -25,7 +27,9 @@ export const program = Effect.gen(function*() {
       SecretsJob.layer,
       Archive.layer(configuration),
       GraphJob.layer(configuration),
-      SearchAndTrends.layer(configuration, others.refreshTrends)
+      SearchAndTrends.layer(configuration, others.refreshTrends),
+      // Commands do not know the NATS server of `rookery start`.
+      isPartOfServer ? AdminInvalidations.layerListener : Layer.empty
     )
     const actors = Layer.provide(
       Entities.layer(Derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()),

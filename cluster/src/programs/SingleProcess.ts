@@ -38,8 +38,8 @@ import * as TraceExport from "../telemetry/TraceExport.ts"
 import * as derive from "./Derive.ts"
 import { announceReady } from "./Main.ts"
 import * as Migrate from "./Migrate.ts"
-import * as PushTokenSecret from "./PushTokenSecret.ts"
 import { serveClients } from "./ServeClients.ts"
+import * as ServerDefaults from "./ServerDefaults.ts"
 import { type Addresses, welcome } from "./Welcome.ts"
 
 const nameOf = (configuration: derive.WithPorts): string =>
@@ -66,16 +66,6 @@ const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: strin
     Layer.provideMerge(database)
   )
 }
-
-/**
- * Defaults for the single process. The password grant is allowed, so that people can try any client.
- * `shutdownDelayMillis` does not apply, since there is no other front for its clients.
- */
-const singleProcessDefaults = (configuration: Configuration): Configuration => ({
-  ...configuration,
-  passwordGrant: configuration.passwordGrant ?? true,
-  shutdownDelayMillis: 0
-})
 
 /** Runs when the server answers. */
 export type OnReady = (
@@ -129,9 +119,7 @@ export const serve = (
         Layer.provide(Layer.succeedContext(infrastructure))
       )
     )
-    const derived = derive.front(singleProcessDefaults(configuration), "one")
-    const pushTokenSecret = derived.pushTokenSecret ?? PushTokenSecret.inFolder(configuration.dataDir)
-    const front = { ...derived, pushTokenSecret, ...variant?.front }
+    const front = { ...ServerDefaults.front(configuration, "one"), ...variant?.front }
     const web = yield* WebApp.load(configuration)
     const listening = yield* Effect.flatMap(
       others.connectFront(front),
@@ -143,7 +131,8 @@ export const serve = (
     yield* ScalingSignals.start(configuration, ["front", "runner"])
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness: listening.readiness }))
     const url = derive.urlOf(configuration.host, listening.port)
-    if (isEmbedded) yield* noteWhere(configuration.dataDir, { pid: process.pid, postgresUrl, url, postgresBuild })
+    const entry = { pid: process.pid, postgresUrl, url, publicUrl: front.publicUrl, postgresBuild }
+    if (isEmbedded) yield* SingleProcessFile.keep(configuration.dataDir, entry)
     const addresses = {
       url,
       opsUrl: derive.opsUrl(configuration),
@@ -155,9 +144,3 @@ export const serve = (
     yield* announceReady
     yield* Effect.never
   }).pipe(Effect.ensuring(Effect.logInfo(Logs.names.stopping)))
-
-const noteWhere = (dataDir: string, entry: SingleProcessFile.SingleProcessEntry) =>
-  Effect.acquireRelease(
-    Effect.promise(() => SingleProcessFile.write(dataDir, entry)),
-    () => Effect.promise(() => SingleProcessFile.remove(dataDir))
-  )

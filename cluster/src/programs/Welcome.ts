@@ -1,8 +1,9 @@
-/** The text that the single process prints when it is ready: its address, the set-up link, and commands to copy. */
+/** The text that `rookery start` prints when it is ready: its address, the set-up link, and commands to copy. */
 import type { Configuration } from "@rookery/config/internal/Load"
 import { withoutPassword } from "@rookery/config/internal/Setting"
 import { settings } from "@rookery/config/internal/Settings"
 import { resolve } from "node:path"
+import * as CellFolder from "../local/CellFolder.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as NodeBuild from "./NodeBuild.ts"
 
@@ -16,13 +17,11 @@ const commandLineSettings = [
   "linkCredentials"
 ] as const
 
+const { quote } = CommandLine
+
 type Where = Pick<Configuration, (typeof commandLineSettings)[number]>
 
 type Serving = Partial<Pick<Configuration, "publicUrl" | "webApp">>
-
-/** Quotes a value for the shell if necessary. */
-const quote = (value: string): string =>
-  /^[\w./:@%+,-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`
 
 /**
  * Returns `NAME=value ` for each setting that differs from its default. Paths are absolute, so the commands work in any
@@ -32,9 +31,11 @@ const prefixOf = (where: Where): string => {
   const actual = { ...where, dataDir: resolve(where.dataDir) }
   // With DATABASE_URL, the data folder does not matter.
   const defaultFolder = where.databaseUrl === undefined ? resolve(settings.dataDir.fallback) : actual.dataDir
-  return commandLineSettings.filter((key) =>
-    actual[key] !== (key === "dataDir" ? defaultFolder : settings[key].fallback)
-  )
+  // Commands find the settings of a cell in its folder.
+  const needed = where.databaseUrl === undefined && CellFolder.isCell(where.dataDir)
+    ? commandLineSettings.slice(0, commandLineSettings.indexOf("topology"))
+    : commandLineSettings
+  return needed.filter((key) => actual[key] !== (key === "dataDir" ? defaultFolder : settings[key].fallback))
     .map((key) => `${settings[key].name}=${quote(withoutPassword(`${actual[key]}`))} `).join("")
 }
 
@@ -48,6 +49,8 @@ export interface Addresses {
   readonly url: string
   /** For operators. */
   readonly opsUrl: string
+  /** With `--fronts`. `opsUrl` is then that of the runner. */
+  readonly frontOpsUrls?: ReadonlyArray<string>
   /** Undefined if the server has an owner. */
   readonly setupLink?: string | undefined
   /** Describes the build of the embedded PostgreSQL. Undefined with `DATABASE_URL`. */
@@ -75,7 +78,7 @@ Or give an existing account that role: ${rookery} accounts role NAME owner
 /** The text at the start of the one-process program. */
 export const welcome = (
   version: string,
-  { opsUrl, postgresBuild, setupLink, url }: Addresses,
+  { frontOpsUrls = [], opsUrl, postgresBuild, setupLink, url }: Addresses,
   where: Where & Serving
 ): string => {
   const prefix = prefixOf(where)
@@ -90,7 +93,9 @@ For scripts, in another terminal${hiddenPassword(where)}:
   curl ${at("/api/v1/statuses")} -H "Authorization: Bearer $TOKEN" -d status="Hello, Rookery"
   curl ${at("/api/v1/timelines/home")} -H "Authorization: Bearer $TOKEN"
 
-Metrics, for operators: ${opsUrl}/metrics
+Metrics, for operators: ${opsUrl}/metrics${
+  frontOpsUrls.map((one, i) => `\n  of front ${i + 1}: ${one}/metrics`).join("")
+}
 ${builds(postgresBuild)}
 Data: ${where.databaseUrl === undefined ? where.dataDir : "the database of DATABASE_URL"}. Ctrl-C stops the server.
 `

@@ -89,6 +89,16 @@ export const requireServer = (name: ServerName): Effect.Effect<Program, ServerEr
     )
   )
 
+const absentOf = (names: ReadonlyArray<ServerName>): Effect.Effect<ReadonlyArray<ServerName>> =>
+  Effect.sync(() => names.filter((name) => findProgram(name) === undefined))
+
+/** Fails unless all are on this machine. The error names those that are missing, and says how to install them. */
+export const requireServers = (names: ReadonlyArray<ServerName>): Effect.Effect<void, ServerError> =>
+  Effect.flatMap(
+    absentOf(names),
+    (absent) => absent.length === 0 ? Effect.void : Effect.fail(missing(absent, "not on this machine"))
+  )
+
 /**
  * Makes sure that all the named servers are available, and downloads the missing ones from Debian. `say` receives
  * progress messages.
@@ -97,8 +107,7 @@ export const ensureServers = Effect.fnUntraced(function*(
   names: ReadonlyArray<ServerName>,
   say: (line: string) => void
 ) {
-  const found = yield* Effect.promise(() => Promise.all(names.map(locateServer)))
-  const absent = names.filter((_, index) => found[index] === undefined)
+  const absent = yield* absentOf(names)
   if (absent.length === 0) return
   if (findBinary("apt-get") === undefined || findBinary("dpkg") === undefined) {
     return yield* Effect.fail(missing(absent, "not on this machine, and there is no apt to download them"))

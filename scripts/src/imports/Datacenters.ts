@@ -17,8 +17,10 @@ const MAY_KNOW = [
   // Commands that exist only with several datacenters.
   "cluster/src/admin/datacenters/AddDatacenters.ts",
   "cluster/src/admin/datacenters/BackupOwner.ts",
+  "cluster/src/admin/datacenters/CellAddresses.ts",
   "cluster/src/admin/datacenters/Cells.ts",
   "cluster/src/admin/datacenters/FirstCell.ts",
+  "cluster/src/admin/datacenters/Grow.ts",
   "cluster/src/admin/datacenters/MoveAccount.ts",
   "cluster/src/admin/datacenters/Rejoin.ts",
   "cluster/src/admin/datacenters/RejoinReport.ts",

@@ -11,8 +11,8 @@ import { machineMax } from "@rookery/domain/internal/ids/Snowflake"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect } from "effect"
 import { randomBytes } from "node:crypto"
-import { existsSync } from "node:fs"
-import { join, posix, resolve } from "node:path"
+import { existsSync, readFileSync } from "node:fs"
+import { posix, resolve } from "node:path"
 import * as StateFile from "../../local/StateFile.ts"
 import { AdminError } from "../AdminError.ts"
 import * as FirstCell from "./FirstCell.ts"
@@ -62,7 +62,11 @@ const withItsIds = Effect.fnUntraced(function*(alone: Topology.Datacenter, usage
  * The first datacenters share the username slots. Later ones get none, since the names in a slot are given away. With
  * `usage`, the first datacenter is a server that has data already.
  */
-const extend = Effect.fnUntraced(function*(known: Datacenters, wanted: Wanted, usage: FirstCell.Usage | undefined) {
+export const extend = Effect.fnUntraced(function*(
+  known: Datacenters,
+  wanted: Omit<Wanted, "folder" | "tls">,
+  usage: FirstCell.Usage | undefined
+) {
   const founders = usage === undefined ? wanted.names : wanted.names.slice(0, 1)
   const slots = UsernameSlots.rangesOf(known.length > 0 ? known.map((one) => one.slots) : founders.map(() => undefined))
   const site = wanted.site ?? known.at(-1)?.site
@@ -146,23 +150,38 @@ const tlsIn = (folder: string) => ({
 
 const jsonOf = (value: object): string => `${JSON.stringify(value, undefined, 2)}\n`
 
-/**
- * Writes nothing unless all is right. Returns the new topology. `findUsage` is asked while the topology has no second
- * datacenter.
- */
-export const add = Effect.fnUntraced(function*(
-  wanted: Wanted,
-  findUsage: Effect.Effect<FirstCell.Usage | undefined> = Effect.undefined
-) {
-  const inFolder = (...path: ReadonlyArray<string>) => resolve(wanted.folder, ...path)
-  const topologyFile = inFolder("topology.json")
-  const known = existsSync(topologyFile)
-    ? (yield* Effect.mapError(Topology.load(topologyFile), ({ reason }) => refuse(`${topologyFile}: ${reason}`)))
-      .datacenters
-    : []
-  const topology = yield* extend(known, wanted, known.length < 2 ? yield* findUsage : undefined)
-  const all = topology.datacenters
+/** The datacenters that the folder has so far. */
+export const readKnown = (folder: string): Effect.Effect<Datacenters, AdminError> => {
+  const file = resolve(folder, "topology.json")
+  return existsSync(file)
+    ? Effect.mapBoth(Topology.load(file), {
+      onFailure: ({ reason }) => refuse(`${file}: ${reason}`),
+      onSuccess: ({ datacenters }) => datacenters
+    })
+    : Effect.succeed([])
+}
 
+const textOf = (file: string): string | undefined => existsSync(file) ? readFileSync(file, "utf8") : undefined
+
+const runByStart = '# "rookery start" runs this server, and each new cell writes this file again.\n'
+
+/** Whether `rookery start` runs the NATS server of a datacenter in the folder. */
+export const runsNats = (folder: string, name: string): boolean =>
+  textOf(resolve(folder, name, "nats.conf"))?.startsWith(runByStart) === true
+
+/** Such a server is not the bus, and listens only at the address that the others use. */
+const forStart = ({ busUser: _, ...links }: ServerConfiguration.NatsLinks): string =>
+  runByStart + ServerConfiguration.make({ ...links, leafListen: links.leafAdvertise }, ".")
+
+interface Layout extends Pick<Wanted, "folder" | "tls"> {
+  readonly runsNats: (name: string) => boolean
+  /** New datacenters whose folder gets a copy of the topology. Those that have one keep it up to date. */
+  readonly copies: ReadonlyArray<string>
+}
+
+/** Returns the texts of the files for `all`, by their paths. The topology comes last, so a failed write can be repeated. */
+export const filesOf = Effect.fnUntraced(function*(wanted: Layout, known: Datacenters, all: Datacenters) {
+  const inFolder = (...path: ReadonlyArray<string>) => resolve(wanted.folder, ...path)
   const credentials = new Map<string, Credentials>()
   for (const [i, { name }] of all.entries()) {
     const file = inFolder(name, "links.json")
@@ -178,24 +197,54 @@ export const add = Effect.fnUntraced(function*(
   }
 
   const files = new Map<string, string>()
+  const topology = jsonOf({ datacenters: all })
   for (const [i, datacenter] of all.entries()) {
     const { name, nats } = datacenter
     const links = yield* natsLinksOf(datacenter, all, credentials)
-    files.set(join(name, "links.json"), jsonOf(credentials.get(name)!))
-    for (const [file, text] of Object.entries(ServerConfiguration.parts(links))) files.set(join(name, file), text)
+    const [copy, natsFile] = [inFolder(name, "topology.json"), inFolder(name, "nats.conf")]
+    files.set(inFolder(name, "links.json"), jsonOf(credentials.get(name)!))
+    if (wanted.copies.includes(name) || existsSync(copy)) files.set(copy, topology)
+    if (wanted.runsNats(name)) {
+      files.set(natsFile, forStart(links))
+      continue
+    }
+    for (const [file, text] of Object.entries(ServerConfiguration.parts(links))) files.set(inFolder(name, file), text)
     // From now on this file is the operator's.
-    if (i >= known.length || !existsSync(inFolder(name, "nats.conf"))) {
+    if (i >= known.length || !existsSync(natsFile)) {
       const port = `port: ${portOf(hostsOf(nats!.url)[0]!, 4_222)}\n`
-      files.set(join(name, "nats.conf"), port + ServerConfiguration.make(links, "/var/lib/nats", true))
+      files.set(natsFile, port + ServerConfiguration.make(links, "/var/lib/nats", true))
     }
   }
-  // The topology comes last, so the command can be repeated after a failure.
-  files.set("topology.json", jsonOf(topology))
+  return files.set(inFolder("topology.json"), topology)
+})
+
+/** Writes the files that differ, in order. Returns whether there were any. */
+export const write = Effect.fnUntraced(function*(files: Iterable<readonly [string, string]>) {
+  let hasChanged = false
   for (const [file, text] of files) {
     yield* Effect.tryPromise({
-      try: () => StateFile.writeText(inFolder(file), text),
-      catch: (cause) => refuse(`cannot write ${inFolder(file)}: ${reasonOf(cause)}`)
+      try: async () => {
+        if (textOf(file) === text) return
+        await StateFile.writeText(file, text)
+        hasChanged = true
+      },
+      catch: (cause) => refuse(`cannot write ${file}: ${reasonOf(cause)}`)
     })
   }
+  return hasChanged
+})
+
+/**
+ * Writes nothing unless all is right. Returns the new topology. `findUsage` is asked while the topology has no second
+ * datacenter.
+ */
+export const add = Effect.fnUntraced(function*(
+  wanted: Wanted,
+  findUsage: Effect.Effect<FirstCell.Usage | undefined> = Effect.undefined
+) {
+  const known = yield* readKnown(wanted.folder)
+  const topology = yield* extend(known, wanted, known.length < 2 ? yield* findUsage : undefined)
+  const layout = { ...wanted, runsNats: (name: string) => runsNats(wanted.folder, name), copies: [] }
+  yield* write(yield* filesOf(layout, known, topology.datacenters))
   return topology
 })

@@ -39,14 +39,18 @@ export const readUsage = Effect.gen(function*() {
 
 const readMillis = 15_000
 
+const readAt = (url: string) =>
+  Effect.timeout(
+    Effect.provide(readUsage, Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery cli" })),
+    readMillis
+  )
+
 /** Looks where other commands do, but creates no database. The files of a new site can be made without one. */
 export const findUsage: Effect.Effect<Usage | undefined> = Effect.gen(function*() {
   const configuration = yield* load
   const running = yield* Database.findRunning(configuration)
   if (running === undefined && !existsSync(Database.embeddedFolder(configuration.dataDir))) return undefined
-  const { url } = running ?? (yield* Database.find(configuration, true))
-  const pool = Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery cli" })
-  return yield* Effect.timeout(Effect.provide(readUsage, pool), readMillis)
+  return yield* readAt((running ?? (yield* Database.find(configuration, true))).url)
 }).pipe(
   Effect.scoped,
   Effect.catch((error) =>
@@ -56,6 +60,18 @@ export const findUsage: Effect.Effect<Usage | undefined> = Effect.gen(function*(
     )
   )
 )
+
+/** Fails unless the settings lead to a server that has run, and that is alone. */
+export const requireUsage = Effect.scoped(Effect.gen(function*() {
+  const { url, what } = yield* Database.find(yield* load, true)
+  const usage = yield* Effect.mapError(
+    readAt(url),
+    (error) => new AdminError({ message: `${what} cannot be read: ${reasonOf(error)}` })
+  )
+  return usage ?? (yield* new AdminError({
+    message: `${what} is unused, or belongs to a site: start the server once, and run this with its settings`
+  }))
+}))
 
 type Numbers = Pick<Topology.Datacenter, "formerMachines" | "machines">
 

@@ -69,7 +69,8 @@ const linkOf = (
 export const read = Effect.gen(function*() {
   const { others, own, refusals, waiting } = yield* Status.read
   if (others.length === 0) return undefined
-  const members = yield* status.members
+  const single = yield* status.singleProcess
+  const members = single === undefined ? yield* status.members : [single]
   const samples =
     (yield* Effect.forEach(members, ({ opsUrl }) => opsUrl === undefined ? Effect.succeed([]) : Scrape.member(opsUrl), {
       concurrency: 8

@@ -6,7 +6,7 @@
  * A surge opens a thousand connections in its first second, for which eight sockets are too few. Sockets that share a
  * port do not notice another process of the same user on it, so the port is first probed without sharing.
  */
-import { Effect } from "effect"
+import { Context, Effect } from "effect"
 import { type AddressInfo, BlockList, createServer, type ListenOptions, type Server } from "node:net"
 
 /** Number of sockets. Only on Linux do they share the connections evenly. */
@@ -43,13 +43,18 @@ const close = (server: Server): Effect.Effect<void> =>
   Effect.callback((resume) => void server.close(() => resume(Effect.void)))
 
 /** Returns the port. Fails if another process uses it. Sockets that share a port do not notice that by themselves. */
-const findPort = (host: string, port: number): Effect.Effect<number, Error> =>
+export const findPort = (host: string, port: number): Effect.Effect<number, Error> =>
   Effect.gen(function*() {
     const server = yield* listen(createServer(), { host, port })
     const found = (server.address() as AddressInfo).port
     yield* close(server)
     return found
   })
+
+/** True if other fronts are meant to listen on the same port. The process that starts them has probed it. */
+export const IsPortShared = Context.Reference<boolean>("@rookery/front/http/Listeners/IsPortShared", {
+  defaultValue: () => false
+})
 
 /** Returns all servers that accept connections for `server`, itself included. Close all of them. */
 export const open = (
@@ -59,7 +64,8 @@ export const open = (
 ): Effect.Effect<ReadonlyArray<Server>, Error> => {
   if (socketsMax === 1) return Effect.map(listen(server, { host, port, backlog: waitingMax }), (only) => [only])
   return Effect.gen(function*() {
-    const shared = { host, port: yield* findPort(host, port), backlog: waitingMax / socketsMax, reusePort: true }
+    const found = (yield* IsPortShared) ? port : yield* findPort(host, port)
+    const shared = { host, port: found, backlog: waitingMax / socketsMax, reusePort: true }
     const others = Array.from({ length: socketsMax - 1 }, () =>
       // The same options as in Node's HTTP server.
       createServer(

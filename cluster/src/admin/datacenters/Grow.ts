@@ -1,0 +1,182 @@
+/**
+ * `rookery datacenters grow`: adds a cell, and makes a server that is alone the first one. It only writes files, as
+ * `local/SiteCells.ts` lays them out. A repetition writes those that are missing.
+ */
+import { type Configuration, load } from "@rookery/config/internal/Load"
+import type { Datacenter } from "@rookery/config/internal/Topology"
+import { Effect } from "effect"
+import { existsSync } from "node:fs"
+import { isIP } from "node:net"
+import { join, relative, resolve } from "node:path"
+import * as CellFolder from "../../local/CellFolder.ts"
+import * as SingleProcessFile from "../../local/SingleProcessFile.ts"
+import * as SiteCells from "../../local/SiteCells.ts"
+import * as Derive from "../../programs/Derive.ts"
+import { requireServers } from "../../servers/Debian.ts"
+import { AdminError } from "../AdminError.ts"
+import { embeddedFolder } from "../Database.ts"
+import * as AddDatacenters from "./AddDatacenters.ts"
+import * as CellAddresses from "./CellAddresses.ts"
+import * as FirstCell from "./FirstCell.ts"
+
+export interface Wanted {
+  readonly name: string
+  /** For a cell on this machine. */
+  readonly port: number | undefined
+  /** For a cell with a NATS server of the operator. With `{name}`, also for the server that becomes the first cell. */
+  readonly elsewhere: CellAddresses.Addresses | undefined
+  /** The IP address at which other machines reach this one. */
+  readonly here: string | undefined
+  readonly tls: string | undefined
+}
+
+export interface Cell {
+  readonly entry: Datacenter
+  /** Has its credentials and the configuration of its NATS server. */
+  readonly folder: string
+  /** Undefined if it has none that this command takes care of. */
+  readonly dataDir: string | undefined
+  /** Whether `rookery start` runs its NATS server. */
+  readonly runsNats: boolean
+  /** What this command sets in its `cell.env`. */
+  readonly settings: CellFolder.Environment
+  /** Whether it was there before, and its settings or the addresses of others have changed. */
+  readonly needsRestart: boolean
+}
+
+export interface Grown {
+  readonly cells: ReadonlyArray<Cell>
+  /** The cell of this command's settings. */
+  readonly own: string
+  readonly wasAlone: boolean
+  readonly hasChanged: boolean
+}
+
+type Datacenters = ReadonlyArray<Datacenter>
+
+const refuse = (message: string) => new AdminError({ message })
+
+/** As `datacenters add` does by default. */
+const machines = 16
+
+/** Where the server listens, and its public address. A running one knows best: the command may have only `DATA_DIR`. */
+const findServer = Effect.fnUntraced(function*(configuration: Configuration) {
+  const running = configuration.databaseUrl === undefined
+    ? yield* Effect.promise(() => SingleProcessFile.read(configuration.dataDir))
+    : undefined
+  const url = new URL(running?.url ?? Derive.urlOf(configuration.host, configuration.port))
+  if (url.port === "0") return yield* refuse("a cell needs a port that stays the same: set PORT")
+  const publicUrl = configuration.publicUrl === undefined ? running?.publicUrl ?? running?.url : undefined
+  return { url, publicUrl: publicUrl ?? Derive.publicUrlOf(configuration) }
+})
+
+const firstCell = Effect.fnUntraced(function*(configuration: Configuration, wanted: Wanted, url: URL) {
+  const { dataDir, databaseUrl, given, mediaBaseUrl: media, natsUrl, redisUrl } = configuration
+  const name = given.has("datacenter") ? configuration.datacenter : "a"
+  if (databaseUrl !== undefined && !given.has("dataDir") && existsSync(embeddedFolder(dataDir))) {
+    return yield* refuse(`${dataDir} has another database than DATABASE_URL: set DATA_DIR to a folder for this server`)
+  }
+  const runsNats = wanted.elsewhere?.leaf.includes("{name}") !== true
+  if (runsNats && ![databaseUrl, redisUrl, natsUrl].includes(undefined)) {
+    return yield* refuse("a cluster runs its own NATS server: give --nats, --leaf and --fronts, with {name} in them")
+  }
+  const addresses = runsNats ? yield* CellAddresses.local(url, []) : wanted.elsewhere!
+  const first = { ...addresses, media: media ?? addresses.media, names: [name], site: "main", machines }
+  const { datacenters } = yield* AddDatacenters.extend([], first, yield* FirstCell.requireUsage)
+  return { datacenters, runsNats }
+})
+
+const withNew = Effect.fnUntraced(function*(before: Datacenters, wanted: Wanted, folder: string) {
+  const { elsewhere, name, port } = wanted
+  const known = before.find((one) => one.name === name)
+  if (known !== undefined) {
+    if (known === before[0]) return yield* refuse(`${name} is the first cell: choose another name`)
+    const isSame = elsewhere === undefined
+      ? port === undefined || CellAddresses.portOf(known) === port
+      : elsewhere.leaf.replaceAll("{name}", name) === known.nats!.leafUrl &&
+        elsewhere.nats.replaceAll("{name}", name) === known.nats!.url &&
+        elsewhere.fronts.join().replaceAll("{name}", name) === known.fronts!.join()
+    return isSame ? before : yield* refuse(`the cell ${name} exists, with other addresses`)
+  }
+  if (existsSync(embeddedFolder(join(folder, name)))) {
+    return yield* refuse(`${join(folder, name)} has a database, but a new cell starts empty: choose another name`)
+  }
+  const addresses = elsewhere ?? (yield* CellAddresses.nextLocal(before, port))
+  const added = { ...addresses, names: [name], site: undefined, machines }
+  return (yield* AddDatacenters.extend(before, added, undefined)).datacenters
+})
+
+const requireSite = ({ dataDir, datacenter, links }: Configuration, known: Datacenters, folder: string) => {
+  if (links === undefined) return Effect.void
+  if (known.length === 0 || (CellFolder.isCell(dataDir) && folder !== resolve(dataDir, "site"))) {
+    return Effect.fail(refuse("run this with the settings of the first cell, which has the files of the site"))
+  }
+  return known.find(({ name }) => name === datacenter)?.site === undefined
+    ? Effect.fail(refuse(`${datacenter} is not a cell: the topology names no "site" for it. Use "datacenters add"`))
+    : Effect.void
+}
+
+/** The settings that follow from the topology. Paths are relative to the data folder. */
+const settingsOf = (cell: Omit<Cell, "settings" | "needsRestart">, topologyFile: string, all: Datacenters) => {
+  const path = (file: string) => relative(cell.dataDir!, file)
+  return {
+    DATACENTER: cell.entry.name,
+    TOPOLOGY: path(topologyFile),
+    LINK_CREDENTIALS: path(join(cell.folder, "links.json")),
+    ...cell.runsNats && { LINK_NATS_CONFIG: path(join(cell.folder, "nats.conf")) },
+    TRUSTED_PROXIES: CellAddresses.ofFronts(all).join()
+  }
+}
+
+/** Writes nothing unless all is right. */
+export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
+  if (wanted.here !== undefined && (isIP(wanted.here) === 0 || !CellAddresses.isReachable(wanted.here))) {
+    return yield* refuse("--here must be the IP address at which other machines reach this one")
+  }
+  const configuration = yield* load
+  const folder = SiteCells.folderOf(configuration)
+  const known = yield* AddDatacenters.readKnown(folder)
+  yield* requireSite(configuration, known, folder)
+  const server = yield* findServer(configuration)
+  const first = known.length === 0 ? yield* firstCell(configuration, wanted, server.url) : undefined
+  const before = first?.datacenters ?? known
+  const isNew = (name: string) => !before.some((one) => one.name === name)
+  const runsNats = (name: string): boolean =>
+    isNew(name) ? wanted.elsewhere === undefined : first?.runsNats ?? AddDatacenters.runsNats(folder, name)
+  const all = yield* CellAddresses.expose(yield* withNew(before, wanted, folder), runsNats, wanted.here)
+  if (all.some(({ name }) => runsNats(name))) {
+    if (wanted.tls !== undefined) return yield* refuse("--tls needs NATS servers of your own in all cells")
+    yield* requireServers(["nats-server"])
+  }
+
+  const hasFirst = folder === resolve(configuration.dataDir, "site")
+  const topologyFile = join(folder, "topology.json")
+  const copies = isNew(wanted.name) && !runsNats(wanted.name) ? [wanted.name] : []
+  const files = yield* AddDatacenters.filesOf({ folder, tls: wanted.tls, runsNats, copies }, known, all)
+  const hasMoved = known.some((one, i) => one.nats!.leafUrl !== all[i]!.nats!.leafUrl)
+  // The settings of the first cell are written last, since they name the other files.
+  const [earlier, last] = [new Map<string, string>(), new Map<string, string>()]
+  const cells = yield* Effect.forEach(
+    all,
+    Effect.fnUntraced(function*(entry, i) {
+      const { name } = entry
+      const own = join(folder, name)
+      const isFirst = i === 0 && hasFirst
+      const dataDir = isFirst ? resolve(configuration.dataDir) : isNew(name) || runsNats(name) ? own : undefined
+      const cell = { entry, folder: own, dataDir, runsNats: runsNats(name) }
+      if (dataDir === undefined) return { ...cell, settings: {}, needsRestart: hasMoved }
+      const settings = {
+        ...settingsOf(cell, copies.includes(name) ? join(own, "topology.json") : topologyFile, all),
+        ...!CellFolder.isCell(dataDir) && { PUBLIC_URL: server.publicUrl },
+        ...(cell.runsNats || !isFirst) && CellAddresses.listening(entry)
+      }
+      const text = yield* CellFolder.changed(dataDir, settings)
+      if (text !== undefined) (isFirst ? last : earlier).set(CellFolder.fileIn(dataDir), text)
+      return { ...cell, settings, needsRestart: !isNew(name) && (text !== undefined || hasMoved) }
+    })
+  )
+  const hasChanged = yield* AddDatacenters.write([...earlier, ...files, ...last])
+  const wasAlone = configuration.links === undefined
+  const grown: Grown = { cells, own: wasAlone ? all[0]!.name : configuration.datacenter, wasAlone, hasChanged }
+  return grown
+})

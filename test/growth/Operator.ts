@@ -1,0 +1,61 @@
+/** An operator in an empty folder, who types the commands of the manual. */
+import { assert } from "@effect/vitest"
+import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { requireServer } from "@rookery/cluster/internal/servers/Debian"
+import { Effect } from "effect"
+import { globSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import * as Program from "../cluster/Program.ts"
+
+const fileOf = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url))
+
+/** The commands in the shell blocks of a section, without their comments. */
+export const commandsIn = (page: string, heading: string): ReadonlyArray<string> => {
+  const section = readFileSync(fileOf(`docs/operations/${page}`), "utf8").split(`\n## ${heading}\n`)[1]
+  assert.isDefined(section, `${page} has the section "${heading}"`)
+  return section.split("\n## ")[0]!.split("```sh\n").slice(1)
+    .flatMap((block) => block.split("```")[0]!.replaceAll("\\\n", "").trim().split("\n"))
+    .map((line) => line.split(" #")[0]!.trim())
+}
+
+/** The child processes of one, on Linux. */
+export const childrenOf = (pid: number): ReadonlyArray<number> =>
+  readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").split(" ").filter((one) => one !== "").map(Number)
+
+export const makeOperator = Effect.gen(function*() {
+  yield* Effect.all([requireServer("redis-server"), requireServer("nats-server")])
+  const folder = yield* Program.folder
+  const port = yield* findFreePort
+  const program = process.env["ROOKERY_PROGRAM"] ?? fileOf("cluster/src/rookery.ts")
+  // Only the ports differ from the manual, and a busy machine must not shed load.
+  const common = { ROOKERY_COMMAND: "npx rookery", OPS_PORT: "0", REQUEST_WAIT_MILLIS_MAX: "0" }
+
+  const type = (line: string, more: Record<string, string> = {}) => {
+    const script = `exec env ${line.replace("npx rookery", `'${process.execPath}' '${program}'`)}`
+    const env = { ...common, ...!line.includes("DATA_DIR=") && { PORT: `${port}` }, ...more }
+    return Program.startCommand("/bin/sh", ["-c", script], env, { cwd: folder })
+  }
+  const run = Effect.fnUntraced(function*(line: string, code = 0, more: Record<string, string> = {}) {
+    const ended = yield* (yield* type(line, more)).ended
+    assert.strictEqual(ended.code, code, `${line}\n${ended.output}`)
+    return ended.output
+  }, Effect.scoped)
+  const start = Effect.fnUntraced(function*(line: string, more: Record<string, string> = {}) {
+    const server = yield* type(line, more)
+    const { 1: url, input: said } = yield* server.says(/is running at (http:\S+)[^]*Ctrl-C stops/, 240_000)
+    const stop = Effect.gen(function*() {
+      server.kill("SIGINT")
+      const { code, output } = yield* server.ended
+      assert.strictEqual(code, 0, output)
+    })
+    return { ...server, url: url!, said, stop }
+  })
+  /** The settings and credentials of all cells. */
+  const siteFiles = () =>
+    Object.fromEntries(
+      globSync([".data/cell.env", ".data/site/*.*", ".data/site/*/*.{env,json,conf}"], { cwd: folder })
+        .map((file) => [file, readFileSync(join(folder, file), "utf8")])
+    )
+  return { folder, url: `http://127.0.0.1:${port}`, run, start, siteFiles }
+})
