@@ -186,6 +186,8 @@ describe("the single process", () => {
       const refused = yield* Program.run("one", ["--port", "9000"], {})
       assert.strictEqual(refused.code, 2)
       assert.match(refused.output, /"--port" is not understood[^]*PORT=9000 npm start/)
+      const none = yield* (yield* Program.startByNpm("start", ["--fronts", "0"], {})).ended
+      assert.include(none.output, "between 1 and 32")
       const help = yield* Program.run("one", ["--help"], {})
       assert.deepStrictEqual([help.code, help.stdout.includes("DATA_DIR=")], [0, true])
     }), 60_000)

@@ -4,6 +4,7 @@ import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
 import { startTime } from "@rookery/cluster/internal/servers/ProcessIdentity"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Logs from "@rookery/observe/internal/Logs"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect } from "effect"
 import { cpSync, readFileSync } from "node:fs"
@@ -75,6 +76,10 @@ it.live.runIf(process.platform === "linux")(
         yield* until(`the front knows of the ${command}`, me, (answer) => answer.status === status, 20)
       }
 
+      const front = childrenOf(a.pid).find((pid) => readFileSync(`/proc/${pid}/cmdline`, "utf8").endsWith("front\0"))!
+      process.kill(front, "SIGKILL")
+      yield* a.says(new RegExp(Logs.names.serverRestarted), 120_000)
+      yield* community.requireAllAt(url)
       const children = childrenOf(a.pid)
       assert.lengthOf(children, 6)
       a.kill("SIGKILL")
@@ -84,10 +89,10 @@ it.live.runIf(process.platform === "linux")(
 
       // More cells
       /** Sign-ups go to the cell with the fewest accounts. */
-    const requireJoinsIn = Effect.fnUntraced(function*(name: string, cell: string, server: typeof a) {
-      yield* server.says(/this cell has caught up/, 180_000)
-      assert.include(yield* run(listCells!), `${cell.padEnd(12)} open`)
-      const { datacenters } = JSON.parse(siteFiles()[".data/site/topology.json"]!)
+      const requireJoinsIn = Effect.fnUntraced(function*(name: string, cell: string, server: typeof a) {
+        yield* server.says(/this cell has caught up/, 180_000)
+        assert.include(yield* run(listCells!), `${cell.padEnd(12)} open`)
+        const { datacenters } = JSON.parse(siteFiles()[".data/site/topology.json"]!)
         const { first, last } = datacenters.find((one) => one.name === cell).machines
         const machine = Snowflake.machineOf(BigInt((yield* community.join(name)).id))
         assert.isTrue(first <= machine && machine <= last, `${name} is in ${cell}`)
@@ -115,8 +120,6 @@ it.live.runIf(process.platform === "linux")(
       const c = yield* start(`${startC} --fronts 1`)
       yield* requireJoinsIn("cat", "c", c)
       yield* carryOn("Three cells", b.url, c.url)
-
-      // SITE
 
       // A cell with its own servers, on a copy of its folder
       const [port, nats, leaf] = yield* Effect.replicateEffect(findFreePort, 3)
