@@ -7,7 +7,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Logs from "@rookery/observe/internal/Logs"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect } from "effect"
-import { cpSync, readFileSync } from "node:fs"
+import { cpSync, readFileSync, rmSync } from "node:fs"
 import { request } from "node:http"
 import { join } from "node:path"
 import { preparePostgres } from "../cluster/Templates.ts"
@@ -20,6 +20,8 @@ const restarts = Number(process.env["ROOKERY_RESTARTS"] ?? 2)
 const plainStart = commandsIn("install.md", "The package").at(-1)!
 const [startFronts] = commandsIn("scaling.md", "More cores")
 const [growB, startB, listCells, growC, startC] = commandsIn("cells.md", "Add a cell")
+const [backUp, restore] = commandsIn("backup.md", "A site of cells")
+  .map((line) => `npx ${line.split(" $BACKUPS")[0]} site.backup`)
 
 /** Registers an app on a new connection, from another address of this machine. Each address may do so five times. */
 const addAppFrom = (localAddress: string, url: string) =>
@@ -110,16 +112,26 @@ it.live.runIf(process.platform === "linux")(
       assert.deepStrictEqual(siteFiles(), written)
       yield* restart(plainStart)
       yield* carryOn("The first cell")
-      const b = yield* start(startB!)
+      let b = yield* start(startB!)
       yield* requireJoinsIn("bob", "b", b)
       yield* carryOn("Two cells", b.url)
       assert.match(yield* run("npx rookery datacenters status"), /^b {12}connected/m)
 
       assert.include(yield* grow(growC!, "c", startC!), "No restart is needed for a, b")
       assert.include(yield* run(`PORT=${yield* findFreePort} ${startC}`, 1), "the other cells reach c at")
-      const c = yield* start(`${startC} --fronts 1`)
+      let c = yield* start(`${startC} --fronts 1`)
       yield* requireJoinsIn("cat", "c", c)
       yield* carryOn("Three cells", b.url, c.url)
+
+      // Back up, wipe, restore
+      yield* run(backUp!)
+      yield* Effect.all([a.stop, b.stop, c.stop], { concurrency: "unbounded" })
+      rmSync(join(folder, ".data"), { recursive: true })
+      assert.include(yield* run(restore!), "all cells agree")
+      a = yield* start(plainStart)
+      b = yield* start(startB!)
+      c = yield* start(startC!)
+      yield* carryOn("Restored", b.url, c.url)
 
       // A cell with its own servers, on a copy of its folder
       const [port, nats, leaf] = yield* Effect.replicateEffect(findFreePort, 3)
