@@ -170,8 +170,10 @@ export const runsNats = (folder: string, name: string): boolean =>
   textOf(resolve(folder, name, "nats.conf"))?.startsWith(runByStart) === true
 
 /** Such a server is not the bus, and listens only at the address that the others use. */
-const forStart = ({ busUser: _, ...links }: ServerConfiguration.NatsLinks): string =>
-  runByStart + ServerConfiguration.make({ ...links, leafListen: links.leafAdvertise }, ".")
+const forStart = (links: ServerConfiguration.NatsLinks): string => {
+  const { busUser: _, ...rest } = links
+  return runByStart + ServerConfiguration.make({ ...rest, leafListen: links.leafAdvertise }, ".")
+}
 
 interface Layout extends Pick<Wanted, "folder" | "tls"> {
   readonly runsNats: (name: string) => boolean

@@ -80,7 +80,7 @@ const firstCell = Effect.fnUntraced(function*(configuration: Configuration, want
   if (runsNats && ![databaseUrl, redisUrl, natsUrl].includes(undefined)) {
     return yield* refuse("a cluster runs its own NATS server: give --nats, --leaf and --fronts, with {name} in them")
   }
-  const addresses = runsNats ? yield* CellAddresses.local(url, []) : wanted.elsewhere!
+  const addresses = runsNats ? yield* CellAddresses.local(url, []) : wanted.elsewhere
   const first = { ...addresses, media: media ?? addresses.media, names: [name], site: "main", machines }
   const { datacenters } = yield* AddDatacenters.extend([], first, yield* FirstCell.requireUsage)
   return { datacenters, runsNats }
