@@ -177,10 +177,14 @@ export const ServerPanels = ({ confirmsEmails }: { readonly confirmsEmails: bool
       {({ fixedBy, server }) => {
         const hasMail = fixedBy !== null || server !== null
         const confirmation = (
-          <p className="quiet">
-            {confirmsEmails ? (hasMail ? texts.confirms : texts.willConfirm) : texts.noConfirmation}{" "}
-            <a href="/admin/sign-up">{texts.changeConfirmation}</a>
-          </p>
+          <div>
+            <p className="quiet">
+              {confirmsEmails ? (hasMail ? texts.confirms : texts.willConfirm) : texts.noConfirmation}
+            </p>
+            <p>
+              <a href="/admin/sign-up">{texts.changeConfirmation}</a>
+            </p>
+          </div>
         )
         return (
           <>
