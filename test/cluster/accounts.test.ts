@@ -162,7 +162,12 @@ describe("accounts", () => {
         const { id, secret } = JSON.parse(made.stdout)
         yield* ask(`${url}/api/x/app/accounts`, secret, { external_id: "42" })
         assert.strictEqual(yield* check(`${secret}:42`), 200)
-        yield* rookery(["apps", "list"], 0, new RegExp(`server key ${id}: read write, 6000 requests a minute, until`))
+        yield* rookery(["apps", "spread", "Recipes"], 0, /are spread over the cells/)
+        yield* rookery(
+          ["apps", "list"],
+          0,
+          new RegExp(`spreads its accounts\\s+server key ${id}: read write, 6000 requests a minute, until`)
+        )
         yield* rookery(["apps", "keys", "revoke", id], 0, /revoked the key/)
         yield* soon(check(`${secret}:42`), (status) => status === 401)
         yield* rookery(["apps", "remove", "Recipes"], 1, /has keys or accounts/)

@@ -107,6 +107,8 @@ const lendKey = async (site: Site, owner: Page): Promise<void> => {
   await owner.goto("/admin/apps")
   await owner.getByLabel("Name of the app").fill("Recipes")
   await button(owner, "Add app").click()
+  await owner.getByRole("checkbox", { name: /^Spread new accounts/ }).click()
+  await owner.getByRole("checkbox", { name: /^Spread new accounts/, checked: true }).waitFor()
   await button(owner, "Create key").click()
   const dialog = owner.getByRole("dialog")
   await dialog.getByRole("radio", { name: /^Signing key/ }).check()

@@ -3,6 +3,8 @@ import * as ClientAddress from "@rookery/front/internal/http/ClientAddress"
 import type { OtherDatacenters } from "@rookery/front/internal/OtherDatacenters"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
 import { Effect } from "effect"
+import * as AppCells from "./apps/AppCells.ts"
+import * as ImportAnswers from "./apps/ImportAnswers.ts"
 import * as RemoteGroups from "./groups/RemoteGroups.ts"
 import * as Forwarder from "./http/Forwarder.ts"
 import * as ForwardingLimits from "./http/ForwardingLimits.ts"
@@ -41,6 +43,7 @@ export const connect = (
     const site = topology.datacenters.site === undefined
       ? undefined
       : yield* Site.make(topology, registry.createAccount)
+    if (site !== undefined) yield* ImportAnswers.serve(topology)
     const others: OtherDatacenters = {
       forwarder: yield* Forwarder.make(topology, {
         limits: { ...limits, ...ForwardingLimits.defaults, ...more },
@@ -48,7 +51,7 @@ export const connect = (
         addressesMax: limits.loginFailuresPerAddress,
         addressesSeconds: limits.loginWindowSeconds
       }),
-      registry: { ...registry, site, logIns: RemoteLogIns.make(topology) },
+      registry: { ...registry, site, appCells: yield* AppCells.make(topology), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
       questions: FrontQuestions.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),

@@ -25,6 +25,7 @@ import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
 import { Questions } from "./datacenters/Questions.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
+import * as AppRouting from "./features/apps/AppRouting.ts"
 import * as AppTokens from "./features/apps/AppTokens.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
 import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
@@ -150,7 +151,6 @@ export const serve = (
 ) =>
   Effect.gen(function*() {
     const draining = { value: false }
-    const { forwarder } = others
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
     const community = yield* Community.load(tables, settings.publicUrl)
@@ -183,6 +183,8 @@ export const serve = (
       deps.tokens,
       (address) => void run(Effect.annotateLogs(Effect.logWarning(Logs.names.proxyNotTrusted), { address }))
     )
+    const services = yield* Effect.context<never>()
+    const forwarder = AppRouting.addTo(others.forwarder, deps.tokens.grants, others.registry.appCells, services)
     const router = yield* makeRouter(features, overload, others)
     const record = RequestLog.make({ accessLog: settings.accessLog, router, peers, addressOf, isStream, run })
     const handle = RequestHandler.make({
@@ -200,7 +202,7 @@ export const serve = (
         fieldBytesMax: limits.bodyBytesMax,
         bufferedBytesMax: limits.uploadsBufferedMax
       })
-    }, yield* Effect.context<never>())
+    }, services)
     const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder)
     yield* AnnouncementEvents.start(community.announcements.current, instance.settings, live.sendToAll)
     const { isDenied, isExcepted } = features.networkAccess

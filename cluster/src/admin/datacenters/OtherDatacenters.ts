@@ -1,5 +1,6 @@
 /** How commands reach other datacenters, for example to reserve the usernames of new accounts. */
 import { load } from "@rookery/config/internal/Load"
+import * as SiteImport from "@rookery/datacenters/internal/apps/SiteImport"
 import * as SecretOwner from "@rookery/datacenters/internal/http/SecretOwner"
 import * as Registry from "@rookery/datacenters/internal/identity/Registry"
 import { AskRefused, LinkDown } from "@rookery/datacenters/internal/links/Links"
@@ -8,6 +9,7 @@ import type { Linked } from "@rookery/datacenters/internal/Topology"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import * as FrontPorts from "@rookery/front/internal/OtherDatacenters"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as OtherDatacenters from "../../dependencies/OtherDatacenters.ts"
@@ -48,6 +50,18 @@ export const registry = Effect.gen(function*() {
 export const importAccounts = Effect.gen(function*() {
   const linked = yield* link
   return linked === undefined ? importHere : yield* ImportReserved.make(linked)
+})
+
+/** For the import of an app's data. The links stay open until the scope closes. */
+export const forImport = Effect.gen(function*() {
+  const [linked, { cellAccountsMax }] = [yield* link, yield* load]
+  return {
+    importAccounts: linked === undefined ? importHere : yield* ImportReserved.make(linked),
+    siteFor: (app: ImportingApp, spreads: boolean | null) =>
+      linked?.datacenters.site === undefined
+        ? Effect.undefined
+        : SiteImport.make({ ...linked, cellAccountsMax }, app, spreads, explainFailure)
+  }
 })
 
 /** For commands that need other datacenters. The links stay open until the scope closes. */

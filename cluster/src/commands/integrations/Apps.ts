@@ -6,6 +6,7 @@ import * as AppJson from "@rookery/front/internal/features/apps/AppJson"
 import * as Management from "@rookery/front/internal/features/apps/Management"
 import { ApiError } from "@rookery/front/internal/http/Errors"
 import { type AppKey, AppStore } from "@rookery/store/internal/apps/AppStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Console, Effect, Option } from "effect"
 import { Argument, Command, Flag } from "effect/cli"
 import { AdminError } from "../../admin/AdminError.ts"
@@ -41,20 +42,41 @@ const list = Command.make(
   () =>
     run((store) =>
       Effect.map(Effect.all([store.all, store.keys]), ([apps, keys]) =>
-        apps.flatMap(({ id, name }) => [
-          `${id}  ${TerminalText.quoted(name)}`,
+        apps.flatMap(({ id, name, spreads }) => [
+          `${id}  ${TerminalText.quoted(name)}${spreads === true ? ", spreads its accounts" : ""}`,
           ...keys.filter((key) => key.app === id).map((key) => `  ${describe(key)}`)
         ]).join("\n") || "no apps")
     )
 ).pipe(Command.withDescription("List the apps and their keys"))
 
-const add = Command.make("add", { app, reason }, (input) =>
-  run((store) =>
-    Effect.map(
-      Management.addApp(store, input.app, { by: null, reason: input.reason }),
-      ({ id, name }) => `added the app ${TerminalText.quoted(name)} with the id ${id}`
-    )
-  )).pipe(Command.withDescription("Add an app. This datacenter will own its accounts"))
+const spreads = Flag.Boolean("spread-accounts").pipe(
+  Flag.withDefault(false),
+  Flag.withDescription("spread its accounts over the cells of this site")
+)
+
+const add = Command.make("add", { app, reason, spreads }, (input) =>
+  run(Effect.fnUntraced(function*(apps) {
+    const stores = { apps, levels: yield* FeatureLevelStore }
+    const { id, name } = yield* Management.addAppWith(stores, input.app, input.spreads, {
+      by: null,
+      reason: input.reason
+    })
+    return `added the app ${TerminalText.quoted(name)} with the id ${id}`
+  }))).pipe(Command.withDescription("Add an app. Unless it spreads its accounts, this datacenter will own them"))
+
+const off = Flag.Boolean("off").pipe(
+  Flag.withDefault(false),
+  Flag.withDescription("keep new ones in the app's cell again")
+)
+
+const spread = Command.make("spread", { app, off, reason }, (input) =>
+  run(Effect.fnUntraced(function*(apps) {
+    const stores = { apps, levels: yield* FeatureLevelStore }
+    yield* Management.setSpreads(stores, yield* named(apps, input.app), !input.off, { by: null, reason: input.reason })
+    return `new accounts of ${TerminalText.quoted(input.app)} ${
+      input.off ? "stay in its cell" : "are spread over the cells"
+    }`
+  }))).pipe(Command.withDescription("Spread an app's new accounts over the cells of its site"))
 
 const remove = Command.make("remove", { app, reason }, (input) =>
   run(Effect.fnUntraced(function*(store) {
@@ -118,5 +140,5 @@ const keys = Command.make("keys").pipe(
 
 export const command = Command.make("apps").pipe(
   Command.withDescription("Manage apps that have accounts of their own, and their keys"),
-  Command.withSubcommands([list, add, remove, keys])
+  Command.withSubcommands([list, add, spread, remove, keys])
 )

@@ -36,8 +36,8 @@ export const command = Command.make(
       host: hostOf(Derive.publicUrlOf(configuration)),
       threshold: Derive.entities(configuration).threshold
     }
-    const { badLines, follows, people, posts } = yield* OtherDatacenters.importAccounts.pipe(
-      Effect.flatMap((importAccounts) => ImportData.importData(options, importAccounts)),
+    const { badLines, follows, people, posts } = yield* OtherDatacenters.forImport.pipe(
+      Effect.flatMap(({ importAccounts, siteFor }) => ImportData.importData(options, importAccounts, siteFor)),
       Effect.scoped,
       AdminLayer.withIds
     )

@@ -13,9 +13,10 @@ import { Effect } from "effect"
 import type { IncomingMessage } from "node:http"
 import * as Topology from "../Topology.ts"
 import * as Destination from "./Destination.ts"
+import * as ForwardedHeaders from "./ForwardedHeaders.ts"
 import type { ForwardingLimits } from "./ForwardingLimits.ts"
 import * as RequestForwarding from "./RequestForwarding.ts"
-import type * as SecretOwner from "./SecretOwner.ts"
+import * as SecretOwner from "./SecretOwner.ts"
 import * as WebSocketForwarding from "./WebSocketForwarding.ts"
 
 /** How long clients have to answer a close, in milliseconds. */
@@ -36,13 +37,14 @@ const streamOwner = (topology: Topology.Topology, request: IncomingMessage): Sec
     request.headers["sec-websocket-protocol"]?.split(",")[0]?.trim()
   )
 
+const isPicture = ({ pattern }: Route): boolean => pattern === MediaJson.path || pattern === EvidenceLinks.path
+
 /**
  * Whether this datacenter can answer without knowing the caller: public content, and the log-in page. Not if the token
  * is in the query, since this datacenter would check it.
  */
 const isForAnybody = (route: Route, request: IncomingMessage): boolean =>
-  (request.method === "GET" || request.method === "HEAD") && route.pattern !== MediaJson.path &&
-  route.pattern !== EvidenceLinks.path &&
+  (request.method === "GET" || request.method === "HEAD") && !isPicture(route) &&
   !Destination.isKeyed(route) && !Body.hasBody(request) &&
   (route.access.kind === "open" || (route.access.kind === "optional" && request.headers.authorization !== undefined))
 
@@ -90,8 +92,22 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
       webSockets.close()
       forwarding.close()
     }))
+    const directed = new WeakMap<IncomingMessage, number>()
+    const directedOwner = (request: IncomingMessage) => SecretOwner.onlyRemote(topology, directed.get(request))
+    const ofStream = (request: IncomingMessage) =>
+      directed.has(request) ? directedOwner(request) : streamOwner(topology, request)
     const forwarder: RequestForwarder = {
-      ownerOf: (route, request, rawQuery) => Destination.ofRoute(topology, route, request, rawQuery),
+      directing: {
+        wasForwarded: ({ headers }) => headers[ForwardedHeaders.forwardedBy] !== undefined,
+        sendTo: (request, datacenter) => {
+          directed.set(request, datacenter)
+          if (datacenter !== topology.datacenters.own) delete request.headers[ForwardedHeaders.forwardedBy]
+        }
+      },
+      ownerOf: (route, request, rawQuery) =>
+        directed.has(request) && !isPicture(route)
+          ? directedOwner(request)
+          : Destination.ofRoute(topology, route, request, rawQuery),
       forward: (owner, route, request, response, { answerAnonymously, done, writeError }) =>
         forwarding.forward(owner, request, response, {
           isStream: false,
@@ -101,7 +117,7 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
         }),
       forwardByFields: (route, request, fields, body) =>
         Effect.flatMap(
-          Destination.ofFields(
+          directed.has(request) ? Effect.succeed(directedOwner(request)) : Destination.ofFields(
             { accounts, topology, ...admit(addressOf(request)) },
             route,
             request.headers,
@@ -110,13 +126,13 @@ export const make = (topology: Topology.Topology, options: ForwarderOptions) =>
           (owner) => owner === undefined ? Effect.succeed(undefined) : forwarding.forwardBuffered(owner, request, body)
         ),
       tryForwardStream: (request, response) => {
-        const owner = streamOwner(topology, request)
+        const owner = ofStream(request)
         if (owner === undefined) return false
         forwarding.forward(owner, request, response, { isStream: true, done: () => {}, onUnreachable: undefined })
         return true
       },
       tryForwardUpgrade: (request, socket, head) => {
-        const owner = EventStreams.isStream(request) ? streamOwner(topology, request) : undefined
+        const owner = EventStreams.isStream(request) ? ofStream(request) : undefined
         if (owner === undefined) return false
         webSockets.forward(forwarding.upstreams(owner), request, socket, head)
         return true

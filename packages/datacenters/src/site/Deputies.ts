@@ -39,7 +39,7 @@ export const needed = (
 }
 
 /** Short, since the cell that has asked us waits only three seconds. */
-export const askMillis = 1_000
+const askMillis = 1_000
 
 /** Asks the second deputy if the first does not answer. */
 export const atOne = <A>([first, second]: Pair, call: (deputy: number, millis?: number) => Call<A>): Call<A> =>

@@ -54,6 +54,7 @@ export const actions = [
   "approve_trend",
   "reject_trend",
   "add_app",
+  "change_app",
   "remove_app",
   "create_key",
   "revoke_key",

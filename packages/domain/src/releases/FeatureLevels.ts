@@ -23,7 +23,9 @@ export const features = {
   /** Gives out usernames and addresses together with the deputies of its cell, and answers as a deputy. */
   deputies: 2,
   /** Sends mail through the server that the owner has set up, and encrypts its password. */
-  ownersMailServer: 2
+  ownersMailServer: 2,
+  /** Takes the keys and creates the accounts of an app that spreads them over cells. */
+  appCells: 2
 } as const
 
 export type Feature = keyof typeof features

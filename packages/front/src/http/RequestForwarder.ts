@@ -8,7 +8,25 @@ import type { ApiError } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
 import type { Route } from "./Route.ts"
 
+export interface Matched {
+  readonly route: Route
+  readonly params: ReadonlyArray<string>
+}
+
+/** Lets the front choose the datacenter for a token that does not name it. */
+interface Directing {
+  /** Whether another datacenter has sent the request. */
+  readonly wasForwarded: (request: IncomingMessage) => boolean
+  /** The other methods then use this datacenter, even for a request that was forwarded. The caller prevents loops. */
+  readonly sendTo: (request: IncomingMessage, datacenter: number) => void
+}
+
 export interface RequestForwarder {
+  readonly directing?: Directing
+  /** Call it first. If it returns a promise, the datacenter is known when that resolves. It never rejects. */
+  readonly locate?: (request: IncomingMessage, matched?: Matched) => Promise<void> | undefined
+  /** Whether `forwardByFields` decides about the request, although its head has a token. */
+  readonly needsFields?: (request: IncomingMessage) => boolean
   /** Returns the number of the datacenter that must answer, by headers and path. Undefined if this one must. */
   readonly ownerOf: (route: Route, request: IncomingMessage, rawQuery: string) => number | undefined
   /**

@@ -181,7 +181,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     return Effect.flatMap(route.guard ? Effect.andThen(entered, route.guard(request.headers)) : entered, () => {
       if (names !== undefined) return handleFiles(names)
       if (body === undefined) return handle(query)
-      return hasTokenInHead ? handleBodyOfCaller(body) : handleBody(body)
+      return hasTokenInHead && forwarder.needsFields?.(request) !== true ? handleBodyOfCaller(body) : handleBody(body)
     })
   }
 
@@ -276,6 +276,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     })
   }
 
+  const dispatch = (routed: RoutedRequest, peer: Peer): void => {
+    const owner = forwarder.ownerOf(routed.route, routed.request, routed.rawQuery)
+    if (owner === undefined) start(routed, peer)
+    else forward(owner, routed, peer)
+  }
+
   /** Returns an error for a request over a limit, before any other work for it. */
   const refusalOf = (peer: Peer, { rateClass }: Route, request: IncomingMessage): ApiError | undefined => {
     if (rateClass === "probe") return undefined
@@ -362,9 +368,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       else if (match.route.priority === "extra" && overload.isSaving()) {
         response.setHeader(degradedHeader, overload.level())
       }
-      const owner = forwarder.ownerOf(match.route, request, routed.rawQuery)
-      if (owner === undefined) start(routed, peer)
-      else forward(owner, routed, peer)
+      const locating = match.route.access.kind === "open" ? undefined : forwarder.locate?.(request, match)
+      if (locating === undefined) dispatch(routed, peer)
+      else void locating.then(() => response.destroyed ? peers.end(peer) : dispatch(routed, peer))
     }
   }
 }

@@ -1,4 +1,4 @@
-/** Which account an app means by its own id. Only the app's datacenter writes this, and it owns these accounts. */
+/** Which account an app means by its own id. Only the datacenter that owns the account writes its row. */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"

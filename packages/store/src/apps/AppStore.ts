@@ -10,12 +10,14 @@ import * as AppAccounts from "./AppAccounts.ts"
 export interface App {
   readonly id: bigint
   readonly name: string
-  /** The number of the datacenter that owns its accounts. */
+  /** The number of the datacenter in which it was added. That one decides which cell gets each of its accounts. */
   readonly datacenter: number
-  /** Whether that is this datacenter. No other may create accounts for the app. */
+  /** Whether that is this datacenter. */
   readonly isOwn: boolean
-  /** Its row in `oauth_apps`, which its posts name as their application. Null in other datacenters. */
+  /** Its row in `oauth_apps`, which its posts name as their application. Each datacenter has its own. */
   readonly client: bigint | null
+  /** Whether its new accounts are spread over the cells of its site. Null if they never were, so that all are in one. */
+  readonly spreads?: boolean | null
   readonly createdAt: Date
 }
 
@@ -37,8 +39,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const write = inTurn(sql)
   const apps = sql`
     SELECT a.id, a.name, a.datacenter, a.datacenter = own_datacenter() AS "isOwn", c.id AS client,
-      a.created_at AS "createdAt"
-    FROM apps a LEFT JOIN oauth_apps c ON c.client_id = 'app:' || a.id`
+      p.spreads, a.created_at AS "createdAt"
+    FROM apps a LEFT JOIN app_placements p ON p.app = a.id
+      LEFT JOIN oauth_apps c ON c.client_id = 'app:' || a.id`
   const keyColumns = sql`
     id, app, kind, verifier, scopes, requests_per_minute AS "requestsPerMinute", expires_at AS "expiresAt",
     created_at AS "createdAt"`
@@ -69,8 +72,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         OR EXISTS (SELECT FROM app_accounts WHERE app = ${app.id} AND account IS NOT NULL)`
     if (inUse.length > 0) return false
     yield* sql`DELETE FROM apps WHERE id = ${app.id}`
+    yield* sql`DELETE FROM app_placements WHERE app = ${app.id}`
     yield* ModerationLog.record(sql, audit, "remove_app", { subject: app.name })
     return true
+  })
+
+  const setSpreads = Effect.fnUntraced(function*(app: App, spreads: boolean, audit: Audit) {
+    const changed = yield* spreads
+      ? sql`
+        INSERT INTO app_placements AS p SELECT id, true FROM apps WHERE id = ${app.id}
+        ON CONFLICT (app) DO UPDATE SET spreads = true WHERE NOT p.spreads RETURNING 1`
+      : sql`UPDATE app_placements SET spreads = false WHERE app = ${app.id} AND spreads RETURNING 1`
+    if (changed.length === 0) return app
+    yield* ModerationLog.record(sql, audit, "change_app", { subject: `${app.name} spread_accounts=${spreads}` })
+    return { ...app, spreads }
   })
 
   const addKey = Effect.fnUntraced(function*(app: App, key: Omit<AppKey, "app" | "createdAt">, audit: Audit) {
@@ -105,10 +120,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ),
       ...AppAccounts.make(sql)
     }),
-    /** This datacenter will own the app's accounts. */
+    /** This datacenter becomes the app's. */
     add: (name: string, audit: Audit): Stored<App | "NameTaken" | "TooMany"> => write("AppStore.add", add(name, audit)),
     /** Returns false, and changes nothing, if the app has keys or accounts. */
     remove: (app: App, audit: Audit): Stored<boolean> => write("AppStore.remove", remove(app, audit)),
+    /** Accounts that exist stay where they are. */
+    setSpreads: (...given: Parameters<typeof setSpreads>): Stored<App> =>
+      write("AppStore.setSpreads", setSpreads(...given)),
     /** Returns undefined if the app has `keysPerAppMax`. */
     addKey: (...given: Parameters<typeof addKey>): Stored<AppKey | undefined> =>
       write("AppStore.addKey", addKey(...given)),

@@ -9,6 +9,23 @@ CREATE FUNCTION external_id_hash(external_id text)
 AS $function$
    SELECT encode(substr(sha256(convert_to(external_id, 'UTF8')), 1, 18), 'base64') $function$;
 
+-- Gives an app its client in each datacenter, and forgets the cells of its ids when it is removed.
+CREATE FUNCTION app_added_or_removed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF TG_OP = 'DELETE' THEN
+    DELETE FROM app_account_cells WHERE app = OLD.id;
+  ELSE
+    INSERT INTO oauth_apps (client_id, secret_hash, name, redirect_uris, scopes)
+    SELECT 'app:' || a.id, repeat('0', 64), a.name, '{}', '' FROM (SELECT NEW.id, NEW.name) a
+    WHERE NOT EXISTS (SELECT FROM oauth_apps WHERE client_id = 'app:' || a.id);
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER added_or_removed AFTER INSERT OR DELETE ON apps FOR EACH ROW EXECUTE FUNCTION app_added_or_removed();
+
 -- Keeps only the hash of a deleted account's id, so that a signed token does not create the account again.
 CREATE FUNCTION app_account_erased()
  RETURNS trigger

@@ -82,6 +82,7 @@ import joinLinks from "./migrations/0106_join_links.ts"
 import groupEvents from "./migrations/0107_group_events.ts"
 import deputies from "./migrations/0108_deputies.ts"
 import mailServer from "./migrations/0109_mail_server.ts"
+import appCells from "./migrations/0110_app_cells.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -165,7 +166,8 @@ const migrations = {
   "0106_join_links": joinLinks,
   "0107_group_events": groupEvents,
   "0108_deputies": deputies,
-  "0109_mail_server": mailServer
+  "0109_mail_server": mailServer,
+  "0110_app_cells": appCells
 }
 
 const table = "rookery_migrations"

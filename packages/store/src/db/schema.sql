@@ -184,6 +184,13 @@ CREATE TABLE announcements (
 ALTER TABLE announcements ADD CONSTRAINT announcements_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON announcements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+CREATE TABLE app_account_cells (
+  app bigint NOT NULL,
+  id_hash text NOT NULL,
+  cell smallint NOT NULL
+);
+ALTER TABLE app_account_cells ADD CONSTRAINT app_account_cells_pkey PRIMARY KEY (app, id_hash);
+
 CREATE TABLE app_accounts (
   app bigint NOT NULL,
   id_hash text NOT NULL,
@@ -207,6 +214,13 @@ CREATE TABLE app_keys (
 ALTER TABLE app_keys ADD CONSTRAINT app_keys_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_keys DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+CREATE TABLE app_placements (
+  app bigint NOT NULL,
+  spreads boolean NOT NULL
+);
+ALTER TABLE app_placements ADD CONSTRAINT app_placements_pkey PRIMARY KEY (app);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_placements DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app');
+
 CREATE TABLE appeals (
   sanction bigint NOT NULL,
   text text NOT NULL,
@@ -227,6 +241,7 @@ CREATE TABLE apps (
 );
 ALTER TABLE apps ADD CONSTRAINT apps_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON apps DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER added_or_removed AFTER INSERT OR DELETE ON apps FOR EACH ROW EXECUTE FUNCTION app_added_or_removed();
 
 CREATE TABLE attributions (
   account bigint NOT NULL,

@@ -21,21 +21,33 @@ export interface EarlierPost {
   /** In milliseconds since 1970. */
   readonly at: number
   /** The app's id of the post that it replies to, with that post's author if it is known. */
-  readonly parent: { readonly externalId: string; readonly author: AccountId | null } | undefined
+  readonly parent: {
+    readonly externalId: string
+    readonly author: AccountId | null
+    /** Set for a post of another cell. */
+    readonly found?: Parent | undefined
+  } | undefined
   /** Not a direct post. */
   readonly draft: PostDraft
 }
 
-interface Keyed {
-  readonly key: string
+interface Parent {
   readonly author: AccountId
   readonly id: PostId
   readonly conversation: PostId | null
 }
 
+interface Keyed extends Parent {
+  readonly key: string
+}
+
+export interface Found extends Parent {
+  readonly externalId: string
+}
+
 interface Row extends PublishRow {
   readonly at: number
-  readonly parent: Keyed | undefined
+  readonly parent: Parent | undefined
 }
 
 const keyedPosts = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) => sql<Keyed>`
@@ -43,7 +55,20 @@ const keyedPosts = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) => sq
   FROM unnest(${texts([...new Set(keys)])}) AS wanted (key)
   CROSS JOIN LATERAL (SELECT * FROM write_keys WHERE key = wanted.key AND key LIKE 'x:%' OFFSET 0) k`
 
-const threadOf = (parent: Keyed | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
+/** Returns this datacenter's posts with these ids of the app. Several authors may have used one id. */
+export const find = (
+  sql: SqlClient.SqlClient,
+  app: ImportingApp,
+  externalIds: ReadonlyArray<string>
+): Sql<ReadonlyArray<Found>> => {
+  const prefix = ExternalIds.requestKey(app.client, "")
+  return Effect.map(
+    keyedPosts(sql, externalIds.map((id) => prefix + id)),
+    (rows) => rows.map(({ key, ...post }) => ({ ...post, externalId: key.slice(prefix.length) }))
+  )
+}
+
+const threadOf = (parent: Parent | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
 
 /** Counts every post, as publishing does. A trigger subtracts private ones. */
 const insert = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>) => {
@@ -111,16 +136,21 @@ export const write = Effect.fnUntraced(function*(
   yield* sql`SELECT FROM authors WHERE account = ANY(${authors}) ORDER BY account FOR UPDATE`
   const keys = posts.flatMap((post) => post.parent === undefined ? [keyOf(post)] : [keyOf(post), keyOf(post.parent)])
   const known = Map.groupBy(yield* keyedPosts(sql, keys), ({ key }) => key)
-  const find = (post: NonNullable<EarlierPost["parent"]>) =>
+  const lookUp = (post: NonNullable<EarlierPost["parent"]>) =>
     known.get(keyOf(post))?.find(({ author }) => author === (post.author ?? author))
-  const fresh = posts.filter((post) => find(post) === undefined)
-  const earlier = posts.flatMap((post) => find(post)?.id ?? [])
+  const fresh = posts.filter((post) => lookUp(post) === undefined)
+  const earlier = posts.flatMap((post) => lookUp(post)?.id ?? [])
   if (fresh.length === 0) return { ids: earlier, count: 0 } satisfies Written
 
   const ids = (yield* freeIds(sql, propose, fresh.map(({ at }) => at))).map((id) => PostId.make(id))
   const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
   const rows = fresh.map((post, i): Row => {
-    const [id, key, { author }, parent] = [ids[i]!, keyOf(post), post, post.parent && find(post.parent)]
+    const [id, key, { author }, parent] = [
+      ids[i]!,
+      keyOf(post),
+      post,
+      post.parent && (post.parent.found ?? lookUp(post.parent))
+    ]
     known.set(key, [{ key, author, id, conversation: threadOf(parent) }])
     const draft = { ...post.draft, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
     return { id, author, at: post.at, parent, draft, requestKey: key, version: undefined, claimMillis: 0 }

@@ -77,7 +77,7 @@ export const undecided = (
 export const namesOfApp = (sql: SqlClient.SqlClient, app: ImportingApp, keys: ReadonlyArray<string>) =>
   Effect.map(
     sql<{ key: string }>`
-      SELECT username_key AS key FROM accounts a WHERE username_key = ANY(${texts(keys)}) AND NOT remote
+      SELECT username_key AS key FROM accounts a WHERE username_key = ANY(${texts(keys)})
         AND EXISTS (SELECT FROM app_accounts m WHERE m.account = a.id AND m.app = ${app.id})`,
     (rows) => new Set(rows.map(({ key }) => key))
   )

@@ -33,7 +33,7 @@ export interface BadLine {
   readonly reason: string
 }
 
-/** The accounts are null if they are deleted, or have moved to another datacenter. */
+/** The accounts are null if they are deleted. */
 export interface Resolved extends Staged {
   readonly account: AccountId | null
   /** The followee, or the author of the post replied to if that is in the file. */
@@ -52,6 +52,8 @@ const tables = [
   "CREATE INDEX ON staged_person (id)",
   "CREATE INDEX ON staged_post (id)",
   "CREATE INDEX ON staged_post (other) WHERE other IS NOT NULL",
+  `CREATE TEMP TABLE posts_elsewhere (id text COLLATE "C")`,
+  "CREATE INDEX ON posts_elsewhere (id)",
   "CREATE TEMP TABLE bad_lines (line integer PRIMARY KEY, reason text)"
 ]
 
@@ -61,7 +63,8 @@ const threads = (sql: SqlClient.SqlClient, { client }: ImportingApp) => sql`
     SELECT line, id, at AS due, 0 AS depth, NULL::text COLLATE "C" AS parent_person, person FROM staged_post p
     WHERE other IS NULL OR (NOT EXISTS (SELECT FROM staged_post q WHERE q.id = p.other) AND (
       SELECT count(*) FROM write_keys k
-      WHERE k.key = ${ExternalIds.requestKey(client, "")} || p.other COLLATE "default" AND k.key LIKE 'x:%') = 1)
+      WHERE k.key = ${ExternalIds.requestKey(client, "")} || p.other COLLATE "default" AND k.key LIKE 'x:%'
+    ) + (SELECT count(*) FROM posts_elsewhere e WHERE e.id = p.other) = 1)
     UNION ALL
     SELECT r.line, r.id, greatest(t.due, r.at), t.depth + 1, t.person, r.person FROM threads t
     CROSS JOIN LATERAL (SELECT * FROM staged_post WHERE other = t.id OFFSET 0) r
@@ -159,7 +162,7 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
 
   const accounts = sql`accounts_of_app AS MATERIALIZED (
     SELECT m.external_id COLLATE "C" AS id, a.id AS account FROM app_accounts m JOIN accounts a ON a.id = m.account
-    WHERE m.app = ${app.id} AND NOT a.remote AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id))`
+    WHERE m.app = ${app.id} AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id))`
 
   return {
     add: (lines: ReadonlyArray<Staged>, bad: ReadonlyArray<BadLine>) =>
@@ -177,6 +180,12 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
           INSERT INTO bad_lines SELECT * FROM unnest(${int4s(bad.map(({ line }) => line))},
             ${texts(bad.map(({ reason }) => storable(reason)))})`)
       }),
+    /** The ids of posts that are replied to, and are not in the file. */
+    missingPosts: batchesOf<{ readonly id: string }>(sql`
+      SELECT other AS id FROM staged_post WHERE other IS NOT NULL EXCEPT SELECT id FROM staged_post`),
+    /** Records those that other cells have, once for each post. Call it before `check`. */
+    addPostsElsewhere: (ids: ReadonlyArray<string>) =>
+      run(sql`INSERT INTO posts_elsewhere SELECT unnest(${texts(ids)})`),
     /** Moves lines that contradict others or the database to the bad ones. Returns how many there are of each kind. */
     check: Effect.gen(function*() {
       yield* run(sql`ANALYZE staged_person, staged_follow, staged_post`)
@@ -195,6 +204,10 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     badLines: (limit: number | null) =>
       batchesOf<BadLine>(sql`SELECT * FROM bad_lines ORDER BY line LIMIT ${limit}::int`),
     people: batchesOf<Staged>(sql`SELECT * FROM staged_person ORDER BY at, line`),
+    /** The ids of all people that good lines name. */
+    everybody: batchesOf<{ readonly id: string }>(sql`
+      SELECT id FROM staged_person UNION SELECT person FROM staged_post
+      UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow`),
     /** Oldest first. Read it when the people are written, as the next ones. */
     follows: batchesOf<Resolved>(sql`
       WITH ${accounts} SELECT f.*, a.account, b.account AS "otherAccount" FROM staged_follow f

@@ -27,6 +27,7 @@ interface Key {
 interface App {
   readonly id: string
   readonly name: string
+  readonly spreadAccounts: boolean
   readonly keys: ReadonlyArray<Key>
 }
 
@@ -63,7 +64,25 @@ const KeyRow = ({ one, path }: { readonly one: Key; readonly path: string }): Re
   )
 }
 
-const AppWithKeys = ({ app: { id, keys, name } }: { readonly app: App }): ReactNode => {
+const SpreadChoice = ({ app: { id, spreadAccounts } }: { readonly app: App }): ReactNode => {
+  const texts = useTexts("admin", admin).apps
+  const [change, sayProblem] = [useChange(), useSayProblem()]
+  const toggle = (): void => void change("PATCH", `apps/${id}`, { spread_accounts: !spreadAccounts }).catch(sayProblem)
+  return (
+    <div className="entry">
+      <label className="choice">
+        <input type="checkbox" checked={spreadAccounts} onChange={toggle} />
+        <span>
+          {texts.spread}
+          <span className="quiet">{texts.spreadHint}</span>
+        </span>
+      </label>
+    </div>
+  )
+}
+
+const AppWithKeys = ({ app }: { readonly app: App }): ReactNode => {
+  const { id, keys, name } = app
   const texts = useTexts("admin", admin).apps
   const path = `apps/${id}/keys`
   const create = (): void => openDialog(texts.createKey, (close) => <NewKey path={path} close={close} />)
@@ -78,6 +97,7 @@ const AppWithKeys = ({ app: { id, keys, name } }: { readonly app: App }): ReactN
       </header>
       {keys.length === 0 && <p className="entry quiet">{texts.noKeys}</p>}
       {keys.map((one) => <KeyRow key={one.id} one={one} path={path} />)}
+      <SpreadChoice app={app} />
     </section>
   )
 }

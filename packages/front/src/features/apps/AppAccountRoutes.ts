@@ -45,10 +45,14 @@ const forServer = (
     doc
   )
 
-const idOf = ({ apps }: Needs, app: App, externalId: string) =>
-  Apps.isExternalId(externalId)
-    ? Effect.map(apps.accountsOf(app.id, [externalId]), (accounts) => accounts.get(externalId) ?? undefined)
-    : Effect.fail(invalid(`Validation failed: External id ${Apps.externalIdRule}`))
+const idOf = Effect.fnUntraced(function*(deps: Needs, app: App, externalId: string) {
+  if (!Apps.isExternalId(externalId)) {
+    return yield* Effect.fail(invalid(`Validation failed: External id ${Apps.externalIdRule}`))
+  }
+  const id = (yield* deps.apps.accountsOf(app.id, [externalId])).get(externalId) ?? undefined
+  if (id !== undefined) yield* NewAccounts.requireHere(deps, id)
+  return id
+})
 
 const accountIn = Effect.fnUntraced(function*(deps: Needs, request: Request, app: App) {
   return yield* anyAccount(deps, yield* found(yield* idOf(deps, app, request.params[0]!)))

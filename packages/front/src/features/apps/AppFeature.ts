@@ -2,14 +2,18 @@
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AppAccountRoutes from "./AppAccountRoutes.ts"
 import * as KeyRoutes from "./KeyRoutes.ts"
 
-export const make = (deps: Deps): Effect.Effect<Feature, never, AppStore | IdSource | ModerationStore> =>
+export const make = (
+  deps: Deps
+): Effect.Effect<Feature, never, AppStore | FeatureLevelStore | IdSource | ModerationStore> =>
   Effect.gen(function*() {
     const needs = { ...deps, apps: yield* AppStore, ids: yield* IdSource, moderation: yield* ModerationStore }
-    return { routes: [...KeyRoutes.routes(needs), ...AppAccountRoutes.routes(needs)] }
+    const levels = yield* FeatureLevelStore
+    return { routes: [...KeyRoutes.routes({ ...needs, levels }), ...AppAccountRoutes.routes(needs)] }
   })

@@ -13,9 +13,10 @@ export const key = ({ createdAt, expiresAt, id, kind, requestsPerMinute, scopes 
 })
 
 /** `keys` may include those of other apps. */
-export const app = ({ createdAt, id, name }: App, keys: ReadonlyArray<AppKey>) => ({
+export const app = ({ createdAt, id, name, spreads }: App, keys: ReadonlyArray<AppKey>) => ({
   id: String(id),
   name,
+  spread_accounts: spreads === true,
   created_at: createdAt.toISOString(),
   keys: keys.filter((one) => one.app === id).map(key)
 })
@@ -39,6 +40,7 @@ export const NewKey = Output.entity("NewAppKey", "A key that was just made", () 
 export const OwnApp = Output.entity("App", "An app that the owner has added, with accounts of its own", () => ({
   id: Output.Id,
   name: Output.Text,
+  spread_accounts: Output.about(Output.Flag, "Whether its new accounts are spread over the cells of its site"),
   created_at: Output.Time,
   keys: Output.list(Key)
 }))

@@ -3,7 +3,6 @@
  * request. The account comes from a cache like that of other tokens.
  */
 import * as Apps from "@rookery/domain/internal/apps/Apps"
-import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -11,29 +10,17 @@ import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
 import type { Identity } from "../auth/Identity.ts"
-import * as Secrets from "../auth/Secrets.ts"
 import * as Tokens from "../auth/Tokens.ts"
+import { type Grant, make as makeGrants } from "./Grants.ts"
 import * as KeyFormat from "./KeyFormat.ts"
 import * as Keys from "./Keys.ts"
 import * as NewAccounts from "./NewAccounts.ts"
-import * as SignedTokens from "./SignedTokens.ts"
 
 type Needs = Omit<NewAccounts.Needs, "apps" | "ids"> & Pick<Deps, "tables">
-
-/** What a token has proved. */
-interface Grant {
-  readonly key: Keys.Key
-  /** Undefined for a server key that acts for nobody. */
-  readonly externalId: string | undefined
-  readonly claims?: SignedTokens.Claims
-}
 
 export const notForStaff = forbidden("An app cannot act for a member of the staff")
 
 const endOf = ({ claims, key }: Grant): number => Math.min(key.expiresAt, claims?.expiresAt ?? Infinity)
-
-/** Another datacenter has copies of the keys, but cannot act for their accounts. */
-const isUsable = (grant: Grant): boolean => grant.key.app.isOwn && Date.now() < endOf(grant)
 
 const cacheKeyOf = (key: Keys.Key, externalId: string): string => `${key.app.id}:${externalId}`
 
@@ -59,38 +46,6 @@ const loadPeople = (apps: AppStore["Service"], isLimited: Tokens.IsLimited) => (
       )
   )
 
-/** Turns tokens into grants. */
-const makeGrants = (keys: Keys.Keys, { limits, publicUrl }: Deps["settings"]) => {
-  /** By the token's hash. It saves checking the signature for each request. */
-  const verified = new Map<string, SignedTokens.Claims>()
-
-  const peek = (token: string): Grant | undefined => {
-    const server = KeyFormat.parseServerToken(token)
-    if (server !== undefined) {
-      const key = keys.peek(server.keyId)
-      const isRight = key?.kind === "server" && key.verifier === Secrets.digest(server.secret)
-      return isRight ? { key, externalId: server.externalId } : undefined
-    }
-    const claims = verified.get(Secrets.digest(token))
-    const key = claims && keys.peek(claims.keyId)
-    return key && claims && claims.expiresAt > Date.now() ? { key, externalId: claims.externalId, claims } : undefined
-  }
-
-  const load = Effect.fnUntraced(function*(token: string) {
-    const server = KeyFormat.parseServerToken(token)
-    if (server !== undefined) return yield* Effect.map(keys.find(server.keyId), () => peek(token))
-    const header = KeyFormat.headerOf(token)
-    if (header === undefined) return undefined
-    const key = KeyFormat.isKeyId(header.kid) ? yield* keys.find(header.kid) : undefined
-    if (key?.kind !== "signing") return yield* Effect.fail(SignedTokens.refusal(`"kid" names no signing key`))
-    const claims = yield* SignedTokens.verify(token, key, publicUrl)
-    RecentKeys.put(verified, Secrets.digest(token), claims, limits.tokensCached)
-    return peek(token)
-  })
-
-  return { peek, load }
-}
-
 export const addTo = (
   others: Tokens.Tokens,
   deps: Needs,
@@ -103,6 +58,10 @@ export const addTo = (
     const grants = makeGrants(keys, deps.settings)
     const people = yield* Tokens.makeCached(loadPeople(apps, isLimited), limits.tokensCached, limits.tokenMillis)
     const newAccounts = NewAccounts.make({ ...deps, apps, ids: yield* IdSource })
+
+    /** Every datacenter has copies of the keys, but only cells can have accounts of another's app. */
+    const isUsable = (grant: Grant): boolean =>
+      (grant.key.app.isOwn || deps.registry.site !== undefined) && Date.now() < endOf(grant)
 
     const identityOf = (grant: Grant, person?: Identity): Identity => ({
       tokenHash: grant.externalId === undefined ? grant.key.id : `${grant.key.id}:${grant.externalId}`,
@@ -127,7 +86,7 @@ export const addTo = (
       if (account === undefined) {
         if (claims === undefined) return yield* Effect.fail(unauthorized("The app has no account with this id"))
         yield* newAccounts.withAnyName(key.app, externalId, claims)
-      }
+      } else yield* NewAccounts.requireHere(deps, account)
       return (yield* find) ?? (yield* Effect.fail(notForStaff))
     })
 
@@ -169,6 +128,7 @@ export const addTo = (
         const key = grants.peek(token)?.key
         return key?.kind === "server" && key.expiresAt > Date.now() ? key : undefined
       },
+      grants,
       dropToken: (tokenHash) => KeyFormat.isKeyId(tokenHash) ? keys.drop(tokenHash) : others.dropToken(tokenHash),
       dropAccount: (account) => [others, people].forEach((cache) => cache.dropAccount(account)),
       clear: () => [others, people].forEach((cache) => cache.clear())

@@ -41,9 +41,15 @@ const oauthLengthMax = 46
 /** One comparison, so that requests with tokens from OAuth pay nothing for the other kinds. */
 export const mayBeOfApp = (token: string): boolean => token.length > oauthLengthMax
 
-/** Returns the number of the datacenter that must check a server key or a signed token. */
-export const datacenterOf = (token: string): number | undefined => {
+/** Returns the id of the key that a server key or a signed token names. */
+export const keyIdOf = (token: string): string | undefined => {
   if (!mayBeOfApp(token)) return undefined
   const keyId = parseServerToken(token)?.keyId ?? headerOf(token)?.kid
-  return isKeyId(keyId) ? Number.parseInt(keyId) : undefined
+  return isKeyId(keyId) ? keyId : undefined
+}
+
+/** Returns the number of the datacenter of the token's app. */
+export const datacenterOf = (token: string): number | undefined => {
+  const keyId = keyIdOf(token)
+  return keyId === undefined ? undefined : Number.parseInt(keyId)
 }

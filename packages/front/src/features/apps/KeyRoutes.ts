@@ -1,6 +1,7 @@
 /** The owner's routes for apps and their keys. */
 import * as Apps from "@rookery/domain/internal/apps/Apps"
 import type { AppStore } from "@rookery/store/internal/apps/AppStore"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -15,11 +16,18 @@ import * as Management from "./Management.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "bus" | "tokens"> {
   readonly apps: AppStore["Service"]
+  readonly levels: FeatureLevelStore["Service"]
 }
 
 const forOwner = forRole("owner")
 
-const decodeApp = Input.decoder(Schema.Struct({ name: Input.Text }))
+const decodeApp = Input.decoder(Schema.Struct({ name: Input.Text, spread_accounts: Schema.optionalKey(Input.Flag) }))
+const decodeChange = Input.decoder(Schema.Struct({ spread_accounts: Input.Flag }))
+
+const spreadField = {
+  spread_accounts:
+    "Whether its new accounts are spread over the cells of its site, instead of staying in the app's cell"
+}
 
 const OptionalNumber = Input.maybe(Schema.Union([Schema.Literal(""), Input.WholeNumber]))
 
@@ -53,12 +61,32 @@ const appRoutes = (deps: Needs): ReadonlyArray<Route> => [
     {
       summary: "Add an app",
       input: [decodeApp, decodeReason],
-      fields: { name: `Its posts show it as their application. At most ${Apps.nameMax} characters` },
+      fields: { name: `Its posts show it as their application. At most ${Apps.nameMax} characters`, ...spreadField },
       answer: AppJson.OwnApp
     },
     Effect.fnUntraced(function*(request, me) {
-      const { name } = yield* decodeApp(request.fields)
-      return Answer.json(AppJson.app(yield* Management.addApp(deps.apps, name, yield* actOf(request, me)), []))
+      const { name, spread_accounts: spreads = false } = yield* decodeApp(request.fields)
+      return Answer.json(AppJson.app(yield* Management.addAppWith(deps, name, spreads, yield* actOf(request, me)), []))
+    })
+  ),
+  forOwner(
+    deps,
+    "PATCH",
+    "apps/:id",
+    "admin:write",
+    {
+      summary: "Change where an app's new accounts go. Those that exist stay where they are",
+      input: [decodeChange, decodeReason],
+      fields: spreadField,
+      answer: AppJson.OwnApp,
+      errors: { 422: "A process of an earlier version runs" }
+    },
+    Effect.fnUntraced(function*(request, me) {
+      const before = yield* appIn(deps, request)
+      const { spread_accounts: spreads } = yield* decodeChange(request.fields)
+      const app = yield* Management.setSpreads(deps, before, spreads, yield* actOf(request, me))
+      yield* deps.tokens.grants?.keys.reload ?? Effect.void
+      return Answer.json(AppJson.app(app, yield* deps.apps.keys))
     })
   ),
   forOwner(

@@ -18,6 +18,8 @@ export interface Keys {
   readonly peek: (id: string) => Key | undefined
   /** Like `peek`, but also finds a key that another process has made a moment ago. */
   readonly find: (id: string) => Effect.Effect<Key | undefined, StoreError>
+  /** Shows a change of an app at once. */
+  readonly reload: Effect.Effect<void, StoreError>
   /** Refuses a revoked key from now on, without waiting for the table. */
   readonly drop: (id: string) => void
 }
@@ -33,7 +35,7 @@ const load = (store: AppStore["Service"]): Effect.Effect<ReadonlyMap<string, Key
 export const make = (store: AppStore["Service"], tables: WatchedTables): Effect.Effect<Keys> =>
   Effect.gen(function*() {
     const dropped = new Set<string>()
-    const keys = yield* tables.watch(["apps", "app_keys"], load(store), (now) => {
+    const keys = yield* tables.watch(["apps", "app_keys", "app_placements"], load(store), (now) => {
       for (const id of dropped) if (!now.has(id)) dropped.delete(id)
     })
     const peek = (id: string): Key | undefined => dropped.has(id) ? undefined : keys.current().get(id)
@@ -43,6 +45,7 @@ export const make = (store: AppStore["Service"], tables: WatchedTables): Effect.
         if (!keys.current().has(id) && (yield* store.hasKey(id))) yield* keys.reload
         return peek(id)
       }),
+      reload: keys.reload,
       drop: (id) => void dropped.add(id)
     }
   })

@@ -3,6 +3,7 @@ import * as Apps from "@rookery/domain/internal/apps/Apps"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { App, AppStore } from "@rookery/store/internal/apps/AppStore"
 import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationStore"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { generateKeyPairSync } from "node:crypto"
 import { invalid } from "../../http/Errors.ts"
@@ -23,6 +24,29 @@ export const addApp = Effect.fnUntraced(function*(store: Store, given: string, a
   if (app === "NameTaken") return yield* refuse("Another app has this name")
   return app === "TooMany" ? yield* refuse(`There can be at most ${Apps.appsMax} apps`) : app
 })
+
+interface Stores {
+  readonly apps: Store
+  readonly levels: FeatureLevelStore["Service"]
+}
+
+const requireSpreading = ({ levels }: Stores) =>
+  Effect.flatMap(levels.allEverywhere("appCells"), (isAllowed) =>
+    isAllowed ? Effect.void : refuse(
+      "Accounts can be spread over cells only when every process of every datacenter runs version 0.5 or later"
+    ))
+
+export const setSpreads = (stores: Stores, app: App, spreads: boolean, audit: AuditInfo) =>
+  Effect.andThen(spreads ? requireSpreading(stores) : Effect.void, stores.apps.setSpreads(app, spreads, audit))
+
+/** Like `addApp`, with the option that spreads its accounts. */
+export const addAppWith = Effect.fnUntraced(
+  function*(stores: Stores, name: string, spreads: boolean, audit: AuditInfo) {
+    if (spreads) yield* requireSpreading(stores)
+    const app = yield* addApp(stores.apps, name, audit)
+    return spreads ? yield* stores.apps.setSpreads(app, true, audit) : app
+  }
+)
 
 export const removeApp = (store: Store, app: App, audit: AuditInfo) =>
   Effect.flatMap(

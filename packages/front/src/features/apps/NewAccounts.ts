@@ -6,20 +6,17 @@ import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { App, AppStore } from "@rookery/store/internal/apps/AppStore"
 import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect } from "effect"
+import { Effect, Semaphore } from "effect"
 import { randomBytes } from "node:crypto"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
+import * as Cells from "../signUp/Cells.ts"
 import { makeAccount, usernameProblem } from "../signUp/SignUpRoutes.ts"
+import type { Names } from "./SignedTokens.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "directory" | "registry" | "settings"> {
   readonly apps: AppStore["Service"]
   readonly ids: IdSource["Service"]
-}
-
-export interface Names {
-  readonly username: string | undefined
-  readonly displayName: string | undefined
 }
 
 type Create = (app: App, externalId: string, names: Names) => Effect.Effect<AccountId, ApiError | StoreError>
@@ -33,6 +30,26 @@ const withRandomEnd = (stem: string): string => `${stem}_${randomBytes(5).toStri
 const reservationWait = { millis: 100, times: 10 }
 
 const refuse = (field: string, problem: string) => Effect.fail(invalid(`Validation failed: ${field} ${problem}`))
+
+/** The front that got the request could not find the cell, or has only just learned that the app spreads its accounts. */
+const elsewhere = unavailable("Another cell has this account, try again", 1)
+
+export const requireHere = (deps: Pick<Deps, "registry">, account: AccountId): Effect.Effect<void, ApiError> =>
+  Cells.isHere(deps, account) ? Effect.void : Effect.fail(elsewhere)
+
+/** Each creation asks other cells for its name, and those answer a limited number of questions at once. */
+const atOnceInCell = 16
+
+/** In a cell, creates only accounts whose id the app's cell has given to this one. */
+const makeGuard = ({ registry: { appCells, site } }: Needs) => {
+  const permits = Semaphore.makeUnsafe(atOnceInCell)
+  return (create: Create): Create =>
+    site === undefined || appCells === undefined ? create : Effect.fnUntraced(function*(app, externalId, names) {
+      const cell = yield* Cells.orUnavailable(appCells.find(app, externalId, true))
+      if (cell !== appCells.own) return yield* Effect.fail(cell === undefined ? Cells.noOpenCell : elsewhere)
+      return yield* permits.withPermit(create(app, externalId, names))
+    })
+}
 
 /** Each function returns the account that has the id afterwards, also if a concurrent request has made it. */
 export const make = (deps: Needs): { readonly exactly: Create; readonly withAnyName: Create } => {
@@ -60,20 +77,23 @@ export const make = (deps: Needs): { readonly exactly: Create; readonly withAnyN
     }
   })
 
+  const guarded = makeGuard(deps)
   return {
     /** Fails with 422 for a name that cannot be used. */
-    exactly: Effect.fnUntraced(function*(app, externalId, { displayName = "", username = withRandomEnd("user") }) {
-      const problem = usernameProblem(username, isReserved)
-      if (problem !== undefined) return yield* refuse("Username", problem.description)
-      if (!TextLength.fits(displayName, displayNameMax)) {
-        return yield* refuse("Display name", `is too long (maximum is ${displayNameMax} characters)`)
-      }
-      yield* deps.apps.freeExternalId(app.id, externalId)
-      return (yield* attempt(app, externalId, username, displayName)) ??
-        (yield* refuse("Username", "has already been taken"))
-    }),
+    exactly: guarded(
+      Effect.fnUntraced(function*(app, externalId, { displayName = "", username = withRandomEnd("user") }) {
+        const problem = usernameProblem(username, isReserved)
+        if (problem !== undefined) return yield* refuse("Username", problem.description)
+        if (!TextLength.fits(displayName, displayNameMax)) {
+          return yield* refuse("Display name", `is too long (maximum is ${displayNameMax} characters)`)
+        }
+        yield* deps.apps.freeExternalId(app.id, externalId)
+        return (yield* attempt(app, externalId, username, displayName)) ??
+          (yield* refuse("Username", "has already been taken"))
+      })
+    ),
     /** For a first use of a signed token, where nobody could correct a name. */
-    withAnyName: Effect.fnUntraced(function*(app, externalId, { displayName = "", username = "" }) {
+    withAnyName: guarded(Effect.fnUntraced(function*(app, externalId, { displayName = "", username = "" }) {
       const isUsable = usernameProblem(username, isReserved) === undefined
       const shown = [...displayName].slice(0, displayNameMax).join("")
       for (const name of isUsable ? [username, withRandomEnd(username.slice(0, stemMax))] : [withRandomEnd("user")]) {
@@ -81,6 +101,6 @@ export const make = (deps: Needs): { readonly exactly: Create; readonly withAnyN
         if (made !== undefined) return made
       }
       return yield* Effect.fail(unavailable("The account could not be created, try again"))
-    })
+    }))
   }
 }

@@ -6,7 +6,6 @@ import { createPublicKey } from "node:crypto"
 import { type ApiError, unauthorized } from "../../http/Errors.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import type { Key } from "./Keys.ts"
-import type { Names } from "./NewAccounts.ts"
 
 /** Tokens cannot choose another. Its keys have a public half, so the database holds nothing that can sign. */
 const algorithm = "ES256"
@@ -15,6 +14,11 @@ export const lifetimeSecondsMax = 3_600
 
 /** How far the app's clock may be ahead of ours. Expiry has no such allowance. */
 const clockSeconds = 60
+
+export interface Names {
+  readonly username: string | undefined
+  readonly displayName: string | undefined
+}
 
 export interface Claims extends Names {
   readonly keyId: string

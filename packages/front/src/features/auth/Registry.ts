@@ -1,6 +1,7 @@
 /** Port: reserves usernames and finds apps across datacenters. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { AccountRow, AccountStore, NewAccount, TakenField } from "@rookery/store/internal/accounts/AccountStore"
+import type { App } from "@rookery/store/internal/apps/AppStore"
 import type { OAuthApp, OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { Pending, Reset, ResetResult } from "@rookery/store/internal/logIn/LogInStore"
 import type { NewMail } from "@rookery/store/internal/mail/MailStore"
@@ -61,7 +62,22 @@ export interface Site {
   ) => Effect.Effect<A | undefined, DatacenterUnreachable | E | StoreError>
 }
 
+/** Finds the cell that has an app's id for a person, by its number. An id never gets another cell. */
+export interface AppCells {
+  readonly own: number
+  /** Returns the cell if it was found recently. */
+  readonly peek: (app: App, externalId: string) => number | undefined
+  /** With `place`, a new id gets a cell. Undefined if the id has none, or if no open cell answers. */
+  readonly find: (
+    app: App,
+    externalId: string,
+    place: boolean
+  ) => Effect.Effect<number | undefined, DatacenterUnreachable | StoreError>
+}
+
 export interface Registry {
+  /** Left out for a single datacenter. */
+  readonly appCells?: AppCells
   /** Only in a cell. */
   readonly site?: Site | undefined
   /** Left out for a single datacenter. */

@@ -10,6 +10,7 @@ import { Effect, FiberSet, type Scope } from "effect"
 import * as RefreshAhead from "../../cache/RefreshAhead.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import type { Grants } from "../apps/Grants.ts"
 import type { Key } from "../apps/Keys.ts"
 import type { Identity } from "./Identity.ts"
 import * as Secrets from "./Secrets.ts"
@@ -33,6 +34,7 @@ export interface Tokens {
   readonly resolveHash: (tokenHash: string) => Effect.Effect<Identity | undefined, StoreError>
   /** Returns the key, if the token has a valid server key that this front knows. */
   readonly serverKeyOf?: (token: string) => Key | undefined
+  readonly grants?: Grants
   /** Also takes the id of a key. */
   readonly dropToken: (tokenHash: string) => void
   readonly dropAccount: (account: bigint) => void

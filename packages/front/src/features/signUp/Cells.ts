@@ -40,7 +40,7 @@ export const isHere = ({ registry }: Linked, account: AccountId): boolean => reg
 export const ownAccountId = ({ ids }: Minting): Call<AccountId> =>
   Effect.mapBoth(ids.mint, { onFailure: () => unavailable(), onSuccess: (id) => AccountId.make(id) })
 
-const noOpenCell = unavailable("No cell of this site takes new accounts at the moment", 30)
+export const noOpenCell = unavailable("No cell of this site takes new accounts at the moment", 30)
 
 /** Returns an id from the inviter's cell if that is open, and otherwise from the least full open cell. */
 export const newAccountId = (deps: Minting, inviter?: AccountId): Call<AccountId> =>

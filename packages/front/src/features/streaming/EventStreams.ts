@@ -41,7 +41,7 @@ const headers = [
 export interface EventStreamDeps {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
-  readonly forwarder: Pick<RequestForwarder, "tryForwardStream">
+  readonly forwarder: Pick<RequestForwarder, "locate" | "tryForwardStream">
   readonly resume: ResumableStream.ResumableStreamDeps
   readonly run: (
     effect: Effect.Effect<void, ApiError | StoreError>,
@@ -158,6 +158,11 @@ export const tryServe = (deps: EventStreamDeps) => (request: IncomingMessage, re
   if (!isContract && path !== resumable) return false
   if (path === health) {
     Writer.answer(response, { status: 200, body: "OK", type: "text/plain; charset=utf-8" }, false)
+    return true
+  }
+  const locating = deps.forwarder.locate?.(request)
+  if (locating !== undefined) {
+    void locating.then(() => response.destroyed || tryServe(deps)(request, response))
     return true
   }
   if (!deps.clients.isClosed && deps.forwarder.tryForwardStream(request, response)) return true

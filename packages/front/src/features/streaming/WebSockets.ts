@@ -50,7 +50,7 @@ export const refuse = (request: IncomingMessage, socket: Duplex, error: Refusabl
 export interface WebSocketDeps {
   readonly clients: Streams.Streams
   readonly authorize: StreamRequest.AuthorizeStream
-  readonly forwarder: Pick<RequestForwarder, "tryForwardUpgrade">
+  readonly forwarder: Pick<RequestForwarder, "locate" | "tryForwardUpgrade">
   readonly isDoctorKey: InstanceStore["Service"]["isDoctorKey"]
   readonly run: (
     effect: Effect.Effect<void, Refusable>,
@@ -134,8 +134,7 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
     (error: Error, socket: Duplex, request: IncomingMessage) => refuse(request, socket, badRequest(error.message))
   )
 
-  return (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
-    socket.on("error", () => socket.destroy())
+  const upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     if (!clients.isClosed && forwarder.tryForwardUpgrade(request, socket, head)) return
     if (clients.isClosed || Streams.isFull(clients)) return refuse(request, socket, unavailable())
     clients.entering++
@@ -145,5 +144,12 @@ export const onUpgrade = ({ authorize, clients, forwarder, isDoctorKey, run }: W
         if (Exit.isFailure(exit)) refuse(request, socket, refusalOf(exit.cause))
       }
     })
+  }
+
+  return (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
+    socket.on("error", () => socket.destroy())
+    const locating = forwarder.locate?.(request)
+    if (locating === undefined) upgrade(request, socket, head)
+    else void locating.then(() => socket.destroyed || upgrade(request, socket, head))
   }
 }

@@ -77,6 +77,7 @@ moderator admin:write:accounts               POST   x/appeals/:id/reject
 moderator admin:read:accounts                GET    x/applications
 owner     admin:read                         GET    x/apps
 owner     admin:write                        POST   x/apps
+owner     admin:write                        PATCH  x/apps/:id
 owner     admin:write                        DELETE x/apps/:id
 owner     admin:write                        POST   x/apps/:id/keys
 owner     admin:write                        DELETE x/apps/:id/keys/:key

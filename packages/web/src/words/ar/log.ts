@@ -27,6 +27,7 @@ export const log = {
   add_keyword: (who: string) => `${isolated(who)} أضاف الكلمة المفتاحية`,
   remove_keyword: (who: string) => `${isolated(who)} أزال الكلمة المفتاحية`,
   add_app: (who: string) => `${isolated(who)}: إضافة تطبيق`,
+  change_app: (who: string) => `${isolated(who)}: تعديل تطبيق`,
   remove_app: (who: string) => `${isolated(who)}: إزالة تطبيق`,
   create_key: (who: string) => `${isolated(who)}: إنشاء مفتاح`,
   revoke_key: (who: string) => `${isolated(who)}: إبطال مفتاح`,

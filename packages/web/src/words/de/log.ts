@@ -25,6 +25,7 @@ export const log = {
   add_keyword: (who: string) => `${who} ergänzte das Stichwort`,
   remove_keyword: (who: string) => `${who} entfernte das Stichwort`,
   add_app: (who: string) => `${who} fügte eine App hinzu:`,
+  change_app: (who: string) => `${who} änderte die App`,
   remove_app: (who: string) => `${who} entfernte die App`,
   create_key: (who: string) => `${who} erstellte einen Schlüssel:`,
   revoke_key: (who: string) => `${who} widerrief einen Schlüssel:`,

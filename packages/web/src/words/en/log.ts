@@ -25,6 +25,7 @@ export const log = {
   add_keyword: (who: string) => `${who} added the keyword`,
   remove_keyword: (who: string) => `${who} removed the keyword`,
   add_app: (who: string) => `${who} added the app`,
+  change_app: (who: string) => `${who} changed the app`,
   remove_app: (who: string) => `${who} removed the app`,
   create_key: (who: string) => `${who} created a key:`,
   revoke_key: (who: string) => `${who} revoked a key:`,

@@ -25,6 +25,7 @@ export const log = {
   add_keyword: (who: string) => `${who} añadió la palabra clave`,
   remove_keyword: (who: string) => `${who} quitó la palabra clave`,
   add_app: (who: string) => `${who} añadió la aplicación`,
+  change_app: (who: string) => `${who} modificó la aplicación`,
   remove_app: (who: string) => `${who} eliminó la aplicación`,
   create_key: (who: string) => `${who} creó una clave:`,
   revoke_key: (who: string) => `${who} revocó una clave:`,

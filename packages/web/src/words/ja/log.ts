@@ -25,6 +25,7 @@ export const log = {
   add_keyword: (who: string) => `${who}がキーワードを追加:`,
   remove_keyword: (who: string) => `${who}がキーワードを削除:`,
   add_app: (who: string) => `${who}がアプリを追加:`,
+  change_app: (who: string) => `${who}がアプリを変更:`,
   remove_app: (who: string) => `${who}がアプリを削除:`,
   create_key: (who: string) => `${who}がキーを作成:`,
   revoke_key: (who: string) => `${who}がキーを無効化:`,

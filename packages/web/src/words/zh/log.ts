@@ -25,6 +25,7 @@ export const log = {
   add_keyword: (who: string) => `${who} 添加了关键词`,
   remove_keyword: (who: string) => `${who} 移除了关键词`,
   add_app: (who: string) => `${who} 添加了应用`,
+  change_app: (who: string) => `${who} 修改了应用`,
   remove_app: (who: string) => `${who} 移除了应用`,
   create_key: (who: string) => `${who} 创建了密钥`,
   revoke_key: (who: string) => `${who} 撤销了密钥`,

@@ -7,6 +7,8 @@ export const apps = {
   add: "App hinzufügen",
   name: "Name der App",
   nameHint: "Beiträge aus der App zeigen diesen Namen.",
+  spread: "Neue Konten auf die Zellen verteilen",
+  spreadHint: "Wirkt nur, wenn dieser Server mehrere Zellen hat. Bestehende Konten bleiben, wo sie sind.",
   empty: "Noch keine Apps",
   remove: "App entfernen",
   confirmRemove: "Diese App entfernen?",

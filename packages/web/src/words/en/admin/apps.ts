@@ -6,6 +6,8 @@ export const apps = {
   add: "Add app",
   name: "Name of the app",
   nameHint: "Posts from the app show this name.",
+  spread: "Spread new accounts over cells",
+  spreadHint: "Only matters if this server has several cells. Existing accounts stay where they are.",
   empty: "No apps yet",
   remove: "Remove app",
   confirmRemove: "Remove this app?",

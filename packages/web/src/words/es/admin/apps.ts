@@ -7,6 +7,8 @@ export const apps = {
   add: "Añadir aplicación",
   name: "Nombre de la aplicación",
   nameHint: "Las publicaciones de la aplicación muestran este nombre.",
+  spread: "Repartir las cuentas nuevas entre las celdas",
+  spreadHint: "Solo tiene efecto si este servidor tiene varias celdas. Las cuentas existentes se quedan donde están.",
   empty: "Aún no hay aplicaciones",
   remove: "Eliminar aplicación",
   confirmRemove: "¿Eliminar esta aplicación?",

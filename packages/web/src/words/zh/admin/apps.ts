@@ -6,6 +6,8 @@ export const apps = {
   add: "添加应用",
   name: "应用名称",
   nameHint: "来自该应用的帖子会显示此名称。",
+  spread: "将新账号分散到各个单元",
+  spreadHint: "仅当此服务器有多个单元时才有效。现有账号保持不动。",
   empty: "还没有应用",
   remove: "移除应用",
   confirmRemove: "要移除此应用吗？",

@@ -1,0 +1,106 @@
+/**
+ * Implements the port `AppCells` of fronts (docs/decisions/0211). The app's cell gives each new id a cell, for good.
+ * That cell creates and deletes the id's account, so one primary key still decides between concurrent first uses.
+ */
+import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import type { AppCells, DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
+import * as Batcher from "@rookery/protocol/internal/Batcher"
+import { type App, AppStore } from "@rookery/store/internal/apps/AppStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import * as Datacenters from "../Datacenters.ts"
+import { answer, ask } from "../links/DatacenterCalls.ts"
+import * as AppRequests from "../messages/requests/AppRequests.ts"
+import * as Placement from "../site/Placement.ts"
+import * as AppCellStore from "./AppCellStore.ts"
+
+type Ids = ReadonlyArray<string>
+/** Null for an id that has no cell. */
+type Cells = ReadonlyArray<number | null>
+
+/** Returns a cell for each of so many new accounts, or none if no cell is open. */
+export type Choose = (count: number) => Effect.Effect<ReadonlyArray<number>, StoreError>
+
+/** For the app's own cell. Returns the function that finds the cells of ids, and gives others one if it can `choose`. */
+export const makeDecide = Effect.fnUntraced(function*({ datacenters }: Placement.Limited) {
+  const store = yield* AppCellStore.make
+  // An account without an entry is from before the site, or its entry was lost in a restore.
+  const cellOf = ({ account, cell, isLinked }: AppCellStore.Known): number | null =>
+    cell ?? (account && Datacenters.ownerOf(datacenters, account)) ?? (isLinked ? datacenters.own : null)
+  return Effect.fnUntraced(function*(app: bigint, externalIds: Ids, choose: Choose | undefined) {
+    const find = Effect.map(store.known(app, externalIds), (rows): Cells => rows.map(cellOf))
+    const found = yield* find
+    const fresh = [...new Set(externalIds.filter((_, i) => found[i] === null))]
+    const chosen = choose === undefined || fresh.length === 0 ? [] : yield* choose(fresh.length)
+    return chosen.length === 0 ? found : yield* Effect.andThen(store.assign(app, fresh, chosen), find)
+  })
+})
+
+/** So many of the longest ids fit into a question. */
+const idsAtOnce = 200
+
+/** The app's cell may wait for one that hangs. */
+const askMillis = 5_000
+
+const cachedMax = 100_000
+/** An id keeps its cell, unless the app's cell is restored from an earlier backup. */
+const cachedMillis = 60_000
+
+interface Wanted {
+  readonly app: App
+  readonly externalId: string
+  readonly place: boolean
+}
+
+/** Answers the other datacenters until the scope closes. */
+export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
+  const { datacenters } = topology
+  const [apps, store] = yield* Effect.all([AppStore, AppCellStore.make])
+  const [decide, spread] = yield* Effect.all([makeDecide(topology), Placement.makeSpread(topology)])
+
+  /** Reads the option from the database, since the copies in the fronts follow it one after the other. */
+  const chooseFor = (id: bigint): Choose => (count) =>
+    Effect.flatMap(apps.find(String(id)), (app) => {
+      if (app?.isOwn !== true) return Effect.succeed([])
+      return app.spreads === true ? spread(count) : Effect.succeed(Array.from({ length: count }, () => datacenters.own))
+    })
+  const decideHere = (app: bigint, ids: Ids, place: boolean) => decide(app, ids, place ? chooseFor(app) : undefined)
+  yield* answer(
+    topology,
+    AppRequests.cells,
+    ({ app, externalIds, place }) => Effect.map(decideHere(app, externalIds, place), (cells) => ({ cells }))
+  )
+
+  const atAppsCell = yield* Batcher.makeKeyed<string, Wanted, number | null, DatacenterUnreachable | StoreError>({
+    batchMax: idsAtOnce,
+    send: (_, all) => {
+      const [{ app, place }, externalIds] = [all[0]!, all.map(({ externalId }) => externalId)]
+      return app.isOwn ? decideHere(app.id, externalIds, place) : Effect.map(
+        ask(topology, app.datacenter, AppRequests.cells, { app: app.id, externalIds, place }, askMillis),
+        ({ cells }) => cells
+      )
+    }
+  })
+  const askAppsCell = (wanted: Wanted) =>
+    Effect.map(atAppsCell.request(`${wanted.app.id} ${wanted.place}`, wanted), (cell) => cell ?? undefined)
+
+  const cached = new Map<string, { readonly cell: number; readonly until: number }>()
+  const port: AppCells = {
+    own: datacenters.own,
+    peek: (app, externalId) => {
+      const entry = cached.get(`${app.id}:${externalId}`)
+      return entry !== undefined && entry.until > performance.now() ? entry.cell : undefined
+    },
+    find: Effect.fnUntraced(function*(app, externalId, place) {
+      const [{ account }] = (yield* store.known(app.id, [externalId])) as [AppCellStore.Known]
+      const cell = account === null
+        ? yield* askAppsCell({ app, externalId, place })
+        : Datacenters.ownerOf(datacenters, account)
+      if (cell !== undefined) {
+        RecentKeys.put(cached, `${app.id}:${externalId}`, { cell, until: performance.now() + cachedMillis }, cachedMax)
+      }
+      return cell
+    })
+  }
+  return port
+})

@@ -1,0 +1,119 @@
+/** Writes this cell's share of an import that runs in another cell (SiteImport.ts). */
+import { type AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
+import { AppStore } from "@rookery/store/internal/apps/AppStore"
+import * as BulkImport from "@rookery/store/internal/graph/BulkImport"
+import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import * as ImportPosts from "@rookery/store/internal/imports/ImportPosts"
+import * as ImportWriter from "@rookery/store/internal/imports/ImportWriter"
+import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
+import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import * as UsernameReservations from "../identity/UsernameReservations.ts"
+import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
+import type { RequestKind } from "../messages/JsonMessage.ts"
+import * as AppRequests from "../messages/requests/AppRequests.ts"
+import { acceptInAdvance } from "../moves/FollowRows.ts"
+import { answerCells } from "../site/CellCalls.ts"
+import type * as Topology from "../Topology.ts"
+import * as AppCellStore from "./AppCellStore.ts"
+
+export type Batch<T> = { readonly app: bigint; readonly items: ReadonlyArray<T> }
+
+/** Makes follows from other cells need no approval, and notify nobody. */
+export const expectFollowers = (sql: SqlClient.SqlClient, edges: ReadonlyArray<BulkImport.ImportEdge>) =>
+  acceptInAdvance(sql, edges.map(({ followee, follower }) => [follower, followee]))
+
+const namesTaken = (usernames: ReadonlyArray<string>): string => `the username ${usernames[0]} was taken meanwhile`
+
+/** Answers until the scope closes. */
+export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
+  const [sql, apps, ids, store] = yield* Effect.all([SqlClient.SqlClient, AppStore, IdSource, AppCellStore.make])
+  const { shardOf } = yield* ShardDirectory.make
+  const reservations = { topology, usernameReservations: yield* UsernameReservationStore.make }
+
+  const createAccounts: ImportWriter.Needs<string>["createAccounts"] = (accounts, around) =>
+    UsernameReservations.createAccounts(reservations, accounts, around(BulkImport.importReservedAccounts(accounts)))
+      .pipe(
+        Effect.catchTag("DatacenterUnreachable", ({ datacenter }) => Effect.fail(`${datacenter} does not answer`)),
+        Effect.flatMap((made) => "_tag" in made ? Effect.fail(namesTaken(made.usernames)) : Effect.void)
+      )
+
+  const findApp = (id: bigint) =>
+    Effect.map(
+      apps.find(String(id)),
+      (app): ImportingApp | undefined => app?.client ? { id, client: AppId.make(app.client) } : undefined
+    )
+
+  const writerFor = Effect.fnUntraced(function*(app: ImportingApp, makesIds: boolean) {
+    const machine = Snowflake.machineOf(yield* ids.mint)
+    const former = makesIds ? yield* ImportWriter.formerOwner(sql, machine) : undefined
+    if (former === undefined) return ImportWriter.make(sql, { app, machine, shardOf, createAccounts, namesTaken })
+    return yield* Effect.fail(`it has its machine numbers from ${former}, so it cannot make ids for earlier times`)
+  })
+
+  const writable = <T>(app: ImportingApp, items: ReadonlyArray<T>, ownerOf: (item: T) => AccountId) =>
+    Effect.map(store.writable(app.id, items.map(ownerOf)), (own) => items.filter((item) => own.has(ownerOf(item))))
+
+  const on = <T, A, E>(
+    kind: RequestKind<Batch<T>, A>,
+    handle: (app: ImportingApp, items: ReadonlyArray<T>) => Effect.Effect<A, E, SqlClient.SqlClient>
+  ) =>
+    answerCells(topology, kind, ({ app: id, items }) =>
+      Effect.gen(function*() {
+        return yield* handle((yield* findApp(id)) ?? (yield* Effect.fail("it does not know the app")), items)
+      }).pipe(Effect.provideService(SqlClient.SqlClient, sql)))
+
+  yield* answerCells(
+    topology,
+    AppRequests.knows,
+    Effect.fnUntraced(function*({ app, items }) {
+      return { yes: (yield* findApp(app)) !== undefined && (yield* store.hasProfiles(app, items)) }
+    })
+  )
+  yield* on(
+    AppRequests.people,
+    Effect.fnUntraced(function*(app, people) {
+      return { count: yield* (yield* writerFor(app, true)).people(people) }
+    })
+  )
+  yield* on(
+    AppRequests.followers,
+    Effect.fnUntraced(function*(app, edges) {
+      yield* expectFollowers(sql, yield* writable(app, edges, ({ followee }) => followee))
+      return {}
+    })
+  )
+  yield* on(
+    AppRequests.follows,
+    Effect.fnUntraced(function*(app, edges) {
+      const writer = yield* writerFor(app, false)
+      return { count: yield* writer.follows(yield* writable(app, edges, ({ follower }) => follower)) }
+    })
+  )
+  yield* on(
+    AppRequests.findPosts,
+    (app, wanted) => Effect.map(ImportPosts.find(sql, app, wanted), (posts) => ({ posts }))
+  )
+  yield* on(
+    AppRequests.posts,
+    Effect.fnUntraced(function*(app, sent) {
+      const posts = (yield* writable(app, sent, ({ author }) => author)).map(({ draft, parent, ...post }) => ({
+        ...post,
+        parent,
+        draft: { ...draft, replyTo: null, repostOf: null, app: app.client }
+      }))
+      const written = yield* (yield* writerFor(app, true)).posts(posts)
+      yield* ImportPosts.index(sql, written.ids)
+      return { count: written.count }
+    })
+  )
+  yield* on(
+    AppRequests.refresh,
+    Effect.fnUntraced(function*(app, authors) {
+      yield* (yield* writerFor(app, false)).refresh(authors)
+      return {}
+    })
+  )
+})

@@ -1,0 +1,192 @@
+/**
+ * Implements the port `Site` of imports. The command runs in the app's cell, and sends each other cell its people, with
+ * their follows and posts. ImportAnswers.ts writes them there.
+ */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as ImportPosts from "@rookery/store/internal/imports/ImportPosts"
+import type { Site, Write, Writer } from "@rookery/store/internal/imports/ImportWriter"
+import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
+import { Effect, Schedule } from "effect"
+import { SqlClient } from "effect/sql"
+import * as Datacenters from "../Datacenters.ts"
+import { askPatiently } from "../links/DatacenterCalls.ts"
+import * as JsonMessage from "../messages/JsonMessage.ts"
+import * as AppRequests from "../messages/requests/AppRequests.ts"
+import { Refused } from "../Refused.ts"
+import * as Placement from "../site/Placement.ts"
+import * as Topology from "../Topology.ts"
+import * as AppCells from "./AppCells.ts"
+import * as AppCellStore from "./AppCellStore.ts"
+import { type Batch, expectFollowers } from "./ImportAnswers.ts"
+
+type Post = ImportPosts.EarlierPost
+
+/** Below the limit of a question. */
+const partBytesMax = 48_000
+
+const whileCopying = Schedule.spaced(250).pipe(Schedule.upTo({ duration: "10 minutes" }))
+
+const sum = (counts: ReadonlyArray<number>): number => counts.reduce((a, b) => a + b, 0)
+
+/**
+ * Splits off the posts that can be written now. A reply needs the id of its post, so it waits if another cell has yet to
+ * write that.
+ */
+const nextWave = (posts: ReadonlyArray<Post>, cellOf: (account: AccountId) => number) => {
+  const [now, later] = [[] as Array<Post>, [] as Array<Post>]
+  const writers = new Map<string, number | "later">()
+  for (const post of posts) {
+    const cell = cellOf(post.author)
+    const isReady = post.parent === undefined || (writers.get(post.parent.externalId) ?? cell) === cell
+    writers.set(post.externalId, isReady ? cell : "later")
+    ;(isReady ? now : later).push(post)
+  }
+  return { now, later }
+}
+
+const makeCalls = <E>(topology: Topology.Linked, app: ImportingApp, explain: (error: unknown) => E) => ({
+  /** Sends the items in order, in as few questions as possible, but at least one. */
+  send: <T, A>(cell: number, kind: JsonMessage.RequestKind<Batch<T>, A>, all: ReadonlyArray<T>) => {
+    const parts: Array<Array<T>> = [[]]
+    let bytes = 0
+    for (const item of all) {
+      const size = JsonMessage.encode(kind.request, { app: app.id, items: [item] }).length
+      if (bytes > 0 && bytes + size > partBytesMax) {
+        parts.push([])
+        bytes = 0
+      }
+      bytes += size
+      parts.at(-1)!.push(item)
+    }
+    const asking = Effect.forEach(parts, (items) => askPatiently(topology, cell, kind, { app: app.id, items }))
+    return Effect.mapError(asking, explain)
+  },
+  /** Runs `write` for the items of each cell, for all cells at once. */
+  byCell: <T, A>(
+    all: ReadonlyArray<T>,
+    cellOf: (item: T, index: number) => number,
+    write: (cell: number, items: ReadonlyArray<T>) => Write<A, E>
+  ) => Effect.forEach(Map.groupBy(all, cellOf), ([cell, items]) => write(cell, items), { concurrency: "unbounded" })
+})
+
+/** `spreads` is the app's option, and null if it was never on. `explain` makes the command's error. */
+export const make = Effect.fnUntraced(
+  function*<E>(
+    topology: Placement.Limited,
+    app: ImportingApp,
+    spreads: boolean | null,
+    explain: (error: unknown) => E
+  ) {
+    const { datacenters } = topology
+    const { own } = datacenters
+    const [sql, store, decide] = yield* Effect.all([
+      SqlClient.SqlClient,
+      AppCellStore.make,
+      AppCells.makeDecide(topology)
+    ])
+    const spread = yield* Placement.makeSpread(
+      topology,
+      ({ cell, id }) =>
+        Datacenters.ownerOf(datacenters, Snowflake.make(Snowflake.epochMillis, Snowflake.machineOf(id), 0)) === cell
+    )
+    const choose: AppCells.Choose = spreads ? spread : (length) => Effect.succeed(Array.from({ length }, () => own))
+    const { byCell, send } = makeCalls(topology, app, explain)
+    const refuse = (message: string) => Effect.fail(explain(new Refused({ message })))
+    const cellOf = (account: AccountId): number => Datacenters.ownerOf(datacenters, account)!
+    const others = spreads === null ? [] : Topology.otherCells(topology)
+    const counted = <R>(answers: Effect.Effect<ReadonlyArray<{ readonly count: number }>, E, R>) =>
+      Effect.map(answers, (all) => sum(all.map(({ count }) => count)))
+
+    const findIn = (cells: ReadonlyArray<number>, ids: ReadonlyArray<string>) =>
+      Effect.forEach(ids.length === 0 ? [] : cells, (cell): Write<ReadonlyArray<ImportPosts.Found>, E> =>
+        cell === own
+          ? ImportPosts.find(sql, app, ids)
+          : Effect.map(send(cell, AppRequests.findPosts, ids), (all) => all.flatMap(({ posts }) => posts)), {
+        concurrency: "unbounded"
+      }).pipe(Effect.map((all) => all.flat()))
+
+    /** Adds the posts that these reply to, if they may be in another cell. */
+    const withParents = Effect.fnUntraced(function*(posts: ReadonlyArray<Post>) {
+      const isFar = ({ author, parent }: Post): boolean =>
+        others.length > 0 && parent !== undefined &&
+        (parent.author === null || cellOf(parent.author) !== cellOf(author))
+      const wanted = new Set(posts.filter(isFar).map(({ parent }) => parent!.externalId))
+      const known = Map.groupBy(yield* findIn([own, ...others], [...wanted]), ({ externalId }) => externalId)
+      return posts.map((post): Post => {
+        if (!isFar(post)) return post
+        const parent = post.parent!
+        const found = known.get(parent.externalId)?.find(({ author }) => author === (parent.author ?? author))
+        return { ...post, parent: { ...parent, found } }
+      })
+    })
+
+    const around = (here: Writer<E>): Writer<E> => ({
+      people: Effect.fnUntraced(function*(people) {
+        const cells = yield* decide(app.id, people.map(({ externalId }) => externalId), choose)
+        if (cells.includes(null)) return yield* refuse("no open cell answers that can make ids for earlier times")
+        return sum(
+          yield* byCell(
+            people,
+            (_, i) => cells[i]!,
+            (cell, some) => cell === own ? here.people(some) : counted(send(cell, AppRequests.people, some))
+          )
+        )
+      }),
+      follows: Effect.fnUntraced(function*(edges) {
+        const crossing = edges.filter(({ followee, follower }) => cellOf(followee) !== cellOf(follower))
+        yield* byCell(
+          crossing,
+          ({ followee }) => cellOf(followee),
+          (cell, some): Write<unknown, E> =>
+            cell === own ? expectFollowers(sql, some) : send(cell, AppRequests.followers, some)
+        )
+        return sum(
+          yield* byCell(
+            edges,
+            ({ follower }) => cellOf(follower),
+            (cell, some) => cell === own ? here.follows(some) : counted(send(cell, AppRequests.follows, some))
+          )
+        )
+      }),
+      posts: Effect.fnUntraced(function*(posts) {
+        const written = []
+        for (let rest = posts; rest.length > 0;) {
+          const { later, now } = nextWave(rest, cellOf)
+          written.push(
+            ...yield* byCell(yield* withParents(now), ({ author }) => cellOf(author), (cell, some) =>
+              cell === own
+                ? here.posts(some)
+                : Effect.map(counted(send(cell, AppRequests.posts, some)), (count) => ({ count, ids: [] })))
+          )
+          rest = later
+        }
+        return { count: sum(written.map(({ count }) => count)), ids: written.flatMap(({ ids }) => ids) }
+      }),
+      refresh: (authors) =>
+        Effect.asVoid(
+          byCell(
+            authors,
+            cellOf,
+            (cell, some): Write<unknown, E> => cell === own ? here.refresh(some) : send(cell, AppRequests.refresh, some)
+          )
+        )
+    })
+
+    const site: Site<E> = {
+      around,
+      postsElsewhere: (ids) => Effect.map(findIn(others, ids), (posts) => posts.map(({ externalId }) => externalId)),
+      awaitPeople: Effect.fnUntraced(function*(ids) {
+        for (const cell of [own, ...others]) {
+          const knows: Write<boolean, E> = cell === own
+            ? store.hasProfiles(app.id, ids)
+            : Effect.map(send(cell, AppRequests.knows, ids), (all) => all.every(({ yes }) => yes))
+          if (yield* Effect.repeat(knows, { until: (yes) => yes, schedule: whileCopying })) continue
+          const name = Topology.nameOf(topology, cell)
+          return yield* refuse(`${name} has not received the app's people: see "rookery datacenters status"`)
+        }
+      })
+    }
+    return site
+  }
+)

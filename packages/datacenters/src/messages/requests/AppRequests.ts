@@ -1,0 +1,69 @@
+/** Requests about the accounts of an app that spreads them over the cells of its site. */
+import { PostDraft } from "@rookery/domain/internal/posts/Post"
+import { Schema } from "effect"
+import { Account, kind, Post } from "../JsonMessage.ts"
+
+const app = Schema.BigIntFromString
+
+/** Asks the app's cell which cells have these ids of the app. With `place`, it gives one to each that has none. */
+export const cells = kind(
+  "app-cells",
+  { app, externalIds: Schema.Array(Schema.String), place: Schema.Boolean },
+  { cells: Schema.Array(Schema.NullOr(Schema.Int)) }
+)
+
+/** A part of an import, for the cell that owns its rows. All are safe to repeat. */
+const batch = <T extends Schema.Top, A extends Schema.Struct.Fields>(name: string, item: T, answer: A) =>
+  kind(`app-import-${name}`, { app, items: Schema.Array(item) }, answer)
+
+const written = { count: Schema.Int }
+
+export const people = batch(
+  "people",
+  Schema.Struct({
+    externalId: Schema.String,
+    username: Schema.String,
+    displayName: Schema.String,
+    note: Schema.String,
+    locked: Schema.Boolean,
+    at: Schema.Number
+  }),
+  written
+)
+
+/** Whether the cell has the app, and the profiles of the people with these ids. */
+export const knows = batch("knows", Schema.String, { yes: Schema.Boolean })
+
+const Edge = Schema.Struct({ follower: Account, followee: Account, at: Schema.optionalKey(Schema.Number) })
+
+/** Goes to the followees' cell before `follows` goes to that of the followers. */
+export const followers = batch("followers", Edge, {})
+export const follows = batch("follows", Edge, written)
+
+const found = { author: Account, id: Post, conversation: Schema.NullOr(Post) }
+
+export const findPosts = batch("find", Schema.String, {
+  posts: Schema.Array(Schema.Struct({ externalId: Schema.String, ...found }))
+})
+
+const { language, mentions, parts, sensitive, spoiler, text, visibility } = PostDraft.fields
+
+export const posts = batch(
+  "posts",
+  Schema.Struct({
+    externalId: Schema.String,
+    author: Account,
+    at: Schema.Number,
+    parent: Schema.optional(
+      Schema.Struct({
+        externalId: Schema.String,
+        author: Schema.NullOr(Account),
+        found: Schema.optional(Schema.Struct(found))
+      })
+    ),
+    draft: Schema.Struct({ text, spoiler, sensitive, visibility, language, mentions, parts })
+  }),
+  written
+)
+
+export const refresh = batch("refresh", Account, {})

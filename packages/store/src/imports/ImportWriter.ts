@@ -1,0 +1,106 @@
+/** Writes the batches of an app's import to this database. Each is one transaction, and skips what the app has already. */
+import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
+import { Effect, identity } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import { randomInt } from "node:crypto"
+import * as AppAccounts from "../apps/AppAccounts.ts"
+import type { Sql } from "../db/Statement.ts"
+import * as BulkImport from "../graph/BulkImport.ts"
+import type { StoreError } from "../StoreError.ts"
+import { withoutWebhooks } from "../webhooks/Silence.ts"
+import * as ImportPosts from "./ImportPosts.ts"
+import * as ImportWrites from "./ImportWrites.ts"
+
+export interface Person extends Omit<ImportWrites.NewPerson, "account"> {
+  readonly username: string
+  /** In milliseconds since 1970. */
+  readonly at: number
+}
+
+export type Write<A, E> = Effect.Effect<A, E | SqlError.SqlError | StoreError, SqlClient.SqlClient>
+
+/** The functions return how many rows were new. */
+export interface Writer<E> {
+  readonly people: (people: ReadonlyArray<Person>) => Write<number, E>
+  readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<number, E>
+  /** The caller must index `ids`. */
+  readonly posts: (
+    posts: ReadonlyArray<ImportPosts.EarlierPost>
+  ) => Write<{ readonly count: number; readonly ids: ReadonlyArray<PostId> }, E>
+  /** Makes the timelines with posts of these authors load again. */
+  readonly refresh: (authors: ReadonlyArray<AccountId>) => Write<void, E>
+}
+
+/** Port: the cells of the site, for an import in one of them. */
+export interface Site<E> {
+  /** Returns a writer that gives each row to the cell that owns it. */
+  readonly around: (here: Writer<E>) => Writer<E>
+  /** Returns each of the app's ids once for each post that has it in another cell. */
+  readonly postsElsewhere: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<string>, E>
+  /** Waits until every cell knows the app and these people. */
+  readonly awaitPeople: (externalIds: ReadonlyArray<string>) => Write<void, E>
+}
+
+type Creation<E> = Write<ReadonlyArray<BulkImport.ImportedAccount>, E>
+
+export interface Needs<E> {
+  readonly app: ImportWrites.ImportingApp
+  /** A machine number of this datacenter, for which `formerOwner` finds none. */
+  readonly machine: number
+  readonly shardOf: (id: string) => number
+  /** `around` adds writes to the transaction that creates the accounts. */
+  readonly createAccounts: (
+    accounts: ReadonlyArray<BulkImport.ImportAccount>,
+    around: (create: Creation<E>) => Creation<E>
+  ) => Write<unknown, E>
+  readonly namesTaken: (usernames: ReadonlyArray<string>) => E
+}
+
+/** Imported ids have past times. Returns the name of the other datacenter that had this machine number then. */
+export const formerOwner = (sql: SqlClient.SqlClient, machine: number): Sql<string | undefined> =>
+  Effect.map(
+    sql<
+      { name: string }
+    >`SELECT name FROM gossip_datacenters WHERE NOT own AND number = home_of(id_at(0, ${machine}::int))`,
+    ([other]) => other?.name
+  )
+
+export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> => {
+  const { app, createAccounts, machine, namesTaken, shardOf } = needs
+  // Servers begin at sequence 0, and other imports at other numbers, so few of the proposed ids are taken.
+  const propose = PastIds.make(machine, randomInt(1_024, 3_072))
+
+  /** Runs writes in a transaction, together with the progress that servers watch. */
+  const commit = <A>(writes: Write<A, never>, countOf: (written: A) => number) => {
+    const key = `app ${app.id}`
+    const advance = Effect.flatMap(
+      BulkImport.importProgress(key),
+      (done) => BulkImport.saveImportProgress(key, { nextLine: (done?.nextLine ?? 0) + 1, finished: false })
+    )
+    return withoutWebhooks(sql, Effect.tap(writes, (written) => countOf(written) > 0 ? advance : Effect.void))
+  }
+
+  return {
+    people: Effect.fnUntraced(function*(people) {
+      const known = yield* AppAccounts.make(sql).accountsOf(app.id, people.map(({ externalId }) => externalId))
+      const fresh = people.filter(({ externalId }) => !known.has(externalId))
+      if (fresh.length === 0) return 0
+      const ids = yield* ImportWrites.freeIds(sql, propose, fresh.map(({ at }) => at))
+      const accounts = fresh.map((person, i) => {
+        const id = AccountId.make(ids[i]!)
+        return { ...person, id, account: id, shard: shardOf(`${id}`) }
+      })
+      const adopt = (made: ReadonlyArray<BulkImport.ImportedAccount>): Write<void, E> => {
+        const ours = new Set(made.map(({ id }) => id))
+        const lost = accounts.filter(({ id }) => !ours.has(id)).map(({ username }) => username)
+        return lost.length === 0 ? ImportWrites.adopt(sql, app, accounts) : Effect.fail(namesTaken(lost))
+      }
+      yield* createAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
+      return accounts.length
+    }),
+    follows: (edges) => commit(Effect.flatMap(ImportWrites.undecided(sql, edges), BulkImport.importEdges), identity),
+    posts: (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count),
+    refresh: (authors) => commit(BulkImport.invalidateWindows(authors), () => authors.length)
+  }
+}

@@ -1,0 +1,276 @@
+/** Tests an app that spreads its accounts over three cells. `ROOKERY_FIRST_USES` sets the size of its crowd. */
+import { assert, inject, it } from "@effect/vitest"
+import * as ImportReserved from "@rookery/cluster/internal/admin/graph/ImportReserved"
+import * as ImportData from "@rookery/cluster/internal/admin/imports/ImportData"
+import * as TableFile from "@rookery/cluster/internal/admin/tables/TableFile"
+import * as Webhooks from "@rookery/cluster/internal/admin/Webhooks"
+import * as SiteImport from "@rookery/datacenters/internal/apps/SiteImport"
+import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
+import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
+import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
+import { Effect, References, Schedule, Stream } from "effect"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import * as Program from "../cluster/Program.ts"
+import * as Deployment from "../datacenters/inProcess/Deployment.ts"
+import * as Fronts from "../datacenters/inProcess/Fronts.ts"
+import { query } from "../datacenters/inProcess/People.ts"
+import { until } from "../datacenters/People.ts"
+import * as Apps from "./AppClient.ts"
+
+const crowd = Number(process.env["ROOKERY_FIRST_USES"] ?? 120)
+/** All cells share this process, and with many more their requests to each other would time out. */
+const peopleAtOnce = 60
+
+const setUp = Effect.gen(function*() {
+  const { all, network } = yield* Deployment.make({
+    postgresUrl: inject("postgresUrl"),
+    seed: 1,
+    datacenters: 3,
+    site: "main"
+  })
+  const fronts: Array<Array<string>> = []
+  for (const cell of all) fronts.push([yield* Fronts.serve(cell, { topology: { fronts } })])
+  const clients = fronts.map(([url]) => Apps.makeClient(url!))
+  const everywhere = (condition: string) =>
+    Effect.forEach(all, (at) => until(condition, query(at, `SELECT WHERE ${condition}`), (rows) => rows.length > 0))
+  const onlyOpen = (...open: ReadonlyArray<number>) =>
+    Effect.forEach(all, (at) => query(at, `UPDATE gossip_datacenters SET takes_accounts = ${open.includes(at.number)}`))
+  yield* everywhere("(SELECT count(*) FROM deputy_copies WHERE part IS NULL) = 2")
+  yield* onlyOpen(0)
+  const owner = yield* Apps.signUp(clients[0]!, "olga")
+  yield* query(all[0]!, "UPDATE accounts SET admin = true, role = 'owner' WHERE username = 'olga'")
+  const app = yield* Apps.add(clients[0]!, owner, "recipes")
+  return {
+    all,
+    network,
+    clients,
+    everywhere,
+    onlyOpen,
+    owner,
+    app,
+    as: (id: string) => ({ token: `${app.server.secret}:${id}` }),
+    sign: app.sign,
+    spread: (spread_accounts: boolean) =>
+      clients[0]!.call("PATCH", app.path, { token: owner.token, json: { spread_accounts } }),
+    /** The numbers of the cells' own accounts whose id begins with `prefix`. */
+    sizes: (prefix: string) =>
+      Effect.forEach(all, (at) =>
+        Effect.map(
+          query(at, `SELECT FROM app_accounts m JOIN readers USING (account) WHERE external_id LIKE '${prefix}%'`),
+          (rows) => rows.length
+        ))
+  }
+})
+
+type Site = Effect.Success<typeof setUp>
+
+const theOption = Effect.fnUntraced(function*({ all, app, clients, onlyOpen, owner, sizes, spread }: Site) {
+  yield* onlyOpen(1, 2)
+  yield* app.person("old")
+  assert.deepStrictEqual(yield* sizes("old"), [1, 0, 0])
+
+  // A datacenter that has never said its level counts as one of an earlier version.
+  yield* query(all[0]!, "INSERT INTO gossip_datacenters (number, name, own, homes) VALUES (9, 'early', false, '{}')")
+  const refused = yield* until(
+    "the level is low",
+    Effect.tap(spread(true), () => spread(false)),
+    ({ status }) => status === 422
+  )
+  assert.include(refused.body.error, "0.5 or later")
+  const json = { name: "other", spread_accounts: true }
+  assert.strictEqual((yield* clients[0]!.call("POST", "/api/x/admin/apps", { ...owner, json })).status, 422)
+  assert.lengthOf(yield* query(all[0]!, "SELECT FROM apps"), 1)
+  yield* query(all[0]!, "DELETE FROM gossip_datacenters WHERE number = 9")
+  yield* until("the option is on", spread(true), ({ body }) => body.spread_accounts === true)
+})
+
+const requests = Effect.fnUntraced(function*(site: Site) {
+  const { all, app, as, clients, everywhere, onlyOpen, sign, sizes } = site
+  const [east, west, south] = clients
+  const receiver = yield* WebhookReceiver.start
+  const wanted = { url: receiver.url, events: "account.created,follow.created", description: "", isPrivate: true }
+  const hook = yield* all[0]!.run(Webhooks.add(wanted, ""))
+  receiver.secret = hook.secret
+  yield* everywhere("EXISTS (SELECT FROM webhooks)")
+
+  // A key works at once, although the account's cell has yet to copy it.
+  const server = { token: (yield* app.key("server")).secret }
+  const create = (at, external_id: string, more = {}) =>
+    at.call("POST", Apps.accountsPath, { ...server, json: { external_id, ...more } })
+  yield* onlyOpen(1)
+  const ann = (yield* create(south, "ann", { username: "ann" })).body.account
+  yield* onlyOpen(2)
+  const bob = (yield* create(east, "bob")).body.account
+  assert.deepStrictEqual([yield* sizes("ann"), yield* sizes("bob")], [[0, 1, 0], [0, 0, 1]])
+  assert.strictEqual((yield* create(west, "other", { username: "ann" })).status, 422)
+  yield* onlyOpen()
+  assert.include((yield* create(west, "late")).body.error, "No cell of this site takes new accounts")
+  yield* everywhere(`(SELECT count(*) FROM accounts WHERE id IN (${ann.id}, ${bob.id}) AND username <> '') = 2`)
+
+  const stream = yield* west!.listen(yield* sign("bob"))
+  yield* east!.ok("POST", `/api/v1/accounts/${ann.id}/follow`, as("bob"))
+  yield* everywhere(`own_datacenter() <> 1 OR EXISTS (SELECT FROM follows)`)
+  const posts = new Set()
+  for (const client of clients) {
+    assert.strictEqual((yield* create(client, "ann")).body.account.id, ann.id)
+    assert.strictEqual((yield* client.ok("GET", `${Apps.accountsPath}/bob`, server)).account.id, bob.id)
+    assert.strictEqual((yield* client.call("GET", Apps.mePath, as("old"))).status, 200)
+    assert.strictEqual((yield* client.call("GET", Apps.mePath, as("nobody"))).status, 401)
+    const json = { access_token: as("ann").token, status: "Soup", external_id: "soup" }
+    const post = yield* client.ok("POST", "/api/v1/statuses", { json })
+    assert.deepNestedInclude(post, { "account.id": ann.id, "application.name": "recipes" })
+    posts.add(post.id)
+  }
+  assert.strictEqual(posts.size, 1)
+  yield* until("bob hears of the post", Effect.succeed(stream.events), (events) => events.includes("update"))
+  const found = south!.ok("GET", `${Apps.accountsPath}?id[]=${ann.id}&id[]=${bob.id}`, server)
+  yield* until("both ids are found", found, (list) => list.length === 2)
+  yield* receiver.until((events) => events.length === 3)
+  assert.sameMembers(receiver.events().map(({ type }) => type), [
+    "account.created",
+    "account.created",
+    "follow.created"
+  ])
+  yield* all[0]!.run(Webhooks.change(String(hook.id), { events: "follow.created,status.created" }, ""))
+
+  // A deleted account stays deleted for signed tokens, and the server can create it again.
+  yield* west!.ok("DELETE", `${Apps.accountsPath}/bob`, server)
+  yield* until("the stream ends", Effect.sync(() => stream.socket.readyState), (state) => state === WebSocket.CLOSED)
+  yield* everywhere("EXISTS (SELECT FROM app_accounts WHERE account IS NULL)")
+  for (const client of clients) {
+    assert.include((yield* client.call("GET", Apps.mePath, { token: yield* sign("bob") })).body.error, "was deleted")
+  }
+  assert.notStrictEqual((yield* create(west, "bob")).body.account.id, bob.id)
+  return receiver
+})
+
+const firstUses = Effect.fnUntraced(function*({ clients, onlyOpen, sign, sizes }: Site) {
+  yield* onlyOpen(0, 1, 2)
+  const tokens = yield* Effect.forEach(Array.from({ length: crowd }), (_, n) => sign(`crowd${n}`))
+  // Each person comes at two fronts at once. An overloaded front may tell them to come again.
+  const use = (token: string, at: number) =>
+    Effect.repeat(clients[at % 3]!.call("GET", Apps.mePath, { token }), {
+      until: ({ status }) => status !== 503,
+      schedule: Schedule.spaced("2 seconds").pipe(Schedule.upTo({ times: 60 }))
+    })
+  const pairs = yield* Effect.forEach(
+    tokens,
+    (token, n) => Effect.all([use(token, n), use(token, n + 1)], { concurrency: 2 }),
+    { concurrency: peopleAtOnce }
+  )
+  for (const [one, other] of pairs) assert.deepStrictEqual([one.status, other.body.id], [200, one.body.id])
+  const found = yield* sizes("crowd")
+  assert.strictEqual(found.reduce((a, b) => a + b), crowd)
+  assert.isAtMost(Math.max(...found) - Math.min(...found), 5 + crowd / 20, found.join())
+})
+
+const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, sizes }: Site, receiver) {
+  const [east] = all
+  const run = Effect.fnUntraced(function*(lines: ReadonlyArray<object>) {
+    const path = join(yield* Program.folder, "data.jsonl")
+    writeFileSync(path, lines.map((line) => JSON.stringify(line)).join("\n"))
+    const file = yield* Effect.promise(() => TableFile.open(path))
+    const options = { file, app: "recipes", skipBadLines: false, postCharactersMax: 500, host: "localhost" }
+    const { replication } = east!.running()!
+    return yield* east!.run(
+      Effect.scoped(Effect.flatMap(ImportReserved.make(replication), (importAccounts) =>
+        ImportData.importData(
+          { ...options, threshold: FanoutMode.defaultThreshold },
+          importAccounts,
+          (app, spreads) => SiteImport.make(replication, app, spreads, (error) => error as never)
+        )))
+    )
+  })
+  const ids = Array.from({ length: 9 }, (_, n) => `cook${n}`)
+  const post = (id: string, author: string, more = {}) => ({
+    type: "post",
+    id,
+    author,
+    text: `${id} @cook0`,
+    created_at: "2020-05-04T10:00:00Z",
+    ...more
+  })
+  const lines = [
+    ...ids.map((id) => ({ type: "person", id, username: id, locked: true })),
+    ...ids.slice(1).map((follower) => ({ type: "follow", follower, followee: "cook0" })),
+    ...ids.map((author, n) => post(`step${n}`, author, n === 0 ? {} : { in_reply_to: `step${n - 1}` }))
+  ]
+  yield* everywhere("EXISTS (SELECT FROM webhooks WHERE 'status.created' = ANY (events))")
+  const events = receiver.events().length
+  const written = ({ follows, people, posts }) => [people.written, follows.written, posts.written]
+  assert.deepStrictEqual(written(yield* run(lines)), [9, 8, 9])
+  assert.isAbove(Math.min(...yield* sizes("cook")), 0)
+  // "soup" is a post that the west has from the API.
+  assert.deepStrictEqual(written(yield* run([...lines, post("tasty", "bob", { in_reply_to: "soup" })])), [0, 0, 1])
+
+  const [client] = clients
+  const first = yield* client!.ok("POST", "/api/v1/statuses", {
+    ...as("cook0"),
+    json: { status: "a", external_id: "step0" }
+  })
+  const context = client!.ok("GET", `/api/v1/statuses/${first.id}/context`, as("cook0"))
+  const { descendants } = yield* until("the thread is whole", context, ({ descendants }) => descendants.length === 8)
+  assert.deepStrictEqual(descendants.map(({ external_id }) => external_id), ids.slice(1).map((_, n) => `step${n + 1}`))
+  for (const { mentions } of descendants) assert.deepInclude(mentions[0], { username: "cook0" })
+  for (const id of ids.slice(1)) {
+    const home = client!.ok("GET", "/api/v1/timelines/home", as(id))
+    yield* until(`${id} has the post at home`, home, (posts) => posts.some(({ id }) => id === first.id))
+  }
+  const me = client!.ok("GET", Apps.mePath, as("cook0"))
+  yield* until("cook0 has all followers", me, ({ followers_count }) => followers_count === 8)
+  const soup = client!.ok("GET", "/api/v1/accounts/lookup?acct=ann").pipe(
+    Effect.flatMap(({ id }) => client!.ok("GET", `/api/v1/accounts/${id}/statuses`, as("ann"))),
+    Effect.flatMap(([{ id }]) => client!.ok("GET", `/api/v1/statuses/${id}/context`, as("ann")))
+  )
+  yield* until("the soup has its reply", soup, ({ descendants }) => descendants[0]?.external_id === "tasty")
+  assert.isEmpty(yield* client!.ok("GET", "/api/v1/notifications", as("cook0")))
+  assert.lengthOf(receiver.events(), events)
+  for (const at of all) {
+    const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
+    assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
+  }
+})
+
+const endings = Effect.fnUntraced(function*(site: Site) {
+  const { app, as, clients, everywhere, network, owner, sign, sizes, spread } = site
+  const [east, west, south] = clients
+  for (const other of ["west", "south"]) network.cut("east", other)
+  assert.strictEqual((yield* south!.call("GET", Apps.mePath, as("ann"))).status, 200)
+  for (const other of ["west", "south"]) network.heal("east", other)
+
+  yield* spread(false)
+  yield* everywhere("EXISTS (SELECT FROM app_placements WHERE NOT spreads)")
+  for (const n of [1, 2, 3]) yield* west!.ok("GET", Apps.mePath, { token: yield* sign(`again${n}`) })
+  assert.deepStrictEqual(yield* sizes("again"), [3, 0, 0])
+  yield* east!.ok("GET", Apps.mePath, as("ann"))
+
+  for (const key of (yield* east!.ok("GET", "/api/x/admin/apps", owner))[0].keys) yield* app.revoke(key)
+  for (const client of clients) {
+    yield* until("the key has ended", client.call("GET", Apps.mePath, as("ann")), ({ status }) => status === 401)
+  }
+  assert.strictEqual((yield* east!.call("DELETE", app.path, owner)).status, 422)
+
+  // An app can be removed when its last account is erased, in whichever cell.
+  const short = yield* Apps.add(east!, owner, "short")
+  yield* east!.ok("PATCH", short.path, { token: owner.token, json: { spread_accounts: true } })
+  yield* site.onlyOpen(2)
+  yield* everywhere("(SELECT count(*) FROM apps) = 2 AND (SELECT count(*) FROM app_keys) = 2")
+  yield* short.person("only")
+  assert.deepStrictEqual(yield* sizes("only"), [0, 0, 1])
+  yield* east!.ok("DELETE", `${Apps.accountsPath}/only`, { token: short.server.secret })
+  for (const key of [short.server, short.signing]) yield* short.revoke(key)
+  yield* until("the app is removed", east!.call("DELETE", short.path, owner), ({ status }) => status === 200)
+  yield* everywhere("(SELECT count(*) FROM apps) = 1 AND (SELECT count(*) FROM app_placements) = 1")
+  yield* everywhere("NOT EXISTS (SELECT FROM app_account_cells WHERE app NOT IN (SELECT id FROM apps))")
+})
+
+it.live("an app's keys, ids, webhooks and imports span the cells", () =>
+  Effect.gen(function*() {
+    const site = yield* setUp
+    yield* theOption(site)
+    const receiver = yield* requests(site)
+    yield* firstUses(site)
+    yield* anImport(site, receiver)
+    yield* endings(site)
+  }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 600_000)
