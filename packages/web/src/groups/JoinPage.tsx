@@ -49,7 +49,8 @@ const ForMember = ({ code }: CodeProps): ReactNode => {
   const query = useQuery({
     queryKey: ["join", code],
     queryFn: async () => (await call("GET", path)).data as ReadonlyArray<Group>,
-    gcTime: 0
+    gcTime: 0,
+    retry: false
   })
   const [progress, setProgress] = useState<"asking" | "joining" | "joined">("asking")
   const join = async (): Promise<void> => {
@@ -102,7 +103,7 @@ export default function JoinPage({ query }: PageProps): ReactNode {
   if (!/^\w+$/.test(code)) return <NoSuchPage />
   return (
     <>
-      <PageHeader title={texts.states.invited} />
+      <PageHeader title={texts.link.title} />
       {me === undefined ? <ForVisitor code={code} /> : <ForMember code={code} />}
     </>
   )
