@@ -3,6 +3,7 @@
  * standby, and the site is backed up and restored.
  */
 import { assert, layer } from "@effect/vitest"
+import * as SiteRestore from "@rookery/cluster/internal/backup/site/SiteRestore"
 import * as ConnectionLimits from "@rookery/cluster/internal/doctor/ConnectionLimits"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as NatsServer from "@rookery/cluster/internal/servers/NatsServer"
@@ -214,8 +215,9 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
       ) {
         cpSync(backup, damaged, { recursive: true })
         damage()
-        yield* site(["restore", damaged, "--replace"], 1, says)
+        assert.include((yield* Effect.flip(SiteRestore.check(damaged))).message, says)
       }
+      yield* site(["restore", damaged, "--replace"], 1, "belongs to another backup")
       const other = join(folder, "other")
       cpSync(join(dataDir, "site"), other, { recursive: true })
       for (const file of ["a/links.json", "b/links.json"].map((path) => join(other, path))) {
