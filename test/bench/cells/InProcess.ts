@@ -51,12 +51,19 @@ const alone = Effect.fnUntraced(function*(postgresUrl: string) {
 /** The jobs that run every five minutes would fall into some runs and not into others. `Run.ts` starts their round. */
 const sweepMillis = 3_600_000
 
+/**
+ * These loops compare each pair of cells, and find nothing to write here. With more cells than `pairedMax`, they alone
+ * are too much for one process, which then cannot load the people.
+ */
+const rarely = { repairMillis: 600_000, fullScanMillis: 600_000, searchTextMillis: 600_000 }
+const pairedMax = 4
+
 const linked = Effect.fnUntraced(function*(postgresUrl: string, count: number) {
   const { all } = yield* Deployment.make({
     postgresUrl,
     seed: 1,
     datacenters: count,
-    gossip: { ...GossipContext.defaults, sweepMillis, rowMillis: 7 * 86_400_000 }
+    gossip: { ...GossipContext.defaults, ...count > pairedMax && rarely, sweepMillis, rowMillis: 7 * 86_400_000 }
   })
   return yield* Effect.forEach(all, (datacenter) => {
     const { context, replication } = datacenter.running()!
