@@ -1,5 +1,5 @@
 /** The sample community of the demo: neighbours in a town by a river. All of it is invented. */
-import type { Scene } from "./Drawings.ts"
+import type { Scene } from "./Subjects.ts"
 
 /** The fields of the setup page. */
 export const server = {

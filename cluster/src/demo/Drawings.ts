@@ -2,13 +2,7 @@
 import sharp from "sharp"
 import { people } from "./Community.ts"
 import { jpeg, landscape, portrait } from "./Pictures.ts"
-import { subjects } from "./Subjects.ts"
-
-/** In the order of Pictures.ts. */
-const landscapes = ["mist", "evening", "night", "morning"] as const
-
-/** The demo shows each of them in one place. */
-export type Scene = typeof landscapes[number] | keyof typeof subjects
+import { landscapes, subjects } from "./Subjects.ts"
 
 export interface Drawings {
   readonly portraits: ReadonlyMap<string, Buffer | undefined>

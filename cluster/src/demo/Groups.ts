@@ -1,7 +1,8 @@
 /** The groups of the sample community: a public one that the visitor can join, and a private one that they are in. */
 import { formOf } from "./Client.ts"
 import { member, type Name, owner, type Post } from "./Community.ts"
-import type { Drawings, Scene } from "./Drawings.ts"
+import type { Drawings } from "./Drawings.ts"
+import type { Scene } from "./Subjects.ts"
 import type { Town } from "./Town.ts"
 
 export interface Group {

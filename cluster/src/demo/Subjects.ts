@@ -124,3 +124,9 @@ const score: Subject = [
 ]
 
 export const subjects = { loaves, heron, nests, ferry, rain, oldMap, street, telescope, vegetables, score }
+
+/** The names of those in Pictures.ts, in their order. */
+export const landscapes = ["mist", "evening", "night", "morning"] as const
+
+/** The demo shows each of them in one place. */
+export type Scene = typeof landscapes[number] | keyof typeof subjects
