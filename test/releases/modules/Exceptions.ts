@@ -112,7 +112,7 @@ const harmless: ReadonlyArray<Exception> = [
     why: "The constant has the same type, and tells today's value"
   },
   {
-    lines: /^\S+ (?:kinds|sources|gossipKinds|actions): changed readonly \[/,
+    lines: /^\S+ (?:kinds|staffKinds|topics|sources|gossipKinds|actions): changed readonly \[/,
     why: "The lists of these open sets have grown"
   },
   {

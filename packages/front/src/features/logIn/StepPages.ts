@@ -1,13 +1,12 @@
 /** The pages of a log-in that follow the password, or replace it. Only passkeys need a script. */
-import type { Words } from "@rookery/domain/internal/words/Words"
+import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
 import type { IncomingMessage } from "node:http"
 import { explain, Unreachable } from "../../datacenters/Unreachable.ts"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
-import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
-import { html, type Markup, type Page, page, wantsPage } from "../pages/Html.ts"
+import { acceptsPage, html, type Markup, type Page, page } from "../pages/Html.ts"
 import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
 import { checkbox, field, type Problems } from "./AccountPages.ts"
 import * as Paths from "./Paths.ts"
@@ -162,7 +161,9 @@ export const failed = (server: Server, words: Words, error: ApiError): Answer =>
 }
 
 /** Tells a browser that the datacenter of its account, link or app is unavailable. */
-export const forUnreachable = (server: Server) => (request: IncomingMessage, error: ApiError): Answer | undefined =>
-  error instanceof Unreachable && wantsPage(request) ? failed(server, wordsFor(request), error) : undefined
+export const forUnreachable = (server: Server) => ({ headers }: IncomingMessage, error: ApiError): Answer | undefined =>
+  error instanceof Unreachable && acceptsPage(headers.accept)
+    ? failed(server, wordsIn(headers["accept-language"]), error)
+    : undefined
 
 export const expired = (server: Server, words: Words): Answer => stopped(server, words, 410, words.steps.expired)

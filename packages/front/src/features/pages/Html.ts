@@ -32,9 +32,10 @@ const hashOf = (text: string): string => `'sha256-${createHash("sha256").update(
 
 const styleHash = hashOf(style)
 
-/** Whether the request comes from a browser. API clients do not name `text/html` in `Accept`. */
-export const wantsPage = (request: Pick<Request, "headers">): boolean =>
-  (request.headers.accept ?? "").includes("text/html")
+/** Whether a request comes from a browser. API clients do not name `text/html` in `Accept`. */
+export const acceptsPage = (accept: string | undefined): boolean => accept?.includes("text/html") === true
+
+export const wantsPage = (request: Request): boolean => acceptsPage(request.headers.accept)
 
 export interface Page {
   readonly title: string

@@ -2,4 +2,4 @@ import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
 import type { Request } from "../Route.ts"
 
 /** Returns the texts in the language that a request asks for. */
-export const wordsFor = ({ headers }: Pick<Request, "headers">): Words => wordsIn(headers["accept-language"])
+export const wordsFor = ({ headers }: Request): Words => wordsIn(headers["accept-language"])
