@@ -143,6 +143,12 @@ const story = Effect.gen(function*() {
   yield* becomes("ben's home", ben.homeIds, idsOf([quote, question, welcome]))
   assert.deepStrictEqual(idsOf((yield* ben.api(`/statuses/${welcome.id}/context`)).descendants), [reply.id])
   yield* ben.like(question.id)
+  const inClass = (one: typeof ann, q: string) =>
+    Effect.map(one.search(`${q}&group_id=${id}`), ({ statuses }) => idsOf(statuses))
+  for (const [q, post] of [["welcome", welcome], ["secret", question]]) {
+    yield* becomes("the search in the group", inClass(ben, q), [post.id])
+    assert.isEmpty(yield* inClass(outsider, q))
+  }
   const likes = Effect.map(ann.api(`/statuses/${question.id}`), (status) => status.favourites_count)
   yield* becomes("the likes", likes, 2)
   yield* Effect.forEach(all, indexAndRank)
@@ -200,6 +206,11 @@ const story = Effect.gen(function*() {
   const trending = Effect.andThen(Effect.forEach(all, indexAndRank), outsider.list("/trends/statuses"))
   yield* becomes("the trends", trending, [move.id])
   assert.deepStrictEqual(idsOf((yield* outsider.search("e4")).statuses), [move.id])
+  const inChess = (one: typeof ann, q: string) =>
+    Effect.map(one.search(`${q}&group_id=${chess.id}`), ({ statuses }) => idsOf(statuses))
+  for (const one of [ben, outsider]) {
+    assert.deepStrictEqual([yield* inChess(one, "e4"), yield* inChess(one, "hello")], [[move.id], []])
+  }
   yield* becomes("the public timeline", outsider.list("/timelines/public"), [own.id, move.id])
   yield* expire(1)
   for (const one of [teacher, outsider]) {

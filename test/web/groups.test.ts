@@ -1,7 +1,7 @@
 /** Groups in a real browser: a private class, a public club with its moderator's tools, and the server's staff. */
 import { assert, describe, it } from "@effect/vitest"
-import type { Page } from "playwright-core"
-import { seriousProblems } from "./Accessibility.ts"
+import { deleteGroup, findsOnly, opensRequests, staffMenuFits } from "./GroupSteps.ts"
+import { audienceIs, choose, confirm, follow, isAccessible, press, sees, send, textBox } from "./PageSteps.ts"
 import { makeCall } from "./Seed.ts"
 import { callAs, postWith, runSql, soon, useSite, visit, visitAs } from "./Site.ts"
 
@@ -11,19 +11,6 @@ const phone = { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch:
 
 const callX = (name: string, method: string, path: string, body?: object) =>
   makeCall(site().url)(method, `/api/x/${path}`, site().seeded.people.get(name)!.token, body)
-
-const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click()
-const follow = (page: Page, name: string) => page.getByRole("link", { name, exact: true }).first().click()
-const choose = (page: Page, name: string) => page.getByRole("menuitem", { name, exact: true }).click()
-const confirm = (page: Page, name: string) => page.getByRole("dialog").getByRole("button", { name }).click()
-const sees = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor()
-const textBox = (page: Page) => page.locator(".composer textarea:visible")
-const send = (page: Page) => page.locator(".composer:visible").getByRole("button", { name: "Post", exact: true })
-
-const audienceIs = (page: Page, text: string): Promise<void> =>
-  soon(async () => assert.deepStrictEqual(await page.locator(".audience:visible").allTextContents(), [text]))
-
-const isAccessible = async (page: Page): Promise<void> => assert.deepStrictEqual(await seriousProblems(page), [])
 
 describe("a group", () => {
   it("is a private class: the teacher invites two pupils, they talk, and one is removed", async () => {
@@ -63,7 +50,9 @@ describe("a group", () => {
     const sam = await visitAs(site(), "sam", "/@class5b", phone)
     await sees(sam.page, "This group is private")
     await isAccessible(sam.page)
+    await sam.page.locator(".menu a[href='/groups'] .badge").waitFor()
     await press(sam.page, "Accept")
+    assert.match(await postWith(sam.page, "Read chapter three").locator("time").innerText(), /^(now|\d+[sm])$/)
     await postWith(sam.page, "Read chapter three").getByRole("link", { name: "Reply" }).click()
     await audienceIs(sam.page, onlyMembers)
     await textBox(sam.page).fill("@ada All of it?")
@@ -116,6 +105,8 @@ describe("a group", () => {
     await marta.page.locator("main .group-row:visible").click()
     await postWith(marta.page, "The test is on Monday").waitFor()
     await marta.page.locator(".menu a[href='/groups'] .badge").waitFor({ state: "detached" })
+
+    await findsOnly(marta.page, "chapter", "Read chapter three")
 
     const html = await (await fetch(`${site().url}/@class5b`)).text()
     assert.include(html, "This group is private")
@@ -261,13 +252,17 @@ describe("a group", () => {
     await sees(omar.page, "Waiting for approval")
     await isAccessible(omar.page)
     const { close, page, problems } = await visitAs(site(), "lena", "/groups/@cyclists", phone)
+    await opensRequests(page, "Cyclists")
+    await page.goto("/groups/@cyclists")
     await follow(page, "People are asking to join")
     await sees(page, "@omar")
     await isAccessible(page)
     await press(page, "Approve")
     await sees(page, "No one is waiting to join")
 
-    await omar.page.goto("/groups/@cyclists")
+    await omar.page.goto("/notifications")
+    await sees(omar.page, "Your request to join Cyclists was approved")
+    await follow(omar.page, "Cyclists")
     await press(omar.page, "Your settings")
     await omar.page.getByLabel("Show its posts in Home").uncheck()
     await omar.page.getByLabel("Notify me of new posts").check()
@@ -313,8 +308,15 @@ describe("a group", () => {
     await sees(page, "Saved")
     await isAccessible(page)
     assert.include(await callX("omar", "GET", `groups/${id}`), { joining: "open", note_source: "Rides on Sundays." })
-    await press(page, "Delete group")
-    await confirm(page, "Delete group")
+
+    // Whoever wants to write in an open group can join it on the spot.
+    const [meeting] = await callX("lena", "GET", `groups/${id}/timeline`)
+    await omar.page.goto(`/write?reply=${meeting.id}`)
+    await sees(omar.page, "Only members can post in Cyclists.")
+    await press(omar.page, "Join")
+    await audienceIs(omar.page, "Posting in Cyclists. Anyone can see this.")
+
+    await deleteGroup(page, "Cyclists")
     await sees(page, "You’re not in any groups yet")
     assert.deepStrictEqual([...problems, ...omar.problems], [])
     await Promise.all([close(), omar.close()])
@@ -391,8 +393,8 @@ describe("a group", () => {
     await isAccessible(page)
     const [invitation] = await callX("kenji", "GET", "invitations")
     assert.deepStrictEqual(invitation.group_ids, [crew["id"]])
-    // The log asks for the name of the club, which its owner has deleted.
-    assert.deepStrictEqual(problems.filter((one) => !/404.*\/api\/v1\/accounts\/\d+$/.test(one)), [])
+    await staffMenuFits(page)
+    assert.deepStrictEqual(problems, [])
     await close()
   }, 180_000)
 })

@@ -214,6 +214,9 @@ describe("the staff", () => {
     const mona = await visitAs(site(), "mona", `/@sam/${post["id"]}`)
     const { page } = mona
     await postWith(page, "Buy my seeds").getByRole("button", { name: "More" }).click()
+    await page.getByRole("menuitem", { name: "Moderate" }).waitFor()
+    assert.deepStrictEqual(await page.locator(".menu-line-danger").allTextContents(), ["Block sam"])
+    await page.getByRole("menuitem", { name: "Moderate" }).click()
     await page.getByRole("menuitem", { name: "Warn or restrict @sam" }).click()
     await page.getByRole("radio", { name: /^Suspend/ }).check()
     await page.getByLabel("Duration").selectOption("7 days")

@@ -264,7 +264,7 @@ export const en = {
   /** The setup of a new server. */
   setup: {
     title: "Set up your server",
-    intro: "You become its owner. You can change the server's details later in the settings.",
+    intro: "You’ll be the owner. You can change the server's details later in the settings.",
     account: "Your account",
     useAccount: "Use an existing account",
     createAccount: "Create a new account",

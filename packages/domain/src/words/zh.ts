@@ -231,7 +231,7 @@ export const zh: Texts = {
 
   setup: {
     title: "设置你的服务器",
-    intro: "你将成为它的所有者。服务器的信息之后可以在设置中修改。",
+    intro: "你将成为站长。服务器的信息之后可以在设置中修改。",
     account: "你的账号",
     useAccount: "使用已有账号",
     createAccount: "创建新账号",
@@ -248,7 +248,7 @@ export const zh: Texts = {
     chooseMode: "请选择谁可以创建账号。",
     busy: "另一次设置正在进行，请稍后再试。",
     elsewhere: "这个账号属于另一个数据中心。请在那里运行“rookery accounts role NAME owner”。",
-    expiredHint: "设置链接只能使用一次，24 小时内有效。只要服务器还没有所有者，它就会在启动时显示新的链接。",
+    expiredHint: "设置链接只能使用一次，24 小时内有效。只要服务器还没有站长，它就会在启动时显示新的链接。",
     done: "你的服务器已就绪",
     doneHint: "用任意 Mastodon 应用登录这个地址："
   },
@@ -329,7 +329,7 @@ export const zh: Texts = {
   demo: {
     sample: "这是演示。所有人物和帖子都是示例数据。",
     member: "以成员身份试用",
-    owner: "以所有者身份试用"
+    owner: "以站长身份试用"
   },
 
   otherWays: {

@@ -35,6 +35,8 @@ export interface PostSearch {
   readonly millis: number
   /** Set if another datacenter asks. It gets only posts of this one, and none of a private group. */
   readonly isForOthers?: boolean
+  /** Finds only posts of this group. A member finds all of them, also those that another datacenter has indexed. */
+  readonly group?: { readonly id: AccountId; readonly isMember: boolean }
 }
 
 /** A post that matches, and the version that was searched. */
@@ -104,6 +106,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         SELECT FROM posts p WHERE p.id = h.post_id AND ${sql.literal(groupOf("p"))} IN (
           SELECT followee FROM follows WHERE follower = ${viewer} AND active) OFFSET 0)))`
 
+  /** Only the viewer's datacenter knows whether they are a member, so the others take its word. */
+  const findable = ({ group, isForOthers: isAsked = false, viewer }: PostSearch, above: bigint, below: bigint) => {
+    const usual = sql`${readable(viewer)} ${sql.literal(isAsked ? isForOthers : "")}`
+    return group === undefined ? usual : sql`h.post_id IN (
+        SELECT p.id FROM posts p WHERE ${sql.literal(groupOf("p"))} = ${group.id} AND p.deleted_at IS NULL
+          AND p.id > ${above} AND p.id < ${below})
+      AND ${group.isMember ? sql`NOT (${isAsked} AND is_remote(h.post_id))` : usual}`
+  }
+
   /** `MATERIALIZED` makes Postgres use the word index instead of the id order. */
   const slice = (search: PostSearch, { above, below, times }: IndexTerms.Slice, limit: number) => sql<PostHit>`
     WITH h AS MATERIALIZED (
@@ -111,8 +122,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WHERE words @@ ${queryOf(search.conditions, times)}::text::tsquery
     )
     SELECT h.post_id AS id, h.version FROM h
-    WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${readable(search.viewer)}
-      ${sql.literal(search.isForOthers === true ? isForOthers : "")}
+    WHERE h.post_id > ${above} AND h.post_id < ${below} AND ${findable(search, above, below)}
     ORDER BY h.post_id ${sql.literal(search.upwards ? "ASC" : "DESC")} LIMIT ${limit}`
 
   /** Searches slice after slice and adds the results to `found`. Ends when the page is full or no slice is left. */
@@ -184,6 +194,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   return {
     ...operations("SearchStore", {
+      /** For a person of this datacenter. */
+      isInGroup: (viewer: AccountId, group: AccountId) =>
+        Effect.map(
+          sql`SELECT 1 FROM follows WHERE follower = ${viewer} AND followee = ${group} AND active`,
+          (rows) => rows.length > 0
+        ),
       /** Whether a public post has the normalised tag. Unlike `tags`, this knows posts that are not indexed yet. */
       hasTag: (tag: string) =>
         Effect.map(

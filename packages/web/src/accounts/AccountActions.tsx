@@ -124,7 +124,6 @@ const distanceItems = ({ account, change, post, relation, words }: Context): Rea
       id: "report",
       icon: "flag",
       label: texts.report(name),
-      isDangerous: true,
       run: () =>
         openDialog(texts.report(name), (close) => <ReportDialog account={account} post={post} onClose={close} />)
     }
@@ -150,8 +149,8 @@ export const useAccountItems = (account: Account): ReadonlyArray<MenuItem> => {
 }
 
 /** Returns the items for the menu of a post: to mute, block and report its author. A report names the post. */
-export const useAuthorItems = (post: Post): ReadonlyArray<MenuItem> => {
+export const useAuthorItems = (post: Post, ofGroup?: ReadonlyArray<MenuItem>): ReadonlyArray<MenuItem> => {
   const context = useContextOf(post.account)
-  const forStaff = useStaffItems(post.account, post)
+  const forStaff = useStaffItems(post.account, post, ofGroup)
   return context === undefined ? [] : [...distanceItems({ ...context, post }), ...forStaff]
 }

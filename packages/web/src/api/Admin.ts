@@ -50,6 +50,9 @@ export interface LogEntry {
   readonly by: string | null
   readonly action: ModerationAction
   readonly accountId: string | null
+  /** Null for a deleted account. */
+  readonly byUsername?: string | null
+  readonly accountUsername?: string | null
   readonly subject: string
   readonly reportId: string | null
   readonly reason: string
@@ -151,7 +154,7 @@ export const serverSettingsQuery = (call: CallAdmin) =>
     queryFn: async () => (await call("GET", "settings")).data as ServerSettings
   })
 
-/** An account by its id, to name it. */
+/** @public An account by its id. */
 export const accountByIdQuery = (api: Api, id: string) =>
   queryOptions({
     queryKey: ["account-by-id", id],

@@ -10,7 +10,8 @@ import { readRelationship } from "./Relationships.ts"
 
 type Source =
   | { readonly kind: "home" | "public" | "favourites" | "bookmarks" | "popular" | "community" }
-  | { readonly kind: "search"; readonly text: string; readonly below: string }
+  /** An empty `below` begins with the newest post. */
+  | { readonly kind: "search"; readonly text: string; readonly below: string; readonly groupId?: string }
   | { readonly kind: "tag"; readonly tag: string }
   | { readonly kind: "link"; readonly url: string }
   | { readonly kind: "group" | "list"; readonly id: string }
@@ -44,9 +45,10 @@ export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | unde
       return readPage(api.x.trends.community.list.$raw, cursor)
     case "search":
       return readPage(async (params) => {
-        const { data, headers } = await api.v2.search.list.$raw({ q: name.text, type: "statuses", ...params })
+        const place: object = name.groupId === undefined ? {} : { groupId: name.groupId }
+        const { data, headers } = await api.v2.search.list.$raw({ q: name.text, type: "statuses", ...place, ...params })
         return { data: data.statuses, headers }
-      }, cursor ?? { max_id: name.below })
+      }, cursor ?? (name.below === "" ? undefined : { max_id: name.below }))
     case "favourites":
       return readPage(api.v1.favourites.list.$raw, cursor, pageSizeOf(name))
     case "bookmarks":

@@ -3,7 +3,6 @@ import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
-import { useNews } from "../groups/useNews.ts"
 import { logOut } from "../logIn/LogOut.ts"
 import { loadDocument, navigate } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
@@ -16,9 +15,9 @@ import { type SignedIn, switchTo, useAccounts, useMe } from "./Accounts.ts"
 import { isModerator } from "./Roles.ts"
 
 /** Phones have no room for these in the bar at the bottom. */
-const pages = (words: Words, me: SignedIn, news: number): ReadonlyArray<MenuItem> => [
+const pages = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
   { id: "profile", icon: "user", label: words.profile, href: pathOfAccount(me) },
-  { id: "groups", icon: "users", label: words.group.title + (news > 0 ? ` (${news})` : ""), href: "/groups" },
+  { id: "groups", icon: "users", label: words.group.title, href: "/groups" },
   { id: "lists", icon: "list", label: words.lists.title, href: "/lists" },
   { id: "tags", icon: "hash", label: words.lists.tags, href: "/followed-tags" },
   { id: "bookmarks", icon: "bookmark", label: words.bookmarks, href: "/bookmarks" },
@@ -42,7 +41,6 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
   const me = useMe()!
   const { accounts } = useAccounts()
   const { data: own } = useQuery({ ...ownAccountQuery(useApi()), staleTime: 600_000 })
-  const news = useNews()
   const requests = own?.source.followRequestsCount ?? 0
   const others = accounts.filter(({ id }) => id !== me.id)
   const leave = (): void => void logOut(me).then((isDone) => isDone ? navigate("/") : say(words.notDone))
@@ -55,7 +53,7 @@ export default function OwnMenu(frame: MenuFrame): ReactNode {
         href: "/follow-requests"
       }]
       : []),
-    ...pages(words, me, news),
+    ...pages(words, me),
     ...(isModerator(own) ? moderatorPages(words) : []),
     ...others.map((account, i) => ({
       id: account.id,

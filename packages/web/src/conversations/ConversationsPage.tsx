@@ -75,7 +75,7 @@ const Row = ({ chat }: { readonly chat: Chat }): ReactNode => {
         <span className="conversation-title">
           <span className="name">{names}</span>
           <span className="post-time">
-            <Time at={last.createdAt} />
+            <Time at={last.createdAt} isBrief />
           </span>
         </span>
         <span className="conversation-text">

@@ -14,6 +14,7 @@ import type { Draft, Part, Visibility } from "../write/drafts/Draft.ts"
 import { isBlank, partsOf } from "../write/drafts/ThreadParts.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { type Group, groupOf, isMember } from "./Group.ts"
+import { JoinButton } from "./JoinButton.tsx"
 import { placeOf, visibilityIn } from "./Place.ts"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
@@ -104,7 +105,8 @@ export const AudienceNote = ({ audience, visibility }: AudienceNoteProps): React
   return (
     <p className="audience" aria-live="polite">
       {iconOf(audience, visibility)}
-      {problem ?? text}
+      <span>{problem ?? text}</span>
+      {problem !== undefined && group !== undefined && <JoinButton group={group} />}
     </p>
   )
 }

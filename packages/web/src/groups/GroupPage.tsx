@@ -1,4 +1,4 @@
-/** A group, with its posts or its members. */
+/** A group, with its posts, its members, or the search in it. */
 import "../styles/groups.css"
 import { useQuery } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense } from "react"
@@ -10,6 +10,7 @@ import { Guard } from "../parts/Late.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
+import { GroupSearch } from "../search/GroupSearch.tsx"
 import { useWords } from "../words/Words.ts"
 import { type Group, isMember, mayRead, moderates, pathOfGroup } from "./Group.ts"
 import { GroupCard } from "./GroupCard.tsx"
@@ -20,7 +21,14 @@ import { WithGroup } from "./WithGroup.tsx"
 
 const Waiting = lazy(() => import("./manage/Waiting.tsx"))
 
-const Content = ({ group, showsMembers }: { readonly group: Group; readonly showsMembers: boolean }): ReactNode => {
+/** Only people who are logged in can search posts. */
+const tabsOf = ({ membership }: Group): ReadonlyArray<"members" | "posts" | "search"> =>
+  membership === null ? ["posts", "members"] : ["posts", "members", "search"]
+
+const tabOf = (group: Group, query: URLSearchParams) =>
+  tabsOf(group).find((one) => one === query.get("show")) ?? "posts"
+
+const Content = ({ group, query }: { readonly group: Group; readonly query: URLSearchParams }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
   const path = pathOfGroup(group)
@@ -36,6 +44,8 @@ const Content = ({ group, showsMembers }: { readonly group: Group; readonly show
       </Empty>
     )
   }
+  const tab = tabOf(group, query)
+  const labels = { posts: words.posts, members: texts.members, search: words.search }
   return (
     <>
       {moderates(group) && (
@@ -46,12 +56,19 @@ const Content = ({ group, showsMembers }: { readonly group: Group; readonly show
         </Guard>
       )}
       <nav className="tabs" aria-label={nameOf(group)}>
-        <a href={path} aria-current={showsMembers ? undefined : "page"}>{words.posts}</a>
-        <a href={`${path}?show=members`} aria-current={showsMembers ? "page" : undefined}>{texts.members}</a>
+        {tabsOf(group).map((one) => (
+          <a
+            key={one}
+            href={one === "posts" ? path : `${path}?show=${one}`}
+            aria-current={one === tab ? "page" : undefined}
+          >
+            {labels[one]}
+          </a>
+        ))}
       </nav>
-      {showsMembers
-        ? <Members group={group} rank={group.membership?.role ?? "member"} />
-        : <GroupPosts group={group} />}
+      {tab === "posts" && <GroupPosts group={group} />}
+      {tab === "members" && <Members group={group} rank={group.membership?.role ?? "member"} />}
+      {tab === "search" && <GroupSearch group={group} text={(query.get("q") ?? "").trim()} />}
     </>
   )
 }
@@ -62,8 +79,9 @@ export default function GroupPage({ params, query }: PageProps): ReactNode {
       {(group) => (
         <>
           <PageHeader title={nameOf(group)} heading={<Name account={group} />} hasBack />
-          <GroupCard group={group} />
-          <Content group={group} showsMembers={query.get("show") === "members"} />
+          {/* On a phone, the card would push the results out of view. */}
+          {!(mayRead(group) && tabOf(group, query) === "search") && <GroupCard group={group} />}
+          <Content group={group} query={query} />
         </>
       )}
     </WithGroup>

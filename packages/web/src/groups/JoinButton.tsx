@@ -1,4 +1,5 @@
 /** The way into a group that is open to the viewer. Members get nothing. */
+import "../styles/groups.css"
 import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"

@@ -1,9 +1,7 @@
 /** Entries of the log: who did what, to whom, and why. */
-import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import { Table } from "../admin/Table.tsx"
-import { accountByIdQuery, type LogEntry } from "../api/Admin.ts"
-import { useApi } from "../api/ApiContext.ts"
+import type { LogEntry } from "../api/Admin.ts"
 import { Time } from "../parts/Time.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
@@ -11,23 +9,19 @@ import { log } from "../words/en/log.ts"
 import { sanctions } from "../words/en/sanctions.ts"
 import { useWords } from "../words/Words.ts"
 
-const useName = (id: string | null): string | undefined => {
-  const { data } = useQuery({ ...accountByIdQuery(useApi(), id ?? ""), enabled: id !== null })
-  return data && `@${data.acct}`
-}
-
 const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const { moderation: texts } = useWords()
   const sentences = useTexts("log", log)
-  const by = useName(entry.by) ?? (entry.by === null ? texts.terminal : texts.deletedAccount)
-  const target = useName(entry.accountId) ?? texts.deletedAccount
+  const by = entry.byUsername ? `@${entry.byUsername}` : entry.by === null ? texts.terminal : texts.deletedAccount
+  const target = entry.accountUsername
+    ? <a href={`/admin/people/${entry.accountId}`} dir="auto">@{entry.accountUsername}</a>
+    : texts.deletedAccount
   return (
     <tr className="log-entry">
       <td>
         {/* A later version may have written an action that this one does not know. */}
         {Object.hasOwn(sentences, entry.action) ? sentences[entry.action](by) : `${by} ${entry.action}`}{" "}
-        {entry.accountId !== null && <a href={`/admin/people/${entry.accountId}`} dir="auto">{target}</a>}{" "}
-        {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
+        {entry.accountId !== null && target} {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
       </td>
       <td className="quiet">{entry.reason !== "" && <bdi>{entry.reason}</bdi>}</td>
       <td className="quiet table-short">

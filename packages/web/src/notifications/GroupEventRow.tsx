@@ -40,7 +40,7 @@ export const GroupEventRow = ({ children, event: { at, count, kind, place }, who
         <p>
           {parts.map((part) => part === "group" ? group : part === "who" ? <span key={part}>{who}</span> : part)}{" "}
           <span className="post-time">
-            <Time at={at} />
+            <Time at={at} isBrief />
           </span>
         </p>
         {kind === "group.invitation" && <a className="button" href={path}>{texts.seeInvitation}</a>}

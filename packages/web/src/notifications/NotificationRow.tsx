@@ -83,7 +83,7 @@ const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
           </a>
         ))}
         <span className="post-time">
-          <Time at={group.at} />
+          <Time at={group.at} isBrief />
         </span>
       </div>
       <p>

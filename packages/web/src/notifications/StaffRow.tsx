@@ -36,7 +36,7 @@ export const StaffRow = ({ children, group, who }: StaffRowProps): ReactNode => 
       <p>
         <Text group={group} who={who} />{" "}
         <span className="post-time">
-          <Time at={group.at} />
+          <Time at={group.at} isBrief />
         </span>
       </p>
     </div>

@@ -1,7 +1,7 @@
 /** A menu that is open. It loads late, see `MenuButton.tsx`. */
 import "./ReactAria.ts"
 import "../styles/overlays.css"
-import type { ReactNode } from "react"
+import { type ReactNode, useState } from "react"
 import { Menu as AriaMenu, MenuItem as AriaMenuItem } from "react-aria-components/Menu"
 import { Popover } from "react-aria-components/Popover"
 import { navigate } from "../navigation/History.ts"
@@ -18,9 +18,12 @@ interface MenuProps extends MenuFrame {
 const classOf = ({ isDangerous = false, startsGroup = false }: MenuItem): string =>
   `menu-line${isDangerous ? " menu-line-danger" : ""}${startsGroup ? " menu-line-first" : ""}`
 
-export default function Menu({ children, items, label, onClose, trigger }: MenuProps): ReactNode {
+export default function Menu({ children, items: outer, label, onClose, trigger }: MenuProps): ReactNode {
+  const [opened, setOpened] = useState<string>()
+  const items = outer.find(({ id }) => id === opened)?.inner ?? outer
   const choose = (key: string | number): void => {
     const item = items.find(({ id }) => id === key)
+    if (item?.inner !== undefined) return setOpened(item.id)
     onClose()
     item?.run?.()
     if (item?.href !== undefined) navigate(item.href)
@@ -36,7 +39,7 @@ export default function Menu({ children, items, label, onClose, trigger }: MenuP
       offset={4}
     >
       {children}
-      <AriaMenu aria-label={label} autoFocus="first" className="menu-lines" onAction={choose}>
+      <AriaMenu key={opened} aria-label={label} autoFocus="first" className="menu-lines" onAction={choose}>
         {items.map((item) => (
           <AriaMenuItem
             key={item.id}
@@ -48,6 +51,7 @@ export default function Menu({ children, items, label, onClose, trigger }: MenuP
             {item.icon !== undefined && <Icon name={item.icon} />}
             {item.picture !== undefined && <Avatar account={{ avatar: item.picture }} size={20} />}
             <span>{item.label}</span>
+            {item.inner !== undefined && <Icon name="caretRight" />}
           </AriaMenuItem>
         ))}
       </AriaMenu>

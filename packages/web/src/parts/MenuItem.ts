@@ -10,6 +10,8 @@ export interface MenuItem {
   readonly picture?: string
   readonly href?: string
   readonly run?: () => void
+  /** The items that take the place of the menu's when it is chosen. */
+  readonly inner?: ReadonlyArray<MenuItem>
   /** Whether it destroys or hides something. */
   readonly isDangerous?: boolean
   readonly isDisabled?: boolean

@@ -33,14 +33,20 @@ const subscribe = (listener: () => void): () => void => {
 /** Returns the current time, and renders the component again every half minute. */
 export const useNow = (): number => useSyncExternalStore(subscribe, () => now, () => now)
 
+interface TimeProps {
+  readonly at: string
+  /** Whether it stands beside a name, where `54s` needs no "ago". */
+  readonly isBrief?: boolean
+}
+
 /** Shows how long ago something was. Pages from the server show the date, since caches keep them. */
-export const Time = ({ at }: { readonly at: string }): ReactNode => {
+export const Time = ({ at, isBrief = false }: TimeProps): ReactNode => {
   const { code } = useLocale()
   const current = useNow()
   const time = Date.parse(at)
   return (
     <time dateTime={at} title={Times.full(time, code)}>
-      {isServer ? Times.date(time, code) : Times.short(time, Math.max(current, time), code)}
+      {isServer ? Times.date(time, code) : (isBrief ? Times.age : Times.short)(time, Math.max(current, time), code)}
     </time>
   )
 }

@@ -97,7 +97,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
       <Action kind="reply" icon="chat" label={words.reply} count={repliesCount} href={`/write?reply=${post.id}`} />
       {mayRepost
         ? <Repost post={post} onToggle={() => toggle("reblogged")} />
-        : <span className="action">{visibility !== "direct" && <Icon name="lock" />}</span>}
+        : <span />}
       <Action
         kind="like"
         icon={favourited === true ? "heartFill" : "heart"}

@@ -2,7 +2,9 @@
 import type { ReactNode } from "react"
 import { useAuthorItems } from "../accounts/AccountActions.tsx"
 import type { Post } from "../api/Api.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { useGroupItems } from "../groups/manage/PostItems.ts"
+import { useOwnRole } from "../moderation/sanctions/useOwnRole.ts"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame } from "../parts/MenuItem.ts"
 import { useQuoteItems } from "../quotes/QuoteItems.tsx"
@@ -15,7 +17,15 @@ interface PostMenuProps extends MenuFrame {
 }
 
 export default function PostMenu({ entry, post, ...frame }: PostMenuProps): ReactNode {
+  const [me, role, ofGroup] = [useMe(), useOwnRole(), useGroupItems(post)]
+  // The staff finds the tools of the group among its own.
+  const isFolded = role !== "none" && post.account.id !== me?.id
   // Those about the author come late, and stand below, so that nothing moves under the finger.
-  const items = [...useQuoteItems(post), ...usePostItems(post, entry), ...useGroupItems(post), ...useAuthorItems(post)]
+  const items = [
+    ...useQuoteItems(post),
+    ...usePostItems(post, entry),
+    ...isFolded ? [] : ofGroup,
+    ...useAuthorItems(post, ofGroup)
+  ]
   return <Menu {...frame} items={items} />
 }

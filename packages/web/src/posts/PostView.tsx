@@ -92,7 +92,7 @@ export const Byline = ({ post }: { readonly post: Post }): ReactNode => {
         </span>
       )}
       <a className="post-time" href={pathOfPost(post)}>
-        <Time at={post.createdAt} />
+        <Time at={post.createdAt} isBrief />
       </a>
       {editedAt && <a className="post-time" href={`${pathOfPost(post)}/edits`}>{words.edited}</a>}
       <StaffBadge account={account} />

@@ -9,6 +9,7 @@ import { type SignedIn, useMe } from "../auth/Accounts.ts"
 import { isModerator } from "../auth/Roles.ts"
 import { useChats } from "../conversations/Queries.ts"
 import { WhoToFollow } from "../graph/Suggestions.tsx"
+import { myGroupsQuery } from "../groups/Queries.ts"
 import { useNews } from "../groups/useNews.ts"
 import { useIsShutOut } from "../logIn/MembersOnly.ts"
 import { useLogInPath } from "../logIn/Return.ts"
@@ -44,13 +45,13 @@ const visitorMenu = (words: Words, isShutOut: boolean, logIn: string): ReadonlyA
   item("signIn", words.logIn, logIn, true)
 ]
 
-const memberMenu = (words: Words, me: SignedIn): ReadonlyArray<MenuItem> => [
+const memberMenu = (words: Words, me: SignedIn, hasGroups: boolean): ReadonlyArray<MenuItem> => [
   item("house", words.home, "/", true),
   item("compass", words.explore, "/explore", true),
   item("search", words.search, "/search"),
+  item("users", words.group.title, groupsPath, hasGroups),
   item("bell", words.notifications, notificationsPath, true),
   item("envelope", words.conversations.title, messagesPath, true),
-  item("users", words.group.title, groupsPath),
   item("bookmark", words.bookmarks, "/bookmarks"),
   item("list", words.lists.title, "/lists"),
   item("user", words.profile, pathOfAccount(me)),
@@ -93,7 +94,8 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const { data: instance } = useQuery(instanceQuery(useApi()))
   const isShutOut = useIsShutOut()
   const logIn = useLogInPath()
-  const items = me === undefined ? visitorMenu(words, isShutOut, logIn) : memberMenu(words, me)
+  const { data: groups = [] } = useQuery({ ...myGroupsQuery(useApi()), enabled: me !== undefined })
+  const items = me === undefined ? visitorMenu(words, isShutOut, logIn) : memberMenu(words, me, groups.length > 0)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
       <a

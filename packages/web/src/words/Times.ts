@@ -53,6 +53,27 @@ export const short = (time: number, now: number, language: string): string => {
   return (isThisYear ? formats.day : formats.dayOfYear)(language).format(time)
 }
 
+/** Only English has narrow units of its own: those of German and Japanese are partly English. */
+const ages = new Map(units.map(([unit]) => [
+  unit,
+  perLanguage((language) =>
+    new Intl.NumberFormat(language, {
+      style: "unit",
+      unit,
+      unitDisplay: language.startsWith("en") ? "narrow" : "short"
+    })
+  )
+]))
+
+/** `short` for the line of a name, which leaves little room: `54s`, `5m`, `3h`, `2d`. */
+export const age = (time: number, now: number, language: string): string => {
+  const seconds = (now - time) / 1_000
+  const [unit, size] = units.find(([, size]) => seconds >= size) ?? []
+  return unit === undefined || now - time >= 7 * day
+    ? short(time, now, language)
+    : ages.get(unit)!(language).format(Math.trunc(seconds / size!))
+}
+
 export const full = (time: number, language: string): string => formats.full(language).format(time)
 
 export const date = (time: number, language: string): string => formats.date(language).format(time)

@@ -37,7 +37,16 @@ const Condition = Schema.Union([
 /** `found` is null if this search failed. That says nothing about the next one, which may be cheaper. */
 export const search = kind(
   "search-posts",
-  { conditions: List(Condition), viewer: Account, above: Big, below: Big, upwards: Flag, limit: Limit, millis: Int },
+  {
+    conditions: List(Condition),
+    viewer: Account,
+    above: Big,
+    below: Big,
+    upwards: Flag,
+    limit: Limit,
+    millis: Int,
+    group: maybe(Struct({ id: Account, isMember: Flag }))
+  },
   { found: Schema.NullOr(Struct({ hits: List(Struct({ id: Post, version: Int })), reached: Big, isWhole: Flag })) }
 )
 

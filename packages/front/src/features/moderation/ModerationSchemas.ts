@@ -79,6 +79,7 @@ export const LogEntry = entity("LogEntry", "An action of the staff", () => ({
   by: about(orNull(Id), "Null for an operator at the terminal"),
   action: Text,
   ...each(["account_id", "post_id", "report_id"], orNull(Id)),
+  ...each(["by_username", "account_username"], about(orNull(Text), "Null if there is no such account any more")),
   subject: orNull(Text),
   reason: Text
 }))

@@ -2,12 +2,14 @@
  * Finds pages of posts. A page ends when it is full, when all posts are searched, or when its time is up. After a
  * timeout the search is not complete, and `reached` says where to continue.
  */
+import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
-import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
+import type { PostSearch as StoreSearch, SearchStore } from "@rookery/store/internal/search/SearchStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Hydrated } from "../../read/Hydration.ts"
 import type { Reader } from "../../read/Reader.ts"
+import { visiting } from "../../read/Relationships.ts"
 import type { Account } from "../auth/Identity.ts"
 
 /** The search conditions, and the ids between which to search, both exclusive. */
@@ -18,6 +20,7 @@ export interface PostQuestion {
   /** Whether to return the page right above `above` instead of the newest one. */
   readonly upwards: boolean
   readonly limit: number
+  readonly group?: NonNullable<StoreSearch["group"]>
 }
 
 export interface FoundPosts {
@@ -51,13 +54,20 @@ export const make = (
 ): PostSearch => {
   /**
    * Returns the visible hits. It leaves out posts that were edited after they were indexed, because the words may be
-   * gone.
+   * gone. A group has the rules of its own timeline. A datacenter of an earlier version also returns hits outside it.
    */
-  const shown = (viewer: Account, hits: ReadonlyArray<{ readonly id: bigint; readonly version: number }>) => {
+  const shown = (
+    viewer: Account,
+    { group }: PostQuestion,
+    hits: ReadonlyArray<{ readonly id: bigint; readonly version: number }>
+  ) => {
     const versions = new Map(hits.map(({ id, version }) => [id, version]))
     return Effect.map(
-      reader.visible(viewer, hits.map(({ id }) => id), "offered", null),
-      (items) => items.filter(({ rendered: { post } }) => versions.get(post.id) === post.version)
+      reader.visible(visiting(viewer, group?.id), hits.map(({ id }) => id), group ? "profile" : "offered", null),
+      (items) =>
+        items.filter(({ rendered: { post } }) =>
+          versions.get(post.id) === post.version && (group === undefined || Groups.of(post) === group.id)
+        )
     )
   }
 
@@ -77,7 +87,7 @@ export const make = (
         limit: asked,
         millis: left
       })
-      const items = [...found.items, ...(yield* shown(viewer, hits))]
+      const items = [...found.items, ...(yield* shown(viewer, question, hits))]
       const lacksSome = isPartial === true || hits.some(({ id }) => isUnavailable(id))
       const all = { ...found, items, ...lacksSome && { isPartial: true as const } }
       if (items.length > limit || (items.length === limit && !isWhole)) {

@@ -1,4 +1,5 @@
 /** Searches people, hashtags and posts. If the text is a URL of this server, the result is what the URL shows. */
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { FeaturedTagStore } from "@rookery/store/internal/hashtags/FeaturedTagStore"
@@ -44,7 +45,8 @@ const decode = Input.decoder(Schema.Struct({
   resolve: Schema.optionalKey(Input.Flag),
   following: Schema.optionalKey(Input.Flag),
   exclude_unreviewed: Schema.optionalKey(Input.Flag),
-  account_id: Input.MaybeId
+  account_id: Input.MaybeId,
+  group_id: Input.MaybeId
 }))
 
 type SearchInput = Effect.Success<ReturnType<typeof decode>>
@@ -108,6 +110,13 @@ const atPath = (deps: Needs, viewer: Account | undefined, path: string) =>
       : { ...nothing, accounts: yield* accountList(deps, [account.id], viewer, Rules.isFound) }
   })
 
+const groupOf = (deps: Needs, viewer: Account | undefined, input: SearchInput) => {
+  const given = Input.idOf(input.group_id)
+  if (given === undefined || viewer === undefined) return Effect.undefined
+  const id = AccountId.make(given)
+  return Effect.map(deps.search.isInGroup(viewer.id, id), (isMember) => ({ id, isMember }))
+}
+
 const makeFind = (
   deps: Needs,
   request: Request,
@@ -135,6 +144,7 @@ const makeFind = (
       ? statusesPage(deps, offsetCursors, request, viewer, {
         text,
         author: Input.idOf(input.account_id),
+        group: yield* groupOf(deps, viewer, input),
         ...bounds,
         limit,
         offset
@@ -196,7 +206,8 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
           q: "Words, a name, or a URL of this server",
           offset: "How many to skip. It needs `type`",
           following: "Only accounts that I follow",
-          account_id: "Only posts by this account"
+          account_id: "Only posts by this account",
+          group_id: "Only posts in this group. In a private one, only members find any"
         },
         required: ["q"],
         ignored: ["exclude_unreviewed"],

@@ -24,6 +24,7 @@ interface Needs extends Pick<Deps, "accounts" | "settings"> {
 export interface StatusesQuestion {
   readonly text: string
   readonly author: bigint | undefined
+  readonly group?: PostQuestion["group"]
   readonly maxId: bigint | undefined
   readonly minId: bigint
   readonly sinceId: bigint
@@ -64,7 +65,11 @@ const conditionsOf = (deps: Needs, me: Account, terms: ReadonlyArray<SearchQuery
 const larger = (a: bigint, b: bigint): bigint => a > b ? a : b
 
 /** Builds the search. Undefined if the text is empty or nothing can match. */
-const questionOf = (deps: Needs, me: Account, { author, limit, maxId, minId, sinceId, text }: StatusesQuestion) =>
+const questionOf = (
+  deps: Needs,
+  me: Account,
+  { author, group, limit, maxId, minId, sinceId, text }: StatusesQuestion
+) =>
   Effect.gen(function*() {
     const query = SearchQuery.parse(text)
     const conditions = SearchQuery.isEmpty(query) ? undefined : yield* conditionsOf(deps, me, query.terms)
@@ -75,10 +80,12 @@ const questionOf = (deps: Needs, me: Account, { author, limit, maxId, minId, sin
     const below = query.below ?? Snowflake.idMax
     const question: PostQuestion = {
       conditions: own === undefined ? conditions : [...conditions, own],
-      above: larger(query.above, larger(minId, sinceId)),
+      // A group is older than its posts.
+      above: [query.above, minId, sinceId, group?.id ?? 0n].reduce(larger),
       below: maxId !== undefined && maxId < below ? maxId : below,
       upwards: minId > 0n,
-      limit
+      limit,
+      ...group && { group }
     }
     return question
   })
@@ -114,7 +121,7 @@ export const statusesPage = (
     const question = yield* questionOf(deps, me, input)
     if (question === undefined) return nothing
     const keyOf = (offset: number) =>
-      [me.id, input.author, input.minId, input.sinceId, input.maxId, offset, input.text].join(" ")
+      [me.id, input.author, input.group?.id, input.minId, input.sinceId, input.maxId, offset, input.text].join(" ")
     const known = input.offset === 0 ? undefined : offsetCursors.get(keyOf(input.offset))
     const skipped = known === undefined ? input.offset : 0
     const bounds = known === undefined ? {} : question.upwards ? { above: known } : { below: known }

@@ -4,15 +4,15 @@ import type { ReactNode } from "react"
 import { useAdmin } from "../../api/Admin.ts"
 import { removeWhere } from "../../api/Cache.ts"
 import { navigate } from "../../navigation/History.ts"
-import { ask } from "../../parts/Ask.tsx"
+import { openDialog } from "../../parts/Dialogs.tsx"
 import { say } from "../../parts/Messages.tsx"
-import { nameOf } from "../../posts/Addresses.ts"
 import { AccountPictures } from "../../settings/ProfilePictures.tsx"
 import { useWords } from "../../words/Words.ts"
 import { type Group, groupOf } from "../Group.ts"
 import { GroupForm } from "../GroupForm.tsx"
 import { useGroupTexts } from "../Texts.ts"
 import { groupsRoute, refusalOf, useChange } from "../useChange.ts"
+import { DeleteDialog } from "./DeleteDialog.tsx"
 
 export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly mayDelete: boolean }): ReactNode => {
   const words = useWords()
@@ -32,7 +32,8 @@ export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly
       void queries.invalidateQueries({ queryKey: ["groups"], refetchType: "none" })
       say(words.write.deleted)
     }, (error: unknown) => say(refusalOf(error) ?? words.notDone))
-  const question = { text: texts.deleteQuestion(nameOf(group)), yes: texts.delete, no: words.cancel }
+  const ask = (): void =>
+    openDialog(texts.delete, (close) => <DeleteDialog group={group} onDelete={remove} onClose={close} />)
   return (
     <>
       <section className="setting">
@@ -41,7 +42,7 @@ export const Settings = ({ group, mayDelete }: { readonly group: Group; readonly
       </section>
       {mayDelete && (
         <section className="setting">
-          <button type="button" className="button button-danger" onClick={() => ask(question, remove)}>
+          <button type="button" className="button button-danger" onClick={ask}>
             {texts.delete}
           </button>
         </section>

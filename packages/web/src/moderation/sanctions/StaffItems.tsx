@@ -15,8 +15,15 @@ import { useOwnRole } from "./useOwnRole.ts"
 const SanctionDialog = lazy(() => import("./SanctionDialog.tsx"))
 const ActionForm = lazy(async () => ({ default: (await import("../Actions.tsx")).ActionForm }))
 
-/** Empty for ordinary members. */
-export const useStaffItems = (account: Account, post?: Post): ReadonlyArray<MenuItem> => {
+/**
+ * One item that holds all tools, so that the menu stays that of a member. Empty for ordinary members.
+ * `ofGroup` are the tools that they have as a moderator of the post's group.
+ */
+export const useStaffItems = (
+  account: Account,
+  post?: Post,
+  ofGroup: ReadonlyArray<MenuItem> = []
+): ReadonlyArray<MenuItem> => {
   const { moderation } = useWords()
   const texts = useTexts("sanctions", sanctions)
   const queries = useQueryClient()
@@ -24,14 +31,14 @@ export const useStaffItems = (account: Account, post?: Post): ReadonlyArray<Menu
   if (own === "none") return []
   const target = roleOf(account.roles[0])
   const items: Array<MenuItem> = [
-    { id: "moderate", icon: "shield", label: texts.open, href: `/admin/people/${account.id}`, startsGroup: true }
+    { id: "open", icon: "shield", label: texts.open, href: `/admin/people/${account.id}` }
   ]
   if (Roles.maySanction(own, target)) {
     const label = texts.sanctionOf(`@${account.acct}`)
     const grounds = { statusIds: post === undefined ? [] : [post.id] }
     const run = () =>
       openDialog(label, (close) => <SanctionDialog account={account} grounds={grounds} onClose={close} />)
-    items.push({ id: "sanction", icon: "flag", label, isDangerous: true, run })
+    items.push({ id: "sanction", icon: "flag", label, run })
   }
   if (post !== undefined && Roles.mayActOn(own, target)) {
     const action = {
@@ -45,5 +52,9 @@ export const useStaffItems = (account: Account, post?: Post): ReadonlyArray<Menu
     const run = () => openDialog(action.title, (close) => <ActionForm action={action} onClose={close} />)
     items.push({ id: "remove-post", icon: "trash", label: action.title, isDangerous: true, run })
   }
-  return items
+  // One way to delete the post is enough.
+  const mayDelete = items.some(({ isDangerous }) => isDangerous)
+  items.push(...ofGroup.filter(({ isDangerous }) => !(mayDelete && isDangerous)))
+  const holder: MenuItem = { id: "moderate", icon: "shield", label: texts.moderate, inner: items }
+  return [{ ...items.length > 1 ? holder : items[0]!, startsGroup: true }]
 }

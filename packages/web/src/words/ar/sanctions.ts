@@ -8,6 +8,7 @@ export const sanctions = {
   sanctions: "العقوبات",
   sanction: "تحذير أو تقييد",
   sanctionOf: (name: string) => `تحذير أو تقييد ⁨${name}⁩`,
+  moderate: "الإشراف",
   open: "فتح في الإشراف",
   action: "الإجراء",
   duration: "المدة",

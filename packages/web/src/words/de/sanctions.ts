@@ -8,6 +8,7 @@ export const sanctions = {
   sanctions: "Sanktionen",
   sanction: "Verwarnen oder einschränken",
   sanctionOf: (name: string) => `${name} verwarnen oder einschränken`,
+  moderate: "Moderieren",
   open: "In der Moderation öffnen",
   action: "Maßnahme",
   duration: "Dauer",

@@ -8,6 +8,7 @@ export const sanctions = {
   sanctions: "Sanctions",
   sanction: "Warn or restrict",
   sanctionOf: (name: string) => `Warn or restrict ${name}`,
+  moderate: "Moderate",
   open: "Open in moderation",
   action: "Action",
   duration: "Duration",

@@ -8,6 +8,7 @@ export const sanctions = {
   sanctions: "Sanciones",
   sanction: "Advertir o restringir",
   sanctionOf: (name: string) => `Advertir o restringir a ${name}`,
+  moderate: "Moderar",
   open: "Abrir en moderación",
   action: "Medida",
   duration: "Duración",

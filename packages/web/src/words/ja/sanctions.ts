@@ -8,6 +8,7 @@ export const sanctions = {
   sanctions: "処分",
   sanction: "警告・処分",
   sanctionOf: (name: string) => `${name} を警告・処分`,
+  moderate: "モデレーション",
   open: "モデレーションで開く",
   action: "処分の種類",
   duration: "期間",

@@ -104,10 +104,10 @@ export const admin = {
     dismiss: "隐藏清单",
     isDone: "已完成",
     show: "在首页显示清单",
-    showHint: "仅所有者可见，直到所有步骤完成。",
+    showHint: "仅站长可见，直到所有步骤完成。",
     progress: (done: number, count: number): string => `已完成 ${done}/${count}`,
     steps: {
-      logo: "添加标志",
+      logo: "添加站点图标",
       rules: "制定规则",
       post: "发布第一条帖子",
       invite: "邀请成员",

@@ -25,11 +25,11 @@ export const community = {
     confirm: "删除这个版本吗？之后将无法再阅读。"
   },
   look: {
-    title: "标志和颜色",
+    title: "站点图标和颜色",
     hint: "服务器在页面、应用和浏览器标签页中的样子",
-    logo: "标志",
+    logo: "站点图标",
     logoHint: "最好是 512 像素以上的正方形图片。",
-    removeLogo: "移除标志",
+    removeLogo: "移除站点图标",
     colour: "强调色",
     colourHint: "用于链接和按钮。文字不易看清时，它会自动调深或调浅。",
     defaultColour: "使用默认颜色"

@@ -8,6 +8,7 @@ export const sanctions = {
   sanctions: "处罚",
   sanction: "警告或处罚",
   sanctionOf: (name: string) => `警告或处罚 ${name}`,
+  moderate: "管理",
   open: "在管理页面中打开",
   action: "措施",
   duration: "期限",
@@ -35,7 +36,7 @@ export const sanctions = {
   reject: "驳回申诉",
   staff: "角色",
   addressStaysBlocked: "你的邮箱地址不能再在此注册。",
-  staffHint: "版主、管理员和所有者",
+  staffHint: "版主、管理员和站长",
   username: "用户名",
   role: "角色",
   member: "成员",
@@ -43,6 +44,6 @@ export const sanctions = {
   rights: {
     moderator: "处理举报和申诉，删除帖子，处罚成员。",
     admin: "还可以任命和处罚版主、编写规则、删除已封禁的账号。",
-    owner: "还可以更改服务器设置并授予任何角色，但不能撤销其他所有者。"
+    owner: "还可以更改服务器设置并授予任何角色，但不能撤销其他站长。"
   }
 }

@@ -32,5 +32,5 @@ export const setup = {
   membersOnly: "此服务器仅限成员访问",
   administration: "管理",
   notForRole: "你的角色无法查看此页面",
-  roles: { owner: "所有者", admin: "管理员", moderator: "版主" }
+  roles: { owner: "站长", admin: "管理员", moderator: "版主" }
 }

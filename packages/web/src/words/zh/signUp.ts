@@ -13,8 +13,8 @@ export const signUp = {
     roles: {
       member: "所有成员",
       moderator: "版主及以上",
-      admin: "管理员和所有者",
-      owner: "仅所有者"
+      admin: "管理员和站长",
+      owner: "仅站长"
     },
     confirm: "验证邮箱地址",
     confirmHint: "新账号和新邮箱需打开邮件中的链接后才生效。",

@@ -71,12 +71,14 @@ export const changeRoute = (
     (request, me, role) => Effect.flatMap(change(deps, request, me, role), shown(deps, role))
   )
 
-const logEntity = (entry: LogEntry) => ({
+const logEntity = (people: Effect.Success<ReturnType<typeof ReportJson.accountsOf>>) => (entry: LogEntry) => ({
   id: String(entry.id),
   at: new Date(entry.at).toISOString(),
   by: entry.by === null ? null : String(entry.by),
+  by_username: people.get(entry.by)?.username ?? null,
   action: entry.action,
   account_id: entry.account === null ? null : String(entry.account),
+  account_username: people.get(entry.account)?.username ?? null,
   subject: entry.subject,
   post_id: entry.post === null ? null : String(entry.post),
   report_id: entry.report === null ? null : String(entry.report),
@@ -93,7 +95,9 @@ const log = (deps: Needs) =>
     Effect.gen(function*() {
       const { account_id, ...paging } = yield* decodeFilter(request.fields)
       const entries = yield* deps.moderation.log(ReportAccess.accountIn(account_id), Input.cursorQuery(paging), me.id)
-      return { ...Answer.json(entries.map(logEntity)), link: linkOf(deps, request, entries) }
+      const named = new Set(entries.flatMap(({ account, by }) => [account ?? [], by ?? []].flat()))
+      const people = yield* ReportJson.accountsOf(deps, [...named])
+      return { ...Answer.json(entries.map(logEntity(people))), link: linkOf(deps, request, entries) }
     }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

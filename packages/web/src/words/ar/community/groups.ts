@@ -6,6 +6,7 @@ export const groups: AreaTexts["groups"] = {
   mine: "مجموعاتي",
   directory: "البحث عن مجموعات",
   search: "بحث في المجموعات",
+  searchPosts: "بحث في منشورات هذه المجموعة",
   noneMine: "لم تنضم إلى أي مجموعة بعد",
   none: "لا توجد مجموعات بعد",
   hint: "المجموعة مكان لمنشورات صف أو فريق أو نادٍ.",
@@ -71,7 +72,7 @@ export const groups: AreaTexts["groups"] = {
   roles: {
     member: "عضو",
     moderator: "مشرف",
-    owner: "مالك"
+    owner: "مالك المجموعة"
   },
   noPosts: "لا توجد منشورات بعد",
   closed: "هذه المجموعة خاصة",
@@ -146,7 +147,7 @@ export const groups: AreaTexts["groups"] = {
   appoint: {
     member: "جعله عضوًا عاديًا",
     moderator: "تعيينه مشرفًا",
-    owner: "تعيينه مالكًا"
+    owner: "تعيينه مالكًا للمجموعة"
   },
   ownerQuestion: (name) => `تعيين ${isolated(name)} مالكًا؟ يمكن للمالك تغيير دورك وحذف المجموعة.`,
   remove: "إزالة من المجموعة",
@@ -164,15 +165,16 @@ export const groups: AreaTexts["groups"] = {
   postsGone: "حُذفت المنشورات المبلّغ عنها.",
   resolve: "تحديد كمحلول",
   delete: "حذف المجموعة",
-  deleteQuestion: (name) => `حذف ${isolated(name)} مع كل منشوراتها؟ لا يمكن التراجع عن ذلك.`,
+  deleteQuestion: (name) => `حذف ${isolated(name)} مع منشورات كل أعضائها؟ لا يمكن التراجع عن ذلك.`,
+  typeName: (name) => `للتأكيد، اكتب اسم المجموعة: ${isolated(name)}`,
 
   staffHint: "كل المجموعات، ومن يمكنه إنشاؤها",
   whoCreates: "من يمكنه إنشاء المجموعات",
   creators: {
     member: "الجميع",
     moderator: "المشرفون فما فوق",
-    admin: "المديرون والمالكون",
-    owner: "المالكون فقط"
+    admin: "المديرون ومالكو الخادم",
+    owner: "مالكو الخادم فقط"
   },
   read: "قراءة المنشورات",
   readingIsLogged: "هذه المجموعة خاصة. تُسجَّل قراءتك لها في سجل الإشراف.",

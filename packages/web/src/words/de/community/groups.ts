@@ -6,6 +6,7 @@ export const groups: AreaTexts["groups"] = {
   mine: "Meine Gruppen",
   directory: "Gruppen finden",
   search: "Nach Gruppen suchen",
+  searchPosts: "Beiträge dieser Gruppe durchsuchen",
   noneMine: "Du bist noch in keiner Gruppe",
   none: "Noch keine Gruppen",
   hint: "Eine Gruppe ist ein Ort für die Beiträge einer Klasse, eines Teams oder eines Vereins.",
@@ -57,7 +58,7 @@ export const groups: AreaTexts["groups"] = {
   roles: {
     member: "Mitglied",
     moderator: "Moderator",
-    owner: "Inhaber"
+    owner: "Gruppeninhaber"
   },
   noPosts: "Noch keine Beiträge",
   closed: "Diese Gruppe ist privat",
@@ -133,7 +134,7 @@ export const groups: AreaTexts["groups"] = {
   appoint: {
     member: "Zum einfachen Mitglied machen",
     moderator: "Zum Moderator machen",
-    owner: "Zum Inhaber machen"
+    owner: "Zum Gruppeninhaber machen"
   },
   ownerQuestion: (name) => `${name} zum Inhaber machen? Inhaber können deine Rolle ändern und die Gruppe löschen.`,
   remove: "Aus der Gruppe entfernen",
@@ -151,15 +152,17 @@ export const groups: AreaTexts["groups"] = {
   postsGone: "Die gemeldeten Beiträge sind gelöscht.",
   resolve: "Als erledigt markieren",
   delete: "Gruppe löschen",
-  deleteQuestion: (name) => `${name} mit allen Beiträgen löschen? Das lässt sich nicht rückgängig machen.`,
+  deleteQuestion: (name) =>
+    `${name} mit den Beiträgen aller Mitglieder löschen? Das lässt sich nicht rückgängig machen.`,
+  typeName: (name) => `Gib zur Bestätigung den Namen der Gruppe ein: ${name}`,
 
   staffHint: "Alle Gruppen, und wer welche erstellen darf",
   whoCreates: "Wer Gruppen erstellen darf",
   creators: {
     member: "Alle",
     moderator: "Ab Moderator",
-    admin: "Admins und Inhaber",
-    owner: "Nur Inhaber"
+    admin: "Admins und Serverinhaber",
+    owner: "Nur Serverinhaber"
   },
   read: "Beiträge lesen",
   readingIsLogged: "Diese Gruppe ist privat. Das Moderationsprotokoll hält fest, dass du sie liest.",

@@ -5,6 +5,7 @@ export const groups = {
   mine: "My groups",
   directory: "Find groups",
   search: "Search for groups",
+  searchPosts: "Search this group’s posts",
   noneMine: "You’re not in any groups yet",
   none: "No groups yet",
   hint: "A group is a place for the posts of a class, a team or a club.",
@@ -56,7 +57,7 @@ export const groups = {
   roles: {
     member: "Member",
     moderator: "Moderator",
-    owner: "Owner"
+    owner: "Group owner"
   },
   noPosts: "No posts yet",
   closed: "This group is private",
@@ -131,7 +132,7 @@ export const groups = {
   appoint: {
     member: "Make a regular member",
     moderator: "Make moderator",
-    owner: "Make owner"
+    owner: "Make group owner"
   },
   ownerQuestion: (name: string) => `Make ${name} an owner? Owners can change your role and delete the group.`,
   remove: "Remove from group",
@@ -149,15 +150,16 @@ export const groups = {
   postsGone: "The reported posts have been deleted.",
   resolve: "Mark as resolved",
   delete: "Delete group",
-  deleteQuestion: (name: string) => `Delete ${name} with all its posts? This can’t be undone.`,
+  deleteQuestion: (name: string) => `Delete ${name} with the posts of all its members? This can’t be undone.`,
+  typeName: (name: string) => `To confirm, type the group’s name: ${name}`,
 
   staffHint: "All groups, and who can create them",
   whoCreates: "Who can create groups",
   creators: {
     member: "Everyone",
     moderator: "Moderators and above",
-    admin: "Admins and owners",
-    owner: "Only owners"
+    admin: "Admins and server owners",
+    owner: "Only server owners"
   },
   read: "Read posts",
   readingIsLogged: "This group is private. The moderation log records that you read it.",

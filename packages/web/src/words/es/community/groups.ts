@@ -6,6 +6,7 @@ export const groups: AreaTexts["groups"] = {
   mine: "Mis grupos",
   directory: "Buscar grupos",
   search: "Buscar grupos por nombre",
+  searchPosts: "Buscar publicaciones de este grupo",
   noneMine: "Aún no estás en ningún grupo",
   none: "Aún no hay grupos",
   hint: "Un grupo reúne las publicaciones de una clase, un equipo o un club.",
@@ -57,7 +58,7 @@ export const groups: AreaTexts["groups"] = {
   roles: {
     member: "Miembro",
     moderator: "Moderador",
-    owner: "Propietario"
+    owner: "Propietario del grupo"
   },
   noPosts: "Aún no hay publicaciones",
   closed: "Este grupo es privado",
@@ -134,7 +135,7 @@ export const groups: AreaTexts["groups"] = {
   appoint: {
     member: "Dejar como miembro",
     moderator: "Nombrar moderador",
-    owner: "Nombrar propietario"
+    owner: "Nombrar propietario del grupo"
   },
   ownerQuestion: (name) =>
     `¿Nombrar propietario a ${name}? Los propietarios pueden cambiar tu rol y eliminar el grupo.`,
@@ -153,15 +154,16 @@ export const groups: AreaTexts["groups"] = {
   postsGone: "Las publicaciones denunciadas se han eliminado.",
   resolve: "Marcar como resuelta",
   delete: "Eliminar grupo",
-  deleteQuestion: (name) => `¿Eliminar ${name} con todas sus publicaciones? No se puede deshacer.`,
+  deleteQuestion: (name) => `¿Eliminar ${name} con las publicaciones de todos sus miembros? No se puede deshacer.`,
+  typeName: (name) => `Para confirmar, escribe el nombre del grupo: ${name}`,
 
   staffHint: "Todos los grupos y quién puede crearlos",
   whoCreates: "Quién puede crear grupos",
   creators: {
     member: "Todos",
     moderator: "Moderadores o superior",
-    admin: "Administradores y propietarios",
-    owner: "Solo propietarios"
+    admin: "Administradores y propietarios del servidor",
+    owner: "Solo propietarios del servidor"
   },
   read: "Leer publicaciones",
   readingIsLogged: "Este grupo es privado. El registro de moderación anota que lo has leído.",

@@ -6,6 +6,7 @@ export const groups: AreaTexts["groups"] = {
   mine: "参加中のグループ",
   directory: "グループを探す",
   search: "グループを検索",
+  searchPosts: "このグループの投稿を検索",
   noneMine: "まだグループに参加していません",
   none: "グループはまだありません",
   hint: "グループは、クラスやチーム、サークルの投稿をまとめる場所です。",
@@ -57,7 +58,7 @@ export const groups: AreaTexts["groups"] = {
   roles: {
     member: "メンバー",
     moderator: "モデレーター",
-    owner: "オーナー"
+    owner: "グループオーナー"
   },
   noPosts: "まだ投稿がありません",
   closed: "このグループは非公開です",
@@ -133,7 +134,7 @@ export const groups: AreaTexts["groups"] = {
   appoint: {
     member: "一般メンバーにする",
     moderator: "モデレーターにする",
-    owner: "オーナーにする"
+    owner: "グループオーナーにする"
   },
   ownerQuestion: (name) => `${name}をオーナーにしますか？オーナーはあなたの役割の変更やグループの削除ができます。`,
   remove: "グループから外す",
@@ -151,15 +152,16 @@ export const groups: AreaTexts["groups"] = {
   postsGone: "通報された投稿は削除されています。",
   resolve: "対応済みにする",
   delete: "グループを削除",
-  deleteQuestion: (name) => `${name}とすべての投稿を削除しますか？元に戻せません。`,
+  deleteQuestion: (name) => `${name}とメンバー全員の投稿を削除しますか？元に戻せません。`,
+  typeName: (name) => `確認のため、グループ名を入力してください：${name}`,
 
   staffHint: "すべてのグループと、作成できる人",
   whoCreates: "グループを作成できる人",
   creators: {
     member: "全員",
     moderator: "モデレーター以上",
-    admin: "管理者とオーナー",
-    owner: "オーナーのみ"
+    admin: "管理者とサーバーオーナー",
+    owner: "サーバーオーナーのみ"
   },
   read: "投稿を読む",
   readingIsLogged: "このグループは非公開です。閲覧はモデレーションログに記録されます。",

@@ -6,6 +6,7 @@ export const groups: AreaTexts["groups"] = {
   mine: "我的群组",
   directory: "发现群组",
   search: "搜索群组",
+  searchPosts: "搜索本群组的帖子",
   noneMine: "你还没有加入群组",
   none: "还没有群组",
   hint: "群组是班级、团队或社团发帖的地方。",
@@ -57,7 +58,7 @@ export const groups: AreaTexts["groups"] = {
   roles: {
     member: "成员",
     moderator: "版主",
-    owner: "所有者"
+    owner: "群主"
   },
   noPosts: "还没有帖子",
   closed: "这是私密群组",
@@ -132,9 +133,9 @@ export const groups: AreaTexts["groups"] = {
   appoint: {
     member: "设为普通成员",
     moderator: "设为版主",
-    owner: "设为所有者"
+    owner: "设为群主"
   },
-  ownerQuestion: (name) => `将${name}设为所有者？所有者可以更改你的角色并删除群组。`,
+  ownerQuestion: (name) => `将${name}设为群主？群主可以更改你的角色并删除群组。`,
   remove: "移出群组",
   removeQuestion: (name) => `将${name}移出群组？其帖子会保留。`,
   ban: "禁止加入",
@@ -149,15 +150,16 @@ export const groups: AreaTexts["groups"] = {
   postsGone: "被举报的帖子已删除。",
   resolve: "标记为已处理",
   delete: "删除群组",
-  deleteQuestion: (name) => `删除${name}及其所有帖子？此操作无法撤销。`,
+  deleteQuestion: (name) => `删除${name}及全体成员的帖子？此操作无法撤销。`,
+  typeName: (name) => `请输入群组名称以确认：${name}`,
 
   staffHint: "所有群组，以及谁可以创建",
   whoCreates: "谁可以创建群组",
   creators: {
     member: "所有人",
     moderator: "版主及以上",
-    admin: "管理员和所有者",
-    owner: "仅所有者"
+    admin: "管理员和站长",
+    owner: "仅站长"
   },
   read: "查看帖子",
   readingIsLogged: "这是私密群组。你的查看会记入管理日志。",

@@ -1,0 +1,19 @@
+/** What people do and see on any page. */
+import { assert } from "@effect/vitest"
+import type { Page } from "playwright-core"
+import { seriousProblems } from "./Accessibility.ts"
+import { soon } from "./Site.ts"
+
+export const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click()
+export const follow = (page: Page, name: RegExp | string) =>
+  page.getByRole("link", { name, exact: true }).first().click()
+export const choose = (page: Page, name: string) => page.getByRole("menuitem", { name, exact: true }).click()
+export const confirm = (page: Page, name: string) => page.getByRole("dialog").getByRole("button", { name }).click()
+export const sees = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor()
+export const textBox = (page: Page) => page.locator(".composer textarea:visible")
+export const send = (page: Page) => page.locator(".composer:visible").getByRole("button", { name: "Post", exact: true })
+
+export const audienceIs = (page: Page, text: string): Promise<void> =>
+  soon(async () => assert.deepStrictEqual(await page.locator(".audience:visible").allTextContents(), [text]))
+
+export const isAccessible = async (page: Page): Promise<void> => assert.deepStrictEqual(await seriousProblems(page), [])
