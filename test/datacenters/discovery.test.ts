@@ -267,7 +267,8 @@ const partitions = Effect.fnUntraced(
     const { isPartial, json } = yield* ann.get(search)
     assert.isTrue(isPartial)
     assert.deepStrictEqual(idsOf((json as { statuses: Items }).statuses), whole.filter((id) => atSite.includes(id)))
-    const times = watched.requests.flatMap(({ at, to }) => to === "south" ? [at] : [])
+    const periodic = ["address", "followees", "instance"]
+    const times = watched.requests.flatMap(({ at, kind, to }) => to === "south" && !periodic.includes(kind) ? [at] : [])
     assert.isBelow(Math.max(...times) - Math.min(...times), 1_500)
     watched.silent = ""
 

@@ -124,7 +124,7 @@ layer(Layer.effect(Both, twoDatacenters()), { excludeTestServices: true, timeout
           const westPost = yield* at(bob).post("nobody in the east hears this yet")
           assert.notInclude(ids(yield* at(bob).home), third.id)
           const rendered = Effect.tryPromise(async () => (await fetch(`${west.frontsUrl}/tags/crow`)).text())
-          yield* until("the web app says so", rendered, (html) => html.includes("Some posts may be missing"))
+          yield* until("the web app says so", rendered, (html) => html.includes("Something may be missing"))
           yield* heal(datacenters)
           assert.include((yield* seen(bob, third.id)).content, "while cut off")
           assert.include((yield* seen(bob, unread.id)).content, "announced, not read")

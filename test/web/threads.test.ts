@@ -126,16 +126,19 @@ describe("an answer that lacks a datacenter", () => {
       ["/search?q=e", "v2/search"],
       ["/explore", "v1/(trends|timelines/public)"],
       [`/@ada/${site().seeded.posts[1]}`, "v1/statuses/\\d+/context"],
+      ["/conversations", "v1/conversations"],
+      ["/notifications", "v2/notifications\\?"],
+      ["/@ada/followers", "v1/accounts/\\d+/followers"],
       ["/for-you", "x/timelines/for-you\\?"]
     ] as const
     await page.route(new RegExp(`/api/(${pages.map(([, read]) => read).join("|")})`), async (route) => {
       const response = await route.fetch()
       await route.fulfill({ response, headers: { ...response.headers(), "x-rookery-partial": "true" } })
     })
-    const notes = page.getByText("Some posts may be missing").filter({ visible: true })
+    const notes = page.getByText("Something may be missing").filter({ visible: true })
     for (const [path] of pages) {
       await page.goto(new URL(path, page.url()).href)
-      await page.locator("main .post, main .state").first().waitFor()
+      await page.locator("main .post, main .state, main .partial-note").first().waitFor()
       await soon(async () => assert.strictEqual(await notes.count(), 1, path))
     }
     assert.deepStrictEqual(await seriousProblems(page), [])

@@ -14,7 +14,9 @@ import * as Registry from "./identity/Registry.ts"
 import * as RemoteLogIns from "./identity/RemoteLogIns.ts"
 import * as RemoteCounts from "./insights/RemoteCounts.ts"
 import * as FrontQuestions from "./links/FrontQuestions.ts"
+import * as Probes from "./links/Probes.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
+import * as Propagating from "./profiles/Propagating.ts"
 import * as RemoteProfiles from "./profiles/RemoteProfiles.ts"
 import * as Site from "./site/Site.ts"
 import { remoteOwnerOf, type Topology } from "./Topology.ts"
@@ -44,7 +46,12 @@ export const connect = (
       ? undefined
       : yield* Site.make(topology, registry.createAccount)
     if (site !== undefined) yield* ImportAnswers.serve(topology)
+    const availability = yield* Probes.start(topology)
+    const remotePosts = yield* RemotePosts.make(topology, limits)
+    const propagation = yield* Propagating.make(topology, availability, remotePosts.owners)
     const others: OtherDatacenters = {
+      availability,
+      propagation,
       forwarder: yield* Forwarder.make(topology, {
         limits: { ...limits, ...ForwardingLimits.defaults, ...more },
         addressOf: ClientAddress.make(trustedProxies),
@@ -55,8 +62,8 @@ export const connect = (
       instances: Instances.make(topology),
       questions: FrontQuestions.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
-      remoteGroups: RemoteGroups.make(topology),
-      remotePosts: yield* RemotePosts.make(topology, limits),
+      remoteGroups: RemoteGroups.make(topology, propagation),
+      remotePosts,
       remoteProfiles: yield* RemoteProfiles.make(topology),
       settings: {
         secretPrefix: SecretOwner.prefixOf(topology.datacenters),

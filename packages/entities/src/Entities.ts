@@ -43,7 +43,10 @@ export const layer = <R = never>(
 ) =>
   Layer.unwrap(
     Effect.gen(function*() {
-      const runner = yield* Runner.make({ ...defaults, ...settings }, replication.followeesElsewhere)
+      const runner = yield* Runner.make(
+        { ...defaults, ...settings },
+        replication.followsElsewhere ?? replication.followeesElsewhere
+      )
       const authors = yield* Authors.make(runner, {
         onCommit: () => replication.committed(),
         onNotified: () => NotificationDelivery.wake(runner),

@@ -2,6 +2,7 @@
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
+import type { FollowsElsewhere } from "@rookery/graph/internal/RemoteLists"
 import type { Announced } from "@rookery/store/internal/outbox/OutboxStore"
 import type { Vote, VoteResult } from "@rookery/store/internal/polls/PollStore"
 import { Effect, Layer, type Scope } from "effect"
@@ -34,6 +35,8 @@ export interface Replication {
    * Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter.
    */
   readonly followeesElsewhere?: FolloweesElsewhere
+  /** Takes its place, and also knows followers and popular accounts. */
+  readonly followsElsewhere?: FollowsElsewhere
   /** Runs until the scope closes. Returns the actors that belong to it. */
   readonly start: (
     runner: ReplicationRunner

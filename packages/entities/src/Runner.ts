@@ -3,7 +3,7 @@
  * parts that they need, and never the whole.
  */
 import { Bus } from "@rookery/bus/internal/Bus"
-import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
+import type { Elsewhere } from "@rookery/graph/internal/RemoteLists"
 import { Effect } from "effect"
 import * as ActorClients from "./ActorClients.ts"
 import * as PostDelivery from "./author/PostDelivery.ts"
@@ -29,7 +29,7 @@ export type Runner =
   & NotificationDelivery.NotificationSignal
   & SharedFollows.GraphMemory
 
-export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere) =>
+export const make = (settings: Settings, elsewhere?: Elsewhere) =>
   Effect.gen(function*() {
     const clients = yield* ActorClients.make
     const runtime = yield* Runtime.make(settings)
@@ -43,7 +43,7 @@ export const make = (settings: Settings, followeesElsewhere?: FolloweesElsewhere
       ...yield* OutboxClaims.make(settings),
       ...Invalidations.make(yield* Bus),
       ...NotificationDelivery.makeSignal(),
-      ...yield* SharedFollows.makeGraph(settings, timelines.shards, delivery.followerCache, followeesElsewhere)
+      ...yield* SharedFollows.makeGraph(settings, timelines.shards, delivery.followerCache, elsewhere)
     }
     return runner
   })

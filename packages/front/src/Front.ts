@@ -22,7 +22,6 @@ import * as Throttle from "./admission/Throttle.ts"
 import * as Invalidations from "./cache/Invalidations.ts"
 import * as WatchedTables from "./cache/WatchedTables.ts"
 import * as PartialAnswers from "./datacenters/PartialAnswers.ts"
-import { Questions } from "./datacenters/Questions.ts"
 import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as AppRouting from "./features/apps/AppRouting.ts"
@@ -37,6 +36,7 @@ import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
 import * as CardStates from "./features/links/CardStates.ts"
 import * as StepPages from "./features/logIn/StepPages.ts"
+import * as RemoteMembers from "./features/moderation/RemoteMembers.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
@@ -49,7 +49,7 @@ import * as Router from "./http/Router.ts"
 import * as Server from "./http/Server.ts"
 import * as RequestLog from "./http/telemetry/RequestLog.ts"
 import * as RouteMetrics from "./http/telemetry/RouteMetrics.ts"
-import type { OtherDatacenters } from "./OtherDatacenters.ts"
+import { type OtherDatacenters, provide } from "./OtherDatacenters.ts"
 import * as Hydration from "./read/Hydration.ts"
 import * as Interactions from "./read/Interactions.ts"
 import * as Reader from "./read/Reader.ts"
@@ -119,11 +119,15 @@ export const RouteWrapper = Context.Reference<(route: Route) => Route>("@rookery
 })
 
 /** Returns the router of the API and of pages for browsers. Those pages read the API too. */
-const makeRouter = (features: AllFeatures.AllFeatures, overload: Overload.Overload, { questions }: OtherDatacenters) =>
+const makeRouter = (
+  features: AllFeatures.AllFeatures,
+  overload: Overload.Overload,
+  { availability }: OtherDatacenters
+) =>
   Effect.gen(function*() {
     const services = yield* Effect.context<never>()
     const wrap = yield* RouteWrapper
-    const routes = questions === undefined ? features.routes : features.routes.map(PartialAnswers.mark)
+    const routes = availability ? features.routes.map(PartialAnswers.mark(availability)) : features.routes
     const api = Router.make(routes.map(wrap))
     const readAdmitted = PublicApi.make(
       api,
@@ -167,7 +171,7 @@ export const serve = (
       remoteCounts: others.remoteCounts,
       web,
       isDraining: () => draining.value
-    }).pipe(Effect.provideService(Questions, others.questions ?? (yield* Questions)))
+    }).pipe(Effect.provideContext(yield* RemoteMembers.stores(deps)))
     const { limits, trustedProxies = [] } = settings
     const addressOf = ClientAddress.make(trustedProxies)
     const peers = Peers.make({
@@ -224,4 +228,4 @@ export const serve = (
       Effect.andThen(Effect.sync(() => void (draining.value = true)), Effect.sleep(settings.limits.shutdownDelayMillis))
     )
     return { ...listening, readiness: features.readiness, setupLink: SetupLink.make(instance) }
-  })
+  }).pipe(provide(others))

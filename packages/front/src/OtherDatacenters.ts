@@ -1,8 +1,10 @@
 /** The ports through which a front uses other datacenters. The package `datacenters` implements them. */
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
-import { Effect } from "effect"
-import type { Questions } from "./datacenters/Questions.ts"
+import { Context, Effect } from "effect"
+import { Availability } from "./datacenters/Availability.ts"
+import { Propagation } from "./datacenters/Propagation.ts"
+import { Questions } from "./datacenters/Questions.ts"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
 import * as Registry from "./features/auth/Registry.ts"
 import type { RemoteGroups } from "./features/groups/GroupLookup.ts"
@@ -17,6 +19,8 @@ export interface OtherDatacenters {
   readonly registry: Registry.Registry
   /** Left out for a single datacenter. */
   readonly instances?: OtherInstances
+  readonly availability?: Availability
+  readonly propagation?: Propagation
   readonly questions?: Questions
   readonly remoteCounts?: RemoteCounts
   readonly remoteGroups?: RemoteGroups
@@ -25,6 +29,16 @@ export interface OtherDatacenters {
   /** Settings that depend on the datacenter. */
   readonly settings: Pick<FrontSettings, "pictureUrls" | "remoteMediaUrl" | "secretPrefix">
 }
+
+/** Gives the effect those ports that features take from the context. */
+export const provide = ({ availability, propagation, questions }: OtherDatacenters) =>
+  Effect.provideContext(
+    Context.mergeAll(
+      availability ? Context.make(Availability, availability) : Context.empty(),
+      propagation ? Context.make(Propagation, propagation) : Context.empty(),
+      questions ? Context.make(Questions, questions) : Context.empty()
+    )
+  )
 
 /** For a single datacenter. */
 export const none = Effect.gen(function*() {

@@ -4,7 +4,7 @@ import { graphListMax } from "@rookery/store/internal/graph/GraphStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { FollowLists } from "./FollowLists.ts"
-import { includes, intersection, intersectionWithUnsorted } from "./SortedNumbers.ts"
+import { includes, intersection, intersectionWithUnsorted, union } from "./SortedNumbers.ts"
 import * as Viewer from "./Viewer.ts"
 
 /**
@@ -17,11 +17,10 @@ export const followersAmong = Effect.fnUntraced(
     const about = yield* lists.facts(accounts)
     const isComplete = followers.map((list, i) => list.length < graphListMax && (about[i]! & facts.remote) === 0)
     const followed = isComplete.includes(false) ? yield* lists.read("followees", people) : []
-    return accounts.map((account, i) =>
-      isComplete[i]
-        ? intersectionWithUnsorted(people, followers[i]!)
-        : people.filter((_, at) => includes(followed[at]!, account))
-    )
+    return accounts.map((account, i) => {
+      const listed = intersectionWithUnsorted(people, followers[i]!)
+      return isComplete[i] ? listed : union(listed, people.filter((_, at) => includes(followed[at]!, account)))
+    })
   }
 )
 
@@ -32,7 +31,7 @@ export const familiarFollowers = (
   accounts: ReadonlyArray<number>
 ): Effect.Effect<ReadonlyArray<Uint32Array>, StoreError> =>
   Effect.flatMap(
-    followersAmong(lists, viewer.followees, accounts),
+    lists.familiar?.(viewer.no, viewer.followees, accounts) ?? followersAmong(lists, viewer.followees, accounts),
     (all) => Effect.forEach(all, (found, i) => Viewer.visibleFollowers(lists, viewer, found, accounts[i]!))
   )
 

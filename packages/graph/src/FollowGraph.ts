@@ -6,7 +6,7 @@ import { Effect, Exit } from "effect"
 import * as ActorLists from "./ActorLists.ts"
 import * as CommonFollows from "./CommonFollows.ts"
 import * as FollowLists from "./FollowLists.ts"
-import type { FolloweesElsewhere } from "./RemoteFollowees.ts"
+import * as RemoteLists from "./RemoteLists.ts"
 import * as ScoreTable from "./ScoreTable.ts"
 import * as ShortestPath from "./ShortestPath.ts"
 import * as Suggestions from "./Suggestions.ts"
@@ -42,8 +42,7 @@ export interface FollowGraph {
 }
 
 const popularMax = 200
-/** Finding the most followed accounts reads all accounts. They rarely change, except on a new server. */
-const popularLife = (found: number) => found < popularMax ? "30 seconds" : "10 minutes"
+const popularLife = (found: number) => RemoteLists.popularLife[found < popularMax ? "short" : "full"]
 
 /** Hashtags matter as long as a person follows fewer people than this. */
 const fewFollowees = 20
@@ -53,10 +52,12 @@ const tagAuthorsMax = 50
 const nobody: ReadonlyArray<number> = []
 
 /** `elsewhere` asks other datacenters whom their people follow. */
-export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: FolloweesElsewhere) =>
+export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: RemoteLists.Elsewhere) =>
   Effect.gen(function*() {
     const store = yield* GraphStore
-    const lists = yield* FollowLists.make(bytesMax, actors, elsewhere)
+    const others = elsewhere && RemoteLists.portOf(elsewhere)
+    const local: FollowLists.FollowLists = yield* FollowLists.make(bytesMax, actors)
+    const lists = others === undefined ? local : yield* RemoteLists.complete(local, others)
     const scores = ScoreTable.make()
     let run: bigint | undefined
     /** Also forgets old communities when the whole-graph job has published new ones. */
@@ -64,7 +65,7 @@ export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: Fol
       const published = yield* store.publishedRun
       if (published !== run) lists.clear()
       run = published
-      return yield* store.popular(popularMax)
+      return yield* others === undefined ? store.popular(popularMax) : RemoteLists.popular(store, others, popularMax)
     })
     const popular = yield* Effect.cachedWithTTL(
       findPopular,

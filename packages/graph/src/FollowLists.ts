@@ -14,9 +14,6 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Deferred, Effect, FiberSet, Semaphore } from "effect"
 import * as ActorLists from "./ActorLists.ts"
 import * as ListMemory from "./ListMemory.ts"
-import type { FolloweesElsewhere } from "./RemoteFollowees.ts"
-import * as RemoteFollowees from "./RemoteFollowees.ts"
-import { union } from "./SortedNumbers.ts"
 
 export interface FollowLists {
   /**
@@ -26,6 +23,12 @@ export interface FollowLists {
   readonly read: (kind: GraphListKind, nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
   /** Returns the facts of these accounts (domain/graph/FollowVisibility.ts), in their order. */
   readonly facts: (nos: ArrayLike<number>) => Effect.Effect<ReadonlyArray<number>, StoreError>
+  /** For each account, returns those of the viewer's followees who follow it. Only with other datacenters. */
+  readonly familiar?: (
+    viewer: number,
+    followees: Uint32Array,
+    accounts: ReadonlyArray<number>
+  ) => Effect.Effect<ReadonlyArray<Uint32Array>, StoreError>
   /** Forgets everything about these accounts. Loads that are under way are not kept either. */
   readonly drop: (nos: ReadonlyArray<number>) => void
   /** The same for accounts of which only the id is known. */
@@ -46,12 +49,6 @@ const kindCount = 5
 const listsPerQuery = 512
 const queriesMax = 2
 
-/**
- * Questions to other datacenters at the same time. Further ones are left out, and asked when the lists are loaded
- * again.
- */
-const questionsMax = 16
-
 const nothing = new Uint32Array(0)
 /** The facts of an account that no longer exists. */
 const gone = Uint32Array.of(facts.suspended)
@@ -65,29 +62,14 @@ interface Load {
 
 const byNo = (rows: ReadonlyArray<GraphList>) => new Map(rows.map(({ no, numbers }) => [no, numbers]))
 
-/** `elsewhere` asks other datacenters. Undefined if there are none. */
-export const make = (bytesMax: number, actors: ActorLists.ActorLists, elsewhere?: FolloweesElsewhere) =>
+export const make = (bytesMax: number, actors: ActorLists.ActorLists) =>
   Effect.gen(function*() {
     const store = yield* GraphStore
     const run = yield* FiberSet.makeRuntime<never, void, never>()
-    const questions = Semaphore.makeUnsafe(questionsMax)
     const queries = Semaphore.makeUnsafe(queriesMax)
     const memory = ListMemory.make(bytesMax)
     /** By account and kind. */
     const loading = new Map<number, Load>()
-
-    /** Adds what other datacenters know about their accounts. Answers do not wait for this. */
-    const addElsewhere = (nos: ReadonlyArray<number>, ask: FolloweesElsewhere) =>
-      Effect.map(RemoteFollowees.find(store, ask, nos), (found) => {
-        for (const [no, followees] of found) {
-          const known = memory.get(kinds.followees, no)
-          if (known !== undefined) memory.put(kinds.followees, no, union(known, followees))
-        }
-      }).pipe(
-        Effect.catch((error) => Effect.logDebug("another datacenter did not say whom its people follow", error)),
-        questions.withPermitsIfAvailable(1),
-        Effect.asVoid
-      )
 
     const put = (
       load: Load,
@@ -113,10 +95,7 @@ export const make = (bytesMax: number, actors: ActorLists.ActorLists, elsewhere?
         return Effect.map(store.lists(kind, nos), byNo)
       }))
       run(query.pipe(
-        Effect.tap((found) => Effect.sync(() => {
-          put(load, kind, nos, found)
-          if (kind === "followees" && elsewhere !== undefined) run(addElsewhere(nos, elsewhere))
-        })),
+        Effect.tap((found) => Effect.sync(() => put(load, kind, nos, found))),
         Effect.onExit(() => Effect.sync(() => {
           for (const key of keys) if (loading.get(key) === load) loading.delete(key)
         })),

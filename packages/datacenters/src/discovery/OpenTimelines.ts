@@ -1,6 +1,7 @@
 /** Merges the pages of public, hashtag and link timelines of all datacenters. */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
+import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
 import type { Discovery } from "@rookery/front/internal/read/Discovery"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
 import { Effect } from "effect"
@@ -34,6 +35,7 @@ export const make = Effect.fnUntraced(function*({ datacenters }: Linked, gatheri
 
   const completion: Discovery["timeline"] = (timeline, { onlyMedia = false, origin }) =>
     Effect.fnUntraced(function*(query, local) {
+      if (origin === "own") yield* PartialAnswers.onlyOfSite
       const among = (datacenter: number): boolean =>
         origin === undefined || datacenters.cells.includes(datacenter) === (origin === "own")
       const { limit, maxId = head.maxId, minId, shownTo, sinceId } = query

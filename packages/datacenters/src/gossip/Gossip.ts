@@ -21,6 +21,7 @@ import * as RemoteContents from "../posts/RemoteContents.ts"
 import * as RemoteSearchText from "../posts/RemoteSearchText.ts"
 import * as Votes from "../posts/Votes.ts"
 import * as RemoteFollowees from "../profiles/RemoteFollowees.ts"
+import * as RemoteFollows from "../profiles/RemoteFollows.ts"
 import * as CopyAnswers from "../rejoin/CopyAnswers.ts"
 import * as AccountRanks from "../rows/AccountRanks.ts"
 import * as Backfill from "../rows/Backfill.ts"
@@ -97,6 +98,7 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* DiscoveryAnswers.start(context)
     yield* Votes.answer(context, yield* PollStore, bus)
     yield* RemoteFollowees.answer(context, yield* GraphStore)
+    yield* RemoteFollows.serve(context, yield* GraphStore)
     yield* CopyAnswers.start(context)
     yield* Moves.serve(context)
     yield* TableReplication.start(context)
@@ -131,6 +133,7 @@ export const make = (context: GossipContext) =>
         ownerOf: (id) => remoteOwnerOf(context, id),
         vote: (owner, votes) => Votes.send(context, owner, votes),
         followeesElsewhere: RemoteFollowees.make(context),
+        followsElsewhere: RemoteFollows.make(context),
         start: (runner) => Effect.provideContext(start(runner, context, due), services)
       }
     }

@@ -1,5 +1,6 @@
 /** Implements the port `RemoteGroups` of fronts: sends a command to the datacenter that owns the group. */
 import { Command, People } from "@rookery/domain/internal/groups/Commands"
+import type { Propagation } from "@rookery/front/internal/datacenters/Propagation"
 import type { RemoteGroups } from "@rookery/front/internal/features/groups/GroupLookup"
 import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
 import { Effect, Schema } from "effect"
@@ -21,14 +22,17 @@ const request = JsonMessage.kind(
   }
 )
 
-export const make = (topology: Topology.Linked): RemoteGroups => ({
+const isRead = ({ _tag }: Command): boolean => _tag === "List" || _tag === "FindMember"
+
+export const make = (topology: Topology.Linked, propagation: Propagation): RemoteGroups => ({
   run: (group, command) => {
     const owner = Topology.remoteOwnerOf(topology, group)
     return owner === undefined ? undefined : ask(topology, owner, request, { group, command }).pipe(
       Effect.mapError(() => unreachable),
       Effect.flatMap(({ people, refusal }) =>
         refusal === undefined ? Effect.succeed(people) : Effect.fail(new ApiError(refusal))
-      )
+      ),
+      Effect.tap(() => isRead(command) ? Effect.void : propagation.account(group))
     )
   },
   serve: (run) =>

@@ -2,25 +2,35 @@
 import type { Questions } from "@rookery/front/internal/datacenters/Questions"
 import { Effect, Schema } from "effect"
 import { waitMillis } from "../rows/Patience.ts"
+import { answerCells } from "../site/CellCalls.ts"
 import * as Topology from "../Topology.ts"
-import { askAll } from "./AskAll.ts"
-import { answer } from "./DatacenterCalls.ts"
+import { askAll, gather } from "./AskAll.ts"
+import { answer, ask } from "./DatacenterCalls.ts"
 
 const asText = <T>(codec: Schema.Codec<T, unknown>): Schema.Codec<T, string> =>
   Schema.fromJsonString(Schema.toCodecJson(codec))
 
 export const make = (topology: Topology.Linked): Questions => ({
-  share: ({ millis = waitMillis, name, ...codecs }, handle) => {
+  share: ({ isForSite = false, millis = waitMillis, name, ...codecs }, handle) => {
     const kind = { name, request: asText(codecs.request), answer: asText(codecs.answer) }
-    return Effect.as(Effect.orDie(answer(topology, kind, handle)), {
+    const askable = (isAtSite = isForSite) => isAtSite ? Topology.otherCells(topology) : Topology.others(topology)
+    const owners = <Id extends bigint>(
+      ids: ReadonlyArray<Id>,
+      questionFor: (ids: ReadonlyArray<Id>) => typeof kind.request.Type
+    ) => {
+      const byOwner = Map.groupBy(ids, (id) => Topology.remoteOwnerOf(topology, id))
+      return gather(topology, (to) => ask(topology, to, kind, questionFor(byOwner.get(to)!), millis), {
+        millis,
+        among: askable().filter((to) => byOwner.has(to))
+      })
+    }
+    return Effect.as(Effect.orDie((isForSite ? answerCells : answer)(topology, kind, handle)), {
       all: (question, among) =>
         Effect.suspend(() =>
-          askAll(topology, kind, question, { millis, ...among && { among: Topology.otherCells(topology) } })
+          askAll(topology, kind, question, { millis, among: askable(isForSite || among === "site") })
         ),
-      owner: (id, question) => {
-        const owner = Topology.remoteOwnerOf(topology, id)
-        return askAll(topology, kind, question, { millis, among: owner === undefined ? [] : [owner] })
-      }
+      owner: (id, question) => owners([id], () => question),
+      owners
     })
   }
 })

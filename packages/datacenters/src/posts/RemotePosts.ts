@@ -1,4 +1,5 @@
 /** Implements the port `RemotePosts` of fronts. */
+import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
 import * as FrontDiscovery from "@rookery/front/internal/read/Discovery"
 import * as Owners from "@rookery/front/internal/read/Owners"
 import type { PostCache, RemotePosts } from "@rookery/front/internal/read/RemotePosts"
@@ -27,8 +28,9 @@ const combine = (own: PostCache, remote: PostCache, isRemote: (id: bigint) => bo
     const remoteIds = ids.filter(isRemote)
     if (remoteIds.length === 0) return own.all(ids)
     const ownIds = ids.filter((id) => !isRemote(id))
+    const noteGaps = () => remoteIds.some(remote.unavailablePosts.has) ? PartialAnswers.note : Effect.void
     return Effect.map(
-      Effect.all([own.all(ownIds), remote.all(remoteIds)], { concurrency: 2 }),
+      Effect.all([own.all(ownIds), Effect.tap(remote.all(remoteIds), noteGaps)], { concurrency: 2 }),
       ([ownPosts, remotePosts]) => {
         let [nextOwn, nextRemote] = [0, 0]
         return ids.map((id) => isRemote(id) ? remotePosts[nextRemote++] : ownPosts[nextOwn++])
@@ -96,7 +98,8 @@ export const make = Effect.fnUntraced(function*(topology: Topology, lifetimes: D
       ...(yield* OwnerLists.make(topology, retention, patiently, states)),
       keep: sparse.keep,
       rowsFrom: Effect.map(retention.current, ({ rowsFrom }) => rowsFrom),
-      withTotals: accounts.withTotals
+      withTotals: accounts.withTotals,
+      dropTotals: accounts.dropTotals
     },
     addTo: (own, makeCache) =>
       Effect.map(

@@ -12,7 +12,7 @@ import type { GossipContext } from "../gossip/GossipContext.ts"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 
-const save = (sql: SqlClient.SqlClient, totals: ReadonlyArray<ReadRequests.AccountTotals>) => sql`
+export const save = (sql: SqlClient.SqlClient, totals: ReadonlyArray<ReadRequests.AccountTotals>) => sql`
     WITH changed AS MATERIALIZED (
       SELECT i.* FROM unnest(${int8s(totals.map(({ id }) => id))}, ${int4s(totals.map(({ followers }) => followers))},
         ${int4s(totals.map(({ following }) => following))}, ${int4s(totals.map(({ statuses }) => statuses))},

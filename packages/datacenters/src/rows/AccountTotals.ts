@@ -1,6 +1,7 @@
 /** The counters of remote accounts, as their owners last told this front. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
+import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
 import type { Owners } from "@rookery/front/internal/read/Owners"
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
@@ -14,7 +15,7 @@ import type { RetentionWatch } from "./RetentionWatch.ts"
 
 type Totals = ReadRequests.AccountTotals
 
-export interface AccountTotals extends Pick<Owners, "withTotals"> {
+export interface AccountTotals extends Required<Pick<Owners, "dropTotals" | "withTotals">> {
   /** Takes totals that came with another answer. */
   readonly learn: (totals: ReadonlyArray<Totals>) => void
 }
@@ -39,7 +40,7 @@ export const make = Effect.fnUntraced(function*(topology: Linked, retention: Ret
       if (before === undefined || !isSame(before, totals)) listeners.forEach((onChanged) => onChanged(totals.id))
     }
   }
-  const requests = yield* Batcher.makeKeyed<number, AccountId, void, never>({
+  const requests = yield* Batcher.makeKeyed<number, AccountId, boolean, never>({
     batchMax: ReadRequests.accountsMax,
     inFlightMax: 2,
     send: (owner, ids) =>
@@ -47,7 +48,7 @@ export const make = Effect.fnUntraced(function*(topology: Linked, retention: Ret
         patiently(owner, DatacenterCalls.ask(topology, owner, ReadRequests.accounts, { ids: [...new Set(ids)] })),
         (answer) => {
           learn(answer?.totals.filter(({ id }) => ownerOf(topology.datacenters, id) === owner) ?? [])
-          return ids.map(() => undefined)
+          return ids.map(() => answer !== undefined)
         }
       )
   })
@@ -63,11 +64,13 @@ export const make = Effect.fnUntraced(function*(topology: Linked, retention: Ret
     const totals = known.get(row.id)?.totals
     return totals === undefined ? row : { ...row, ...totals }
   }
-  const current = (rows: ReadonlyArray<AccountRow>) =>
-    stale(rows).pipe(
-      Effect.flatMap(Effect.forEach(({ id, owner }) => requests.request(owner, id), { concurrency: "unbounded" })),
-      Effect.map(() => rows.map(withKnown))
-    )
+  const current = Effect.fnUntraced(function*(rows: ReadonlyArray<AccountRow>) {
+    const answered = yield* Effect.forEach(yield* stale(rows), ({ id, owner }) => requests.request(owner, id), {
+      concurrency: "unbounded"
+    })
+    if (answered.includes(false)) yield* PartialAnswers.note
+    return rows.map(withKnown)
+  })
   /** Pages of local posts share these loads, and must not wait for an owner. Authors come with their posts anyway. */
   const withoutWaiting = (rows: ReadonlyArray<AccountRow>) =>
     Effect.map(stale(rows), (wanted) => {
@@ -77,6 +80,7 @@ export const make = Effect.fnUntraced(function*(topology: Linked, retention: Ret
 
   const totals: AccountTotals = {
     learn,
+    dropTotals: (id) => void known.delete(id),
     withTotals: (store, onChanged) => {
       listeners.push(onChanged)
       return {

@@ -8,6 +8,7 @@ import * as WithoutDatabase from "@rookery/front/internal/read/WithoutDatabase"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
 import { operation } from "@rookery/store/internal/db/Statement"
 import { isGroup } from "@rookery/store/internal/groups/GroupSql"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { inExclusiveListText, mutedText } from "@rookery/store/internal/relations/RelationRules"
 import { Array as Arrays, Effect, Schema } from "effect"
 import { SqlClient } from "effect/sql"
@@ -16,7 +17,7 @@ import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import type { RequestKind } from "../messages/JsonMessage.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
 import * as ReplyList from "../messages/requests/ReplyList.ts"
-import { type Linked, nameOf, others } from "../Topology.ts"
+import { type Linked, nameOf, others, remoteOwnerOf } from "../Topology.ts"
 import type { Patience } from "./Patience.ts"
 import type { PostStates } from "./PostStates.ts"
 import type { Retention } from "./Retention.ts"
@@ -222,12 +223,24 @@ export const make = Effect.fnUntraced(
             (answer) => ({ value: answer === undefined ? local : mergedThread(local, answer), isPartial: !answer })
           )))
 
-    const people: Owners["people"] = (which, post, { after = null, before = null, limit, upwards = false }, local) =>
-      atOwnerOf(post, local, (owner) =>
-        Effect.map(
-          ask.people(owner, { post, which, before, after, upwards, limit }),
-          (answer) => ({ value: answer?.people ?? local, isPartial: answer === undefined })
-        ))
+    const posts = yield* PostStore
+    const people: Owners["people"] = Effect.fnUntraced(function*(which, post, query, local, viewer) {
+      const owner = remoteOwnerOf(topology, post)
+      // Only the owner ever gets the likes of all datacenters.
+      const isAsked = owner !== undefined && (which === "likedBy" || (yield* retention.current).askedOwners.has(owner))
+      if (!isAsked) return { value: local, isPartial: false }
+      const { after = null, before = null, limit, upwards = false } = query
+      const question = { post, which, before, after, upwards, limit }
+      let answer = yield* ask.people(owner, question)
+      if (answer !== undefined && viewer !== undefined && before === null) {
+        // The shared answer may be from before the viewer's like, or its end.
+        const isListed = yield* posts.isAmong(which, post, viewer)
+        if (isListed !== answer.people.some(({ id }) => id === viewer)) {
+          answer = yield* ask.people(owner, { ...question, awaits: { account: viewer, isListed } })
+        }
+      }
+      return { value: answer?.people ?? local, isPartial: answer === undefined }
+    })
 
     return { page, thread, people }
   }

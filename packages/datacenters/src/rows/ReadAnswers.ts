@@ -3,6 +3,7 @@
  * `GossipStore.postsOf`, which decides what another datacenter may have.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Waiting from "@rookery/front/internal/datacenters/Waiting"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
 import { int8s, storable, texts } from "@rookery/store/internal/db/Statement"
@@ -112,10 +113,11 @@ export const start = Effect.fnUntraced(function*(context: GossipContext) {
   yield* answer(
     context,
     ReadRequests.people,
-    ({ after, before, post, which, ...query }) =>
-      Effect.map(
-        posts[which](post, { ...query, before: before ?? undefined, after: after ?? undefined }),
-        (people) => ({ people })
-      )
+    Effect.fnUntraced(function*({ after, awaits, before, post, which, ...query }) {
+      if (awaits !== undefined) {
+        yield* Waiting.until(Effect.map(posts.isAmong(which, post, awaits.account), (is) => is === awaits.isListed))
+      }
+      return { people: yield* posts[which](post, { ...query, before: before ?? undefined, after: after ?? undefined }) }
+    })
   )
 })

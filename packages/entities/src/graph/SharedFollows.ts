@@ -2,7 +2,7 @@
 import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
 import type { ActorLists } from "@rookery/graph/internal/ActorLists"
 import * as FollowGraph from "@rookery/graph/internal/FollowGraph"
-import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees"
+import type { Elsewhere } from "@rookery/graph/internal/RemoteLists"
 import { graphListMax } from "@rookery/store/internal/graph/GraphStore"
 import { Effect } from "effect"
 import type { FollowerCache } from "../author/FollowerCache.ts"
@@ -32,8 +32,8 @@ export const makeGraph = (
   { graphBytesMax }: Settings,
   shards: ReadonlyMap<number, ShardWindows>,
   followerCache: FollowerCache,
-  followeesElsewhere: FolloweesElsewhere | undefined
+  elsewhere: Elsewhere | undefined
 ) => {
-  const lists = make(shards, followeesElsewhere === undefined ? followerCache : undefined)
-  return Effect.map(FollowGraph.make(graphBytesMax, lists, followeesElsewhere), (graph): GraphMemory => ({ graph }))
+  const lists = make(shards, elsewhere === undefined ? followerCache : undefined)
+  return Effect.map(FollowGraph.make(graphBytesMax, lists, elsewhere), (graph): GraphMemory => ({ graph }))
 }

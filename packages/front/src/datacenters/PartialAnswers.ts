@@ -1,9 +1,19 @@
-/** Decides which responses say that they may lack something of another datacenter. */
-import { Context, Effect } from "effect"
+/**
+ * Decides which responses say that they may lack something of another datacenter. One does if a question went
+ * unanswered while it was made. A list also does while a datacenter is unavailable, since changes there do not arrive.
+ */
+import { Context, Effect, Schema } from "effect"
 import * as Answer from "../http/Answer.ts"
-import type { Route } from "../http/Route.ts"
+import { ApiError, unavailable } from "../http/Errors.ts"
+import type { Operation, Route } from "../http/Route.ts"
+import type { Availability } from "./Availability.ts"
 
-const Current = Context.Reference<{ lacksSome: boolean } | undefined>("@rookery/front/datacenters/PartialAnswers", {
+interface State {
+  lacksSome: boolean
+  among: "site" | "all"
+}
+
+const Current = Context.Reference<State | undefined>("@rookery/front/datacenters/PartialAnswers", {
   defaultValue: () => undefined
 })
 
@@ -12,15 +22,36 @@ export const note: Effect.Effect<void> = Current.useSync((current) => {
   if (current !== undefined) current.lacksSome = true
 })
 
-/** Applied to each route of a front that has other datacenters. */
-export const mark = (route: Route): Route =>
-  route.method !== "GET" ? route : {
-    ...route,
-    handle: (request) => {
-      const current = { lacksSome: false }
-      return Effect.map(
-        Effect.provideService(route.handle(request), Current, current),
-        (answer) => Answer.partial(answer, current.lacksSome)
-      )
-    }
+/** Says that the response to the current request has nothing of other sites anyway. */
+export const onlyOfSite: Effect.Effect<void> = Current.useSync((current) => {
+  if (current !== undefined) current.among = "site"
+})
+
+const declares = ({ doc }: Operation, header: string): boolean =>
+  [doc?.answer ?? []].flat().some((one) => typeof one !== "string" && !Schema.isSchema(one) && one.headers?.[header])
+
+/** All reads of the API, and the writes that say so with `Output.partial`. */
+export const mayBePartial = (operation: Operation): boolean =>
+  operation.pattern.startsWith("/api/") && operation.rateClass !== "probe" && operation.rateClass !== "stream" &&
+  (operation.method === "GET" || declares(operation, "X-Rookery-Partial"))
+
+const isList = (route: Route): boolean =>
+  route.method === "GET" && (declares(route, "Link") || declares(route, "X-Rookery-Partial"))
+
+const maybeElsewhere = unavailable("A datacenter that may have this cannot be reached: try again shortly", 1)
+
+/** Applied to each route of a front that has other datacenters. Without an answer of one, a 404 would be a guess. */
+export const mark = (availability: Availability) => (route: Route): Route => {
+  if (!mayBePartial(route)) return route
+  const needsAll = isList(route)
+  const handle: Route["handle"] = (request) => {
+    const current: State = { lacksSome: false, among: "all" }
+    return Effect.mapBoth(Effect.provideService(route.handle(request), Current, current), {
+      onSuccess: (answer) =>
+        Answer.partial(answer, current.lacksSome || (needsAll && availability.lacksData(current.among))),
+      onFailure: (error) =>
+        current.lacksSome && error instanceof ApiError && error.status === 404 ? maybeElsewhere : error
+    })
   }
+  return { ...route, handle }
+}

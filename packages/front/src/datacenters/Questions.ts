@@ -18,6 +18,8 @@ export interface Question<Q, A> {
   readonly name: string
   readonly request: Schema.Codec<Q, unknown>
   readonly answer: Schema.Codec<A, unknown>
+  /** Only the cells of one site ask and answer it. */
+  readonly isForSite?: boolean
   /** The deadline. Default: 1.5 s. */
   readonly millis?: number
 }
@@ -27,6 +29,11 @@ export interface Asker<Q, A> {
   readonly all: (question: Q, among?: "site") => Effect.Effect<Gathered<A>>
   /** Asks the datacenter that owns the id. If that is this one, nothing is answered and nothing is missing. */
   readonly owner: (id: bigint, question: Q) => Effect.Effect<Gathered<A>>
+  /** Asks each other datacenter that owns some of the ids. `questionFor` gets those. */
+  readonly owners: <Id extends bigint>(
+    ids: ReadonlyArray<Id>,
+    questionFor: (ids: ReadonlyArray<Id>) => Q
+  ) => Effect.Effect<Gathered<A>>
 }
 
 export interface Questions {
@@ -41,5 +48,5 @@ const nobody = () => Effect.succeed({ answers: [], missing: [] })
 
 /** The default is for a single datacenter. */
 export const Questions = Context.Reference<Questions>("@rookery/front/datacenters/Questions", {
-  defaultValue: () => ({ share: () => Effect.succeed({ all: nobody, owner: nobody }) })
+  defaultValue: () => ({ share: () => Effect.succeed({ all: nobody, owner: nobody, owners: nobody }) })
 })

@@ -93,7 +93,7 @@ export const linked = (shape: Shape): Outcome => ({
 /** One page of a list. */
 export const paged = (item: Shape): Outcome => linked(list(item))
 
-/** Adds the header of `Answer.partial`. */
+/** For a write that may be partial, or a read without pages that needs all datacenters (PartialAnswers.ts). */
 export const partial = (answer: Shape | Outcome): Outcome => {
   const outcome = Schema.isSchema(answer) ? json(answer) : answer
   const description = "`true` if something may be missing, because a datacenter did not answer. Ask again later"

@@ -66,7 +66,9 @@ export interface Owners {
     which: "likedBy" | "repostedBy",
     post: PostId,
     query: CursorQuery,
-    local: ReadonlyArray<InteractingAccount>
+    local: ReadonlyArray<InteractingAccount>,
+    /** The list shows what this person has just done. */
+    viewer?: AccountId
   ) => Effect.Effect<Completed<ReadonlyArray<InteractingAccount>>, StoreError>
   /** Makes sure that a post which was just read has a row, as writes that refer to it need. */
   readonly keep: (post: PostId) => Effect.Effect<void, ApiError>
@@ -74,6 +76,8 @@ export interface Owners {
   readonly rowsFrom: Effect.Effect<bigint>
   /** Makes the store return the owners' counters. `onChanged` gets accounts whose counters have changed since. */
   readonly withTotals: (store: AccountStore["Service"], onChanged: (id: AccountId) => void) => AccountStore["Service"]
+  /** Forgets what the owner has said about the counters of an account. */
+  readonly dropTotals?: (id: AccountId) => void
 }
 
 export const whole = <A>(value: A): Effect.Effect<Completed<A>> => Effect.succeed({ value, isPartial: false })

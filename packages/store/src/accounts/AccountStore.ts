@@ -82,9 +82,15 @@ const takenBy = (error: SqlError.SqlError): TakenField | undefined => {
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const from = sql.literal(`SELECT ${columns} FROM ${tables}`)
-  /** Returns accounts in any order, without unknown ones. At most 1,000 ids. */
+  /**
+   * Returns accounts in any order, without unknown ones. At most 1,000 ids. Rows without a name stand for remote accounts
+   * that are deleted or have not arrived.
+   */
   const byIds = (ids: ReadonlyArray<AccountId>): Sql<ReadonlyArray<AccountRow>> =>
-    Effect.map(sql<Row>`${from} WHERE a.id = ANY(${int8s(ids)})`, (rows) => rows.map(accountOf))
+    Effect.map(
+      sql<Row>`${from} WHERE a.id = ANY(${int8s(ids)}) AND a.username <> '' AND NOT a.gone`,
+      (rows) => rows.map(accountOf)
+    )
 
   const insert = ({ email, ofApp, signUp, ...account }: NewAccount) => {
     const isPending = signUp !== undefined && !(signUp.isApproved && signUp.isConfirmed)

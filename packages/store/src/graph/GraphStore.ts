@@ -40,6 +40,17 @@ export interface LatestFollowees {
   readonly followees: ReadonlyArray<AccountId>
 }
 
+export interface PeopleOf {
+  readonly id: AccountId
+  readonly people: ReadonlyArray<AccountId>
+}
+
+/** Of the people of one datacenter. `follows` counts the followers of all of them. */
+export interface MostFollowed {
+  readonly follows: number
+  readonly accounts: ReadonlyArray<{ readonly id: AccountId; readonly followers: number }>
+}
+
 /** Maximum length of a list. If there are more follows, the list has the latest ones. */
 export const graphListMax = 20_000
 
@@ -86,6 +97,47 @@ const nothing = new Uint32Array(0)
 
 /** Latest posts of each hashtag that `authorsOf` reads. */
 const postsPerTag = 50
+
+/** What other datacenters ask about the accounts of this one. Those that hide their follows are left out. */
+const forOthers = (sql: SqlClient.SqlClient) => {
+  const isShown = sql.literal("NOT a.remote AND NOT a.hide_collections AND a.disabled_at IS NULL")
+  const ownPopular = (limit: number) => sql<MostFollowed["accounts"][number] & Pick<MostFollowed, "follows">>`
+    WITH counts AS (
+      SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors
+      WHERE followers + followers_elsewhere > 0 AND NOT is_remote(account) AND ${
+        sql.literal(isPerson("authors.account"))
+      }
+    ), top AS MATERIALIZED (SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit})
+    SELECT a.id, t.followers, (SELECT sum(followers) FROM counts) AS follows FROM top t JOIN accounts a ON a.id = t.account
+    WHERE a.discoverable AND a.disabled_at IS NULL ORDER BY t.followers DESC, a.id LIMIT ${limit}`
+  return {
+    ...operations("GraphStore", {
+      /** Returns the latest follows of each account. */
+      ownLists: (kind: "followees" | "followers", ids: ReadonlyArray<AccountId>, limit: number) => {
+        const [own, other] = kind === "followees" ? ["follower", "followee"] : ["followee", "follower"]
+        return sql<PeopleOf>`
+          SELECT a.id, array(
+            SELECT ${sql(other)} FROM follows WHERE ${sql(own)} = a.id AND active ORDER BY id DESC LIMIT ${limit}
+          ) AS people FROM accounts a WHERE a.id = ANY(${int8s(ids)}) AND ${isShown}`
+      },
+      /** For each of `ids`, returns the people here who follow it, and whom the viewer follows. */
+      ownFamiliar: (viewer: AccountId, ids: ReadonlyArray<AccountId>, limit: number) => sql<PeopleOf>`
+        WITH followed AS MATERIALIZED (
+          SELECT a.id FROM follows v JOIN accounts a ON a.id = v.followee WHERE v.follower = ${viewer} AND v.active AND ${isShown}
+        )
+        SELECT t.id, array(
+          SELECT f.follower FROM followed JOIN follows f ON f.follower = followed.id AND f.followee = t.id AND f.active
+          LIMIT ${limit}
+        ) AS people FROM unnest(${int8s(ids)}) AS t (id)`
+    }),
+    /** Counters are public, so this has them all. It reads all accounts. */
+    ownPopular: (limit: number): Stored<MostFollowed> =>
+      Effect.map(
+        heavyRead(sql, "GraphStore.ownPopular", ownPopular(limit)),
+        (accounts) => ({ follows: accounts[0]?.follows ?? 0, accounts })
+      )
+  }
+}
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /** Returns lists in any order, without unknown accounts. At most 512 accounts. */
@@ -156,6 +208,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
 
   return {
+    ...forOthers(sql),
     ...operations("GraphStore", {
       lists,
       numbersOf,

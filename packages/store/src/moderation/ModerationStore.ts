@@ -86,7 +86,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const accounts = (suspended: boolean | undefined, query: CursorQuery) => sql<AccountRow>`
     SELECT ${columns} FROM accounts a
-    WHERE ${
+    WHERE a.username <> '' AND NOT a.gone AND ${
       sql.literal(
         suspended === undefined ? "true" : suspended ? isSuspended : `NOT ${isSuspended}`
       )

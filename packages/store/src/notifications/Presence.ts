@@ -15,11 +15,11 @@ export const make = (sql: SqlClient.SqlClient) => operations("NotificationPolicy
     Effect.map(sql`SELECT FROM presence_hidden WHERE account = ${account}`, (rows) => rows.length === 0),
   /**
    * Followees of `account` who show their presence and have not blocked or muted `account`. Returns the latest
-   * followed first, at most `limit`.
+   * followed first, at most `limit`. Of remote ones, only their datacenter knows that.
    */
   followeesShowingPresence: (account: AccountId, limit: number) => sql<{ id: AccountId; no: number; shard: number }>`
     SELECT a.id, a.no, a.shard FROM follows f JOIN accounts a ON a.id = f.followee
     WHERE f.follower = ${account} AND f.active AND a.disabled_at IS NULL
-      AND NOT EXISTS (SELECT FROM presence_hidden h WHERE h.account = a.id) AND hears(a.id, ${account})
+      AND NOT EXISTS (SELECT FROM presence_hidden h WHERE h.account = a.id) AND (a.remote OR hears(a.id, ${account}))
     ORDER BY f.id DESC LIMIT ${limit}`
 })

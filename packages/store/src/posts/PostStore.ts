@@ -204,6 +204,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       descendants,
       /** Returns ids of replies with their parents, also of deleted and hidden ones. */
       branches: (id: PostId, query: BranchQuery): Sql<Branches> => ReplyBranches.read(sql, id, query),
+      /** Whether the account is in one of the next two lists. */
+      isAmong: (which: "likedBy" | "repostedBy", id: PostId, account: AccountId): Sql<boolean> =>
+        Effect.map(
+          which === "likedBy"
+            ? sql`SELECT FROM (${sql.literal(allLikes)}) l WHERE post_id = ${id} AND id = ${account}`
+            : sql`SELECT FROM reposts WHERE post_id = ${id} AND account = ${account} AND NOT private`,
+          (rows) => rows.length > 0
+        ),
       /** Returns the people who liked the post, latest first. */
       likedBy: (id: PostId, query: CursorQuery): Sql<ReadonlyArray<InteractingAccount>> =>
         interactingAccounts(`SELECT id, cursor FROM (${allLikes}) l`, id, query),

@@ -3,7 +3,7 @@ import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query
 import type { ReactNode } from "react"
 import { type Identified, itemsOf, type Page } from "../api/Pages.ts"
 import { ListEnd } from "../parts/LongList.tsx"
-import { Failed, Loading } from "../parts/States.tsx"
+import { Failed, Loading, PartialNote } from "../parts/States.tsx"
 
 interface TableProps {
   readonly columns: ReadonlyArray<string>
@@ -30,9 +30,10 @@ interface PagedProps<T> {
 export const Paged = <T extends Identified>({ children, empty, query }: PagedProps<T>): ReactNode => {
   if (query.data === undefined) return query.isError ? <Failed onRetry={() => void query.refetch()} /> : <Loading />
   const items = itemsOf(query.data)
-  return items.length === 0 && !query.hasNextPage ? empty : (
+  return (
     <>
-      {children(items)}
+      <PartialNote of={query.data.pages} />
+      {items.length === 0 && !query.hasNextPage ? empty : children(items)}
       {query.hasNextPage && <ListEnd query={query} />}
     </>
   )

@@ -6,7 +6,7 @@ import { kinds } from "@rookery/domain/internal/notifications/Notification"
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { type Group, groupsOf, type Kind } from "../notifications/Groups.ts"
 import type { Api } from "./Api.ts"
-import { type Cursor, nextOf, type Page, readPage } from "./Pages.ts"
+import { type Cursor, nextOf, type Page, partialOf, readPage } from "./Pages.ts"
 import { postQuery } from "./Queries.ts"
 
 export const shows = ["all", "mentions", "likes", "reposts", "follows"] as const
@@ -38,7 +38,7 @@ const readGroups = async (
     ...cursor
   })
   for (const post of data.statuses) queries.setQueryData(postQuery(api, post.id).queryKey, post)
-  return { items: groupsOf(data), next: nextOf(headers.get("link")) }
+  return { items: groupsOf(data), next: nextOf(headers.get("link")), ...partialOf(headers) }
 }
 
 export const notificationsQuery = (api: Api, show: Show) =>

@@ -15,7 +15,7 @@ export interface MayBePartial {
 
 export const partialHeader = "x-rookery-partial"
 
-const partialOf = (headers: Headers): MayBePartial => headers.has(partialHeader) ? { isPartial: true } : {}
+export const partialOf = (headers: Headers): MayBePartial => headers.has(partialHeader) ? { isPartial: true } : {}
 
 /** Reads an object with the `$raw` form of a method, and notes whether it is partial. */
 export const readObject = async <T>(

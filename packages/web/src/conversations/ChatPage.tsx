@@ -16,7 +16,7 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Failed, Loading } from "../parts/States.tsx"
+import { Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { nameOf, pathOfAccount } from "../posts/Addresses.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { keyOf, titleOf } from "./Chats.ts"
@@ -88,7 +88,8 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
   const messages = query.data === undefined ? [] : itemsOf(query.data).toReversed()
   const obstacle = useObstacle(others)
   const list = useRef<HTMLDivElement>(null)
-  useMarkRead(people, query.isSuccess && !query.isFetching)
+  // A message that is missing stays unread.
+  useMarkRead(people, query.isSuccess && !query.isFetching && !query.data.pages[0]?.isPartial)
   const names = titleOf(others, locale)
   const ids = new Set(messages.map(({ id }) => id))
   const earlier = (
@@ -110,6 +111,7 @@ const Chat = ({ people }: { readonly people: People }): ReactNode => {
           </a>
         )}
       </PageHeader>
+      <PartialNote of={query.data?.pages ?? []} />
       <div ref={list} className="chat-list">
         <Loaded query={query}>
           {() => (

@@ -15,7 +15,7 @@ import { Menu, MenuButton } from "../parts/MenuButton.tsx"
 import type { MenuItem } from "../parts/MenuItem.ts"
 import { say } from "../parts/Messages.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
-import { Empty } from "../parts/States.tsx"
+import { Empty, PartialNote } from "../parts/States.tsx"
 import { Time } from "../parts/Time.tsx"
 import { directionOf } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
@@ -100,6 +100,7 @@ export default function ConversationsPage(): ReactNode {
       <PageHeader title={texts.title}>
         {!isEmpty && <a className="button button-main" href="/conversations/new">{texts.write}</a>}
       </PageHeader>
+      <PartialNote of={query.data?.pages ?? []} />
       <Loaded query={query}>
         {() =>
           isEmpty

@@ -6,7 +6,7 @@ import { type Identified, itemsOf, type Page } from "../api/Pages.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
-import { Failed, Loading } from "./States.tsx"
+import { Failed, Loading, PartialNote } from "./States.tsx"
 
 interface LongListProps<T> {
   readonly items: ReadonlyArray<T>
@@ -77,10 +77,12 @@ export const PagedList = <T extends Identified>({ children, empty, query }: Page
   const { data, hasNextPage, isError, refetch } = query
   if (data === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
   const items = itemsOf(data)
-  return items.length === 0 && !hasNextPage ? empty : (
+  const isEmpty = items.length === 0 && !hasNextPage
+  return (
     <>
-      <LongList items={items}>{children}</LongList>
-      <ListEnd query={query} />
+      <PartialNote of={data.pages} />
+      {isEmpty ? empty : <LongList items={items}>{children}</LongList>}
+      {!isEmpty && <ListEnd query={query} />}
     </>
   )
 }

@@ -60,7 +60,7 @@ export const de: Required<Words> = {
   notLoaded: "Das konnte nicht geladen werden.",
   tryAgain: "Erneut versuchen",
   offline: "Offline. Du siehst, was schon geladen war.",
-  partial: "Ein Teil des Dienstes ist gerade nicht erreichbar. Es können Beiträge fehlen.",
+  partial: "Ein Teil des Dienstes ist gerade nicht erreichbar. Hier kann etwas fehlen.",
   allCaughtUp: "Du bist auf dem neuesten Stand",
   readUntil: (when: string) => `Gelesen hattest du bis zum ${when}`,
   whileAway: "Während du weg warst",

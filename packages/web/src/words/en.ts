@@ -56,7 +56,7 @@ export const en = {
   notLoaded: "This couldn’t be loaded.",
   tryAgain: "Try again",
   offline: "Offline. Showing what was loaded.",
-  partial: "Part of the service can’t be reached right now. Some posts may be missing.",
+  partial: "Part of the service can’t be reached right now. Something may be missing.",
   allCaughtUp: "You are all caught up",
   readUntil: (when: string) => `You last read up to ${when}`,
   whileAway: "While you were away",

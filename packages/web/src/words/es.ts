@@ -61,7 +61,7 @@ export const es: Required<Words> = {
   notLoaded: "No se pudo cargar.",
   tryAgain: "Reintentar",
   offline: "Sin conexión. Ves lo que ya se había cargado.",
-  partial: "Una parte del servicio no está disponible ahora. Pueden faltar publicaciones.",
+  partial: "Una parte del servicio no está disponible ahora. Puede faltar algo.",
   allCaughtUp: "Estás al día",
   readUntil: (when: string) => `Habías leído hasta el ${when}`,
   whileAway: "Mientras no estabas",

@@ -57,7 +57,7 @@ export const ja: Required<Words> = {
   notLoaded: "読み込めませんでした。",
   tryAgain: "再試行",
   offline: "オフラインです。読み込み済みの内容を表示しています。",
-  partial: "現在、サービスの一部に接続できません。表示されていない投稿があるかもしれません。",
+  partial: "現在、サービスの一部に接続できません。表示されていない内容があるかもしれません。",
   allCaughtUp: "すべて読みました",
   readUntil: (when) => `前回は${when}の投稿まで読みました`,
   whileAway: "離れていた間に",

@@ -57,7 +57,7 @@ export const zh: Required<Words> = {
   notLoaded: "加载失败。",
   tryAgain: "重试",
   offline: "当前离线，显示的是已加载的内容。",
-  partial: "部分服务暂时无法连接，可能缺少一些帖子。",
+  partial: "部分服务暂时无法连接，可能缺少一些内容。",
   allCaughtUp: "新帖子都看完了",
   readUntil: (when) => `上次看到 ${when}`,
   whileAway: "你不在的时候",

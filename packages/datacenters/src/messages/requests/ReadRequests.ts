@@ -14,7 +14,7 @@ const list = <S extends Schema.Top>(item: S, max: number) => Schema.Array(item).
 const Bound = Schema.BigIntFromString
 export const Limit = Schema.Int.check(Schema.isBetween({ minimum: 1, maximum: postsMax }))
 
-const AccountTotals = Schema.Struct({
+export const AccountTotals = Schema.Struct({
   id: Account,
   followers: Schema.Int,
   following: Schema.Int,
@@ -102,7 +102,9 @@ export const people = kind(
     before: Schema.NullOr(Bound),
     after: Schema.NullOr(Bound),
     upwards: Schema.Boolean,
-    limit: Limit
+    limit: Limit,
+    /** The owner first waits until this account is in the whole list, or is not. Release 0.4 does not wait. */
+    awaits: Schema.optionalKey(Schema.Struct({ account: Account, isListed: Schema.Boolean }))
   },
   { people: list(Schema.Struct({ id: Account, cursor: Bound }), postsMax) }
 )

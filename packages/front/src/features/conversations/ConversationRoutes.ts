@@ -101,10 +101,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: decodePage,
     answer: Output.paged(ConversationSchemas.Conversation)
   }),
-  documented(mark(deps, "read"), { summary: "Mark a conversation as read", answer: ConversationSchemas.Conversation }),
+  documented(mark(deps, "read"), {
+    summary: "Mark a conversation as read",
+    answer: Output.partial(ConversationSchemas.Conversation)
+  }),
   documented(mark(deps, "unread"), {
     summary: "Mark a conversation as unread",
-    answer: ConversationSchemas.Conversation
+    answer: Output.partial(ConversationSchemas.Conversation)
   }),
   documented(remove(deps), { summary: "Remove a conversation from my list", answer: Output.empty }),
   documented(timeline(deps), {

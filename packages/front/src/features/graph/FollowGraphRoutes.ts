@@ -76,18 +76,18 @@ export const routes = (deps: Needs): ReadonlyArray<Route> =>
         with: "The id of the other person; you by default",
         limit: `How many accounts to return, from 1 to ${pageMost}; the default is ${pageDefault}`
       },
-      answer: Output.object({
+      answer: Output.partial(Output.object({
         count: Output.Count,
         accounts: Output.about(Output.list(AccountSchemas.Account), "Without follows that you may not see")
-      })
+      }))
     }),
     documented(path(deps), {
       summary: "The shortest chain of follows from one person to another, of up to three follows",
       input: decodePath,
       fields: { to: "The id of the person at the end" },
-      answer: Output.json(
+      answer: Output.partial(Output.json(
         Output.list(AccountSchemas.Account),
         "The chain with both ends. Empty if there is none that you may see"
-      )
+      ))
     })
   ].map(asSearch)

@@ -130,7 +130,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(list(deps, "/api/v1/suggestions", ({ row }) => entity(deps, row)), {
     summary: "People whom I may want to follow, for older clients",
     input: decode,
-    answer: Output.list(AccountSchemas.Account)
+    answer: Output.partial(Output.list(AccountSchemas.Account))
   }),
   documented(
     list(deps, "/api/v2/suggestions", ({ reason, row }) => ({
@@ -138,7 +138,11 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       source: reason === "featured" ? "staff" : "global",
       sources: [sources[reason]]
     })),
-    { summary: "People whom I may want to follow", input: decode, answer: Output.list(GraphSchemas.Suggestion) }
+    {
+      summary: "People whom I may want to follow",
+      input: decode,
+      answer: Output.partial(Output.list(GraphSchemas.Suggestion))
+    }
   ),
   documented(
     list(deps, "/api/x/suggestions", ({ followedBy: { count, people }, reason, row }) => ({
@@ -151,7 +155,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       summary: "People whom you may want to follow, with the reason",
       input: decode,
       fields: { limit: `How many, from 1 to ${pageMost}; the default is ${pageDefault}` },
-      answer: Output.list(GraphSchemas.ExplainedSuggestion)
+      answer: Output.partial(Output.list(GraphSchemas.ExplainedSuggestion))
     }
   ),
   documented(dismiss(deps), { summary: "Do not suggest this account again", answer: Output.empty })

@@ -36,7 +36,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   return [
     documented(core(withTotals("/api/v1/instance", (now) => InstanceJson.v1(settings, now))), {
       summary: "About the server, for older clients",
-      answer: InstanceSchemas.InstanceV1
+      answer: Output.partial(InstanceSchemas.InstanceV1)
     }),
     documented(
       route(
@@ -49,7 +49,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
     ),
     documented(core(withTotals("/api/v2/instance", (now) => InstanceJson.v2(settings, now))), {
       summary: "About the server, with its limits and features",
-      answer: InstanceSchemas.Instance
+      answer: Output.partial(InstanceSchemas.Instance)
     }),
     documented(
       route(
@@ -60,7 +60,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       ),
       {
         summary: "The activity of recent weeks",
-        answer: Output.list(Output.object(Output.each(["week", "statuses", "logins", "registrations"], Output.Digits)))
+        answer: Output.partial(
+          Output.list(Output.object(Output.each(["week", "statuses", "logins", "registrations"], Output.Digits)))
+        )
       }
     ),
     documented(route("GET", "/api/v1/instance/languages", open, () => Effect.succeed(Answer.json(languages))), {

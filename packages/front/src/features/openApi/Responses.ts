@@ -1,5 +1,6 @@
 /** Describes the answers and the errors of an operation. */
 import { Schema } from "effect"
+import { mayBePartial } from "../../datacenters/PartialAnswers.ts"
 import * as Output from "../../http/Output.ts"
 import type { Operation, RouteDoc } from "../../http/Route.ts"
 import type { Converter, JsonSchema } from "./JsonSchemas.ts"
@@ -58,7 +59,7 @@ const responseOf = (outcomes: ReadonlyArray<Output.Outcome>, converter: Converte
 }
 
 export const of = (operation: Operation, doc: RouteDoc, converter: Converter): Readonly<Record<string, Response>> => {
-  const own = outcomesOf(doc)
+  const own = outcomesOf(doc).map((one) => one.status === 200 && mayBePartial(operation) ? Output.partial(one) : one)
   const errors = Object.entries(isPage(doc) ? {} : errorsOf(operation, doc))
     .map(([status, description]) => failure(status, description))
     .filter(({ status }) => !own.some((one) => one.status === status))

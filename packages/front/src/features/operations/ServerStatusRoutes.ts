@@ -1,6 +1,6 @@
-/** Tells everybody whether the server is overloaded. */
-import { Effect } from "effect"
+/** Tells everybody whether the server is overloaded, or lacks a datacenter. */
 import { levels, meanings } from "../../admission/Levels.ts"
+import { Availability } from "../../datacenters/Availability.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Output from "../../http/Output.ts"
@@ -8,16 +8,25 @@ import { core, documented, open, type Route, route, withRateClass } from "../../
 
 type Needs = Pick<Deps, "overload">
 
+const partOfService =
+  "A part of the service cannot be reached. Its members cannot use it, and their posts and messages may be missing"
+
 const status = (deps: Needs) => route("GET", "/api/x/status", open, () =>
-  Effect.sync(() => {
+  Availability.useSync((others) => {
     const level = deps.overload.level()
-    return Answer.json({ level, meaning: meanings[level] })
+    if (!others.isAnyDown()) return Answer.json({ level, meaning: meanings[level] })
+    const meaning = level === "normal" ? partOfService : `${partOfService}. ${meanings[level]}`
+    return Answer.json({ level, meaning, partial: true })
   }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   // It is as cheap as a health check, and is never refused either.
   documented(core(withRateClass("probe", status(deps))), {
-    summary: "Whether the server is overloaded, and what does not work because of it",
-    answer: Output.object({ level: Output.oneOf(levels), meaning: Output.about(Output.Text, "The same as a sentence") })
+    summary: "Whether the server is overloaded or lacks a datacenter, and what does not work because of it",
+    answer: Output.object({
+      level: Output.oneOf(levels),
+      meaning: Output.about(Output.Text, "The state as a sentence"),
+      partial: Output.about(Output.optional(Output.Flag), "`true` while another datacenter is unavailable")
+    })
   })
 ]

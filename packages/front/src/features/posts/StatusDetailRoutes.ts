@@ -130,7 +130,7 @@ const people = (deps: Needs, name: string, which: "likedBy" | "repostedBy") =>
       const viewer = viewerOf(request)
       const query = Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax)
       const local = yield* deps.posts[which](post.id, query)
-      const { isPartial, value: markers } = yield* deps.reader.owners.people(which, post.id, query, local)
+      const { isPartial, value: markers } = yield* deps.reader.owners.people(which, post.id, query, local, viewer?.id)
       const list = yield* accountList(
         deps,
         markers.map((marker) => marker.id),

@@ -11,6 +11,7 @@ import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { FullRelation, RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Schema } from "effect"
+import { Propagation } from "../../datacenters/Propagation.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, invalid } from "../../http/Errors.ts"
@@ -87,7 +88,7 @@ export const relationAnswer = (
   me: Account,
   other: AccountId
 ) =>
-  Effect.suspend(() => {
+  Effect.flatMap(Propagation.use((others) => others.relation(me.id, other)), () => {
     RelationChanges.between(deps, me, other)
     return Effect.map(deps.relations.between(me.id, [other]), (rows) => Answer.json(inOrder([other], rows)[0]))
   })
@@ -219,7 +220,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "Which of the people whom I follow also follow some accounts",
     input: decodeIds,
     ignored: ["with_suspended"],
-    answer: Output.list(Output.object({ id: Output.Id, accounts: Output.list(AccountSchemas.Account) }))
+    answer: Output.partial(Output.list(Output.object({ id: Output.Id, accounts: Output.list(AccountSchemas.Account) })))
   }),
   withRateClass(
     "follow",

@@ -14,6 +14,7 @@ import type { Deps } from "../../Deps.ts"
 import type { RequestForwarder } from "../../http/RequestForwarder.ts"
 import type { Feature } from "../Feature.ts"
 import type * as ListFeature from "../lists/ListFeature.ts"
+import * as Presence from "./Presence.ts"
 import * as PresenceRoutes from "./PresenceRoutes.ts"
 import * as StreamChanges from "./StreamChanges.ts"
 import * as StreamingServer from "./StreamingServer.ts"
@@ -39,7 +40,7 @@ type Stores =
 
 export const make = (
   deps: Deps & ListFeature.Shared
-): Effect.Effect<Feature & { readonly startStreams: StartStreams }, never, Stores> =>
+): Effect.Effect<Feature & { readonly startStreams: StartStreams }, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
@@ -58,5 +59,6 @@ export const make = (
         StreamingServer.make(needs, authorize, forwarder),
         (server) => ({ ...server, listener: StreamChanges.listener(server) })
       )
-    return { routes: PresenceRoutes.routes(needs), beside: StreamOperations.all, startStreams }
+    const routes = PresenceRoutes.routes({ ...needs, online: yield* Presence.everywhere(needs) })
+    return { routes, beside: StreamOperations.all, startStreams }
   })

@@ -7,6 +7,7 @@ import type { Deps } from "../../Deps.ts"
 import * as GuardedClient from "../../outgoing/GuardedClient.ts"
 import * as OwnersHosts from "../../outgoing/OwnersHosts.ts"
 import type { Feature } from "../Feature.ts"
+import * as AllDeliveries from "./AllDeliveries.ts"
 import * as WebhookRoutes from "./WebhookRoutes.ts"
 import * as WebhookWorker from "./WebhookWorker.ts"
 
@@ -29,5 +30,7 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | St
       staff: yield* StaffStore,
       webhooks: yield* WebhookStore
     }
-    return { routes: WebhookRoutes.routes({ ...needs, onQueued: yield* WebhookWorker.start(needs) }) }
+    const onQueued = yield* WebhookWorker.start(needs)
+    const webhooks = yield* AllDeliveries.widen(needs.webhooks, onQueued)
+    return { routes: WebhookRoutes.routes({ ...needs, webhooks, onQueued }) }
   })

@@ -171,7 +171,7 @@ const hookRoutes = (deps: Needs): ReadonlyArray<Route> => [
 
 const deliveryRoutes = (deps: Needs, { deliveries } = deps.webhooks): ReadonlyArray<Route> => [
   owners(deps, "GET", "webhooks/:id/deliveries", "admin:read", {
-    summary: "Recent deliveries of a webhook from this datacenter, the newest first",
+    summary: "Recent deliveries of a webhook, the newest first",
     input: decodePage,
     answer: Output.paged(WebhookDelivery)
   }, (request) =>
@@ -194,7 +194,7 @@ const deliveryRoutes = (deps: Needs, { deliveries } = deps.webhooks): ReadonlyAr
 
   owners(deps, "POST", "webhooks/:id/deliveries/:delivery/repeat", "admin:write", {
     summary: "Send a delivery again, under the same id",
-    answer: WebhookDelivery
+    answer: Output.partial(WebhookDelivery)
   }, (request) =>
     Effect.gen(function*() {
       const { id } = yield* enabledHookIn(deps, request)
@@ -205,7 +205,7 @@ const deliveryRoutes = (deps: Needs, { deliveries } = deps.webhooks): ReadonlyAr
 
   owners(deps, "POST", "webhooks/:id/repeat_failed", "admin:write", {
     summary: "Send all failed deliveries of a webhook again",
-    answer: Output.object({ count: Output.Count })
+    answer: Output.partial(Output.object({ count: Output.Count }))
   }, (request) =>
     Effect.gen(function*() {
       const count = yield* deliveries.repeatFailed((yield* enabledHookIn(deps, request)).id)

@@ -66,6 +66,7 @@ const remove = (deps: Needs) =>
       if (row.disabledAt === null) return yield* Effect.fail(forbidden("Suspend the account before you delete it"))
       const before = yield* AdminAccountJson.one(deps, row.id)
       yield* deps.sanctions.erase(row.id, yield* actOf(request, me))
+      yield* AccountChanges.access(deps, row)
       return Answer.json(before)
     }))
 

@@ -1,0 +1,62 @@
+/** Finds out which of the accounts that somebody follows are online. Each is connected to its own datacenter. */
+import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as WordCodec from "@rookery/protocol/internal/WordCodec"
+import type { NotificationPolicyStore } from "@rookery/store/internal/notifications/NotificationPolicyStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import { AccountIds } from "../../datacenters/Pages.ts"
+import { Questions } from "../../datacenters/Questions.ts"
+import type { Deps } from "../../Deps.ts"
+import type { ApiError } from "../../http/Errors.ts"
+
+export interface Needs extends Pick<Deps, "calls" | "overload"> {
+  readonly notificationPolicies: NotificationPolicyStore["Service"]
+}
+
+/** Returns them with the latest followed first. */
+export type Online = (viewer: AccountId) => Effect.Effect<ReadonlyArray<AccountId>, ApiError | StoreError>
+
+/** Maximum number of followed accounts to check, latest followed first. */
+const peopleMax = 2_000
+/** Maximum number of concurrent requests to shards. */
+const shardsAtOnce = 16
+
+type Person = { readonly id: AccountId; readonly no: number; readonly shard: number }
+
+/** An overloaded front shows nobody as online. */
+const followeesOf = (deps: Needs, viewer: AccountId): Effect.Effect<ReadonlyArray<Person>, StoreError> =>
+  deps.overload.isSaving() ? Effect.succeed([]) : deps.notificationPolicies.followeesShowingPresence(viewer, peopleMax)
+
+/** Asks each shard once. If one does not answer, the whole request fails, because "offline" would be a guess. */
+const connected = (deps: Needs, people: ReadonlyArray<Person>): Effect.Effect<ReadonlyArray<AccountId>, ApiError> => {
+  const shards = Map.groupBy(people, (person) => person.shard)
+  const ask = ([shard, members]: readonly [number, ReadonlyArray<Person>]) => {
+    const nos = Uint32Array.from(members, (member) => member.no)
+    return Effect.map(deps.calls.online(shard, new Uint8Array(nos.buffer)), (answer) => WordCodec.words(answer))
+  }
+  return Effect.map(Effect.forEach(shards, ask, { concurrency: shardsAtOnce }), (lists) => {
+    const found = new Set(lists.flatMap((list) => [...list]))
+    return people.filter(({ no }) => found.has(no)).map(({ id }) => id)
+  })
+}
+
+/** Only the accounts of this datacenter. */
+export const here = (deps: Needs): Online => (viewer) =>
+  Effect.flatMap(followeesOf(deps, viewer), (people) => connected(deps, people))
+
+const question = { name: "presence", request: AccountId, answer: AccountIds }
+
+/** Owners decide themselves, since only they know who hides their presence or mutes the viewer. */
+export const everywhere = Effect.fnUntraced(function*(deps: Needs) {
+  const ask = yield* (yield* Questions).share(question, here(deps))
+  const online: Online = Effect.fnUntraced(function*(viewer) {
+    const people = yield* followeesOf(deps, viewer)
+    const ids = people.map(({ id }) => id)
+    const [own, { answers }] = yield* Effect.all([connected(deps, people), ask.owners(ids, () => viewer)], {
+      concurrency: 2
+    })
+    const found = new Set([...own, ...answers.flatMap(({ answer }) => answer)])
+    return ids.filter((id) => found.has(id))
+  })
+  return online
+})
