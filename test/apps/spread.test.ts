@@ -145,8 +145,7 @@ const requests = Effect.fnUntraced(function*(site: Site) {
   return receiver
 })
 
-const firstUses = Effect.fnUntraced(function*({ clients, onlyOpen, sign, sizes }: Site) {
-  yield* onlyOpen(0, 1, 2)
+const firstUses = Effect.fnUntraced(function*({ clients, sign, sizes }: Site) {
   const tokens = yield* Effect.forEach(Array.from({ length: crowd }), (_, n) => sign(`crowd${n}`))
   // Each person comes at two fronts at once. An overloaded front may tell them to come again.
   const use = (token: string, at: number) =>
@@ -270,7 +269,8 @@ it.live("an app's keys, ids, webhooks and imports span the cells", () =>
     const site = yield* setUp
     yield* theOption(site)
     const receiver = yield* requests(site)
-    yield* firstUses(site)
+    yield* site.onlyOpen(0, 1, 2)
     yield* anImport(site, receiver)
+    yield* firstUses(site)
     yield* endings(site)
   }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 600_000)

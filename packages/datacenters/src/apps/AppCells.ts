@@ -47,7 +47,7 @@ const cachedMax = 100_000
 const cachedMillis = 60_000
 
 interface Wanted {
-  readonly app: App
+  readonly app: Pick<App, "datacenter" | "id" | "isOwn">
   readonly externalId: string
   readonly place: boolean
 }
@@ -65,11 +65,6 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
       return app.spreads === true ? spread(count) : Effect.succeed(Array.from({ length: count }, () => datacenters.own))
     })
   const decideHere = (app: bigint, ids: Ids, place: boolean) => decide(app, ids, place ? chooseFor(app) : undefined)
-  yield* answer(
-    topology,
-    AppRequests.cells,
-    ({ app, externalIds, place }) => Effect.map(decideHere(app, externalIds, place), (cells) => ({ cells }))
-  )
 
   const atAppsCell = yield* Batcher.makeKeyed<string, Wanted, number | null, DatacenterUnreachable | StoreError>({
     batchMax: idsAtOnce,
@@ -81,8 +76,14 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
       )
     }
   })
-  const askAppsCell = (wanted: Wanted) =>
-    Effect.map(atAppsCell.request(`${wanted.app.id} ${wanted.place}`, wanted), (cell) => cell ?? undefined)
+  const askAppsCell = (wanted: Wanted) => atAppsCell.request(`${wanted.app.id} ${wanted.place}`, wanted)
+
+  // One batch after the other: an id that two fronts ask for at once would otherwise count twice in the placement.
+  yield* answer(topology, AppRequests.cells, ({ app: id, externalIds, place }) => {
+    const app = { id, isOwn: true, datacenter: datacenters.own }
+    const ofId = (externalId: string) => askAppsCell({ app, externalId, place })
+    return Effect.map(Effect.forEach(externalIds, ofId, { concurrency: "unbounded" }), (cells) => ({ cells }))
+  })
 
   const cached = new Map<string, { readonly cell: number; readonly until: number }>()
   const port: AppCells = {
@@ -94,7 +95,7 @@ export const make = Effect.fnUntraced(function*(topology: Placement.Limited) {
     find: Effect.fnUntraced(function*(app, externalId, place) {
       const [{ account }] = (yield* store.known(app.id, [externalId])) as [AppCellStore.Known]
       const cell = account === null
-        ? yield* askAppsCell({ app, externalId, place })
+        ? (yield* askAppsCell({ app, externalId, place })) ?? undefined
         : Datacenters.ownerOf(datacenters, account)
       if (cell !== undefined) {
         RecentKeys.put(cached, `${app.id}:${externalId}`, { cell, until: performance.now() + cachedMillis }, cachedMax)
