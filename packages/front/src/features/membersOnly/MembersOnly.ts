@@ -69,15 +69,22 @@ const isForVisitors = ({ method, pattern }: Route): boolean =>
 /** Files that apps load without a token. The parameters of the path are the key that is signed. */
 const files: ReadonlySet<string> = new Set([MediaJson.path, "/emoji/:name"])
 
-/** `access` is read for each request, so a change of the option needs no new router. */
+/**
+ * The fields of `access` are read for each request, so a change of the option needs no new router. A getter of the route
+ * itself would be lost when a wrapper copies the route.
+ */
 const forMembers = (route: Route, isOn: () => boolean): Route => {
-  const closed: Access = { kind: "person", scope: route.access.kind === "open" ? undefined : route.access.scope }
-  return {
-    ...route,
-    get access() {
-      return isOn() ? closed : route.access
+  const usual = route.access.kind === "open" ? undefined : route.access
+  const access = {
+    scope: usual?.scope,
+    get kind() {
+      return isOn() ? "person" : route.access.kind
+    },
+    get alsoAdmits() {
+      return isOn() ? undefined : usual?.alsoAdmits
     }
   }
+  return { ...route, access: access as Access }
 }
 
 /** Only the member's own device may keep the file, and only while its URL is valid. */
