@@ -6,6 +6,7 @@ import type { Answer } from "@rookery/front/internal/http/Answer"
 import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
 import * as Body from "@rookery/front/internal/http/input/Body"
 import * as Upload from "@rookery/front/internal/http/input/Upload"
+import * as SecurityHeaders from "@rookery/front/internal/http/SecurityHeaders"
 import * as Writer from "@rookery/front/internal/http/Writer"
 import * as Counters from "@rookery/observe/internal/Counters"
 import * as Metrics from "@rookery/observe/internal/Metrics"
@@ -116,8 +117,10 @@ const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
   const headers: Array<string> = []
   const all = ForwardedHeaders.ofAnswer(from)
   for (let i = 0; i + 1 < all.length; i += 2) {
-    const name = all[i]!
-    if (!ownHeaders.has(name) && name !== "content-type" && name !== "cache-control") headers.push(name, all[i + 1]!)
+    const [name, value] = [all[i]!, all[i + 1]!]
+    // An answer with a policy of its own counts as a page, and would get no CORS headers.
+    const isOwn = ownHeaders.has(name) || (name === SecurityHeaders.policyName && value === SecurityHeaders.policy[1])
+    if (!isOwn && name !== "content-type" && name !== "cache-control") headers.push(name, value)
   }
   const { "cache-control": cache, "content-type": type } = from.headers
   return {
