@@ -17,6 +17,7 @@ import { removeAccount } from "./AccountRemoval.ts"
 import type { AccountRow, Credentials, DirectoryOrder, NewAccount, ProfileChange, TakenField } from "./AccountTypes.ts"
 import { directory, type DirectoryQuery } from "./Directory.ts"
 import * as EmailSql from "./EmailSql.ts"
+import { allFollowers } from "./FollowerSql.ts"
 
 export * from "./AccountTypes.ts"
 
@@ -51,7 +52,7 @@ const columns = `
   a.indexable, a.hide_collections AS "hideCollections", a.show_media AS "showMedia", a.show_media_replies AS "showMediaReplies",
   a.show_featured AS "showFeatured", a.avatar_description AS "avatarDescription", a.header_description AS "headerDescription",
   a.attribution_domains AS "attributionDomains", ${named} AS named,
-  CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere AS followers,
+  ${allFollowers("a")} AS followers,
   coalesce(r.following - r.private_groups, w.following_elsewhere) AS following,
   coalesce(r.private_groups, 0) AS "privateGroups",
   coalesce(${ofGroup("sum(posts)::int")}, w.statuses) AS statuses,

@@ -11,6 +11,7 @@ import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
+import { allFollowers } from "../accounts/FollowerSql.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operations, type Sql, storable } from "../db/Statement.ts"
 import { isLimited } from "../moderation/sanctions/Restrictions.ts"
@@ -135,7 +136,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     SELECT ${sql.literal(columns)} FROM ${sql.literal(existing)} JOIN authors w ON w.account = a.id
     WHERE (${withHidden} OR (a.discoverable AND a.disabled_at IS NULL AND NOT ${sql.literal(isLimited("a.id"))}))
       AND ${matches(text)}
-    ORDER BY CASE WHEN a.remote THEN 0 ELSE w.followers END + w.followers_elsewhere DESC, a.id DESC
+    ORDER BY ${sql.literal(allFollowers("a"))} DESC, a.id DESC
     LIMIT ${limit} OFFSET ${offset}`
 
   /** `AccountStore.update` changes the other fields. */

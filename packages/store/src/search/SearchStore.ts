@@ -9,6 +9,7 @@ import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
 import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import { allFollowers } from "../accounts/FollowerSql.ts"
 import { operation, operations, storable, type Stored } from "../db/Statement.ts"
 import { groupOf, isOpen, isOpenToFollowers, isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
@@ -161,11 +162,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const accounts = (words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
     WITH named AS MATERIALIZED (
-      SELECT id, no FROM accounts WHERE name_words @@ ${
+      SELECT id, no, remote FROM accounts WHERE name_words @@ ${
         beginningsOf(words)
       }::text::tsquery AND disabled_at IS NULL LIMIT ${namesMax}
     ), top AS MATERIALIZED (
-      SELECT n.id, n.no, w.followers FROM named n JOIN authors w ON w.account = n.id ORDER BY w.followers DESC, n.id LIMIT ${limit}
+      SELECT n.id, n.no, ${sql.literal(allFollowers("n"))} AS followers FROM named n JOIN authors w ON w.account = n.id
+      ORDER BY 3 DESC, n.id LIMIT ${limit}
     )
     SELECT t.id FROM top t
     LEFT JOIN graph_scores s ON s.run = (SELECT id FROM graph_runs WHERE published_at IS NOT NULL) AND s.account_no = t.no
@@ -174,7 +176,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /** Folding is slow, so the length leaves out most other names first. Accents may double the length of a name. */
   const named = (name: string, words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
     WITH named AS MATERIALIZED (
-      SELECT id, display_name FROM accounts
+      SELECT id, display_name, remote FROM accounts
       WHERE name_words @@ ${wholeWordsOf(words)}::text::tsquery AND disabled_at IS NULL
         AND length(display_name) <= 2 * length(${name}::text) LIMIT ${namesMax}
     )
@@ -182,13 +184,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     WHERE btrim(CASE WHEN n.display_name ~ '[^ -~]' THEN search_form(n.display_name)
       ELSE lower(n.display_name COLLATE pg_c_utf8) END) = search_form(${name}::text)
     ORDER BY lower(n.display_name COLLATE pg_c_utf8) = lower(${name}::text COLLATE pg_c_utf8) DESC,
-      w.followers DESC, n.id LIMIT ${limit}`
+      ${sql.literal(allFollowers("n"))} DESC, n.id LIMIT ${limit}`
 
   const followees = (viewer: AccountId, words: ReadonlyArray<string>, limit: number) => sql<IdRow>`
     SELECT a.id FROM follows f JOIN accounts a ON a.id = f.followee JOIN authors w ON w.account = a.id
     WHERE f.follower = ${viewer} AND f.active AND a.disabled_at IS NULL
       AND a.name_words @@ ${beginningsOf(words)}::text::tsquery
-    ORDER BY w.followers DESC, a.id LIMIT ${limit}`
+    ORDER BY ${sql.literal(allFollowers("a"))} DESC, a.id LIMIT ${limit}`
 
   const idsOf = (rows: ReadonlyArray<IdRow>) => rows.map((row) => row.id)
 
