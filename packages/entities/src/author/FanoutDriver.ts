@@ -234,7 +234,8 @@ const perform = (
     case "Fanout":
       return Effect.andThen(invalidate(runner, state, row.task), deliverPost(runner, state, row, row.task.postId))
     case "Removed":
-      return deliverRemoval(runner, state, row, row.task)
+      // A deleted account has no timeline and no followers left. Its row would be tried for ever.
+      return Effect.catchTag(deliverRemoval(runner, state, row, row.task), "NotFound", () => Effect.void)
     case "Transition":
       return ModeTransitions.resume(runner, state, authors)
     case "Edited":
