@@ -13,7 +13,6 @@ import { documented, personal, type Request, type Route, withRateClass } from ".
 import { optionsOf } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
 import { checkSecondFactor } from "../moderation/AdminAccess.ts"
-import * as RelationChanges from "../relations/RelationChanges.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import * as InvitationLink from "../signUp/InvitationLink.ts"
 import * as Joining from "../signUp/Joining.ts"
@@ -22,6 +21,7 @@ import * as GroupJson from "./GroupJson.ts"
 import { path } from "./GroupRoutes.ts"
 import * as GroupSchemas from "./GroupSchemas.ts"
 import * as InvitedGroups from "./InvitedGroups.ts"
+import * as MembershipChanges from "./MembershipChanges.ts"
 
 interface Needs extends GroupJson.Needs, InvitedGroups.Needs, Pick<Deps, "registry"> {
   readonly joining: Joining.Joining
@@ -120,7 +120,7 @@ const join = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Acco
   if (wanted.length > 0) yield* Joining.withInvitation(deps, invitation, me.id, Effect.succeed(me))
   for (const { group } of wanted) {
     yield* InvitedGroups.admit(deps, me.id, group)
-    RelationChanges.between(deps, me, group)
+    yield* MembershipChanges.accepted(deps, me, group)
   }
   return yield* answer
 })

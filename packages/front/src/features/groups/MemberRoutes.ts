@@ -15,12 +15,12 @@ import * as Output from "../../http/Output.ts"
 import { documented, optional, personal, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
-import * as RelationChanges from "../relations/RelationChanges.ts"
 import { accountList, addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
 import * as GroupAccess from "./GroupAccess.ts"
 import * as GroupJson from "./GroupJson.ts"
 import { path } from "./GroupRoutes.ts"
 import * as GroupSchemas from "./GroupSchemas.ts"
+import * as MembershipChanges from "./MembershipChanges.ts"
 
 interface Needs extends GroupJson.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "hydration"> {
   readonly relations: RelationStore["Service"]
@@ -53,11 +53,12 @@ const requireMember = (deps: Needs, me: Account, group: AccountId) =>
 /** A group is kept out of the home timeline like the reposts of a person. So Mastodon's apps can choose that too. */
 const follow = (deps: Needs): OwnChange => Effect.fnUntraced(function*(me, group, request) {
   const { home, notify } = yield* decodeChoices(request.fields)
+  const { state } = yield* GroupAccess.membershipOf(deps, me, group)
   yield* deps.calls.setFollow(me.id, group, true, {
     ...(typeof home === "boolean" ? { reblogs: home } : {}),
     ...(typeof notify === "boolean" ? { notify } : {})
   })
-  RelationChanges.between(deps, me, group)
+  yield* (state === "invited" ? MembershipChanges.accepted : MembershipChanges.changed)(deps, me, group)
 })
 
 const join = (deps: Needs): OwnChange => (me, group, request) =>
@@ -69,7 +70,7 @@ const choose = (deps: Needs): OwnChange => (me, group, request) =>
 const leave = (deps: Needs): OwnChange => Effect.fnUntraced(function*(me, group) {
   yield* GroupAccess.beforeLeaving(deps, me, group)
   yield* deps.calls.setFollow(me.id, group, false)
-  RelationChanges.between(deps, me, group)
+  yield* MembershipChanges.changed(deps, me, group)
 })
 
 const markRead = (deps: Needs): OwnChange => Effect.fnUntraced(function*(me, group, request) {
