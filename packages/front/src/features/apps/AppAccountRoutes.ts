@@ -82,7 +82,7 @@ const byAccountIds = (deps: Needs): Route =>
     Effect.fnUntraced(function*(request, app) {
       const ids = Input.asList<bigint>((yield* decodeIds(request.fields)).id).map((id) => AccountId.make(id))
       const own = yield* deps.apps.externalIdsOf(app.id, ids)
-      const rows = yield* deps.accounts.byIds([...own.keys()])
+      const rows = (yield* deps.accounts.byIds([...own.keys()])).toSorted((a, b) => a.id < b.id ? -1 : 1)
       return Answer.json(rows.map((row) => entityOf(deps, own.get(row.id)!, row)))
     })
   )
