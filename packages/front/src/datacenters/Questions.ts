@@ -50,3 +50,17 @@ const nobody = () => Effect.succeed({ answers: [], missing: [] })
 export const Questions = Context.Reference<Questions>("@rookery/front/datacenters/Questions", {
   defaultValue: () => ({ share: () => Effect.succeed({ all: nobody, owner: nobody, owners: nobody }) })
 })
+
+/** Returns a function that runs `handle` in every datacenter. The answer of this one comes first. */
+export const everywhere = Effect.fnUntraced(
+  function*<Q, A, E>(question: Question<Q, A>, handle: (question: Q) => Effect.Effect<A, E>) {
+    const ask = yield* (yield* Questions).share(question, handle)
+    return (asked: Q): Effect.Effect<ReadonlyArray<A>, E> =>
+      Effect.zipWith(
+        handle(asked),
+        ask.all(asked),
+        (own, { answers }) => [own, ...answers.map(({ answer }) => answer)],
+        { concurrent: true }
+      )
+  }
+)

@@ -6,6 +6,7 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
@@ -43,6 +44,21 @@ export const published = (
 }
 
 export const edited = (deps: Pick<Needs, "hydration">, id: PostId): void => deps.hydration.dropPost(id)
+
+/**
+ * The counters of a remote post are those that its owner last told, plus the changes here since. So they are read before
+ * a reply or a quote is deleted: right afterwards, the owner would still count it.
+ */
+export const beforeRemoval = (
+  { hydration }: Pick<Needs, "hydration">,
+  id: PostId
+): Effect.Effect<unknown, StoreError> =>
+  Effect.flatMap(hydration.posts([id]), ([item]) => {
+    const post = item?.rendered.post
+    return hydration.posts(
+      post === undefined ? [] : [post.replyTo, Quotes.quotedBy(post)].filter((one) => one !== null)
+    )
+  })
 
 export const removed = (deps: Needs, post: Post): void => {
   dropAround(deps, post)

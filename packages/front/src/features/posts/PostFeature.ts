@@ -24,7 +24,7 @@ export const make = (
   deps: Deps & ListFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
 ): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
-    const savedPosts = yield* SavedPostStore
+    const savedPosts = yield* Views.widen(yield* SavedPostStore)
     const needs = {
       ...deps,
       attachments: yield* AttachmentStore,

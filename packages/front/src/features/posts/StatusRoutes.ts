@@ -181,6 +181,7 @@ const remove = (deps: Needs) =>
     Effect.gen(function*() {
       const id = yield* Input.postId(request.params[0]!)
       const input = yield* decodeRemoval(request.fields)
+      yield* PostChanges.beforeRemoval(deps, PostId.make(id))
       const post = yield* deps.calls.remove(PostId.make(id), me.id)
       PostChanges.removed(deps, post)
       // Otherwise the sweep deletes them after a day.

@@ -5,7 +5,8 @@
 import { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
-import { Effect, type Scope } from "effect"
+import { Effect, Schema, type Scope } from "effect"
+import { everywhere } from "../../datacenters/Questions.ts"
 
 export interface Views {
   readonly count: (id: bigint) => void
@@ -38,3 +39,13 @@ export const make = (
       }
     }
   })
+
+/** Each datacenter counts the views that it has served. Returns the store with the sum of all. */
+export const widen = (savedPosts: SavedPostStore["Service"]) =>
+  Effect.map(
+    everywhere({ name: "post-views", request: PostId, answer: Schema.Int }, savedPosts.views),
+    (ask): SavedPostStore["Service"] => ({
+      ...savedPosts,
+      views: (id) => Effect.map(ask(id), (all) => all.reduce((sum, views) => sum + views))
+    })
+  )

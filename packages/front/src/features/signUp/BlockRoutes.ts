@@ -113,13 +113,13 @@ const Typed = Input.maybe(Input.shortText(320))
 
 const decodeDomain = Input.decoder(Schema.Struct({ domain: Typed, allow_with_approval: Input.maybe(Input.Flag) }))
 
-const domains = ({ store: { emailBlocks } }: Joining): Kind<DomainBlock> => ({
+const domains = ({ store: { emailBlocks } }: Joining, blocks: BlockList<DomainBlock>): Kind<DomainBlock> => ({
   name: "email_domain_blocks",
   subject: "a mail domain",
   input: decodeDomain,
   required: ["domain"],
   answer: SignUpSchemas.EmailDomainBlock,
-  blocks: emailBlocks.domains,
+  blocks,
   entityOf: ({ allowsWithApproval, createdAt, domain, history, id }) => ({
     id: String(id),
     domain,
@@ -225,8 +225,8 @@ const networks = ({ networks: inMemory, store: { ipBlocks } }: Joining): Kind<Ip
   }
 }
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => [
-  ...routesOf(deps, domains(deps.joining)),
+export const routes = (deps: Needs, domainBlocks: BlockList<DomainBlock>): ReadonlyArray<Route> => [
+  ...routesOf(deps, domains(deps.joining, domainBlocks)),
   ...routesOf(deps, addresses(deps.joining)),
   ...routesOf(deps, networks(deps.joining))
 ]

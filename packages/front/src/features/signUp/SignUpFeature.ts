@@ -12,6 +12,7 @@ import * as BlockRoutes from "./BlockRoutes.ts"
 import * as Cells from "./Cells.ts"
 import * as InvitationRoutes from "./InvitationRoutes.ts"
 import * as NetworkAccess from "./NetworkAccess.ts"
+import * as RefusalHistory from "./RefusalHistory.ts"
 import * as StatusRoutes from "./StatusRoutes.ts"
 
 export const make = (
@@ -25,6 +26,7 @@ export const make = (
   Effect.gen(function*() {
     const needs = { ...deps, rateLimits: yield* RateLimits, staff: yield* StaffStore }
     yield* Cells.serve(deps)
+    const domainBlocks = yield* RefusalHistory.widen(deps.joining.store.emailBlocks.domains)
     const change = AddressChanges.make(needs)
     return {
       routes: [
@@ -32,7 +34,7 @@ export const make = (
         ...StatusRoutes.routes(needs, change, hasWebApp),
         ...InvitationRoutes.routes(needs, hasWebApp),
         ...ApprovalRoutes.routes(needs),
-        ...BlockRoutes.routes(needs)
+        ...BlockRoutes.routes(needs, domainBlocks)
       ],
       networkAccess: yield* NetworkAccess.make(deps)
     }

@@ -4,7 +4,7 @@ import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import type { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
-import { type Question, Questions } from "../../datacenters/Questions.ts"
+import { everywhere } from "../../datacenters/Questions.ts"
 
 const { BigInt: Id, Date: Time, Int, NullOr, Struct } = Schema
 
@@ -36,20 +36,6 @@ const questions = {
   repeat: { name: "webhook-repeat", request: Struct({ hook: Id, id: Id }), answer: Schema.UndefinedOr(Delivery) },
   repeatFailed: { name: "webhook-repeat-failed", request: Id, answer: Int }
 }
-
-/** Returns a function that runs `handle` in every datacenter. The answer of this one comes first. */
-const everywhere = Effect.fnUntraced(
-  function*<Q, A, E>(question: Question<Q, A>, handle: (question: Q) => Effect.Effect<A, E>) {
-    const ask = yield* (yield* Questions).share(question, handle)
-    return (asked: Q): Effect.Effect<ReadonlyArray<A>, E> =>
-      Effect.zipWith(
-        handle(asked),
-        ask.all(asked),
-        (own, { answers }) => [own, ...answers.map(({ answer }) => answer)],
-        { concurrent: true }
-      )
-  }
-)
 
 const sum = (numbers: ReadonlyArray<number>): number => numbers.reduce((a, b) => a + b, 0)
 
