@@ -35,6 +35,14 @@ export const formOf = (page: Page, step: string): URLSearchParams => {
   return fields
 }
 
+/** Fills in the page's first form that contains `part`. */
+export const filledIn = (page: Page, typed: Record<string, string>, part = 'method="post"') => {
+  const form = formWith(page, part)
+  const fields = hiddenFieldsOf(form)
+  for (const [name, value] of Object.entries(typed)) fields.set(name, value)
+  return { action: decoded(/action="([^"]*)"/.exec(form)![1]!), fields }
+}
+
 /** Makes a browser. It sends `headers` with every request, as if a proxy added them. Tests may change them later. */
 export const makeBrowser = (base: string, headers: Record<string, string> = {}) => {
   const jar = new Map<string, string>()
@@ -60,10 +68,8 @@ export const makeBrowser = (base: string, headers: Record<string, string> = {}) 
   }
   /** Fills in the page's first form and sends it. */
   const submit = (page: Page, typed: Record<string, string>) => {
-    const form = formWith(page, 'method="post"')
-    const fields = hiddenFieldsOf(form)
-    for (const [name, value] of Object.entries(typed)) fields.set(name, value)
-    return visit(decoded(/action="([^"]*)"/.exec(form)![1]!), fields)
+    const { action, fields } = filledIn(page, typed)
+    return visit(action, fields)
   }
   /** Submits the login form, and returns the page that asks whether to allow the app. */
   const logIn = (page: Page, username: string, password = "correct horse") =>

@@ -17,6 +17,13 @@ const env = {
   LINK_PREVIEWS: "false"
 }
 
+/** The settings of a front on a free port, with `more` variables. */
+export const settingsOf = (more: Record<string, string> = {}) =>
+  Effect.map(
+    Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromUnknown({ ...env, ...more }))),
+    (configuration) => ({ ...Derive.front(configuration, "test"), port: 0 })
+  )
+
 /** Returns the URL of a new front. It forwards no requests, and ends with the scope. */
 export const serve = (
   datacenter: Datacenter,
@@ -24,9 +31,8 @@ export const serve = (
 ) =>
   Effect.gen(function*() {
     const { replication } = datacenter.running()!
-    const configuration = yield* Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromUnknown(env)))
-    const derived = Derive.front(configuration, "test")
-    const settings = { ...derived, limits: { ...derived.limits, ...more.limits }, port: 0 }
+    const derived = yield* settingsOf()
+    const settings = { ...derived, limits: { ...derived.limits, ...more.limits } }
     const topology = {
       ...replication,
       fronts: replication.datacenters.names.map(() => []),

@@ -1,10 +1,10 @@
 /** Steps that the tests of second factors and single sign-on share. */
 import { assert } from "@effect/vitest"
 import { makeBrowser, type Page } from "@rookery/testkit/internal/Browser"
+import { makePasskey } from "@rookery/testkit/internal/SoftPasskey"
 import { codeOf } from "@rookery/testkit/internal/Totp"
 import { Effect } from "effect"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
-import { makePasskey } from "../../fixtures/SoftPasskey.ts"
 
 export const password = "correct horse"
 export const own = "/api/x/account/log-in"

@@ -1,0 +1,47 @@
+/** The routes of the OpenAPI document, and whether the story has shown each at work. */
+import { isTrivial, type Json } from "./Answers.ts"
+import type { Step } from "./Stage.ts"
+
+/** They have nothing to say on any server. */
+const alwaysEmpty = new Set([
+  "DELETE /api/x/admin/logo",
+  "DELETE /api/x/admin/mail",
+  "DELETE /api/x/groups/{id}/link",
+  "GET /api/v1/accounts/{id}/identity_proofs",
+  "GET /api/v1/annual_reports",
+  "GET /api/v1/domain_blocks",
+  "GET /api/v1/instance/domain_blocks",
+  "GET /api/v1/instance/peers",
+  "GET /api/v1/streaming/public/remote",
+  "GET /api/v1/streaming/public/remote/media"
+])
+
+/** Such as `GET /api/v1/lists/{id}`. */
+export const namesIn = ({ paths }: Json): ReadonlyArray<string> =>
+  Object.entries<Json>(paths).flatMap(([path, methods]) =>
+    Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`)
+  )
+
+/** Returns a function that finds the route of a request. As in the router, a word wins over a parameter. */
+export const makeFinder = (routes: ReadonlyArray<string>) => {
+  const patterns = routes.toSorted().map((route) => ({ route, parts: route.split("/") }))
+  return (request: string): string | undefined => {
+    const given = request.split("?")[0]!.split("/")
+    const found = patterns.find(({ parts }) =>
+      parts.length === given.length && parts.every((part, i) => part === given[i] || part.startsWith("{"))
+    )
+    return found?.route
+  }
+}
+
+const where = "add a step to the chapter of its feature in test/datacenters/everyRoute/story/"
+
+export const problems = (routes: ReadonlyArray<string>, steps: ReadonlyArray<Step>): ReadonlyArray<string> => {
+  const successes = Map.groupBy(steps.filter(({ answer }) => answer.status < 400), ({ route }) => route)
+  return [...new Set([...routes, ...alwaysEmpty])].flatMap((route) => {
+    const isEmpty = successes.get(route)?.every(({ answer }) => isTrivial(answer))
+    if (isEmpty === undefined) return [`${route} is never called with success: ${where}`]
+    if (isEmpty === alwaysEmpty.has(route)) return []
+    return [isEmpty ? `${route} only gives empty answers: ${where}` : `${route} is not empty: correct Routes.ts`]
+  })
+}

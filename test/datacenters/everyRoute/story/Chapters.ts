@@ -1,0 +1,61 @@
+/**
+ * The story. To cover a new route, add a line to the chapter of its feature:
+ *
+ *     const list = await ann("POST v1/lists", { title: "Near" })   // compares the answer
+ *     await ann(`GET v1/lists/${list.id}`)                         // ann reads her own write at once
+ *     await bob(`GET v1/lists/${list.id}`, undefined, refused)     // bob comes after replication
+ *     await members("GET v1/directory")                            // one member of each cell
+ *
+ * Let people of different cells meet (Cast.ts). Chapters run in this order, on the same data.
+ */
+import * as Access from "./Access.ts"
+import type { Cast } from "./Cast.ts"
+import * as Community from "./Community.ts"
+import * as Discovery from "./Discovery.ts"
+import * as Groups from "./Groups.ts"
+import * as Integrations from "./Integrations.ts"
+import * as Moderation from "./Moderation.ts"
+import * as People from "./People.ts"
+import * as Posts from "./Posts.ts"
+import * as Reading from "./Reading.ts"
+import * as SignUp from "./SignUp.ts"
+
+export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>> = {
+  setup: SignUp.setup,
+  profiles: People.profiles,
+  follows: People.follows,
+  posts: Posts.posts,
+  threads: Posts.threads,
+  attachments: Posts.attachments,
+  timelines: Reading.timelines,
+  lists: Reading.lists,
+  filters: Reading.filters,
+  notifications: Reading.notifications,
+  conversations: Reading.conversations,
+  streams: Reading.streams,
+  search: Discovery.search,
+  graph: Discovery.graph,
+  trends: Discovery.trends,
+  forYou: Discovery.forYou,
+  hiding: People.hiding,
+  groups: Groups.publicGroup,
+  privateGroups: Groups.privateGroup,
+  joinLinks: Groups.joinLinks,
+  branding: Community.branding,
+  announcements: Community.announcements,
+  reports: Moderation.reports,
+  sanctions: Moderation.sanctions,
+  invitations: SignUp.invitations,
+  applications: SignUp.applications,
+  signUpBlocks: SignUp.blocks,
+  oauth: Access.oauth,
+  passwords: Access.passwords,
+  secondFactors: Access.secondFactors,
+  singleSignOn: Access.singleSignOn,
+  webhooks: Integrations.webhooks,
+  apps: Integrations.apps,
+  pushAndMail: Integrations.pushAndMail,
+  leaving: People.leaving,
+  figures: Community.figures,
+  server: Community.server
+}

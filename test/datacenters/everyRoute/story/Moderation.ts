@@ -1,0 +1,105 @@
+/** Reports and sanctions. The reporter, the reported and the staff are in different cells. */
+import type { Json } from "../Answers.ts"
+import { refused } from "../Stage.ts"
+import { type Cast, emailOf, idOf, password, post, upload } from "./Cast.ts"
+
+export const reports = async (
+  { ann, bob, cat, fay, max, members, mona, olga, servers, settle, staff, visitors }: Cast
+) => {
+  const picture = await fay("POST v2/media", upload(["file"]))
+  const bad = await post(fay, "Cheap feathers", { media_ids: [picture.id] })
+  const [rule] = await ann("GET v1/instance/rules")
+  const report = { account_id: idOf(fay), status_ids: [bad.id] }
+  const first = await ann("POST v1/reports", { ...report, category: "violation", rule_ids: [rule.id], comment: "Ads" })
+  const second = await bob("POST v1/reports", { ...report, category: "spam" })
+  const third = await cat("POST v1/reports", { account_id: idOf(ann) })
+  await staff("GET x/admin/reports/count")
+  await staff("GET v1/notifications?limit=3")
+  for (const [version, { id }] of [["v1", first], ["x", second]]) {
+    const path = `${version}/admin/reports/${id}`
+    await staff(`GET ${version}/admin/reports`)
+    await mona(`PATCH ${path}`, { category: "legal" })
+    for (const action of ["assign_to_self", "unassign", "resolve", "reopen"]) await mona(`POST ${path}/${action}`)
+    await staff(`GET ${path}`)
+  }
+  await max(`PUT v1/admin/reports/${first.id}`, { category: "other" })
+  const notes = `x/admin/reports/${first.id}/notes`
+  const note = await max(`POST ${notes}`, { text: "Seen before" })
+  await mona(`POST ${notes}`, { text: "Twice" })
+  await staff(`GET ${notes}`)
+  await max(`DELETE ${notes}/${note.id}`)
+
+  await mona(`DELETE x/admin/posts/${bad.id}?reason=Ads`)
+  await mona(`GET v1/statuses/${bad.id}`, undefined, refused)
+  await mona(`GET v1/accounts/${idOf(fay)}/statuses?limit=1`)
+  await members(`GET v1/statuses/${bad.id}`, undefined, refused)
+  const kept = JSON.stringify(await staff(`GET x/admin/reports/${first.id}`))
+  await visitors(`GET ${/\/reported-media\/[^"]*/.exec(kept)![0]}`)
+  await olga("POST x/admin/reports/resolve", { ids: [first.id, second.id, third.id] })
+  await olga("GET x/admin/reports?resolved=true")
+
+  const keyword = await mona("POST x/admin/keywords", { keyword: "plumage" })
+  await staff("GET x/admin/keywords")
+  await servers.run("keyword-flags")
+  await post(fay, "Cheap plumage")
+  await settle()
+  await servers.run("keyword-flags")
+  await staff("GET x/admin/reports")
+  await max(`DELETE x/admin/keywords/${keyword.id}`)
+}
+
+export const sanctions = async ({ actor, ann, join, max, members, mona, olga, staff }: Cast) => {
+  const ned = await join(actor("ned"), 2)
+  const { id } = await post(ned, "Ned is loud")
+  await ann(`POST v1/accounts/${idOf(ned)}/follow`)
+  const [account, admin, own] = ["v1/accounts", "v1/admin/accounts", "x/admin/accounts"].map((path) =>
+    `${path}/${idOf(ned)}`
+  )
+  await staff(`GET v1/admin/accounts?email=${emailOf("ned")}`)
+  await staff("GET v2/admin/accounts?username=ned")
+  await staff(`GET ${own}`)
+
+  for (const [type, undo] of Object.entries({
+    sensitive: "unsensitive",
+    silence: "unsilence",
+    disable: "enable",
+    suspend: "unsuspend"
+  })) {
+    await mona(`POST ${admin}/action`, { type, text: `We ${type} you`, status_ids: [id] })
+    await mona(`GET ${admin}`)
+    await mona(`GET ${account}`)
+    await members(`GET v1/statuses?id[]=${id}`)
+    await ann("GET v1/timelines/home?limit=1")
+    await olga(`POST ${admin}/${undo}`)
+    await olga(`GET ${account}`)
+    await olga(`GET v1/statuses/${id}`)
+  }
+
+  await olga(`POST ${admin}/action`, { type: "none", text: "Hush" })
+  const [warning] = await ned("GET x/sanctions")
+  await ned("GET v1/notifications?limit=2")
+  await ned(`POST x/sanctions/${warning.id}/appeal`, { text: "I was quiet" })
+  await staff("GET x/admin/appeals")
+  await mona(`POST x/admin/appeals/${warning.id}/reject`)
+
+  await mona(`POST ${own}/suspend`, { reason: "Still loud" })
+  await ned("GET v1/timelines/home", undefined, refused)
+  await staff("GET x/admin/accounts?suspended=true")
+  const browser = actor("ned's browser")
+  await browser.submit(await browser.visit("/log-in"), { username: "ned", password })
+  await browser.submit(await browser.visit("/account-status"), { text: "Let me back" })
+  const all = await staff(`GET ${own}/sanctions`)
+  await olga(
+    `POST x/admin/appeals/${all.find(({ action, active }: Json) => active && action === "suspend").id}/approve`
+  )
+  await olga(`GET ${own}`)
+  await ned("GET x/sanctions")
+  await max(`POST ${own}/suspend`)
+  await mona(`POST ${own}/unsuspend`)
+  await mona(`GET ${account}/statuses`)
+
+  await mona(`POST ${own}/suspend`)
+  await mona(`DELETE ${admin}`)
+  await members(`GET ${account}`, undefined, refused)
+  await staff(`GET ${admin}`, undefined, refused)
+}
