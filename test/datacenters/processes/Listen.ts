@@ -1,9 +1,10 @@
 /** Reads `/api/x/stream` continuously, at changing fronts. Each connection resumes after the last event. */
+import { PgClient } from "@effect/sql-pg"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Oracle from "@rookery/testkit/internal/Oracle"
 import type { Seeded } from "@rookery/testkit/internal/Seeded"
-import { Effect, Schedule } from "effect"
+import { Effect, Redacted, Schedule } from "effect"
 import { violated } from "../../oracle/Scenario.ts"
 import * as EventStream from "../EventStream.ts"
 import { rowMillis } from "./Fixture.ts"
@@ -21,6 +22,8 @@ export interface Listener {
   startedAt: number
   /** Ages of streams, in milliseconds, at which the server refused to resume them. */
   readonly refusedAfter: Array<number>
+  /** Remote posts that had a row in the person's datacenter before their time was over. Undefined until the first look. */
+  stored: Set<PostId> | undefined
 }
 
 const stayMillisMin = 1_000
@@ -28,6 +31,8 @@ const stayMillisMax = 6_000
 const pauseMillis = 200
 /** Limit for a front that waits for an unreachable datacenter. */
 const beginMillisMax = 20_000
+/** Much shorter than the life of a row. */
+const lookMillis = 2_000
 
 /** Events without a name only update the cursor. */
 const take = (listener: Listener, { data, event, id }: EventStream.Received): void => {
@@ -66,6 +71,20 @@ const stay = (scenario: Scenario, listener: Listener, via: string, millis: numbe
     clearTimeout(timer)
   })
 
+/** Only the database tells whether a post has arrived. It does not answer while its datacenter is stopped. */
+const noteRows = ({ fixture }: Scenario, listener: Listener) =>
+  Effect.gen(function*() {
+    const url = fixture.datacenter(listener.person.datacenter).env()?.DATABASE_URL
+    if (url === undefined) return
+    const rows = yield* Effect.provide(
+      PgClient.PgClient.use((sql) => sql<{ id: string }>`
+        SELECT id::text FROM posts WHERE is_remote(id) AND id >= (SELECT coalesce(max(rows_from), 0) FROM gossip_datacenters)`),
+      PgClient.layer({ url: Redacted.make(url), maxConnections: 1 })
+    )
+    listener.stored ??= new Set()
+    for (const { id } of rows) listener.stored.add(BigInt(id) as PostId)
+  }).pipe(Effect.catchTag("SqlError", () => Effect.void))
+
 /** Reads until the scope ends. Returns once the stream has started, so that all later events must arrive. */
 export const start = (scenario: Scenario, person: Person, random: Seeded) =>
   Effect.gen(function*() {
@@ -76,8 +95,10 @@ export const start = (scenario: Scenario, person: Person, random: Seeded) =>
       notifications: [],
       cursor: undefined,
       startedAt: Date.now(),
-      refusedAfter: []
+      refusedAfter: [],
+      stored: undefined
     }
+    yield* Effect.forkScoped(Effect.repeat(noteRows(scenario, listener), Schedule.spaced(lookMillis)))
     const next = Effect.suspend(() => {
       const via = listener.cursor === undefined || random.chance(0.5)
         ? person.datacenter
@@ -93,20 +114,20 @@ export const start = (scenario: Scenario, person: Person, random: Seeded) =>
   })
 
 /**
- * Repair brings a post whose announcement was lost only until it is `rowMillis` old, and the next fault may last longer.
- * Home then has it from its owner, but no stream does.
+ * The one exception of I9: the post's announcement was lost, and repair did not bring it before it was `rowMillis` old,
+ * because the next faults lasted too long. Home then has it from its owner, but no stream does.
  */
-const mayHaveNoRow = ({ fixture, oracle, people }: Scenario, reader: Person, id: PostId): boolean => {
-  const { datacenter } = people.find((person) => person.id === oracle.posts.get(id)!.author)!
-  return datacenter !== reader.datacenter && Snowflake.millisOf(id) <= (fixture.streamLostAt.get(datacenter) ?? 0)
+const isLostForStreams = ({ fixture, oracle, people }: Scenario, { person, stored }: Listener, id: PostId): boolean => {
+  const { datacenter } = people.find((one) => one.id === oracle.posts.get(id)!.author)!
+  const millis = Snowflake.millisOf(id)
+  return datacenter !== person.datacenter && millis <= (fixture.streamLostAt.get(datacenter) ?? 0) &&
+    millis < Date.now() - rowMillis && stored?.has(id) === false
 }
 
 /** Checks that each existing post arrived once, and that a deletion arrived for each received post that was deleted. */
-export const verify = (
-  scenario: Scenario,
-  { deletes, notifications, person, refusedAfter, startedAt, updates }: Listener
-) =>
+export const verify = (scenario: Scenario, listener: Listener) =>
   Effect.gen(function*() {
+    const { deletes, notifications, person, refusedAfter, startedAt, updates } = listener
     const details = { person: person.name, datacenter: person.datacenter }
     if (refusedAfter.some((millis) => millis < rowMillis)) {
       yield* violated("a stream resumes while its rows are kept (I9)", { ...details, refusedAfter })
@@ -116,7 +137,7 @@ export const verify = (
     // Reposts may be missing: the post was in the timeline already, and is not sent twice.
     const missing = Oracle.home(scenario.oracle, person.id)
       .filter((id) => scenario.oracle.posts.get(id)!.repostOf === null && Snowflake.millisOf(id) >= startedAt)
-      .filter((id) => !mayHaveNoRow(scenario, person, id))
+      .filter((id) => !isLostForStreams(scenario, listener, id))
       .map(String).filter((id) => !updates.includes(id))
     if (missing.length > 0) {
       yield* violated("a resumed stream has no gap (I9)", {
