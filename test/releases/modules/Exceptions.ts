@@ -82,6 +82,10 @@ const harmless: ReadonlyArray<Exception> = [
     lines: /^entities\/Residency dropAwayPeople\(\)<2>: new case Exclude<R, Scope>$/,
     why: "With `Scope`, that is `R`"
   },
+  {
+    lines: /\/ImportData importData\(\)<2>: new case Exclude<R, Scope>$/,
+    why: "`R` is what the new, optional argument needs, and `never` without it"
+  },
   { lines: /\.weights: required related_posts$/, why: "`Tuning.apply` adds the weights that settings lack" },
   { lines: /\(input\)\.quoted_status_id: dropped unknown$/, why: "The input comes from the module's own decoder" },
   { lines: /\.takeBytes\(entry\): required onSweep$/, why: "The same object has made the entry" },
