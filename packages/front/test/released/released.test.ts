@@ -55,7 +55,7 @@ describe("Invalidations.listen with one record of targets", () => {
     [{ _tag: "Imported" }, ["hydration.revalidatePosts()", "listFeeds.clear()", "authorPages.clear()"]],
     [
       { _tag: "AccountChanged", accountIds: ["7"] },
-      ["hydration.dropAccount(7)", "tokens.dropAccount(7)", "streams.ofAccount(7)"]
+      ["remotePosts.owners.dropTotals(7)", "hydration.dropAccount(7)", "tokens.dropAccount(7)", "streams.ofAccount(7)"]
     ],
     [
       { _tag: "RelationChanged", accountIds: ["7"], listId: "3" },
