@@ -193,6 +193,7 @@ layer(Layer.effect(Site, twoCells), { excludeTestServices: true, timeout: 300_00
       const [partOfA, partOfB, ...rest] = readdirSync(backup).toSorted() as [string, string]
       assert.deepEqual(rest, ["site.json"])
       assert.notInclude(readFileSync(join(backup, "site.json"), "utf8"), "ENCRYPTION_OLD_KEYS")
+      assert.notInclude(readFileSync(join(backup, "site.json"), "utf8"), "push-token-secret")
 
       // The stream of a keeps these changes for b.
       yield* b.stop

@@ -2,7 +2,7 @@
 import { settings } from "@rookery/config/internal/Settings"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect } from "effect"
-import { existsSync, globSync } from "node:fs"
+import { existsSync } from "node:fs"
 import { readFile, rm } from "node:fs/promises"
 import { basename, dirname, join, resolve, sep } from "node:path"
 import { parseEnv } from "node:util"
@@ -11,7 +11,7 @@ import * as SiteCells from "../../local/SiteCells.ts"
 import * as StateFile from "../../local/StateFile.ts"
 import type { Manifest } from "./Manifest.ts"
 
-const keys = [settings.encryptionKey.name, settings.encryptionOldKeys.name]
+const keys = [settings.encryptionKey.name, settings.encryptionOldKeys.name, settings.pushTokenSecret.name]
 
 /** A backup must not have the key of its own secrets. */
 const withoutKeys = (text: string): string =>
@@ -23,7 +23,7 @@ const attempt = <A>(file: string, what: string, run: () => Promise<A>): Effect.E
 /** There are none unless `topology` is that of the site in this data folder. */
 export const read = (dataDir: string, topology: string): Effect.Effect<Manifest["files"], AdminError> =>
   topology !== resolve(dataDir, "site", "topology.json") ? Effect.succeed([]) : Effect.forEach(
-    [...SiteCells.filesIn(dataDir), ...globSync("{,site/*/}push-token-secret", { cwd: dataDir })],
+    SiteCells.filesIn(dataDir),
     (path) =>
       Effect.map(
         attempt(join(dataDir, path), "cannot be read", () => readFile(join(dataDir, path), "utf8")),
