@@ -109,7 +109,8 @@ const lock = (deps: Deps, decider: number, claim: Claim): Call<Lock | null> => {
   return Deputies.instead<Lock | null>(
     topology,
     decider,
-    Effect.map(atDecider, (required) => required && { required, unlock }),
+    // A server that has become the first cell has addresses without claims.
+    Effect.map(atDecider, (cells) => cells && { required: [...cells, decider], unlock }),
     (pair) => {
       const [lockAt, unlockAt] = [lockAtDeputy(deps, decider, claim), unlockAtDeputy(deps, claim)]
       // The deputies have copied only the decider's own addresses, and not whom it has given the others.
