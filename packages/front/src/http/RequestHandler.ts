@@ -54,6 +54,9 @@ export interface RequestHandler {
 /** Returns the names of files that the request may contain; undefined if its body is read like any other. */
 const fileNamesOf = (route: Route, request: IncomingMessage) => Upload.isMultipart(request) ? route.files : undefined
 
+const rateClassOf = ({ rateClass, rateException }: Route, { url }: IncomingMessage): Route["rateClass"] =>
+  rateException !== undefined && url === rateException.url ? rateException.rateClass : rateClass
+
 const isRead = ({ rateClass }: Route): boolean => rateClass === "read" || rateClass === "search"
 
 const makeQueues = () => ClientQueues.make(({ body }: Answer) => body.length)
@@ -185,8 +188,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     })
   }
 
-  const writeError = (response: ServerResponse, failure: ApiError, own?: ReadonlyArray<string>): void => {
-    const [page, head] = [options.errorPage?.(response.req, failure), response.req.method === "HEAD"]
+  const writeError = (
+    response: ServerResponse,
+    failure: ApiError,
+    head: boolean,
+    own?: ReadonlyArray<string>
+  ): void => {
+    const page = options.errorPage?.(response.req, failure)
     if (page === undefined) Writer.error(response, failure, head, own)
     else Writer.answer(response, page, head, own)
   }
@@ -203,7 +211,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     }
     const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
     // A 429 already has the headers of the limit that refused the request.
-    writeError(response, failure, failure.status === 429 ? undefined : Throttle.headersOf(counted))
+    writeError(response, failure, head, failure.status === 429 ? undefined : Throttle.headersOf(counted))
     return failure.status
   }
 
@@ -212,7 +220,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const { request, response, route } = routed
     const hasFiles = fileNamesOf(route, request) !== undefined
     const entry = active.open(peer, hasFiles ? limits.uploadMillisMax : limits.requestMillisMax)
-    const counted = Throttle.makeCounted(peer, route.rateClass)
+    const counted = Throttle.makeCounted(peer, rateClassOf(route, request))
     const end = (exit: Exit.Exit<Answer, ApiError | StoreError>) => {
       const isFirst = active.isOpen(entry)
       Body.discard(request)
@@ -264,9 +272,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       done: (status) => {
         metrics.record(route.pattern, status, performance.now() - since)
         // The other datacenter counts it for the account. We count it for the address.
-        countForAddress(peer, route.rateClass)
+        countForAddress(peer, rateClassOf(route, request))
       },
-      writeError: (failure) => writeError(response, failure),
+      writeError: (failure) => writeError(response, failure, request.method === "HEAD"),
       answerAnonymously: () => {
         isLocal = true
         delete request.headers.authorization
@@ -283,7 +291,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   }
 
   /** Returns an error for a request over a limit, before any other work for it. */
-  const refusalOf = (peer: Peer, { rateClass }: Route, request: IncomingMessage): ApiError | undefined => {
+  const refusalOf = (peer: Peer, route: Route, request: IncomingMessage): ApiError | undefined => {
+    const rateClass = rateClassOf(route, request)
     if (rateClass === "probe") return undefined
     return peers.isOverLimit(peer) ? tooManyAtOnce : throttle.refusalOf(peer, rateClass, request)
   }
@@ -306,7 +315,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
    * rate limits.
    */
   const refuseByLoad = (response: ServerResponse, request: IncomingMessage, peer: Peer, route: Route): void => {
-    countForAddress(peer, route.rateClass)
+    countForAddress(peer, rateClassOf(route, request))
     Metrics.overloadRefused.at(route.priority).value++
     refuse(response, request, overloaded(), route.pattern)
   }

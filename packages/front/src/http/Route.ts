@@ -71,6 +71,8 @@ export const alsoFor = (accounts: Restricted) => (route: Route): Route =>
 export interface Route {
   /** The class that decides which rate limits apply. */
   readonly rateClass: RouteClass
+  /** Another class for requests to exactly this URL. The handler must check that they deserve it. */
+  readonly rateException?: { readonly url: string; readonly rateClass: RouteClass }
   /** Decides which requests an overloaded front refuses first. */
   readonly priority: Priority
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE"

@@ -108,6 +108,8 @@ export interface SignUpPage extends FormPage {
   /** Only for the browser that has just sent it. No cache keeps the page. */
   readonly password?: string
   readonly hasAgreed?: boolean
+  /** Where the form is sent, if not to the page itself. */
+  readonly action?: string | undefined
   /** Other ways to sign up, below the form. */
   readonly ways?: Markup | undefined
 }
@@ -117,6 +119,7 @@ export const signUp = (
   words: Words,
   browser: BrowserSession,
   {
+    action = signUpPath,
     email = "",
     hasAgreed = false,
     headers = [],
@@ -140,7 +143,7 @@ export const signUp = (
     headers: [...browser.headers, ...headers],
     body: html`<h1>${words.join(server.title)}</h1>${intro}
 ${AuthorizePages.problemLine(problem)}
-<form method="post" action="${signUpPath}">${formFields(browser, next)}
+<form method="post" action="${action}">${formFields(browser, next)}
 ${
   field({
     name: "username",

@@ -94,6 +94,16 @@ const refuse = Effect.fnUntraced(function*(deps: Needs, request: Request, error:
     : refusedPage(deps.settings, words, error)
 })
 
+/**
+ * A class scans its join link on one network, so the limit of sign-ups would stop the sixth pupil. With a link of the
+ * staff, the form goes to this URL and counts as a log-in. Any member can make a group and a link, so theirs do not.
+ */
+const crowdQuery = "together"
+const crowdUrl = `${AccountPages.signUpPath}?${crowdQuery}`
+
+const isForCrowd = ({ invitation }: Joining.Terms): boolean =>
+  invitation !== undefined && invitation.group !== null && invitation.makerRole !== "none"
+
 type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" | "status">
 
 const refusalOf = (words: Words, error: ApiError): Refusal => {
@@ -120,6 +130,9 @@ const visit =
       const texts = words.joining
       const { agreement, email, inviteCode, password, reason, username } = inputOf(request)
       const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
+      if (request.method === "POST" && request.rawQuery === crowdQuery && !isForCrowd(terms)) {
+        return yield* Effect.fail(Joining.refusals.BadInvitation)
+      }
       const browser = yield* BrowserSession.read(deps, request)
       const inviter = yield* Joining.inviterOf(deps, terms.invitation)
       const groups = yield* Joining.groupsOf(deps, terms.invitation)
@@ -134,6 +147,7 @@ const visit =
           ...request.method === "POST" && BrowserSession.hasCsrfToken(browser, request)
             ? { password, hasAgreed: agreement }
             : {},
+          action: isForCrowd(terms) ? crowdUrl : undefined,
           ways: waysFor(request, inviteCode, next),
           next,
           intro: html`${terms.invitation && InviterFields.intro(words, inviter, groups)}${
@@ -166,6 +180,7 @@ export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
           )
       )
     )
+  const submitting = withRateClass("sign-up", route("POST", AccountPages.signUpPath, open, visit(deps, onward, submit)))
   return [
     documented(route("GET", AccountPages.signUpPath, open, visit(deps, onward, ({ form }) => Effect.succeed(form()))), {
       summary: "The sign-up page",
@@ -173,10 +188,13 @@ export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
       ignored: ["username", "email", "password", "agreement"],
       answer: Output.page
     }),
-    documented(withRateClass("sign-up", route("POST", AccountPages.signUpPath, open, visit(deps, onward, submit))), {
-      summary: "The form of the sign-up page",
-      input: [readForm, InviterFields.readForm, BrowserSession.readToken],
-      answer: Output.page
-    })
+    documented(
+      { ...submitting, rateException: { url: crowdUrl, rateClass: "log-in" } },
+      {
+        summary: "The form of the sign-up page",
+        input: [readForm, InviterFields.readForm, BrowserSession.readToken],
+        answer: Output.page
+      }
+    )
   ]
 }

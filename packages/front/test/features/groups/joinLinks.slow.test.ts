@@ -1,6 +1,7 @@
 /** A group's join link, and the way from an invitation into the group. test/web/school.test.ts has it in a browser. */
 import { assert, it } from "@effect/vitest"
-import { makeBrowser, type Page } from "@rookery/testkit/internal/Browser"
+import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
+import { filledIn, makeBrowser, type Page } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { type Client, eventually, noPages, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
@@ -166,3 +167,29 @@ it.live("a newcomer goes from the form to the group, and a confirmation logs in 
       web: noPages,
       settings: { mail: { smtpUrl: url, from: "no@rookery.example" } }
     }))))
+
+const crowd = Effect.fnUntraced(function*(client: Client) {
+  const owner = yield* makeOwner(client, yield* SqlClient.SqlClient)
+  const member = yield* client.signUp("member")
+  const codeBy = Effect.fnUntraced(function*(maker: Someone, name: string) {
+    const group = yield* Groups.make(client, maker, name)
+    return (yield* eventually(group.call(maker, "POST", "/link"), ({ status }) => status === 200)).body.link.code
+  })
+  const [ofStaff, ofMember] = [yield* codeBy(owner, "class"), yield* codeBy(member, "club")]
+  const signUp = Effect.fnUntraced(function*(username: string, code: string, url?: string) {
+    const browser = makeBrowser(client.base)
+    const typed = { username, email: `${username}@rookery.example`, password, agreement: "1" }
+    const { action, fields } = filledIn(yield* browser.visit(`/sign-up?invite_code=${code}`), typed)
+    return yield* statusOf(browser.visit(url ?? action, fields))
+  })
+  for (const n of [1, 2, 3, 4, 5, 6]) assert.strictEqual(yield* signUp(`pupil${n}`, ofStaff), 303)
+  for (const code of [ofMember, ""]) assert.strictEqual(yield* signUp("sly", code, "/sign-up?together"), 403)
+  const others = yield* Effect.forEach([1, 2, 3, 4, 5, 6], (n) => signUp(`friend${n}`, ofMember))
+  assert.deepStrictEqual([others[0], others.at(-1)], [303, 429])
+})
+
+it.live("a class signs up from one address with the staff's link, but not with a member's", () =>
+  withFront(crowd, {
+    web: noPages,
+    settings: { rateLimits: { ...RequestLimits.none, "sign-up": RequestLimits.defaults["sign-up"] } }
+  }))
