@@ -320,12 +320,12 @@ export const ar: Texts = {
     unsubscribed: "أُلغي اشتراكك",
     confirm: {
       notifications: (username) =>
-        `هل تريد إيقاف رسائل البريد عن الإشارات والرسائل وطلبات المتابعة للحساب ${isolated(username)}؟`,
+        `هل تريد إيقاف رسائل البريد عن الإشارات والرسائل وطلبات المتابعة والمجموعات للحساب ${isolated(username)}؟`,
       digest: (username) => `هل تريد إيقاف الملخص للحساب ${isolated(username)}؟`
     },
     ended: {
       notifications: (username) =>
-        `لن يتلقى الحساب ${isolated(username)} بريدًا عن الإشارات والرسائل وطلبات المتابعة بعد الآن.`,
+        `لن يتلقى الحساب ${isolated(username)} بريدًا عن الإشارات والرسائل وطلبات المتابعة والمجموعات بعد الآن.`,
       digest: (username) => `لن يتلقى الحساب ${isolated(username)} ملخصات بعد الآن.`
     },
     badLink: "هذا الرابط لا يعمل",

@@ -346,12 +346,12 @@ export const de: Texts = {
     unsubscribed: "Abbestellt",
     confirm: {
       notifications: (username) =>
-        `Keine E-Mails mehr über Erwähnungen, Nachrichten und Folgeanfragen für ${username}?`,
+        `Keine E-Mails mehr über Erwähnungen, Nachrichten, Folgeanfragen und Gruppen für ${username}?`,
       digest: (username) => `Keine Zusammenfassung mehr für ${username}?`
     },
     ended: {
       notifications: (username) =>
-        `${username} bekommt keine E-Mails mehr über Erwähnungen, Nachrichten und Folgeanfragen.`,
+        `${username} bekommt keine E-Mails mehr über Erwähnungen, Nachrichten, Folgeanfragen und Gruppen.`,
       digest: (username) => `${username} bekommt keine Zusammenfassungen mehr.`
     },
     badLink: "Dieser Link funktioniert nicht",

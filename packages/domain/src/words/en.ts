@@ -353,12 +353,13 @@ export const en = {
     unsubscribe: "Unsubscribe",
     unsubscribed: "You are unsubscribed",
     confirm: {
-      notifications: (username: string) => `Stop emails about mentions, messages and follow requests for ${username}?`,
+      notifications: (username: string) =>
+        `Stop emails about mentions, messages, follow requests and groups for ${username}?`,
       digest: (username: string) => `Stop the digest for ${username}?`
     },
     ended: {
       notifications: (username: string) =>
-        `${username} gets no more emails about mentions, messages and follow requests.`,
+        `${username} gets no more emails about mentions, messages, follow requests and groups.`,
       digest: (username: string) => `${username} gets no more digests.`
     },
     badLink: "This link doesn’t work",

@@ -344,12 +344,12 @@ export const es: Texts = {
     unsubscribed: "Suscripción cancelada",
     confirm: {
       notifications: (username) =>
-        `¿Dejar de enviar correos sobre menciones, mensajes y solicitudes de seguimiento a ${username}?`,
+        `¿Dejar de enviar correos sobre menciones, mensajes, solicitudes de seguimiento y grupos a ${username}?`,
       digest: (username) => `¿Dejar de enviar el resumen a ${username}?`
     },
     ended: {
       notifications: (username) =>
-        `${username} ya no recibirá correos sobre menciones, mensajes y solicitudes de seguimiento.`,
+        `${username} ya no recibirá correos sobre menciones, mensajes, solicitudes de seguimiento y grupos.`,
       digest: (username) => `${username} ya no recibirá resúmenes.`
     },
     badLink: "Este enlace no funciona",

@@ -328,12 +328,13 @@ export const ja: Texts = {
     unsubscribe: "配信を停止",
     unsubscribed: "配信を停止しました",
     confirm: {
-      notifications: (username) => `${username} へのメンション、メッセージ、フォローリクエストのメールを停止しますか？`,
+      notifications: (username) =>
+        `${username} へのメンション、メッセージ、フォローリクエスト、グループのメールを停止しますか？`,
       digest: (username) => `${username} へのダイジェストを停止しますか？`
     },
     ended: {
       notifications: (username) =>
-        `${username} にはメンション、メッセージ、フォローリクエストのメールを今後送りません。`,
+        `${username} にはメンション、メッセージ、フォローリクエスト、グループのメールを今後送りません。`,
       digest: (username) => `${username} にはダイジェストを今後送りません。`
     },
     badLink: "このリンクは使えません",

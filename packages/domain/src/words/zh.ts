@@ -315,11 +315,11 @@ export const zh: Texts = {
     unsubscribe: "退订",
     unsubscribed: "已退订",
     confirm: {
-      notifications: (username) => `不再向 ${username} 发送有关提及、私信和关注请求的邮件？`,
+      notifications: (username) => `不再向 ${username} 发送有关提及、私信、关注请求和群组的邮件？`,
       digest: (username) => `不再向 ${username} 发送摘要？`
     },
     ended: {
-      notifications: (username) => `${username} 不会再收到有关提及、私信和关注请求的邮件。`,
+      notifications: (username) => `${username} 不会再收到有关提及、私信、关注请求和群组的邮件。`,
       digest: (username) => `${username} 不会再收到摘要。`
     },
     badLink: "此链接无效",

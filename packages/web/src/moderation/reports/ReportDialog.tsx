@@ -74,7 +74,7 @@ const Sent = ({ account, onClose }: PersonDialogProps): ReactNode => {
       </output>
       <p>{more.willHear} {texts.reportAfter(name)}</p>
       <p className="form-actions">
-        <button type="button" className="button button-main" onClick={onClose}>{words.close}</button>
+        <button ref={focusAtOnce} type="button" className="button button-main" onClick={onClose}>{words.close}</button>
         <button type="button" className="button" onClick={mute}>{texts.muteNow}</button>
         <button type="button" className="button button-danger" onClick={block}>{texts.blockNow}</button>
       </p>
