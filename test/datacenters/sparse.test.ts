@@ -273,7 +273,12 @@ describe("sparse datacenters", () => {
       yield* west.run(SqlClient.SqlClient.use((sql) => Expiry.expireNow(sql, Date.now() - postedAt - 100)))
       assert.deepStrictEqual(yield* remoteIds(west), [])
 
-      const { data } = yield* firstAfter(cursor, ({ event }) => event === "update")
+      // While its owner cannot be reached, the post waits in the cursor.
+      network.cut("east", "west")
+      const waiting = yield* firstAfter(cursor, ({ id }) => id !== undefined && id !== cursor)
+      assert.isUndefined(waiting.event)
+      network.heal("east", "west")
+      const { data } = yield* firstAfter(waiting.id, ({ event }) => event === "update")
       assert.strictEqual(JSON.parse(data).id, late.id)
     }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 180_000)
 })

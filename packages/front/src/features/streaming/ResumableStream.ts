@@ -66,17 +66,22 @@ interface Shown {
   readonly absent: ReadonlySet<Cursor.PendingEvent>
 }
 
-/** Returns the ids of posts that exist in the database. */
+/**
+ * Returns those of the posts without content that may still come: they have a row, or their owner does not answer. The
+ * row of a remote post can expire while it waits.
+ */
 const existing = (
   deps: ResumableStreamDeps,
   ids: ReadonlyArray<bigint>
-): Effect.Effect<ReadonlySet<bigint>, StoreError> =>
-  ids.length === 0
-    ? Effect.succeed(new Set())
+): Effect.Effect<ReadonlySet<bigint>, StoreError> => {
+  const unanswered = ids.filter(deps.hydration.isUnavailable)
+  return ids.length === unanswered.length
+    ? Effect.succeed(new Set(ids))
     : Effect.map(
       deps.posts.byIds(ids.map((id) => PostId.make(id))),
-      (posts) => new Set<bigint>(posts.map((post) => post.id))
+      (posts) => new Set<bigint>([...unanswered, ...posts.map((post) => post.id)])
     )
+}
 
 const posts = (
   deps: ResumableStreamDeps,
@@ -88,6 +93,8 @@ const posts = (
     const wanted = events.filter(({ kind }) => kind === streamEventKinds.update || kind === streamEventKinds.edit)
     for (const { id, kind } of wanted) if (kind === streamEventKinds.edit) deps.hydration.dropPost(id)
     const items = yield* deps.hydration.posts(wanted.map(({ id }) => id))
+    const missing = wanted.filter((_, i) => items[i] === undefined)
+    const stored = yield* existing(deps, missing.map(({ id }) => id))
     for (const [i, event] of wanted.entries()) {
       const item = items[i]
       if (
@@ -99,8 +106,6 @@ const posts = (
         Frames.status(event.kind === streamEventKinds.edit ? "status.update" : "update", item, viewerStates)
       )
     }
-    const missing = wanted.filter((_, i) => items[i] === undefined)
-    const stored = yield* existing(deps, missing.map(({ id }) => id))
     return { frames, absent: new Set(missing.filter(({ id }) => stored.has(id))) }
   })
 
