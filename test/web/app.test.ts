@@ -180,7 +180,7 @@ describe("reading", () => {
 
   it("takes no letters as shortcuts while the search still loads", async () => {
     const { close, page } = await visit(site(), "/public")
-    await page.locator("time", { hasText: /ago|now/ }).first().waitFor()
+    await page.locator("time", { hasText: /^(?:now|\d+[smhd])$/ }).first().waitFor()
     await page.route("**/assets/*.js", () => {})
     await page.keyboard.type("/nest")
     assert.strictEqual(await page.evaluate("location.pathname"), "/search")
@@ -232,7 +232,7 @@ describe("reading", () => {
   it("shows pictures over the whole screen, by keyboard", async () => {
     const { close, page, problems } = await visit(site(), `/@noor/${site().seeded.posts[10]}`)
     // Until the app has started, the link opens the file. The server writes dates, and the app writes ages.
-    await page.locator("time", { hasText: /ago|now/ }).waitFor()
+    await page.locator("time", { hasText: /^(?:now|\d+[smhd])$/ }).waitFor()
     await page.getByRole("img", { name: "The view from my window, evening 1" }).click()
     const viewer = page.getByRole("dialog")
     await viewer.getByText("evening 1").waitFor()
