@@ -114,7 +114,7 @@ BEGIN
   RETURN NULL;
 END $$`,
   `CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW
-    WHEN (NOT NEW.withdrawn AND NEW.kind BETWEEN 13 AND 17 AND NEW.created_at > now() - interval '7 days')
+    WHEN (NOT NEW.withdrawn AND NEW.kind >= 13 AND NEW.kind <= 17 AND NEW.created_at > now() - interval '7 days')
     EXECUTE FUNCTION notify_of_group_event()`,
   `CREATE FUNCTION notify_of_decision() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
