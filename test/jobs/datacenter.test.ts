@@ -42,7 +42,7 @@ it.live(
       )
       const ofFront = yield* ThrowingJobs.assertAllGoOn(
         front.opsUrl,
-        expected(["Fronts", "With read replicas"], ["ended-runners"])
+        expected(["Fronts", "With read replicas", "Fronts, with several datacenters"], ["ended-runners"])
       )
       yield* ThrowingJobs.assertAllLogged(front.program, ofFront)
       yield* ThrowingJobs.assertAllLogged(runner.program, ofRunner)
