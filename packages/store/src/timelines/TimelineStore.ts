@@ -29,6 +29,10 @@ const isRepostVisible = `(p.repost_of IS NULL OR coalesce(
   (SELECT o.deleted_at IS NULL AND NOT w.disabled FROM posts o JOIN authors w ON w.account = o.author WHERE o.id = p.repost_of),
   is_remote(p.repost_of)))`
 
+/** Hides only reposts of deleted posts. For ids that fronts cache, since nothing tells them when a suspension ends. */
+const isRepostLive = `(p.repost_of IS NULL OR coalesce(
+  (SELECT o.deleted_at IS NULL FROM posts o WHERE o.id = p.repost_of), is_remote(p.repost_of)))`
+
 /** Condition: the post `p` is on its author's profile, for strangers or `withPrivate` for followers. */
 const onProfile = (withPrivate: boolean): string => withPrivate ? isOpenToFollowers("p") : isOpen("p")
 
@@ -100,7 +104,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    * Reads pages in one statement. All must have the same direction, and all or none include followers-only posts, since
    * each case has its own index. Replies to oneself do not count as replies here.
    */
-  const pagesOf = (upwards: boolean, withPrivate: boolean, requests: ReadonlyArray<AuthorPageRequest>) => {
+  const pagesOf = (
+    upwards: boolean,
+    withPrivate: boolean,
+    requests: ReadonlyArray<AuthorPageRequest>,
+    reposts: string
+  ) => {
     const bounds = requests.map(({ query }) => boundsOf(query))
     const flags = (flag: (query: AuthorQuery) => boolean) => bools(requests.map(({ query }) => flag(query)))
     const idsWhere = (condition: string) =>
@@ -108,7 +117,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           SELECT p.id FROM posts p
           WHERE ${condition} AND p.deleted_at IS NULL AND p.id > i.above AND p.id < i.below
             AND (p.reply_to IS NULL OR p.reply_to_author = p.author OR NOT i.without_replies)
-            AND (p.repost_of IS NULL OR NOT i.without_reposts) AND ${isRepostVisible}
+            AND (p.repost_of IS NULL OR NOT i.without_reposts) AND ${reposts}
             AND (p.media IS NOT NULL OR NOT i.only_media)
           ORDER BY p.id ${direction(upwards)} LIMIT i.most
         )`)
@@ -127,13 +136,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
   }
 
-  const authorPages = (upwards: boolean, requests: ReadonlyArray<AuthorPageRequest>) => {
+  const authorPages = (upwards: boolean, requests: ReadonlyArray<AuthorPageRequest>, reposts = isRepostVisible) => {
     const [open, all] = [false, true].map((withPrivate) =>
       requests.filter(({ query }) => query.includePrivate === withPrivate)
     )
-    if (open!.length === 0 || all!.length === 0) return pagesOf(upwards, open!.length === 0, requests)
+    if (open!.length === 0 || all!.length === 0) return pagesOf(upwards, open!.length === 0, requests, reposts)
     return Effect.map(
-      Effect.all([pagesOf(upwards, false, open!), pagesOf(upwards, true, all!)], { concurrency: 2 }),
+      Effect.all([pagesOf(upwards, false, open!, reposts), pagesOf(upwards, true, all!, reposts)], { concurrency: 2 }),
       ([openPages, allPages]) => {
         const next = { open: 0, all: 0 }
         return requests.map(({ query }) => query.includePrivate ? allPages[next.all++]! : openPages[next.open++]!)
@@ -240,9 +249,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           ? Effect.map(authorPages(query.minId > 0n, [{ author, query }]), ([ids]) => ids!)
           : authorPageFor(author, query, query.shownTo)
       ),
-    /** Returns a page for each request, in order. `minId` must be 0, and `shownTo` must be missing. */
+    /**
+     * Returns a page for each request, in order, also with reposts of suspended authors. `minId` must be 0, and `shownTo`
+     * must be missing.
+     */
     authorPages: (requests: ReadonlyArray<AuthorPageRequest>): Stored<ReadonlyArray<ReadonlyArray<PostId>>> =>
-      heavyRead(sql, "TimelineStore.authorPages", authorPages(false, requests)),
+      heavyRead(sql, "TimelineStore.authorPages", authorPages(false, requests, isRepostLive)),
     /**
      * Returns the newest post ids of each author that followers can see. Newest first, at most `limit` an author, not
      * older than `since`.
