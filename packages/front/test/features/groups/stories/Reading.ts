@@ -136,10 +136,12 @@ const groupedNotifications = Effect.fnUntraced(function*({ get }: Reader) {
 const notificationRequests = Effect.fnUntraced(function*({ get }: Reader) {
   const { body } = yield* get("notification requests", "/api/v1/notifications/requests")
   const policy = yield* get("counts", "/api/v2/notifications/policy")
-  const accepted = body.length === 0 ? [] : idsOf((yield* get("notifications", "/api/v1/notifications?limit=80")).body)
+  // A request also counts held invitations to groups, which only clients that name them get.
+  const list = "/api/v1/notifications?limit=80&supported_types[]=group.invitation"
+  const accepted = body.length === 0 ? [] : idsOf((yield* get("notifications", list)).body)
   let total = 0
   for (const { account, notifications_count } of body) {
-    const path = `/api/v1/notifications?limit=80&account_id=${account.id}&include_filtered=true`
+    const path = `${list}&account_id=${account.id}&include_filtered=true`
     const all = yield* get("notifications", path)
     same(Number(notifications_count), all.body.filter(({ id }) => !accepted.includes(BigInt(id))).length, all.label)
     total += Number(notifications_count)
