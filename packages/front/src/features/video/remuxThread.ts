@@ -49,8 +49,21 @@ const packetsOf = async (input: Bunny.Input): Promise<number> => {
   return Math.max(...stats.map(({ packetCount }) => packetCount))
 }
 
+/**
+ * A fragmented MP4 states how long a frame takes to the next one in decoding order. With reordered frames and a varying
+ * rate, that can reach past the last frame, and the library would make it the length of the copy.
+ */
+const endFramesAt = (seconds: number, { tracks }: Bunny.Output): void => {
+  for (const { source } of tracks) {
+    if (!(source instanceof Bunny.EncodedVideoPacketSource)) continue
+    const add = source.add.bind(source)
+    source.add = (packet, meta) =>
+      add(packet.clone({ duration: Math.max(0, Math.min(packet.duration, seconds - packet.timestamp)) }), meta)
+  }
+}
+
 /** Room for the index is reserved at the start of the file. Otherwise the library would hold all packets in memory. */
-const copy = async (input: Bunny.Input, { extension }: Converter.Facts, target: string): Promise<void> => {
+const copy = async (input: Bunny.Input, { extension, seconds }: Converter.Facts, target: string): Promise<void> => {
   const format = extension === "mp3" ? new Bunny.Mp3OutputFormat() : new Bunny.Mp4OutputFormat({ fastStart: "reserve" })
   const output = new Bunny.Output({ format, target: new Bunny.FilePathTarget(target, { chunkSize: cacheBytes }) })
   const room = { maximumPacketCount: await packetsOf(input) }
@@ -66,6 +79,7 @@ const copy = async (input: Bunny.Input, { extension }: Converter.Facts, target: 
     showWarnings: false
   })
   if (!conversion.isValid) throw Converter.needsFfmpeg("this file")
+  endFramesAt(seconds, output)
   await conversion.execute()
 }
 

@@ -75,17 +75,20 @@ const cutOff = /partial file|ended prematurely|Packet corrupt|moov atom not foun
 
 const count = Number(process.env["ROOKERY_CLIPS"] ?? containers.length)
 
+/** A fragmented MP4 in which a reordered frame seems to last past the end. */
+const OVERLAPPING_FRAME = 3_058_511_025
+
 it.live(
   "accepts each whole clip with its length and sound, and refuses each that is cut off",
   () =>
     Effect.scoped(Effect.gen(function*() {
       const clips = yield* Converting.make
       writeFileSync(join(clips.folder, "text.srt"), "1\n00:00:00,000 --> 00:00:12,000\nHello\n")
-      const seed = inject("oracleSeed")
+      const seeds = Array.from({ length: count }, (_, n) => inject("oracleSeed") + n)
       let refused = 0
-      for (let n = 0; n < count; n++) {
-        const random = Seeded.make(seed + n)
-        const { heard, needsNoEncoding, recipe, seconds } = clipOf(random, containers[(seed + n) % containers.length]!)
+      for (const seed of [OVERLAPPING_FRAME, ...seeds]) {
+        const random = Seeded.make(seed)
+        const { heard, needsNoEncoding, recipe, seconds } = clipOf(random, containers[seed % containers.length]!)
         const converters = needsNoEncoding ? ["ffmpeg", "remux"] as const : ["ffmpeg"] as const
         const check = Effect.gen(function*() {
           yield* clips.ffmpeg(`${recipe} whole`)
@@ -110,7 +113,7 @@ it.live(
           }
           refused++
         })
-        yield* Replay.nameSeedOnFailure(Replay.fromSeed(seed + n), check, () => `ffmpeg ${recipe}`)
+        yield* Replay.nameSeedOnFailure(Replay.fromSeed(seed), check, () => `ffmpeg ${recipe}`)
       }
       assert.isAtLeast(refused, Math.floor(count / 3))
     })),
