@@ -26,7 +26,7 @@ const show = (post) => {
   const card = document.getElementById(post.id) ?? document.createElement("article")
   card.id = post.id
   card.innerHTML = find("template").innerHTML
-  // Rookery escapes `content`. Names and own fields are as users sent them, so they must stay text.
+  // Rookery escapes `content`. Names and custom fields are as users sent them, so they must stay text.
   find("h2", card).innerHTML = post.content
   const day = new Date(post.created_at).toLocaleDateString("en", { dateStyle: "medium" })
   find("small", card).textContent = `${post.account.display_name} · ${day} · ${Number(post.custom?.minutes)} minutes`

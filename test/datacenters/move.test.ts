@@ -298,7 +298,7 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
   )
 
   it.effect(
-    "does not begin if a name or address is taken, a group would suffer, or a datacenter is away",
+    "does not begin if a name or address is taken, a group would suffer, or a datacenter is unavailable",
     Effect.fnUntraced(function*() {
       const { deployment, east, west } = yield* Story
       yield* Effect.all([signUp(east, "twin"), signUp(west, "other_twin", "twin@example.org")])

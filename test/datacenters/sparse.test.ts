@@ -133,7 +133,7 @@ describe("sparse datacenters", () => {
       const copies = "SELECT FROM posts UNION ALL SELECT FROM post_counts UNION ALL SELECT FROM post_counts_elsewhere"
       assert.lengthOf(yield* rows(south, `${copies} UNION ALL SELECT FROM remote_likes`), 0)
 
-      // While the owner is away, a post that was read can be liked, and answers say that they are partial.
+      // While the owner is unavailable, a post that was read can be liked, and answers say that they are partial.
       yield* cat.list(`/accounts/${ann.id}/statuses`)
       network.cut("east", "south")
       assert.strictEqual((yield* cat.like(second.id)).favourites_count, 1)

@@ -116,7 +116,7 @@ describe("the single process after its database crashed", () => {
         )
         yield* postUntil(503)
         yield* one.says(new RegExp(`${Logs.names.requestFailed}.*No space left on device`))
-        // Postgres ends by itself when its log needs a new file, but that takes thousands of posts.
+        // Postgres ends by itself when its WAL needs a new segment, but that takes thousands of posts.
         yield* killDatabase(dataDir)
         yield* one.says(
           new RegExp(`${Logs.names.serverEnded}[^]*(${Logs.names.serverEnded}|${Logs.names.serverRestarted})`),

@@ -80,7 +80,7 @@ const faultsOf = (
   return [
     { name: "Redis is slow", ...slow(links.redis), noticed: breakersOpen(members, "redis", 1) },
     {
-      name: "Redis is away",
+      name: "Redis is unavailable",
       begin: redis.stop,
       end: redis.start,
       noticed: Effect.andThen(breakersOpen(members, "redis", 1), readyNames(members, "snapshots"))
@@ -94,14 +94,14 @@ const faultsOf = (
       failing: ["picture"]
     },
     {
-      name: "the object store is away",
+      name: "the object store is unavailable",
       begin: objects.stop,
       end: objects.start,
       noticed: breakersOpen(fronts, "media", 1),
       failing: ["picture"]
     },
     { name: "Postgres is slow", ...slow(links.postgres) },
-    { name: "Postgres is away", begin: postgres.stop, end: postgres.start, ...withoutPostgres },
+    { name: "Postgres is unavailable", begin: postgres.stop, end: postgres.start, ...withoutPostgres },
     {
       name: "Postgres hangs",
       begin: links.postgres.change({ isCut: true }),
@@ -110,7 +110,7 @@ const faultsOf = (
     },
     { name: "NATS is slow", ...slow(links.nats) },
     {
-      name: "NATS is away",
+      name: "NATS is unavailable",
       begin: Effect.andThen(nats.stop, Effect.sleep(4_000)),
       end: nats.start,
       noticed: readyNames(members, "bus")

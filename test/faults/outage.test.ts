@@ -1,4 +1,4 @@
-/** Tests the answers to clients and the log while Postgres is away. */
+/** Tests the answers to clients and the log while Postgres is unavailable. */
 import { assert, describe, it } from "@effect/vitest"
 import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
 import { UNSAFE_BUT_FAST } from "@rookery/cluster/internal/servers/LocalServers"
@@ -49,7 +49,7 @@ const troubleIn = (said: string): ReadonlyArray<{ readonly message: unknown }> =
   said.split("\n").filter((line) => line.startsWith("{")).map((line) => JSON.parse(line))
     .filter(({ level }) => level === "WARN" || level === "ERROR")
 
-describe("while Postgres is away", () => {
+describe("while Postgres is unavailable", () => {
   it.live(
     "writes get an answer in time with a time to retry, and the log stays short",
     () =>

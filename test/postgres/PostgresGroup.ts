@@ -108,7 +108,7 @@ const makeServer = Effect.fnUntraced(function*(
     write,
     /** Shuts down in order. */
     stop,
-    /** Ends all its processes at once, without a checkpoint and without sending the rest of its log. */
+    /** Ends all its processes at once, without a checkpoint and without sending the rest of its WAL. */
     kill: Effect.suspend(() => {
       process.kill(running.server.pid, "SIGQUIT")
       return Effect.andThen(running.server.process.ended, stop)

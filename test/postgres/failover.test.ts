@@ -51,7 +51,7 @@ it.live(
       const first = yield* Visitors.post(ann!, front.url, "first")
       yield* Group.until(Effect.map(home, ({ body }) => JSON.stringify(body).includes(first)))
 
-      // The standby is away. Somebody also cancels the waits, so that the rows become visible.
+      // The standby is unavailable. Somebody also cancels the waits, so that the rows become visible.
       yield* standby.stop
       const writes = ["favourite", "bookmark"].map((what) => `${api}/statuses/${first}/${what}`)
       const firstTries = yield* Effect.forEach(writes, (url) => Effect.forkChild(ask(url, bob!.token, {})))

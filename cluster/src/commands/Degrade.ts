@@ -20,10 +20,10 @@ export const command = Command.make("degrade", flags, ({ level }) =>
     yield* Console.log(
       level === auto
         ? "within two seconds, each front decides again by its load"
-        : `within two seconds, all fronts save work. ${
+        : `within two seconds, all fronts shed load. ${
           meanings[level]
         }.\nA front with too much load does more by itself. \`rookery degrade auto\` ends this`
     )
   }))).pipe(
-    Command.withDescription("Make all fronts save work, before or while too many people come")
+    Command.withDescription("Turn on load shedding on all fronts")
   )

@@ -21,7 +21,7 @@ export interface Watched<R, E = unknown> {
   readonly probe: Effect.Effect<unknown, E, R>
   /** Effect of the outage on users. */
   readonly meanwhile: string
-  /** Opens when the server has been away for two seconds, or is slow. */
+  /** Opens when the server has been unavailable for two seconds, or is slow. */
   readonly breaker?: Breaker
   /** For a server that the process can work without: it is slow if probes take longer than this, in milliseconds. */
   readonly slowMillis?: number

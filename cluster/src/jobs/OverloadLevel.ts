@@ -25,7 +25,10 @@ export const write = (level: Level) =>
       sql`INSERT INTO cluster_settings (name, value) VALUES (${name}, ${level}) ON CONFLICT (name) DO UPDATE SET value = excluded.value`
   )
 
-/** Emits the level within two seconds of a change. Emits nothing while Postgres is away, so that fronts keep the last one. */
+/**
+ * Emits the level within two seconds of a change. Emits nothing while Postgres is unavailable, so that fronts keep the
+ * last one.
+ */
 export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.callback((levels) =>
   Jobs.run(
     { name: "overload-level", everyMillis: lookMillis, sign: WorkSigns.clusterSetting(name), isQuiet: true },
@@ -36,7 +39,7 @@ export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.c
 const busyMin = 0.9
 
 /**
- * Returns a check whether a runner must save work: it has hardly rested since the last check, or an operator has set a
+ * Returns a check whether a runner must shed load: it has hardly rested since the last check, or an operator has set a
  * level.
  */
 export const forRunner = (): Effect.Effect<boolean, never, SqlClient.SqlClient> => {

@@ -63,7 +63,7 @@ export interface EmbeddedPostgres {
 
 const NAME = "PostgreSQL"
 /**
- * How long PostgreSQL may take to start. After a crash it first replays its log, which can take minutes on slow disks
+ * How long PostgreSQL may take to start. After a crash it first replays its WAL, which can take minutes on slow disks
  * and starts again if interrupted. So the limit is high, and a message every ten seconds says that it is still
  * starting.
  */
@@ -192,7 +192,7 @@ const launch = Effect.fnUntraced(function*(prepared: Prepared, port: number) {
 const sayThatItIsSlow = Effect.forever(Effect.delay(
   Effect.annotateLogs(Effect.logWarning(Logs.names.serverSlow), {
     server: NAME,
-    why: "it may be replaying its log after a crash"
+    why: "it may be replaying its WAL after a crash"
   }),
   SLOW_MS
 ))

@@ -112,7 +112,7 @@ describe("DependencyWatch", () => {
           }), name)
       }
       assert.deepStrictEqual((yield* messages).filter((message) => message !== Logs.names.dependencyLost), [
-        "refused while Redis is away"
+        "refused while Redis is unavailable"
       ])
     }))
 

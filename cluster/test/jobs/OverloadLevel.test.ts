@@ -5,7 +5,7 @@ import { inject, vi } from "vitest"
 import * as OverloadLevel from "../../src/jobs/OverloadLevel.ts"
 
 describe("a runner", () => {
-  it.live("saves work while its event loop hardly rests, or an operator has set a level", () =>
+  it.live("sheds load while its event loop hardly rests, or an operator has set a level", () =>
     Effect.gen(function*() {
       const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
       const loop = yield* Effect.acquireRelease(

@@ -2,8 +2,8 @@
  * Detects that this process was paused (SIGSTOP, or a machine that swaps) for so long that its shard locks may be lost.
  *
  * Postgres advisory locks give no fencing token. After a long pause, another runner may own our shards. So reads are
- * refused until a refresh has confirmed the locks, or the cluster has had time to take lost shards away. While Postgres is away the locks are lost too, but then the runner may
- * still read.
+ * refused until a refresh has confirmed the locks, or the cluster has had time to take lost shards away. While Postgres
+ * is unavailable the locks are lost too, but then the runner may still read.
  */
 import { type ShardAccess, state } from "@rookery/observe/internal/ClusterHealth"
 import { Effect, type Scope } from "effect"
@@ -11,7 +11,7 @@ import { Effect, type Scope } from "effect"
 export interface PauseGuard {
   /** Returns false while the locks are uncertain. This holds from the first call after a pause. */
   readonly trusted: () => boolean
-  /** Like `trusted`, but also true while Postgres is away. */
+  /** Like `trusted`, but also true while Postgres is unavailable. */
   readonly mayRead: () => boolean
 }
 

@@ -38,7 +38,7 @@ describe("PauseGuard", () => {
       assert.isTrue(guard.trusted())
     }))
 
-  it.effect("allows only reads while Postgres is away, and nothing once it is back", () =>
+  it.effect("allows only reads while Postgres is unavailable, and nothing once it is back", () =>
     Effect.gen(function*() {
       let access: ShardAccess = "read"
       let losses = 0

@@ -84,7 +84,7 @@ const bounded =
       )
     })
 
-/** Fails at once while Postgres is away. In the runner, the call would wait behind statements that hang. */
+/** Fails at once while Postgres is unavailable. In the runner, the call would wait behind statements that hang. */
 const needsPostgres = <A, E>(call: Effect.Effect<A, E>): Effect.Effect<A, E | ApiError> =>
   Effect.suspend((): Effect.Effect<A, E | ApiError> => {
     if (!Outages.breakers.Postgres.isOpen()) return call

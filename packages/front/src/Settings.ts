@@ -97,7 +97,7 @@ export interface FrontLimits {
   /** Requests that are being answered. Those whose body is still arriving do not count. */
   readonly requestsInFlightMax: number
   /**
-   * How long requests may wait before they start, in milliseconds. Above it the front saves work, and then refuses
+   * How long requests may wait before they start, in milliseconds. Above it the front sheds load, and then refuses
    * requests.
    */
   readonly requestWaitMillisMax: number

@@ -1,7 +1,7 @@
 /**
  * Drops lists of the follow graph when other processes announce a change: a follow, a block, a profile, or a change
  * from another datacenter. Fronts get the same messages. If messages may have been lost, all lists are dropped. While
- * the bus is away, this happens again and again.
+ * the bus is unavailable, this happens again and again.
  */
 import { Bus } from "@rookery/bus/internal/Bus"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
@@ -16,7 +16,7 @@ const decode = Schema.decodeUnknownEffect(Schema.fromJsonString(Invalidation))
 /** Waiting messages. Beyond it, the subscriber learns that messages were lost. */
 const waitingMax = 16_384
 
-/** Oldest lists that an answer may use while the bus is away. */
+/** Oldest lists that an answer may use while the bus is unavailable. */
 const awayMillis = 30_000
 
 /** Most messages are about posts. Looking for these words is much cheaper than decoding. */

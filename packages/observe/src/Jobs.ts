@@ -18,7 +18,7 @@ export interface Job {
   readonly everyMillis: number
   /** Begins with a pause instead of a round. */
   readonly isDelayed?: boolean
-  /** Varies each pause by a fifth, so that processes that start together take turns. */
+  /** Varies each pause by a fifth, so that processes that start together drift apart. */
   readonly hasJitter?: boolean
   /** Open it to end the pause. If that happens during a round, another one follows. */
   readonly due?: Latch.Latch

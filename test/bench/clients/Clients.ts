@@ -31,7 +31,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   ]
   const bare = { name: "a bare server with one batched INSERT", runs: [] as Array<Run> }
   for (let round = 0; round < Math.max(1, whole(options, "rounds", full.rounds)); round++) {
-    // The checkouts take turns in running first, so slow changes of the machine affect both.
+    // The checkouts alternate in running first, so slow changes of the machine affect both.
     for (const { checkout, name, runs } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${name}`)
       runs.push(yield* run(data, { checkout, connections, parts, warmSeconds }, options, options.seed + round))

@@ -20,7 +20,7 @@ export interface Phase extends ClosedLoop.ClosedResult {
   readonly operations: Readonly<Record<string, number>>
   /** The server's resident memory at the end. */
   readonly residentBytes: number
-  /** Bytes of Postgres' log for each request. Only for writes. */
+  /** Bytes of WAL for each request. Only for writes. */
   readonly logBytes?: number
 }
 

@@ -9,7 +9,7 @@ export const of = (url: string, name: string) => ({
     (rows) => rows[0]!.at
   ),
 
-  /** Bytes of log since a position. Leaves out images of pages, whose number depends on the time of checkpoints. */
+  /** Bytes of WAL since a position. Leaves out images of pages, whose number depends on the time of checkpoints. */
   logBytesSince: (position: string) =>
     Effect.map(
       query<{ bytes: number }>(

@@ -55,7 +55,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   for (let i = 0; i < whole(options, "pairs", pairsAtFull); i++) {
     const both = [...args, "--seconds", `${options.seconds}`, "--seed", `${options.seed + i}`, ...more]
     const [before, now] = [costsOf(resolve(other), bench, both), costsOf(own, bench, [...both, ...onlyHere])]
-    // The checkouts take turns in running first, so slow changes of the machine affect both.
+    // The checkouts alternate in running first, so slow changes of the machine affect both.
     const pair = i % 2 === 0
       ? yield* Effect.all({ before, now })
       : yield* Effect.all({ now, before })

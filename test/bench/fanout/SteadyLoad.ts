@@ -53,8 +53,8 @@ const counters = ({ runners }: Cluster) =>
 const leadSeconds = 3
 
 /**
- * Publishes `rate` posts in a second, at random times. The authors take turns, so that the mean number of followers is
- * that of the graph. Fails unless every post reaches every follower.
+ * Publishes `rate` posts in a second, at random times. The authors are used round-robin, so that the mean number of
+ * followers is that of the graph. Fails unless every post reaches every follower.
  */
 export const atRate = Effect.fnUntraced(function*(cluster: Cluster, rate: number, seconds: number, run: string) {
   const { authors, member, seed } = cluster

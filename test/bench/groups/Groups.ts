@@ -42,7 +42,7 @@ const homeOf = ({ frontsUrl }: Bed, { token }: Population.Somebody) =>
     "/timelines/home"
   )
 
-/** The cohorts take turns, so that a change of the machine's speed affects all. The first round warms up. */
+/** The cohorts alternate, so that a change of the machine's speed affects all. The first round warms up. */
 const measureHome = Effect.fnUntraced(function*(bed: Bed, population: Population.Population, options: BenchOptions) {
   yield* Effect.forEach(population.pull.groups, (group) => setMode(bed, group, "pull"), { concurrency: full.groups })
   yield* bed.member.makeResident(cohorts.flatMap((name) => population[name].people), () => {})

@@ -75,7 +75,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const without: Array<Record<Kind, Phase>> = []
   const withOne: Array<Record<Kind, Phase>> = []
   for (let round = 0; round < Math.max(1, whole(options, "rounds", full.rounds)); round++) {
-    // Both runs of a round send the same requests. They take turns at being the first.
+    // Both runs of a round send the same requests. They alternate in running first.
     for (const withReplica of round % 2 === 0 ? [false, true] : [true, false]) {
       yield* say(`round ${round + 1}, ${withReplica ? "with" : "without"} the replica`)
       const runs = withReplica ? withOne : without

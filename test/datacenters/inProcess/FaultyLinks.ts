@@ -35,7 +35,7 @@ export const make = (links: Links["Service"], faults: LinkFaults, random: Seeded
     ...links,
     send: (parcels) =>
       Effect.suspend(() => {
-        if (faults.away) return Effect.fail(noAnswer("the server is away"))
+        if (faults.away) return Effect.fail(noAnswer("the server is unavailable"))
         sent.messages += parcels.length
         for (const { data } of parcels) sent.bytes += data.length
         const isLost = random.chance(faults.lostAnswerShare)

@@ -80,7 +80,7 @@ const decode = (value: unknown): Result.Result<Line, string> => {
   })
 }
 
-/** The text of a post's own fields, if it has any. */
+/** The text of a post's custom fields, if it has any. */
 export const customOf = ({ custom }: Post): Result.Result<string | undefined, string> =>
   Predicate.isNullish(custom) ? Result.succeed(undefined) : CustomFields.textOf(custom)
 

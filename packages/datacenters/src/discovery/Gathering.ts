@@ -1,6 +1,6 @@
 /**
  * Asks all datacenters whose posts have no rows here, at once and with one deadline (decision 204). Each answer is cached
- * by itself, so one datacenter that is away does not make the others answer more often.
+ * by itself, so one datacenter that is unavailable does not make the others answer more often.
  */
 import * as LoadingCache from "@rookery/front/internal/cache/LoadingCache"
 import { Effect } from "effect"

@@ -18,7 +18,7 @@ import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
 import { changeOf, pollKind, type Settings } from "../postgres/Settings.ts"
 import type { PostContent } from "../posts/PostContent.ts"
-import * as LocalNeeds from "../rows/LocalNeeds.ts"
+import * as LocalInterests from "../rows/LocalInterests.ts"
 import * as Retention from "../rows/Retention.ts"
 import {
   type AppliedChanges,
@@ -160,8 +160,8 @@ const make = (settings: Settings) =>
             () => Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes))
           ),
         retention: Retention.read(sql),
-        localNeeds: (owner: number, author: bigint, tag: string) => LocalNeeds.page(sql, owner, author, tag),
-        withoutRow: (ids: ReadonlyArray<PostId>) => LocalNeeds.withoutRow(sql, ids),
+        localInterests: (owner: number, author: bigint, tag: string) => LocalInterests.page(sql, owner, author, tag),
+        withoutRow: (ids: ReadonlyArray<PostId>) => LocalInterests.withoutRow(sql, ids),
         /** Whether no process of an earlier version runs here or in this datacenter, as `TableReplication` last heard. */
         readsReferences: (datacenter: number) =>
           Effect.map(

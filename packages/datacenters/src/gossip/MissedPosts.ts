@@ -1,13 +1,13 @@
 /**
  * Repairs what digests cannot compare: posts that a sparse datacenter needs for reasons which their owner does not know
- * (`LocalNeeds.ts`). It asks the owner for their ids, and fetches those that have no row. A lost edit needs no repair,
- * since fronts ask the owner for newer versions, and digests cover all tombstones.
+ * (`LocalInterests.ts`). It asks the owner for their ids, and fetches those that have no row. A lost edit needs no
+ * repair, since fronts ask the owner for newer versions, and digests cover all tombstones.
  */
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Effect } from "effect"
 import * as DatacenterCalls from "../links/DatacenterCalls.ts"
 import * as ReadRequests from "../messages/requests/ReadRequests.ts"
-import type { Followed } from "../rows/LocalNeeds.ts"
+import type { Followed } from "../rows/LocalInterests.ts"
 import { nameOf } from "../Topology.ts"
 import * as OwnerRequests from "./OwnerRequests.ts"
 import type { Pass } from "./Repair.ts"
@@ -37,7 +37,7 @@ export const fetch = Effect.fnUntraced(function*(pass: Pass, oldest: bigint, to:
   const from = oldest > rowsFrom ? oldest : rowsFrom
   if (!askedOwners.has(origin) || from >= to) return
   for (let author = 0n, tag = "";;) {
-    const followed = yield* gossip.localNeeds(origin, author, tag)
+    const followed = yield* gossip.localInterests(origin, author, tag)
     if (followed.authors.length + followed.tags.length === 0) return
     yield* fetchOf(pass, followed, from, to)
     author = followed.authors.at(-1) ?? author

@@ -8,8 +8,8 @@ import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import type * as Topology from "../Topology.ts"
 
 /**
- * A datacenter that is away, or runs an earlier version, is asked again later. The metrics of the links show such
- * failures.
+ * A datacenter that is unavailable, or runs an earlier version, is asked again later. The metrics of the links show
+ * such failures.
  */
 export const make = (topology: Topology.Linked): OtherInstances => ({
   givesSetupLinks: topology.datacenters.own === 0,

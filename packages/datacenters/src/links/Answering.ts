@@ -40,6 +40,6 @@ export const bounded = (handler: AskHandler): (data: Uint8Array, from: string) =
           )
       ),
       permits.withPermitsIfAvailable(1),
-      Effect.map(Option.getOrElse(() => refused("too many questions at once")))
+      Effect.map(Option.getOrElse(() => refused("too many concurrent requests")))
     )
 }

@@ -28,7 +28,9 @@ export class LinkDown extends Schema.TaggedError<LinkDown>()("LinkDown", {
   reason: Schema.Literals(["down", "nobody", "timeout"])
 }) {}
 
-/** The request was refused: it is too large, there are too many at once, or the handler failed with this reason. */
+/**
+ * The request was refused: it is too large, there are too many concurrent ones, or the handler failed with this reason.
+ */
 export class AskRefused extends Schema.TaggedError<AskRefused>()("AskRefused", {
   datacenter: Schema.String,
   reason: Schema.String

@@ -44,7 +44,7 @@ const count = (datacenter: string, result: "ok" | "refused" | "down" | "nobody" 
 /** Returns the function that sends requests to one datacenter, over our connection in its account. */
 export const asker = (connection: NatsConnection, datacenter: string, state: () => LinkState) => {
   const permits = Semaphore.makeUnsafe(asksUnderWayMax)
-  const busy = new AskRefused({ datacenter, reason: "too many requests at once" })
+  const busy = new AskRefused({ datacenter, reason: "too many concurrent requests" })
   // The link may be up while the processes behind it hang. Different processes answer different kinds of requests.
   const breakers = new Map<string, Breaker.Breaker>()
   let connectedSince = 0

@@ -8,8 +8,8 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { AppliedChanges } from "../gossip/GossipTypes.ts"
 import type { ReplicatedChange } from "../messages/ReplicatedChange.ts"
-import * as Needs from "../rows/Needs.ts"
 import * as Retention from "../rows/Retention.ts"
+import * as RowSelection from "../rows/RowSelection.ts"
 import * as ApplyAccounts from "./ApplyAccounts.ts"
 import { countLikes, counts } from "./ApplyCounts.ts"
 import { edges } from "./ApplyEdges.ts"
@@ -54,7 +54,7 @@ const within = (
   settings: Settings,
   origin: number,
   changes: ReadonlyArray<ReplicatedChange>,
-  arrival: Needs.Arrival
+  arrival: RowSelection.Arrival
 ): Effect.Effect<AppliedChanges, SqlError.SqlError> =>
   Effect.gen(function*() {
     yield* begin(sql, origin)
@@ -70,7 +70,7 @@ const within = (
       settings,
       set,
       arrival.confirmed,
-      isAsked ? yield* Needs.find(sql, settings.datacenters, retention, set, arrival) : Needs.everything
+      isAsked ? yield* RowSelection.find(sql, settings.datacenters, retention, set, arrival) : RowSelection.everything
     )
     yield* countLikes(sql, relations.changedLikes)
     yield* counts(sql, origin, set.Counts)

@@ -18,7 +18,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
 import type { ClaimedFanout, RemotePostEvent } from "../gossip/GossipTypes.ts"
 import { audienceOf, type ReplicatedPost, type ReplicatedTombstone } from "../messages/ReplicatedChange.ts"
-import { everything, type Needs } from "../rows/Needs.ts"
+import { everything, type RowSelection } from "../rows/RowSelection.ts"
 import * as ApplyTags from "./ApplyTags.ts"
 import type { ChangeSet } from "./ChangeSet.ts"
 import { inputOf } from "./PostInput.ts"
@@ -49,10 +49,15 @@ export interface AppliedPosts {
   readonly fanout?: ClaimedFanout
 }
 
-const classify = (set: ChangeSet, standing: ReadonlyMap<PostId, number>, oldBelow: bigint, needs: Needs): Sorted => {
+const classify = (
+  set: ChangeSet,
+  standing: ReadonlyMap<PostId, number>,
+  oldBelow: bigint,
+  selection: RowSelection
+): Sorted => {
   const { deliver = [], skip = [], store = [] } = Object.groupBy(
     set.Post.filter(({ id }) => !standing.has(id)),
-    needs.of
+    selection.of
   )
   const isLive = ({ id }: ReplicatedTombstone) => (standing.get(id) ?? 0) > 0
   return {
@@ -296,11 +301,11 @@ const oldBelowOf = (settings: Settings, confirmed: boolean, now: number): bigint
 /** Writes the hashtags that need rows. A backfill of a hashtag also adds it to posts that have a row already. */
 const writeTags = (
   sql: SqlClient.SqlClient,
-  needs: Needs,
+  selection: RowSelection,
   added: ReadonlyArray<ReplicatedPost>,
   edited: ReadonlyArray<ReplicatedPost>
 ) => {
-  const narrowed = (change: ReplicatedPost): ReplicatedPost => ({ ...change, tags: needs.tagsOf(change) })
+  const narrowed = (change: ReplicatedPost): ReplicatedPost => ({ ...change, tags: selection.tagsOf(change) })
   return ApplyTags.updateTags(sql, added.map(narrowed), edited.map(narrowed))
 }
 
@@ -317,23 +322,23 @@ export const posts = (
   settings: Settings,
   set: ChangeSet,
   confirmed: boolean,
-  needs: Needs = everything
+  selection: RowSelection = everything
 ): Sql<AppliedPosts> =>
   Effect.gen(function*() {
     const now = yield* Clock.currentTimeMillis
     const standing = yield* standingOf(sql, set)
-    const sorted = classify(set, standing, oldBelowOf(settings, confirmed, now), needs)
+    const sorted = classify(set, standing, oldBelowOf(settings, confirmed, now), selection)
     const { early, edited, ended, fresh, stored, unknownOld } = sorted
     // Posts without rows may still be in caches and streams. Answers to requests are no news to those.
     const passing = confirmed ? [] : sorted.skipped
-    const withoutRows = needs.isSparse ? [...passing.filter(({ version }) => version > 1), ...early] : []
-    const expired = withoutRows.filter(needs.mayHaveExpired)
+    const withoutRows = selection.isSparse ? [...passing.filter(({ version }) => version > 1), ...early] : []
+    const expired = withoutRows.filter(selection.mayHaveExpired)
     if (early.length > 0) yield* insertTombstones(sql, early)
     const goneFrom = yield* ApplyTags.deletionEventsOf(sql, ended)
     if (ended.length > 0) yield* markDeleted(sql, ended)
     if (stored.length > 0) yield* sql`WITH ${inputOf(sql, stored)}, ${sql.literal(rowsOfInput)} SELECT`
     const fanned = fresh.length > 0
-      ? yield* insert(sql, fresh, now, needs.isSparse ? sharedRow : rowForEach("fanned i"))
+      ? yield* insert(sql, fresh, now, selection.isSparse ? sharedRow : rowForEach("fanned i"))
       : []
     yield* leaveConversations(sql, edited)
     if (edited.length > 0) yield* update(sql, edited)
@@ -341,10 +346,10 @@ export const posts = (
     if (known.length > 0) yield* addGroups(sql, known)
     const inGroups = [...fresh, ...edited].filter(isInGroup).map(({ id }) => id)
     if (expired.length > 0) yield* announceWithoutRows(sql, expired)
-    const unchanged = needs.isSparse && confirmed
+    const unchanged = selection.isSparse && confirmed
       ? set.Post.filter(({ id, version }) => standing.get(id) === version)
       : []
-    yield* writeTags(sql, needs, [...fresh, ...stored, ...unchanged], edited)
+    yield* writeTags(sql, selection, [...fresh, ...stored, ...unchanged], edited)
     const mentioning = yield* updateMentions(sql, settings, [...fresh, ...edited], edited)
     const isOwn = (id: bigint | null): boolean => id !== null && Datacenters.isOwn(settings.datacenters, id)
     const reposting = fresh.filter((change) => isOwn(change.repostOf)).map((change) => change.id)
@@ -361,10 +366,10 @@ export const posts = (
       ),
       ...goneFrom,
       // The delivery remembers the timelines that recent posts went to.
-      ...(needs.isSparse ? [...early, ...ended] : []).filter(({ id }) => !withEvents.has(id))
+      ...(selection.isSparse ? [...early, ...ended] : []).filter(({ id }) => !withEvents.has(id))
         .map(({ id }): RemotePostEvent => ({ id, kind: "delete", timelines: [], recipients: [] }))
     ]
-    const isClaimed = needs.isSparse && fanned.length > 0
+    const isClaimed = selection.isSparse && fanned.length > 0
     return {
       unknownOldPosts: unknownOld,
       changedPosts: [...edited, ...ended, ...withoutRows].map((change) => change.id),

@@ -29,7 +29,7 @@ export const Fetch = Rpc.make("Fetch", {
 
 /**
  * Gives a post a row, because somebody is about to act on it. `changes` has its announcement and its poll, as its owner
- * sent them (`encodeChanges`). So this works while the owner is away. A deleted post gets none.
+ * sent them (`encodeChanges`). So this works while the owner is unavailable. A deleted post gets none.
  */
 export const Keep = Rpc.make("Keep", { payload: { id: PostId, changes: Schema.Uint8Array }, error: Unavailable })
 

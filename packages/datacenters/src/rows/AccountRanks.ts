@@ -27,7 +27,10 @@ export const save = (sql: SqlClient.SqlClient, totals: ReadonlyArray<ReadRequest
       last_status_at = timestamptz 'epoch' + c.at * interval '1 millisecond'
     FROM changed c WHERE a.account = c.account`
 
-/** Copies the counters of the next accounts above `after`. Returns where to go on. Owners that are away are left out. */
+/**
+ * Copies the counters of the next accounts above `after`. Returns where to go on. Owners that are unavailable are left
+ * out.
+ */
 export const step = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, context: GossipContext, after: bigint) {
   const { askedOwners } = yield* context.gossip.retention
   if (askedOwners.size === 0) return 0n

@@ -1,7 +1,7 @@
 /**
  * Fetches the recent posts of an author, a group or a hashtag that has got its first follower or list here. Triggers
- * queue the work in `backfills`. The posts get rows without fan-out or notifications (Needs.ts); the followers' home
- * timelines load again instead.
+ * queue the work in `backfills`. The posts get rows without fan-out or notifications (RowSelection.ts); the followers'
+ * home timelines load again instead.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -85,7 +85,7 @@ export const step = Effect.fnUntraced(
   }
 )
 
-/** `wake` looks for new outbox rows. Backfills of an owner that is away wait for it. */
+/** `wake` looks for new outbox rows. Backfills of an owner that is unavailable wait for it. */
 export const start = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, wake: () => void) {
   const sql = yield* SqlClient.SqlClient
   const stepIfReachable = (owner: number) =>

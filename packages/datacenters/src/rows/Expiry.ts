@@ -22,7 +22,10 @@ const noticeMillis = 2_000
 const isAsked = (id: string): string => `home_of(${id}) IN (SELECT number FROM gossip_datacenters WHERE answers_reads)`
 const has = (rows: string): string => `EXISTS (SELECT FROM ${rows} OFFSET 0)`
 
-/** Conditions that keep the remote post `p`: it concerns this datacenter (Needs.ts), or somebody here has acted on it. */
+/**
+ * Conditions that keep the remote post `p`: it concerns this datacenter (RowSelection.ts), or somebody here has acted
+ * on it.
+ */
 const reasons = [
   isMessageOrInPrivateGroup("p"),
   ...["p.reply_to", "p.repost_of", "p.conversation", groupOf("p")].map((id) =>

@@ -1,6 +1,6 @@
 /**
  * What owners last told this front about their posts: the announcement, the poll and the counters. So a post needs no
- * row to be shown. While its owner is away, the last state serves.
+ * row to be shown. While its owner is unavailable, the last state serves.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"

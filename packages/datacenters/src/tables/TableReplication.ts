@@ -43,7 +43,7 @@ const round = (topology: Topology.Linked, { levels, rows, sql }: Stores, from: n
     yield* Effect.all(results, { discard: true })
     return behind.length > 0 ? Jobs.after(0) : undefined
   }).pipe(
-    // The metrics of the links show a datacenter that is away. One of an earlier version does not answer either.
+    // The metrics of the links show a datacenter that is unavailable. One of an earlier version does not answer either.
     Effect.catchTag("DatacenterUnreachable", () => Effect.void)
   )
 

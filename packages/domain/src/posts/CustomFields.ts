@@ -1,5 +1,5 @@
 /**
- * An app's own fields on a post: a JSON object that the server returns and never interprets. `parts` holds it as a
+ * An app's custom fields on a post: a JSON object that the server returns and never interprets. `parts` holds it as a
  * text, since `jsonb` would reorder its keys and refuse U+0000.
  */
 import { Predicate, Result } from "effect"

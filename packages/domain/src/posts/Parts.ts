@@ -17,7 +17,7 @@ const fields = {
   card: Card,
   /** The original time of an imported post, in milliseconds since 1970. Its id may hold it only roughly (ids/PastIds.ts). */
   createdAt: Schema.Int,
-  /** An app's own fields, as the text of a JSON object (CustomFields.ts). */
+  /** An app's custom fields, as the text of a JSON object (CustomFields.ts). */
   custom: Schema.String,
   /** An app's own id for the post (ExternalIds.ts). It never changes. */
   externalId: Schema.String,

@@ -1,7 +1,7 @@
 /**
- * Runs a few tasks at a time. Waiting tasks take turns by key (an account or a network), so a client with many tasks
- * delays only itself. For tasks that occupy a thread or a connection for long: password hashes, pictures, pages and
- * searches.
+ * Runs a few tasks at a time. Waiting tasks run round-robin by key (an account or a network), so a client with many
+ * tasks delays only itself. For tasks that occupy a thread or a connection for long: password hashes, pictures, pages
+ * and searches.
  */
 import { Effect } from "effect"
 import { type ApiError, unavailable } from "../http/Errors.ts"

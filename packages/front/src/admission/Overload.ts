@@ -16,7 +16,7 @@ export type LevelsByHand = Stream.Stream<Levels.Level>
 export interface Overload {
   /** The level now: by hand or by load, whichever is higher. */
   readonly level: () => Levels.Level
-  /** Whether routes must save work, with an older or a simpler answer. */
+  /** Whether routes must shed load, with an older or a simpler answer. */
   readonly isSaving: () => boolean
   /**
    * Notes that a request came while `underWay` others run. Returns whether `admits` must decide about it. On a quiet
@@ -105,7 +105,7 @@ export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level)
       update()
     },
     observe: (waitMillis: number, busyShare: number, now: number): void => {
-      // First save work. Refuse requests if that does not help.
+      // First shed load with simpler answers. Refuse requests if that does not help.
       const isGettingWorse = admission.observe(waitMillis, busyShare, level !== "normal")
       const isLong = waitMillis > waitMillisMax
       if (isLong) longWaits++
@@ -126,7 +126,7 @@ export const makeState = (waitMillisMax: number, onChange: (level: Levels.Level)
   }
 }
 
-/** How long a front must save work before the log says so, in milliseconds. Short peaks are not worth a line. */
+/** How long a front must shed load before the log says so, in milliseconds. Short peaks are not worth a line. */
 const savingLogMillis = 10_000
 
 /** Returns a function that gets the level after each measurement, and returns the line to log, if any. */

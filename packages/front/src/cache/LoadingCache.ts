@@ -175,8 +175,8 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     return {
       all: (keys) =>
         Effect.suspend(() => {
-          // While Postgres is away, expired entries are better than none. They look fresh then, so nothing reloads them
-          // ahead.
+          // While Postgres is unavailable, expired entries are better than none. They look fresh then, so nothing
+          // reloads them ahead.
           const now = performance.now() - WithoutDatabase.graceMillis()
           const values: Array<V | undefined> = new Array(keys.length)
           let missing: Array<number> | undefined

@@ -15,7 +15,7 @@ const atStart = <A>(load: Effect.Effect<A, StoreError>): Effect.Effect<A> =>
   Effect.orDie(Effect.retry(load, { times: 30, schedule: Schedule.spaced(checkMillis) }))
 
 export interface Watched<A> {
-  /** The last value stays in use while Postgres is away. */
+  /** The last value stays in use while Postgres is unavailable. */
   readonly current: () => A
   /** Loads the value now. Call it after a write, so that this front shows the change at once. */
   readonly reload: Effect.Effect<void, StoreError>

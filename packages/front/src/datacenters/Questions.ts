@@ -8,7 +8,7 @@ import type { DatacenterUnreachable } from "../features/auth/Registry.ts"
 export interface Gathered<A> {
   /** In the order of the topology. */
   readonly answers: ReadonlyArray<{ readonly datacenter: number; readonly answer: A }>
-  /** Those that are away, are too slow, or run a release that does not know the question. */
+  /** Those that are unavailable, are too slow, or run a release that does not know the question. */
   readonly missing: ReadonlyArray<{ readonly datacenter: number; readonly error: DatacenterUnreachable }>
 }
 

@@ -61,7 +61,7 @@ export const timedOut = () =>
 const retrySeconds = [5, 6, 7, 8, 9, 10, 11, 12, 13, 14]
 
 const overloadErrors = retrySeconds.map((retryAfter) =>
-  new ApiError({ status: 503, error: "Too many people are here at the moment, try again in some seconds", retryAfter })
+  new ApiError({ status: 503, error: "The server is overloaded, try again in a few seconds", retryAfter })
 )
 
 /** Returns a 503 for a request that is refused so that others work. */

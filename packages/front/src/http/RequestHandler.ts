@@ -65,7 +65,7 @@ const withoutSlash = (path: string): string => path.length > 1 && path.endsWith(
 
 const tooManyAtOnce = new ApiError({
   status: 429,
-  error: "Too many requests at once, try again shortly",
+  error: "Too many concurrent requests, try again shortly",
   retryAfter: 1
 })
 

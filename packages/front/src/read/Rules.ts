@@ -197,7 +197,7 @@ const addPrivate = (viewer: Account, item: Hydrated, authors: Array<AccountId>):
 
 /**
  * Loads which authors the viewer follows, only for authors of private posts, and for limited ones and groups where that matters.
- * While Postgres is away, cached followees must do.
+ * While Postgres is unavailable, cached followees must do.
  */
 const followsAmong = (
   { blocksAndMutes, follows }: Relations,

@@ -1,7 +1,7 @@
 /**
  * Loads what viewers did with posts: likes, reposts, bookmarks, mutes and votes. Adds which of their filters match, and
  * the apps that sent their own posts. Most pages find their states in a cache (Interactions.ts). For the others, one
- * query serves many viewers. While Postgres is away, pages lack these states.
+ * query serves many viewers. While Postgres is unavailable, pages lack these states.
  */
 import * as Filters from "@rookery/domain/internal/filters/Filters"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"

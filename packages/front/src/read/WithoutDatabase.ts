@@ -1,4 +1,4 @@
-/** What a front does to answer reads from memory while Postgres is away (decision 155). */
+/** What a front does to answer reads from memory while Postgres is unavailable (decision 155). */
 import * as Outages from "@rookery/observe/internal/Outages"
 import { Effect } from "effect"
 
@@ -15,7 +15,8 @@ export const isActive = (): boolean => Outages.isDown("Postgres")
 export const graceMillis = (): number => isActive() && !Outages.isDown("NATS") ? graceMillisMax : 0
 
 /**
- * Runs a query, or returns `fallback` while Postgres is away. Never use it for data that decides who may see something.
+ * Runs a query, or returns `fallback` while Postgres is unavailable. Never use it for data that decides who may see
+ * something.
  */
 export const orElse = <A, E>(query: Effect.Effect<A, E>, fallback: A): Effect.Effect<A, E> =>
   isActive() ? Effect.succeed(fallback) : query

@@ -65,7 +65,7 @@ describe("the level of overload", () => {
     assert.strictEqual(state.level(), "core")
   })
 
-  it("is logged at once, except that a front may save work for some seconds by itself", () => {
+  it("is logged at once, except that a front may shed load for some seconds by itself", () => {
     const logged = (...steps: ReadonlyArray<readonly [Level, now: number, isByHand?: boolean]>) => {
       const lineFor = Overload.makeLog()
       return steps.map(([level, now, isByHand = false]) => lineFor(level, isByHand, now) !== undefined)
@@ -108,7 +108,7 @@ describe("the level of overload", () => {
     assert.deepStrictEqual(levels, [])
   })
 
-  it("first saves work, then refuses requests, and falls after three quiet seconds", () => {
+  it("first sheds load, then refuses requests, and falls after three quiet seconds", () => {
     const { levels, live, state } = make()
     live(0, 40, 50)
     assert.deepStrictEqual(levels, ["saving"])

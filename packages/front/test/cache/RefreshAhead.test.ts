@@ -42,7 +42,7 @@ describe("entries of a cache", () => {
       const { batches, read, reloads } = yield* make
       read(16_000, "a", "b", "c", "d", "e", "f")
       assert.deepStrictEqual(batches(), ["abc"])
-      yield* Deferred.fail(reloads[0]!.end, "the database is away")
+      yield* Deferred.fail(reloads[0]!.end, "the database is unavailable")
       read(16_001, "g", "h", "i")
       assert.deepStrictEqual(batches(), ["abc", "ghi"])
     }))

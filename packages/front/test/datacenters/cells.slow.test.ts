@@ -62,7 +62,7 @@ const members = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: 
   assert.strictEqual((yield* change(tokens[1]!, "robert@rookery.example")).status, 200)
   assert.strictEqual((yield* change(tokens[0]!, "bob@rookery.example")).status, 200)
 
-  // Nobody gets an address while the cell that has it is away.
+  // Nobody gets an address while the cell that has it is unavailable.
   const away = yield* cellOf(fixture, "cat")
   cutOff(fixture, away)
   assert.strictEqual((yield* applies[(away + 1) % 3]!("copycat", { email: "cat@rookery.example" })).status, 503)

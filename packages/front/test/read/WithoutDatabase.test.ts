@@ -6,7 +6,7 @@ import * as LoadingCache from "../../src/cache/LoadingCache.ts"
 import { eventually, withFront } from "../fixtures/FrontFixture.ts"
 import { outageOf } from "../fixtures/Outage.ts"
 
-describe("while Postgres is away", () => {
+describe("while Postgres is unavailable", () => {
   it.live("a cache uses expired entries, but not invalidated ones, and none without the bus", () =>
     Effect.gen(function*() {
       let loads = 0

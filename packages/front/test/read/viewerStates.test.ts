@@ -106,7 +106,7 @@ describe("the viewer state of a page", () => {
       })
     ))
 
-  it.live("does not come from the cache while the bus is away", () =>
+  it.live("does not come from the cache while the bus is unavailable", () =>
     withFront(() =>
       Effect.gen(function*() {
         let isAway = false

@@ -83,8 +83,8 @@ const save = (id: bigint, { accounts, community, influence }: GraphScores, progr
   })
 
 /**
- * Shows the progress until the run is replaced. Goes on while the database is away: the run itself decides whether it
- * can continue.
+ * Shows the progress until the run is replaced. Goes on while the database is unavailable: the run itself decides
+ * whether it can continue.
  */
 const keepReporting = (id: bigint, progress: Progress) =>
   Effect.gen(function*() {

@@ -4,7 +4,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import { operation } from "../db/Statement.ts"
 import type { StoreError } from "../StoreError.ts"
 
-/** These writes take turns, so that each can count the rows before it adds one. */
+/** These writes are serialized, so that each can count the rows before it adds one. */
 export const inTurn =
   (sql: SqlClient.SqlClient) =>
   <A>(name: string, write: Effect.Effect<A, SqlError.SqlError>): Effect.Effect<A, StoreError> =>

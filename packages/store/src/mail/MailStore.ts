@@ -28,7 +28,7 @@ export interface DueMail extends NewMail {
   readonly createdAt: number
 }
 
-/** Maximum number of waiting mails. It only matters while the mail server is away, or during an attack. */
+/** Maximum number of waiting mails. It only matters while the mail server is unavailable, or during an attack. */
 export const mailsMax = 10_000
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("MailStore", {

@@ -95,7 +95,7 @@ export const acquire = (settings: Connection) =>
 export const attemptAlways = <A>(operation: string, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.tryPromise({ try: run, catch: (cause) => new StoreError({ operation, cause }) })
 
-/** Runs commands. Fails at once while Redis is away or slow. */
+/** Runs commands. Fails at once while Redis is unavailable or slow. */
 export const attempt = <A>(operation: string, run: () => Promise<A>): Effect.Effect<A, StoreError> =>
   Effect.suspend(() => {
     const breaker = Outages.breakers.Redis

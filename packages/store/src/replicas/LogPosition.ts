@@ -15,7 +15,7 @@ export const identityColumns = `(SELECT system_identifier FROM pg_control_system
   current_database()::text AS database, current_schema()::text AS schema`
 
 export interface LogPosition extends Identity {
-  /** Bytes since the start of the log. They can be compared only within one timeline. */
+  /** Bytes since the start of the WAL. They can be compared only within one timeline. */
   readonly bytes: bigint
   /** Postgres starts a new timeline at each promotion. */
   readonly timeline: number
@@ -30,8 +30,8 @@ const readMillisMax = 2_000
  * Reads a position after all commits that are visible now. Fails on a server that is not a primary.
  *
  * A commit is normally flushed before it is visible, and standbys get all that is flushed. With
- * `synchronous_commit = off` it is not, and an idle primary may not send the end of its log for many seconds. An empty
- * message then flushes the log and marks its end.
+ * `synchronous_commit = off` it is not, and an idle primary may not send the end of its WAL for many seconds. An empty
+ * message then flushes the WAL and marks its end.
  */
 export const read = (primary: SqlClient.SqlClient): Effect.Effect<LogPosition, SqlError.SqlError> =>
   Effect.gen(function*() {

@@ -1,4 +1,4 @@
-/** Decides whether the server behind a connection has all the data that the primary had at a position of its log. */
+/** Decides whether the server behind a connection has all the data that the primary had at a WAL position. */
 import { Effect } from "effect"
 import type { SqlConnection, SqlError } from "effect/sql"
 import { type Identity, identityColumns, type LogPosition } from "./LogPosition.ts"

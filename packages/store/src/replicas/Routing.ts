@@ -30,7 +30,7 @@ export const hasReplicas = (primary: SqlClient.SqlClient): boolean => attached.h
 
 let turn = 0
 
-/** Equally loaded replicas take turns, so that all have warm caches. */
+/** Equally loaded replicas are used round-robin, so that all have warm caches. */
 const leastLoaded = (replicas: ReadonlyArray<Replica.Replica>): Replica.Replica | undefined => {
   const lowest = Math.min(...replicas.map((replica) => replica.load()))
   const idlest = replicas.filter((replica) => replica.load() === lowest)

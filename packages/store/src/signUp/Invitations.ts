@@ -113,7 +113,7 @@ export const make = (sql: SqlClient.SqlClient) => {
   })
 
   const setUse = Effect.fnUntraced(function*({ account, invitation: { id }, isUsed }: InvitationUse) {
-    // Sign-ups take turns here. Each later statement sees the uses of those before.
+    // Sign-ups are serialized here. Each later statement sees the uses of those before.
     yield* sql`SELECT 1 FROM invitations WHERE id = ${id} FOR UPDATE`
     yield* sql`DELETE FROM invitation_uses WHERE invitation = ${id} AND account = ${account}`
     if (!isUsed) return true

@@ -1,7 +1,7 @@
 /**
  * The queue of clips that wait for their conversion. The attachment stays pending (AttachmentStore.ts) until its job
- * finishes. Each account has one job running at most, and accounts take turns. The first of a job's `objects` is its
- * source.
+ * finishes. Each account has one job running at most, and accounts are served round-robin. The first of a job's
+ * `objects` is its source.
  */
 import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
 import type { Clip } from "@rookery/domain/internal/media/Media"

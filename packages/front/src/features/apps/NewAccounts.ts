@@ -37,7 +37,7 @@ const elsewhere = unavailable("Another cell has this account, try again", 1)
 export const requireHere = (deps: Pick<Deps, "registry">, account: AccountId): Effect.Effect<void, ApiError> =>
   Cells.isHere(deps, account) ? Effect.void : Effect.fail(elsewhere)
 
-/** Each creation asks other cells for its name, and those answer a limited number of questions at once. */
+/** Each creation asks other cells for its name, and those answer a limited number of concurrent requests. */
 const atOnceInCell = 16
 
 /** In a cell, creates only accounts whose id the app's cell has given to this one. */

@@ -155,7 +155,7 @@ const makeCache = (entriesMax: number, millis: number) => {
   const noteChange = (account: bigint): void => {
     const now = performance.now()
     for (const [other, at] of changes) {
-      // Expired entries may still be used while Postgres is away. Remember their changes until the map is full.
+      // Expired entries may still be used while Postgres is unavailable. Remember their changes until the map is full.
       if (at > now - millis - (changes.size < changesMax ? WithoutDatabase.graceMillisMax : 0)) break
       forgottenAt = at
       changes.delete(other)

@@ -42,7 +42,7 @@ export interface Instance {
   readonly others: OtherInstances
 }
 
-/** The last values stay in use while Postgres is away. */
+/** The last values stay in use while Postgres is unavailable. */
 const failure = "the server's settings could not be reloaded"
 
 /** Follows changes until the scope closes. */

@@ -1,4 +1,4 @@
-/** The state that `/ready` of a front shows: whether it should get requests, and which dependencies are away. */
+/** The state that `/ready` of a front shows: whether it should get requests, and which dependencies are unavailable. */
 import * as Dependencies from "@rookery/observe/internal/Dependencies"
 import { hardTimeout } from "@rookery/observe/internal/HardTimeout"
 import * as Metrics from "@rookery/observe/internal/Metrics"

@@ -33,7 +33,7 @@ import * as MediaSchemas from "../media/MediaSchemas.ts"
 
 /** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
 const parts = (): Fields => ({
-  custom: about(optional(map(Anything)), "The app's own fields, as it sent them"),
+  custom: about(optional(map(Anything)), "The app's custom fields, as it sent them"),
   external_id: about(optional(Text), "The app's own id for the post")
 })
 

@@ -203,7 +203,7 @@ const fields = {
   allowed_mentions: "If the text mentions other accounts than these, the post is refused",
   poll: "A post cannot have both a poll and attachments",
   custom:
-    "The app's own fields: a JSON object of at most 4,096 bytes. An edit keeps, replaces or (with null) removes it"
+    "The app's custom fields: a JSON object of at most 4,096 bytes. An edit keeps, replaces or (with null) removes it"
 }
 
 const refused = Output.json(PostSchemas.InvalidStatus, "A field is invalid", 422)

@@ -104,7 +104,7 @@ const failed = (cause: Cause.Cause<unknown>): Effect.Effect<void> => {
 
 /**
  * Checks the timeline of the person who read last, every `homeCheckMillis`. Posts younger than `homeSettleMillis` do
- * not count, and looks are that far apart. Pauses while the front saves work.
+ * not count, and looks are that far apart. Pauses while the front sheds load.
  */
 export const start = (
   deps: Needs,

@@ -63,7 +63,7 @@ const convert = Effect.fnUntraced(function*(needs: Needs, job: Conversion) {
   else yield* objects.remove([key])
 }, Effect.scoped)
 
-/** Ends when the work is in vain. Work goes on while Postgres is away, since a stale attempt cannot finish. */
+/** Ends when the work is in vain. Work goes on while Postgres is unavailable, since a stale attempt cannot finish. */
 const keepClaim = ({ conversions }: Needs, job: Conversion): Effect.Effect<unknown> =>
   Effect.repeat(
     Effect.delay(

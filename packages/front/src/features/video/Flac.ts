@@ -133,7 +133,7 @@ export interface Sound {
   /** Samples per second. */
   readonly rate: number
   readonly channels: number
-  /** Pieces of samples with 16 bits, in which the channels take turns. Throws at a damaged one. */
+  /** Pieces of samples with 16 bits, with interleaved channels. Throws at a damaged one. */
   readonly pieces: Iterable<Int16Array>
 }
 

@@ -27,7 +27,9 @@ const membersOnly = new Withheld({ reason: "the server is for members only, and 
 const unavailable = new Withheld({ reason: "the datacenter of its subject does not answer", isTemporary: true })
 
 type Rendered<A> = Effect.Effect<A, StoreError | Withheld>
-/** Returns JSON. Statuses stay text throughout, since their own fields may have numbers that a double cannot hold. */
+/**
+ * Returns JSON. Statuses stay text throughout, since their custom fields may have numbers that a double cannot hold.
+ */
 type Render = (deps: Needs, hook: Hook, delivery: Delivery) => Rendered<string>
 
 const accountRow = (deps: Needs, id: bigint): Rendered<AccountRow> =>

@@ -54,7 +54,7 @@ const manyDigits = /[0-9]{16}/
 export const parseLossless = (text: string): unknown => {
   if (!manyDigits.test(text)) return JSON.parse(text)
   const value = JSON.parse(text, keepDigits)
-  // An app's own fields come back as they were sent, so a number in them must not become a string.
+  // An app's custom fields come back as they were sent, so a number in them must not become a string.
   return typeof value?.custom === "object" ? { ...value, custom: JSON.parse(text).custom } : value
 }
 

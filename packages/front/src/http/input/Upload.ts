@@ -59,7 +59,7 @@ const exceeds = (what: string, bytesMax: number): ApiError =>
   new ApiError({ status: 413, error: `${what} too large (maximum is ${megabytes(bytesMax)})`, close: true })
 const full = new ApiError({
   status: 503,
-  error: "Too many uploads at once, try again shortly",
+  error: "Too many concurrent uploads, try again shortly",
   retryAfter,
   close: true
 })

@@ -115,7 +115,7 @@ describe("tokens", () => {
       assert.deepStrictEqual(batchSizes, [1, 1])
     }))
 
-  it.live("outlive their cache entry while Postgres is away, unless their account has changed since", () =>
+  it.live("outlive their cache entry while Postgres is unavailable, unless their account has changed since", () =>
     Effect.gen(function*() {
       const { batchSizes, store } = makeStore([token("a", 1n), token("b", 2n), token("c", 3n)])
       const tokens = yield* Tokens.make(store, 100, 1)

@@ -168,7 +168,7 @@ describe("For you", () => {
           yield* hasSources(other, pushed, ["followees_engaged"])
 
           const more = yield* Effect.forEach([one, two, other], (author) => client.post(author, "newer"))
-          // A front that saves work keeps the lists that it has.
+          // A front that sheds load keeps the lists that it has.
           yield* hasSources(me, more[2], ["small_account"])
           yield* Queue.offer(levels, "saving")
           const isPopular = ({ headers }: { headers: Headers }) => headers.get("x-rookery-degraded") === "popular"

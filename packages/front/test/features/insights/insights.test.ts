@@ -100,7 +100,7 @@ it.live("measures, dimensions and retention count what happened, and trends foll
       assert.deepStrictEqual(log.map(({ action }) => action), ["approve_trend", "change_settings", "reject_trend"])
     }), { limits: SearchAndTrends.limits }))
 
-it.live("figures add up the datacenters, and name one that is away", () =>
+it.live("figures add up the datacenters, and name one that is unavailable", () =>
   withDatacenters((fixture) =>
     Effect.gen(function*() {
       const [east, west] = fixture.all

@@ -1,4 +1,4 @@
-/** Tests an app's own fields and ids on posts. */
+/** Tests an app's custom fields and ids on posts. */
 import { assert, it } from "@effect/vitest"
 import * as Sweep from "@rookery/store/internal/db/Sweep"
 import { Effect } from "effect"
@@ -13,7 +13,7 @@ const custom = JSON.parse(text)
 const shown = `"custom":${text}`
 const inAnHour = () => new Date(Date.now() + 3_600_000).toISOString()
 
-it.live("own fields come back unchanged in answers, streams, edits and scheduled posts", () =>
+it.live("custom fields come back unchanged in answers, streams, edits and scheduled posts", () =>
   withFront((client) =>
     Effect.gen(function*() {
       const { token } = yield* client.signUp("ann")
@@ -49,7 +49,7 @@ it.live("own fields come back unchanged in answers, streams, edits and scheduled
     })
   ))
 
-it.live("own fields that could not come back unchanged are refused", () =>
+it.live("custom fields that could not come back unchanged are refused", () =>
   withFront((client) =>
     Effect.gen(function*() {
       const { token } = yield* client.signUp("ann")

@@ -5,7 +5,7 @@
  * reports success. A repeat of the write then finds its row, writes nothing, and so waits for nothing. Therefore, if
  * the server has synchronous standbys:
  *
- * - Each statement that may write runs in a transaction, and each transaction writes to the log. Its commit so waits
+ * - Each statement that may write runs in a transaction, and each transaction writes WAL. Its commit so waits
  *   for all earlier ones, also if it changed no row.
  * - We never cancel a commit. It stays invisible until it is safe, so that no cache or actor can learn of it.
  * - A commit that somebody else cancelled fails. `PrimaryWatch` then holds back reads too.

@@ -66,7 +66,7 @@ const checkState = Effect.fnUntraced(function*(primary: Primary, session: Sessio
   return yield* Session.connectionError(reason)
 })
 
-/** Waits for the standbys. While they are overdue, the pool runs no statement, as if the server were away. */
+/** Waits for the standbys. While they are overdue, the pool runs no statement, as if the server were unavailable. */
 const checkStandbys = (primary: Primary, session: Session.Session) => {
   const hold = Effect.delay(primary.gate.close, overdueMillis)
   const meanwhile = Effect.all([hold, Effect.forever(searchOnce(primary))], { concurrency: 2 })

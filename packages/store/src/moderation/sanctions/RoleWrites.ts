@@ -6,7 +6,7 @@ import type { SqlClient, SqlError } from "effect/sql"
 import * as ModerationLog from "../ModerationLog.ts"
 import type { AuditInfo } from "../ModerationStore.ts"
 
-/** Makes changes of roles and set-ups take turns until the transaction ends. */
+/** Serializes changes of roles and set-ups until the transaction ends. */
 export const lock = (sql: SqlClient.SqlClient): Effect.Effect<unknown, SqlError.SqlError> =>
   sql`LOCK TABLE setup_links IN EXCLUSIVE MODE`
 

@@ -70,7 +70,7 @@ const earlierVersions = (deps: Needs, post: Post) =>
     ? Effect.succeed([])
     : Effect.gen(function*() {
       const remote = deps.remotePosts.history(post)
-      // The report matters more than the history of a post whose datacenter is away.
+      // The report matters more than the history of a post whose datacenter is unavailable.
       const versions = yield* remote === undefined
         ? deps.posts.history(post.id)
         : Effect.catch(remote, (error) => Effect.as(Effect.logWarning("a report lacks earlier versions", error), []))

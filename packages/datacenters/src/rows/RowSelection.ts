@@ -17,10 +17,10 @@ import * as Retention from "./Retention.ts"
  * What becomes of a post without a row. `deliver`: a row, with fan-out, notifications and live events. `store`: only a
  * row. `skip`: no row.
  */
-export type Need = "deliver" | "store" | "skip"
+export type Treatment = "deliver" | "store" | "skip"
 
-export interface Needs {
-  readonly of: (post: ReplicatedPost) => Need
+export interface RowSelection {
+  readonly of: (post: ReplicatedPost) => Treatment
   /** The hashtags of a post that get rows. */
   readonly tagsOf: (post: ReplicatedPost) => ReadonlyArray<string>
   /** Whether a post without a row may have had one, and so may be in a home timeline here. */
@@ -28,7 +28,7 @@ export interface Needs {
   readonly isSparse: boolean
 }
 
-export const everything: Needs = {
+export const everything: RowSelection = {
   of: () => "deliver",
   tagsOf: ({ tags }) => tags,
   mayHaveExpired: () => false,
@@ -81,8 +81,8 @@ const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed
 }
 
 /**
- * Whether a post needs a row for good: it mentions somebody here, or belongs to a thread, the reposts or the quotes of a
- * post that no other datacenter can be asked about, or to such a group. `Expiry.ts` keeps the same posts.
+ * Whether a post needs a row for good: it mentions somebody here, or belongs to a thread, the reposts or the quotes of
+ * a post that no other datacenter can be asked about, or to such a group. `Expiry.ts` keeps the same posts.
  */
 const concernsUs = (datacenters: Datacenters, retention: Retention.Retention, post: ReplicatedPost): boolean =>
   post.mentions.some((id) => isOwn(datacenters, id)) ||
@@ -97,12 +97,12 @@ export const find = Effect.fnUntraced(function*(
   retention: Retention.Retention,
   set: ChangeSet,
   arrival: Arrival
-): Effect.fn.Return<Needs, SqlError.SqlError> {
+): Effect.fn.Return<RowSelection, SqlError.SqlError> {
   const authors = yield* followedAuthors(sql, set)
   const tags = yield* followedTags(sql, set, arrival)
   const tagsOf = (post: ReplicatedPost) => publicTagsOf(post).filter((tag) => tags.has(tag))
 
-  const of = (post: ReplicatedPost): Need => {
+  const of = (post: ReplicatedPost): Treatment => {
     if (concernsUs(datacenters, retention, post)) return "deliver"
     const follows = [authors.get(sourceOf(post)) ?? [], tagsOf(post).map((tag) => tags.get(tag)!)].flat()
     // A new post is delivered however long its link was down.

@@ -1,4 +1,6 @@
-/** The reasons for rows that only this datacenter knows: its followed hashtags, its lists, and its members of groups. */
+/**
+ * The reasons for rows that only this datacenter knows: its followed hashtags, its lists, and its members of groups.
+ */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
