@@ -24,6 +24,8 @@ export const features = {
   deputies: 2,
   /** Sends mail through the server that the owner has set up, and encrypts its password. */
   ownersMailServer: 2,
+  /** Pushes to the subscription of an app's key only while that key may act for the account. */
+  appPush: 2,
   /** Takes the keys and creates the accounts of an app that spreads them over cells. */
   appCells: 2
 } as const

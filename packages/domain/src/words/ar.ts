@@ -295,7 +295,8 @@ export const ar: Texts = {
     "group.approval": (name) => `تم قبول طلب انضمامك إلى ${name}`,
     "group.removal": (name) => `تمت إزالتك من ${name}`,
     "group.post_removal": (name) => `حذف أحد المشرفين منشورك في ${name}`,
-    "report.decision": "بتّ أحد المشرفين في بلاغك"
+    "report.decision": "بتّ أحد المشرفين في بلاغك",
+    "app.message": (name) => `إشعار من ${name}`
   },
 
   activityMail: {

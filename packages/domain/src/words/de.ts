@@ -321,7 +321,8 @@ export const de: Texts = {
     "group.approval": (name) => `Du wurdest in ${name} aufgenommen`,
     "group.removal": (name) => `Du wurdest aus ${name} entfernt`,
     "group.post_removal": (name) => `Die Moderation hat deinen Beitrag in ${name} gelöscht`,
-    "report.decision": "Die Moderation hat über deine Meldung entschieden"
+    "report.decision": "Die Moderation hat über deine Meldung entschieden",
+    "app.message": (name) => `Mitteilung von ${name}`
   },
 
   activityMail: {

@@ -328,7 +328,8 @@ export const en = {
     "group.approval": (name: string) => `Your request to join ${name} was approved`,
     "group.removal": (name: string) => `You were removed from ${name}`,
     "group.post_removal": (name: string) => `A moderator deleted your post in ${name}`,
-    "report.decision": "A moderator has decided on your report"
+    "report.decision": "A moderator has decided on your report",
+    "app.message": (name: string) => `Message from ${name}`
   },
 
   /** Mails about unread notifications, digests, and the page that ends them. */

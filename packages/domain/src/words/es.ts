@@ -319,7 +319,8 @@ export const es: Texts = {
     "group.approval": (name) => `Se aprobó tu solicitud para unirte a ${name}`,
     "group.removal": (name) => `Te quitaron de ${name}`,
     "group.post_removal": (name) => `Un moderador eliminó tu publicación en ${name}`,
-    "report.decision": "Un moderador resolvió tu denuncia"
+    "report.decision": "Un moderador resolvió tu denuncia",
+    "app.message": (name) => `Aviso de ${name}`
   },
 
   activityMail: {

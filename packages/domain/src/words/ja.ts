@@ -304,7 +304,8 @@ export const ja: Texts = {
     "group.approval": (name) => `${name}への参加が承認されました`,
     "group.removal": (name) => `${name}のメンバーから外されました`,
     "group.post_removal": (name) => `モデレーターが${name}でのあなたの投稿を削除しました`,
-    "report.decision": "あなたの通報への対応が完了しました"
+    "report.decision": "あなたの通報への対応が完了しました",
+    "app.message": (name) => `${name}からのお知らせ`
   },
 
   activityMail: {

@@ -291,7 +291,8 @@ export const zh: Texts = {
     "group.approval": (name) => `你加入 ${name} 的申请已获批准`,
     "group.removal": (name) => `你已被移出 ${name}`,
     "group.post_removal": (name) => `版主删除了你在 ${name} 的帖子`,
-    "report.decision": "版主已处理你的举报"
+    "report.decision": "版主已处理你的举报",
+    "app.message": (name) => `来自 ${name} 的通知`
   },
 
   activityMail: {

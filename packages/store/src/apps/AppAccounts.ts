@@ -68,6 +68,15 @@ export const make = (sql: SqlClient.SqlClient) => ({
         SELECT external_id AS id, account FROM app_accounts WHERE account = ANY(${int8s(accounts)}) AND app = ${app}`,
       (rows) => new Map(rows.map(({ account, id }) => [account, id]))
     ),
+  /** Returns those of the accounts that are deleted: being erased, or gone. */
+  beingErased: (accounts: ReadonlyArray<AccountId>): Sql<ReadonlySet<AccountId>> =>
+    Effect.map(
+      sql<{ id: AccountId }>`
+        SELECT id FROM unnest(${int8s(accounts)}) AS given (id)
+        WHERE EXISTS (SELECT FROM account_removals WHERE account = given.id)
+          OR NOT EXISTS (SELECT FROM accounts a WHERE a.id = given.id AND NOT a.gone)`,
+      (rows) => new Set(rows.map(({ id }) => id))
+    ),
   /** Lets a new account have the id of a deleted one. */
   freeExternalId: (app: bigint, externalId: string): Sql<void> =>
     Effect.asVoid(sql`

@@ -6,6 +6,7 @@ import { inTurn } from "../community/Writes.ts"
 import { operations, type Sql, storable, type Stored } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import * as AppAccounts from "./AppAccounts.ts"
+import * as AppMessageRows from "./AppMessageRows.ts"
 
 export interface App {
   readonly id: bigint
@@ -118,7 +119,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           sql`SELECT 1 FROM app_keys k JOIN apps a ON a.id = k.app WHERE k.id = ${id}`,
           (rows) => rows.length > 0
         ),
-      ...AppAccounts.make(sql)
+      ...AppAccounts.make(sql),
+      ...AppMessageRows.make(sql)
     }),
     /** This datacenter becomes the app's. */
     add: (name: string, audit: Audit): Stored<App | "NameTaken" | "TooMany"> => write("AppStore.add", add(name, audit)),

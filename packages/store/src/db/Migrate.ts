@@ -83,6 +83,7 @@ import groupEvents from "./migrations/0107_group_events.ts"
 import deputies from "./migrations/0108_deputies.ts"
 import mailServer from "./migrations/0109_mail_server.ts"
 import appCells from "./migrations/0110_app_cells.ts"
+import appMessages from "./migrations/0111_app_messages.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -167,7 +168,8 @@ const migrations = {
   "0107_group_events": groupEvents,
   "0108_deputies": deputies,
   "0109_mail_server": mailServer,
-  "0110_app_cells": appCells
+  "0110_app_cells": appCells,
+  "0111_app_messages": appMessages
 }
 
 const table = "rookery_migrations"

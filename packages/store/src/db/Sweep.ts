@@ -3,6 +3,7 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as AppMessageRows from "../apps/AppMessageRows.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
 import { sweepEngagements } from "../forYou/EngagementStore.ts"
@@ -19,6 +20,7 @@ import { sweepLeftovers } from "../moderation/Leftovers.ts"
 import { eraseEvidence, releaseCopies } from "../moderation/reports/EvidenceSweep.ts"
 import { removeReposts } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
+import * as AppDevices from "../push/AppDevices.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
 import { sweepSignUps } from "../signUp/SignUpStore.ts"
 import type { StoreError } from "../StoreError.ts"
@@ -199,5 +201,7 @@ export const sweep = (
   yield* drain(operation("sweep.groupEvents", GroupEvents.sweepOld(sql, notificationDays, rowsPerStep)))
   const mutes = yield* drain(sweepMutes(sql))
   const notifications = yield* drain(sweepNotifications(sql, notificationDays))
+  yield* drain(operation("sweep.appMessages", AppMessageRows.sweepOld(sql, notificationDays, rowsPerStep)))
+  yield* drain(operation("sweep.appDevices", AppDevices.sweepExpired(sql, rowsPerStep)))
   return { changes, keys, reposts, expired, mutes, notifications }
 })

@@ -214,6 +214,22 @@ CREATE TABLE app_keys (
 ALTER TABLE app_keys ADD CONSTRAINT app_keys_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_keys DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 
+CREATE TABLE app_messages (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint NOT NULL,
+  app bigint NOT NULL,
+  key text NOT NULL,
+  text text NOT NULL,
+  url text,
+  custom text,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE app_messages ADD CONSTRAINT app_messages_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE app_messages ADD CONSTRAINT app_messages_account_key_key UNIQUE (account, key);
+ALTER TABLE app_messages ADD CONSTRAINT app_messages_pkey PRIMARY KEY (id);
+CREATE INDEX app_messages_age ON app_messages USING btree (created_at);
+CREATE INDEX app_messages_of_account ON app_messages USING btree (account, id);
+
 CREATE TABLE app_placements (
   app bigint NOT NULL,
   spreads boolean NOT NULL
@@ -1207,6 +1223,7 @@ CREATE INDEX oauth_tokens_account ON oauth_tokens USING btree (account) WHERE ac
 CREATE INDEX oauth_tokens_code ON oauth_tokens USING btree (code_hash) WHERE code_hash IS NOT NULL;
 CREATE INDEX oauth_tokens_created ON oauth_tokens USING brin (created_at);
 CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
+CREATE TRIGGER token_deleted AFTER DELETE ON oauth_tokens FOR EACH ROW EXECUTE FUNCTION end_push_subscription();
 
 CREATE TABLE outbox (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -1518,12 +1535,15 @@ CREATE TABLE push_subscriptions (
   policy text NOT NULL,
   language text NOT NULL,
   sealed_token text,
-  renewed_at timestamp with time zone DEFAULT now() NOT NULL
+  renewed_at timestamp with time zone DEFAULT now() NOT NULL,
+  app_key text
 );
+ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_app_key_fkey FOREIGN KEY (app_key) REFERENCES app_keys(id) ON DELETE CASCADE;
 ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_pkey PRIMARY KEY (id);
-ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_token_hash_fkey FOREIGN KEY (token_hash) REFERENCES oauth_tokens(token_hash) ON DELETE CASCADE;
 ALTER TABLE push_subscriptions ADD CONSTRAINT push_subscriptions_token_hash_key UNIQUE (token_hash);
 CREATE INDEX push_subscriptions_of_account ON push_subscriptions USING btree (account);
+CREATE INDEX push_subscriptions_of_key ON push_subscriptions USING btree (app_key) WHERE app_key IS NOT NULL;
 
 CREATE TABLE quote_counts (
   post_id bigint NOT NULL,

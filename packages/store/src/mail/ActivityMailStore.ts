@@ -4,7 +4,7 @@
  */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { Choices, Defaults } from "@rookery/domain/internal/mail/MailChoices"
-import { type NotificationKind, ownKinds } from "@rookery/domain/internal/notifications/Notification"
+import { groupKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
@@ -45,7 +45,13 @@ export interface DueMember {
   readonly attempts: number
 }
 
-export const mailedKinds: ReadonlyArray<NotificationKind> = ["mention", "quote", "follow_request", ...ownKinds]
+export const mailedKinds: ReadonlyArray<NotificationKind> = [
+  "mention",
+  "quote",
+  "follow_request",
+  ...groupKinds,
+  "report.decision"
+]
 
 /** How long a front has for one step of the search, in milliseconds. */
 const stepMillis = 60_000

@@ -57,9 +57,10 @@ const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.o
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
- * about groups and decided reports have their own rules (`0107_group_events`).
+ * about groups and decided reports have their own rules (`0107_group_events`). Nothing hides the message of an app.
  */
 export const allowedCondition = `CASE
+  WHEN n.kind = ${Notification.numberOf("app.message")} THEN true
   WHEN n.kind >= ${
     Notification.numberOf(Notification.ownKinds[0])
   } THEN shows_own_notification(n.account, n.kind, -n.object)

@@ -10,6 +10,7 @@ import { int8s, operations, type Sql, texts } from "../db/Statement.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 import { kindNumbers } from "../notifications/NotificationRows.ts"
 import * as Secrets from "../secrets/Secrets.ts"
+import * as AppDevices from "./AppDevices.ts"
 
 export interface Choices {
   readonly alerts: ReadonlyArray<NotificationKind>
@@ -28,6 +29,8 @@ export interface NewSubscription extends Choices {
   readonly serverKey: string
   readonly language: string
   readonly sealedToken: string | null
+  /** For a subscription without a token from OAuth (AppDevices.ts). */
+  readonly ofApp?: { readonly key: string; readonly account: AccountId } | undefined
 }
 
 export interface Subscription extends NewSubscription {
@@ -89,22 +92,28 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     sql`subscription = ${subscription} AND kind = ${kind} AND notification = ${notification}`
 
   /** The lock on the token waits for a revocation, whose trigger would not see the new row. */
+  const ownerOf = ({ ofApp, tokenHash }: NewSubscription) =>
+    ofApp === undefined
+      ? sql`SELECT account FROM oauth_tokens WHERE token_hash = ${tokenHash} AND revoked_at IS NULL FOR SHARE`
+      : AppDevices.ownerOf(sql, ofApp.key, ofApp.account)
+
   const subscribe = (given: NewSubscription) => sql<Row>`
-    WITH token AS MATERIALIZED (
-      SELECT account FROM oauth_tokens WHERE token_hash = ${given.tokenHash} AND revoked_at IS NULL FOR SHARE
-    ), displaced AS (
+    WITH token AS MATERIALIZED (${ownerOf(given)}), displaced AS (
       DELETE FROM push_subscriptions WHERE id IN (
         SELECT id FROM push_subscriptions JOIN token USING (account) WHERE token_hash <> ${given.tokenHash}
         ORDER BY renewed_at DESC OFFSET ${subscriptionsPerAccountMax - 1})
     )
     INSERT INTO push_subscriptions AS s
-      (token_hash, account, endpoint, p256dh, auth, standard, server_key, alerts, policy, language, sealed_token)
+      (token_hash, account, endpoint, p256dh, auth, standard, server_key, alerts, policy, language, sealed_token,
+        app_key)
     SELECT ${given.tokenHash}, account, ${given.endpoint}, ${given.p256dh}, ${given.auth}, ${given.standard},
-      ${given.serverKey}, ${kindNumbers(given.alerts)}, ${given.policy}, ${given.language}, ${given.sealedToken}::text
+      ${given.serverKey}, ${kindNumbers(given.alerts)}, ${given.policy}, ${given.language}, ${given.sealedToken}::text,
+      ${given.ofApp?.key ?? null}::text
     FROM token
     ON CONFLICT (token_hash) DO UPDATE SET endpoint = excluded.endpoint, p256dh = excluded.p256dh,
       auth = excluded.auth, standard = excluded.standard, server_key = excluded.server_key, alerts = excluded.alerts,
-      policy = excluded.policy, language = excluded.language, sealed_token = excluded.sealed_token, renewed_at = now()
+      policy = excluded.policy, language = excluded.language, sealed_token = excluded.sealed_token,
+      app_key = excluded.app_key, renewed_at = now()
     RETURNING ${columns}`
 
   /** Undefined choices stay as they are. */
@@ -146,7 +155,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<Row & { account: AccountId; no: LocalNo; shard: number }>`
         SELECT ${columns}, s.account, a.no, a.shard FROM push_subscriptions s JOIN accounts a ON a.id = s.account
         WHERE s.id = ${subscription} AND ${kind}::smallint = ANY (s.alerts) AND s.policy <> 'none'
-          AND a.disabled_at IS NULL AND NOT ${sql.literal(isFrozen("s.account"))}`,
+          AND a.disabled_at IS NULL AND NOT ${sql.literal(isFrozen("s.account"))}
+          AND (s.app_key IS NULL OR ${sql.literal(AppDevices.mayReach("s.app_key", "s.account"))})`,
       ([row]) =>
         row === undefined ? Effect.undefined : Effect.map(
           subscriptionOf(row),
@@ -163,6 +173,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       }).pipe(Effect.flatMap((sealed) => subscribe({ ...given, ...sealed })), Effect.flatMap(firstOf)),
     ofToken: (tokenHash: string): Sql<Subscription | undefined> =>
       Effect.flatMap(sql<Row>`SELECT ${columns} FROM push_subscriptions s WHERE token_hash = ${tokenHash}`, firstOf),
+    /** What the subscriptions that an app has made for the account have in place of the hash of a token. */
+    devicesOfApp: (account: AccountId) => AppDevices.namesOf(sql, account),
     byId: (id: bigint): Sql<Subscription | undefined> =>
       Effect.flatMap(sql<Row>`SELECT ${columns} FROM push_subscriptions s WHERE id = ${id}`, firstOf),
     change,

@@ -55,13 +55,14 @@ BEGIN
 END $function$;
 CREATE TRIGGER queue_push_of_many AFTER INSERT ON outbox FOR EACH ROW WHEN (new.kind = 9) EXECUTE FUNCTION queue_push_of_many();
 
--- Ends the subscription of a revoked token.
+-- Ends the subscription of a revoked or deleted token.
 CREATE FUNCTION end_push_subscription()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  DELETE FROM push_subscriptions WHERE token_hash = NEW.token_hash;
+  DELETE FROM push_subscriptions WHERE token_hash = OLD.token_hash;
   RETURN NULL;
 END $function$;
 CREATE TRIGGER end_push_subscription AFTER UPDATE OF revoked_at ON oauth_tokens FOR EACH ROW WHEN (new.revoked_at IS NOT NULL) EXECUTE FUNCTION end_push_subscription();
+CREATE TRIGGER token_deleted AFTER DELETE ON oauth_tokens FOR EACH ROW EXECUTE FUNCTION end_push_subscription();

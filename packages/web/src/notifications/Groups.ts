@@ -23,6 +23,12 @@ export const staffKinds = ["admin.report", "admin.sign_up", "moderation_warning"
 /** @public */
 export type StaffKind = (typeof staffKinds)[number]
 
+export interface AppMessage {
+  readonly appName: string
+  readonly text: string
+  readonly url: string | null
+}
+
 export interface Group<K = NotificationKind> {
   readonly id: string
   readonly kind: K
@@ -34,6 +40,7 @@ export interface Group<K = NotificationKind> {
   readonly report?: mastodon.v1.Report
   /** The group of people that it is about. */
   readonly place?: Account
+  readonly appMessage?: AppMessage
   readonly newestId: string
   readonly at: string
 }
@@ -46,7 +53,9 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
     if (kind === undefined) return []
-    const { group: place, report } = group as { readonly group?: Account; readonly report?: mastodon.v1.Report }
+    const { appMessage, group: place, report } = group as Pick<Group, "appMessage" | "report"> & {
+      readonly group?: Account
+    }
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
     return people.length === 0 ? [] : [{
       id: group.groupKey,
@@ -56,6 +65,7 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
       postId: "statusId" in group ? group.statusId ?? undefined : undefined,
       ...(report && { report }),
       ...(place && { place }),
+      ...(appMessage && { appMessage }),
       newestId: group.pageMaxId!,
       at: group.latestPageNotificationAt!
     }]

@@ -16,6 +16,7 @@ import { excerpt } from "../posts/PlainText.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
+import { AppMessageRow } from "./AppMessageRow.tsx"
 import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import { type Group, type Kind, staffKinds } from "./Groups.ts"
 import { StaffRow } from "./StaffRow.tsx"
@@ -139,6 +140,7 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
       <span className="hidden">{words.notified.unread(1)}</span>
     </span>
   )
+  if (group.appMessage) return <AppMessageRow message={group.appMessage} at={group.at}>{mark}</AppMessageRow>
   if (isOfGroup(group)) return <GroupEventRow event={group} who={<Who group={group} />}>{mark}</GroupEventRow>
   if (!isOrdinary(group)) return <StaffRow group={group} who={<Who group={group} />}>{mark}</StaffRow>
   if (showsPost.has(group.kind)) {

@@ -1,5 +1,5 @@
 /** Turns push notifications on for this browser, and chooses which ones it gets. */
-import { kinds, type NotificationKind, ownKinds } from "@rookery/domain/internal/notifications/Notification"
+import { groupKinds, kinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { Policy } from "@rookery/domain/internal/push/WebPush"
 import { useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useState } from "react"
@@ -18,7 +18,7 @@ import * as Subscription from "./Subscription.ts"
 
 type Choices = Subscription.Choices
 
-/** One switch for each. Messages from the moderators have none. */
+/** One switch for each. Messages from the moderators and from an account's app have none. */
 const topics: ReadonlyArray<readonly [keyof typeof push.topics, ReadonlyArray<NotificationKind>]> = [
   ["mentions", ["mention", "quote"]],
   ["likes", ["favourite"]],
@@ -27,7 +27,7 @@ const topics: ReadonlyArray<readonly [keyof typeof push.topics, ReadonlyArray<No
   ["posts", ["status"]],
   ["polls", ["poll"]],
   ["edits", ["update", "quoted_update"]],
-  ["groups", ownKinds],
+  ["groups", [...groupKinds, "report.decision"]],
   ["staff", ["admin.report", "admin.sign_up"]]
 ]
 

@@ -57,6 +57,8 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   const spread = await server("POST x/app/accounts", { external_id: "43", username: "baker" })
   await server("GET x/app/accounts/43")
   cook.self.token = `${key.secret}:43`
+  for (const id of [42, 43]) await server(`POST x/app/accounts/${id}/notifications`, { text: "Your order has shipped" })
+  await cook("GET v1/notifications?types[]=app.message")
   await post(cook, "Rye bread", { external_id: "bread" })
   await server(`GET x/app/accounts?id[]=${account.id}&id[]=${spread.account.id}`)
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)

@@ -27,7 +27,7 @@ const Name = Input.Text.check(Input.noPlaceholder)
 const NoFile = Schema.optionalKey(Schema.Unknown.check(Input.noPlaceholder))
 
 export const decode = Input.decoder(Schema.Struct({
-  display_name: Input.maybe(Input.Text),
+  display_name: Input.maybe(Input.orDigits(Input.Text)),
   note: Input.maybe(Input.Text),
   locked: Flag,
   bot: Flag,

@@ -8,7 +8,7 @@ import type { ModerationStore } from "@rookery/store/internal/moderation/Moderat
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, invalid } from "../../http/Errors.ts"
+import { ApiError, forbidden, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Handler, type Request, type Route, route, type RouteDoc, token } from "../../http/Route.ts"
@@ -20,7 +20,7 @@ import { accountsPath } from "./AppAccess.ts"
 import { notForStaff } from "./AppTokens.ts"
 import * as NewAccounts from "./NewAccounts.ts"
 
-interface Needs extends NewAccounts.Needs, Pick<Deps, "bus" | "hydration" | "tokens"> {
+export interface Needs extends NewAccounts.Needs, Pick<Deps, "bus" | "hydration" | "tokens"> {
   readonly moderation: ModerationStore["Service"]
 }
 
@@ -31,14 +31,16 @@ const AppAccount = Output.entity("AppAccount", "An account of an app", () => ({
 
 const needsServerKey = forbidden("This needs a server key, without the id of an account after it")
 
-const forServer = (
+/** A route below `accountsPath`, which takes only a server key that acts for nobody. */
+export const forServer = (
   method: Route["method"],
   path: string,
   doc: RouteDoc,
-  handle: (request: Request, app: App) => ReturnType<Handler>
+  handle: (request: Request, app: App) => ReturnType<Handler>,
+  scope = method === "GET" ? "read:accounts" : "write:accounts"
 ): Route =>
   documented(
-    route(method, accountsPath + path, token(method === "GET" ? "read:accounts" : "write:accounts"), (request) => {
+    route(method, accountsPath + path, token(scope), (request) => {
       const { account, key } = request.identity!
       return key === undefined || account !== undefined ? Effect.fail(needsServerKey) : handle(request, key.app)
     }),
@@ -54,8 +56,34 @@ const idOf = Effect.fnUntraced(function*(deps: Needs, app: App, externalId: stri
   return id
 })
 
-const accountIn = Effect.fnUntraced(function*(deps: Needs, request: Request, app: App) {
+/** Also returns an account that is being erased. */
+const linkedIn = Effect.fnUntraced(function*(deps: Needs, request: Request, app: App) {
   return yield* anyAccount(deps, yield* found(yield* idOf(deps, app, request.params[0]!)))
+})
+
+/** The account that the path names. For its app, a deleted account is gone before it is erased. */
+export const accountIn = Effect.fnUntraced(function*(deps: Needs, request: Request, app: App) {
+  const row = yield* linkedIn(deps, request, app)
+  return yield* found((yield* deps.apps.beingErased([row.id])).size === 0 ? row : undefined)
+})
+
+/** Erasing begins within two seconds, and a small account takes no longer. */
+const erasureWait = { millis: 200, times: 25 }
+
+const stillErasing = new ApiError({
+  status: 409,
+  error: "The account with this id was deleted and is still being erased, try again shortly",
+  retryAfter: 5
+})
+
+/** A deleted account keeps its id until it is erased, so that the webhooks about it come before those of a new one. */
+const lastingIdOf = Effect.fnUntraced(function*(deps: Needs, app: App, externalId: string) {
+  for (let waits = 0; waits <= erasureWait.times; waits++) {
+    const id = yield* idOf(deps, app, externalId)
+    if (id === undefined || (yield* deps.apps.beingErased([id])).size === 0) return id
+    yield* Effect.sleep(erasureWait.millis)
+  }
+  return yield* Effect.fail(stillErasing)
 })
 
 const entityOf = ({ settings }: Needs, externalId: string, row: AccountRow) => ({
@@ -82,18 +110,21 @@ const byAccountIds = (deps: Needs): Route =>
     Effect.fnUntraced(function*(request, app) {
       const ids = Input.asList<bigint>((yield* decodeIds(request.fields)).id).map((id) => AccountId.make(id))
       const own = yield* deps.apps.externalIdsOf(app.id, ids)
-      const rows = (yield* deps.accounts.byIds([...own.keys()])).toSorted((a, b) => a.id < b.id ? -1 : 1)
+      const erased = yield* deps.apps.beingErased([...own.keys()])
+      const rows = (yield* deps.accounts.byIds([...own.keys()].filter((id) => !erased.has(id)))).toSorted((a, b) =>
+        a.id < b.id ? -1 : 1
+      )
       return Answer.json(rows.map((row) => entityOf(deps, own.get(row.id)!, row)))
     })
   )
 
 const decode = Input.decoder(Schema.Struct({
-  external_id: Schema.String,
-  username: Schema.optionalKey(Input.Text),
-  display_name: Schema.optionalKey(Input.Text)
+  external_id: Input.orDigits(Schema.String),
+  username: Input.maybe(Input.orDigits(Input.Text)),
+  display_name: Input.maybe(Input.orDigits(Input.Text))
 }))
 
-const idField = { external_id: `The app's own id for the person. It ${Apps.externalIdRule}` }
+export const idField = { external_id: `The app's own id for the person. It ${Apps.externalIdRule}` }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const newAccounts = NewAccounts.make(deps)
@@ -105,12 +136,16 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         summary: "Create an account under the app's own id. If the id has one, it is returned unchanged",
         input: decode,
         fields: { ...idField, username: "Letters, digits and underscores. Default: `user_` and random characters" },
-        answer: AppAccount
+        answer: AppAccount,
+        errors: { 409: "The id's deleted account is still being erased" }
       },
       Effect.fnUntraced(function*(request, app) {
         const { display_name: displayName, external_id: externalId, username } = yield* decode(request.fields)
-        const id = (yield* idOf(deps, app, externalId)) ??
-          (yield* newAccounts.exactly(app, externalId, { displayName, username }))
+        const id = (yield* lastingIdOf(deps, app, externalId)) ??
+          (yield* newAccounts.exactly(app, externalId, {
+            displayName: displayName ?? undefined,
+            username: username ?? undefined
+          }))
         return answer(deps, externalId, yield* anyAccount(deps, id))
       })
     ),
@@ -130,7 +165,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
         answer: Output.empty
       },
       Effect.fnUntraced(function*(request, app) {
-        const row = yield* accountIn(deps, request, app)
+        const row = yield* linkedIn(deps, request, app)
         if (Roles.of(row) !== "none") return yield* Effect.fail(notForStaff)
         yield* deps.accounts.requestRemoval(row.id)
         yield* deps.moderation.setSuspended(row.id, true, { by: null, reason: `deleted by the app ${app.name}` })

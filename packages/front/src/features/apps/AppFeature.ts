@@ -8,6 +8,7 @@ import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AppAccountRoutes from "./AppAccountRoutes.ts"
 import * as KeyRoutes from "./KeyRoutes.ts"
+import * as MessageRoutes from "./MessageRoutes.ts"
 
 export const make = (
   deps: Deps
@@ -15,5 +16,12 @@ export const make = (
   Effect.gen(function*() {
     const needs = { ...deps, apps: yield* AppStore, ids: yield* IdSource, moderation: yield* ModerationStore }
     const levels = yield* FeatureLevelStore
-    return { routes: [...KeyRoutes.routes({ ...needs, levels }), ...AppAccountRoutes.routes(needs)] }
+    deps.notificationSubjects.provide("app.message", (ids) => MessageRoutes.byIds(needs, ids))
+    return {
+      routes: [
+        ...KeyRoutes.routes({ ...needs, levels }),
+        ...AppAccountRoutes.routes(needs),
+        ...MessageRoutes.routes(needs)
+      ]
+    }
   })

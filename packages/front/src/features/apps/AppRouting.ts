@@ -3,7 +3,7 @@
  * so this front checks it and looks the id up first. Whatever it cannot place goes to the app's cell, which says why.
  */
 import * as Apps from "@rookery/domain/internal/apps/Apps"
-import { type Context, Effect, Schedule } from "effect"
+import { type Context, Effect, Option, Schedule, Schema } from "effect"
 import type { IncomingMessage } from "node:http"
 import { tokenOf } from "../../http/Authorize.ts"
 import * as Body from "../../http/input/Body.ts"
@@ -16,7 +16,9 @@ import { accountsPath } from "./AppAccess.ts"
 import type { Grant, Grants } from "./Grants.ts"
 import * as KeyFormat from "./KeyFormat.ts"
 
-const readId = Input.tokens("external_id")
+const decodeId = Schema.decodeUnknownOption(Schema.Struct({ external_id: Input.orDigits(Schema.String) }))
+
+const idIn = (fields: Fields.Fields): string => Option.getOrUndefined(decodeId(fields))?.external_id ?? ""
 
 /** Further requests go to the app's cell. */
 const locatingMax = 4_096
@@ -51,7 +53,7 @@ const isCreation = (matched: Matched | undefined): boolean =>
 const personIn = (grant: Grant, matched: Matched | undefined, fields: Fields.Fields) => {
   if (grant.externalId !== undefined) return { externalId: grant.externalId, isNew: grant.claims !== undefined }
   if (isCreation(matched)) {
-    return { externalId: readId(fields).external_id, isNew: Scopes.covers(grant.key.scopes, "write:accounts") }
+    return { externalId: idIn(fields), isNew: Scopes.covers(grant.key.scopes, "write:accounts") }
   }
   return {
     externalId: matched?.route.pattern.startsWith(`${accountsPath}/`) ? matched.params[0] ?? "" : "",

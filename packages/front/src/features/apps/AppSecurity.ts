@@ -9,7 +9,8 @@ export const schemes = {
     type: "http",
     scheme: "bearer",
     description:
-      "The server key of an app. To act for one of its accounts, add a colon and the app's id of the account."
+      "The server key of an app. To act for one of its accounts, add a colon and the app's id of the account. " +
+      "A WebSocket protocol needs a tilde in place of the colon, and the id percent-encoded."
   },
   signedToken: {
     type: "http",

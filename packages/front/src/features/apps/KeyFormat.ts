@@ -2,6 +2,7 @@
  * The forms of what an app sends as its bearer token. Each names its key, and a key's id names the datacenter of its
  * app. Nothing here proves that a token is valid.
  */
+import { Result } from "effect"
 import { randomBytes } from "node:crypto"
 import * as Secrets from "../auth/Secrets.ts"
 
@@ -15,13 +16,19 @@ export const newServerKey = (keyId: string): string => Secrets.mint(`rk_${keyId}
 export interface ServerToken {
   readonly keyId: string
   readonly secret: string
-  /** The app's id of the account that it acts for. It follows the secret after a colon. */
+  /**
+   * The app's id of the account that it acts for. It follows the secret after a colon, or percent-encoded after a tilde.
+   * Only the latter is a valid WebSocket protocol.
+   */
   readonly externalId: string | undefined
 }
 
+/** Returns an empty text, which is no id, for a broken escape. */
+const unescaped = (text: string): string => Result.getOrElse(Result.try(() => decodeURIComponent(text)), () => "")
+
 export const parseServerToken = (token: string): ServerToken | undefined => {
-  const [, secret, keyId, externalId] = /^(rk_(\d{1,2}-[0-9a-f]{16})_[\w-]{43})(?::(.*))?$/.exec(token) ?? []
-  return secret === undefined ? undefined : { keyId: keyId!, secret, externalId }
+  const [, secret, keyId, mark, id] = /^(rk_(\d{1,2}-[0-9a-f]{16})_[\w-]{43})(?:([:~])(.*))?$/.exec(token) ?? []
+  return secret === undefined ? undefined : { keyId: keyId!, secret, externalId: mark === "~" ? unescaped(id!) : id }
 }
 
 /** Returns the header of a JWT. Undefined if the text is none. */

@@ -61,8 +61,8 @@ export interface KeyTerms {
   readonly requestsPerMinute?: number | undefined
 }
 
-/** An app's accounts are never staff, and a push subscription would outlive the key. */
-export const isGrantable = (scope: string): boolean => scope !== "push" && !scope.startsWith("admin:")
+/** An app's accounts are never staff. */
+export const isGrantable = (scope: string): boolean => !scope.startsWith("admin:")
 
 const isWithin = (value: number | undefined, most: number): boolean =>
   value === undefined || (Number.isInteger(value) && value >= 1 && value <= most)
@@ -85,7 +85,7 @@ export const createKey = Effect.fnUntraced(function*(store: Store, app: App, ter
   const { days, kind, requestsPerMinute } = terms
   const scopes = Scopes.parse(terms.scopes ?? Apps.defaultScopes)
   if (!scopes?.length || !scopes.every(isGrantable)) {
-    return yield* refuse(`Scopes must be like "read write:statuses". A key cannot have "push" or those of the staff`)
+    return yield* refuse(`Scopes must be like "read write:statuses". A key cannot have those of the staff`)
   }
   if (!isWithin(days, Apps.keyDaysMax)) return yield* refuse(`A key can expire after 1 to ${Apps.keyDaysMax} days`)
   if (!isWithin(requestsPerMinute, Apps.requestsPerMinuteMax)) {

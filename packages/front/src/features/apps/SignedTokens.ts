@@ -41,7 +41,9 @@ const refusalOf = (audience: string) => (error: unknown): ApiError => {
   return refusal(`"${error.claim}" is ${error.reason === "missing" ? "missing" : "not acceptable"}`)
 }
 
-const textOf = (claim: unknown): string | undefined => typeof claim === "string" ? claim : undefined
+/** An app's ids are often numbers. Larger ones than these have lost digits. */
+const textOf = (claim: unknown): string | undefined =>
+  typeof claim === "string" || Number.isSafeInteger(claim) ? String(claim) : undefined
 
 const claimsOf = (key: Key, payload: JWTPayload): Effect.Effect<Claims, ApiError> => {
   const [issuedAt, expiresAt, now] = [payload.iat!, payload.exp!, Date.now() / 1_000]
@@ -53,7 +55,8 @@ const claimsOf = (key: Key, payload: JWTPayload): Effect.Effect<Claims, ApiError
   }
   const externalId = textOf(payload.sub) ?? ""
   if (!Apps.isExternalId(externalId)) return Effect.fail(refusal(`"sub" is a string that ${Apps.externalIdRule}`))
-  const asked = payload["scope"] === undefined ? [...key.scopes] : Scopes.parse(textOf(payload["scope"]) ?? "")
+  const given = payload["scope"] ?? null
+  const asked = given === null ? [...key.scopes] : Scopes.parse(textOf(given) ?? "")
   if (!asked?.length || !asked.every((scope) => Scopes.covers(key.scopes, scope))) {
     return Effect.fail(refusal(`"scope" must name scopes that the key has, separated by spaces`))
   }

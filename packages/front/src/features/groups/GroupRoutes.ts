@@ -48,7 +48,7 @@ export const path = "/api/x/groups"
 const pictures = ["avatar", "header"] as const
 
 const settings = {
-  display_name: Input.maybe(Input.Text),
+  display_name: Input.maybe(Input.orDigits(Input.Text)),
   note: Input.maybe(Input.Text),
   rules: Input.maybe(Input.Text),
   joining: Input.maybe(Schema.Literals(Groups.joinings)),
@@ -56,7 +56,7 @@ const settings = {
 }
 
 const decodeNew = Input.decoder(
-  Schema.Struct({ username: Input.Text, visibility: Schema.Literals(Groups.visibilities), ...settings })
+  Schema.Struct({ username: Input.orDigits(Input.Text), visibility: Schema.Literals(Groups.visibilities), ...settings })
 )
 const decodeChange = Input.decoder(
   Schema.Struct({ ...settings, visibility: Input.maybe(Schema.Literals(Groups.visibilities)) })

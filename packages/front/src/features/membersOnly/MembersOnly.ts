@@ -42,6 +42,7 @@ const forVisitors: ReadonlySet<string> = new Set([
   // For the server key of an app, which sees only its own accounts there
   "/api/x/app/accounts",
   "/api/x/app/accounts/:external_id",
+  "/api/x/app/accounts/:external_id/notifications",
   // Links that contain a secret
   "/api/web/push_subscriptions/:id/:key",
   "/archive/:key",

@@ -10,6 +10,7 @@ export interface About {
   readonly status?: { readonly id: string; readonly account: PlainText.Person } | null
   readonly report?: { readonly id: string }
   readonly group?: PlainText.Person
+  readonly app_message?: { readonly app_name: string; readonly text: string; readonly url: string | null }
 }
 
 /** Marks that change the direction of text. In a group's name, they would turn our words around. */
@@ -23,7 +24,8 @@ export const titleOf = (words: Words, { group, type }: Pick<About, "group" | "ty
   return typeof title === "string" ? title : title(name, groupName)
 }
 
-export const textOf = (words: Words, about: About): string => titleOf(words, about)(PlainText.nameOf(about.account))
+export const textOf = (words: Words, about: About): string =>
+  titleOf(words, about)(about.app_message?.app_name ?? PlainText.nameOf(about.account))
 
 /** The path in the web app. */
 export const pathOf = ({ account, group, report, status, type }: About): string => {

@@ -38,7 +38,7 @@ export const FilterFields = {
 }
 
 export const supportedTypes =
-  "The types that the app knows. With it, those of groups and reports are listed too, with a `fallback` unless it names them"
+  "The types that the app knows. With it, those of groups, reports and apps are listed too, with a `fallback` unless it names them"
 
 type FilterInput = Schema.Struct.Type<typeof FilterFields>
 

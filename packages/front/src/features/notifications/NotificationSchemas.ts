@@ -2,6 +2,7 @@
 import { kinds, policyActions } from "@rookery/domain/internal/notifications/Notification"
 import {
   about,
+  Anything,
   Count,
   Digits,
   each,
@@ -9,6 +10,7 @@ import {
   Flag,
   Id,
   list,
+  map,
   object,
   oneOf,
   optional,
@@ -22,12 +24,21 @@ import * as ModerationSchemas from "../moderation/ModerationSchemas.ts"
 import * as ReportSchemas from "../moderation/reports/ReportSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 
+export const AppMessage = entity("AppMessage", "What an app has told one of its accounts", () => ({
+  id: Id,
+  app_name: Text,
+  text: about(Text, "Plain text"),
+  url: orNull(Url),
+  custom: about(orNull(map(Anything)), "The app's own fields, as it sent them")
+}))
+
 const shared = () => ({
   type: oneOf(kinds),
   group_key: Text,
   report: optional(ReportSchemas.Report),
   moderation_warning: optional(ModerationSchemas.AccountWarning),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
+  app_message: about(optional(AppMessage), "For the type `app.message`, whose account is the caller's own"),
   fallback: about(
     optional(object({ title: Text, summary: orNull(Text), details: orNull(Text) })),
     "What to show for a type that is not among `supported_types`"

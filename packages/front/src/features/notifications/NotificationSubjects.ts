@@ -12,7 +12,8 @@ const keys = {
   "group.approval": "group",
   "group.removal": "group",
   "group.post_removal": "group",
-  "report.decision": "report"
+  "report.decision": "report",
+  "app.message": "app_message"
 } as const
 
 type Kind = keyof typeof keys

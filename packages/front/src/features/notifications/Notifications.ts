@@ -32,7 +32,7 @@ export interface VisibleNotification {
   readonly from: RenderedAccount
   /** The `Status` entity, as JSON. */
   readonly status: Buffer | undefined
-  /** The `report`, `moderation_warning` or `group`. */
+  /** The `report`, `moderation_warning`, `group` or `app_message`. */
   readonly fields?: object
 }
 

@@ -24,12 +24,14 @@ export const isWanted = (kind: NotificationKind, named: ReadonlyArray<OwnKind> |
 /** Returns the fields that let an app show a kind that it does not know. `about` is only called for such a kind. */
 export type FallbackOf = (kind: NotificationKind, about: () => Headline.About) => object
 
+const fallbackOf = (about: Headline.About, language: string | undefined) => ({
+  title: Headline.textOf(wordsIn(language), about),
+  summary: about.app_message?.text ?? null,
+  details: null
+})
+
 export const fallbackFor = ({ fields, headers }: Request): FallbackOf => {
   const named = namedIn(fields)
   return (kind, about) =>
-    named === undefined || isWanted(kind, named)
-      ? {}
-      : {
-        fallback: { title: Headline.textOf(wordsIn(headers["accept-language"]), about()), summary: null, details: null }
-      }
+    named === undefined || isWanted(kind, named) ? {} : { fallback: fallbackOf(about(), headers["accept-language"]) }
 }

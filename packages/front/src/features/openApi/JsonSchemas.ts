@@ -69,6 +69,8 @@ const usualAmong = (members: ReadonlyArray<Ast>): ReadonlyArray<Ast> => {
     if (has("Arrays")) return member._tag === "Arrays"
     // An empty text for no value, or 0 for no id.
     if (member._tag === "Literal") return member.literal !== "" && !has("BigInt")
+    // A number in the place of a text.
+    if (member._tag === "String" && SchemaAST.toEncoded(member)._tag === "Number") return false
     // The digits of a number.
     return !(has("Number") && hasCheck(member, "isPattern"))
   })

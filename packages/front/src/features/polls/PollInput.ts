@@ -13,7 +13,7 @@ const optionsSentMax = 100
 export const PollInput = Input.maybe(Schema.Union([
   Schema.Literal(""),
   Schema.Struct({
-    options: Input.maybe(Input.listOf(Input.Text, optionsSentMax)),
+    options: Input.maybe(Input.listOf(Input.orDigits(Input.Text), optionsSentMax)),
     expires_in: Input.maybe(
       Schema.Union([Schema.Int, Schema.String.check(Schema.isPattern(/^[0-9]{1,10}$/)), Schema.Literal("")])
     ),

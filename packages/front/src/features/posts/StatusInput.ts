@@ -26,7 +26,7 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   ...MediaInput.Attached,
   poll: PollInput,
   scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
-  external_id: Input.maybe(Schema.Union([ExternalId, Schema.Literal("")])),
+  external_id: Input.maybe(Schema.Union([Input.orDigits(ExternalId), Schema.Literal("")])),
   ...GroupInput.parameters,
   ...PartsInput.parameters
 }))

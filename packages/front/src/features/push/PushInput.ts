@@ -23,6 +23,9 @@ export const decodeChoices = Input.decoder(Schema.Struct({
   data: Input.maybe(Schema.Struct({ policy: Policy, alerts: Input.maybe(Alerts) }))
 }))
 
+/** Names one of the devices of an app's user. */
+export const decodeEndpoint = Input.decoder(Schema.Struct({ endpoint: Input.maybe(Input.shortText(endpointMax)) }))
+
 export const decodeDevice = Input.decoder(Schema.Struct({
   subscription: Schema.Struct({
     endpoint: Input.shortText(endpointMax),

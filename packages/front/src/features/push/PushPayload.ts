@@ -1,4 +1,4 @@
-/** The content of a push message: Mastodon's fields, and two for the web app. */
+/** The content of a push message: Mastodon's fields, two for the web app, and the link of an app's message. */
 import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import * as Headline from "../notifications/Headline.ts"
@@ -24,6 +24,7 @@ export interface Shown {
   readonly status: Status | null
   readonly report?: { readonly id: string; readonly target_account: Person | null }
   readonly group?: Person
+  readonly app_message?: NonNullable<Headline.About["app_message"]>
 }
 
 export interface Addressee {
@@ -35,7 +36,8 @@ export interface Addressee {
 const bodyMax = 140
 
 /** What a content warning or a filter covers stays covered on the lock screen. */
-const bodyOf = ({ account, report, status, type }: Shown): string => {
+const bodyOf = ({ account, app_message: message, report, status, type }: Shown): string => {
+  if (message !== undefined) return message.text
   if (type === "moderation_warning") return ""
   if (report !== undefined) return report.target_account === null ? "" : `@${report.target_account.acct}`
   if (status === null) return `@${account.acct}`
@@ -54,6 +56,7 @@ export const payloadOf = (shown: Shown, { accountId, language, token }: Addresse
     title: Headline.textOf(wordsIn(language), shown),
     body: PlainText.shortened(PlainText.oneLine(bodyOf(shown)), bodyMax),
     account_id: String(accountId),
-    path: Headline.pathOf(shown)
+    path: Headline.pathOf(shown),
+    url: shown.app_message?.url ?? undefined
   })
 }

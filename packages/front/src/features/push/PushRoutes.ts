@@ -1,11 +1,13 @@
-/** The Web Push subscription of the caller's token. */
+/** The Web Push subscription of the caller's token, or of a device of an app's user. */
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
+import * as AppDevices from "@rookery/store/internal/push/AppDevices"
 import type { PushStore, Subscription } from "@rookery/store/internal/push/PushStore"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, type Redacted } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { tokenOf } from "../../http/Authorize.ts"
-import { notFound, unauthorized } from "../../http/Errors.ts"
+import { invalid, notFound, unauthorized } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
@@ -19,6 +21,7 @@ import * as ServerKeys from "./ServerKeys.ts"
 import * as UnsubscribeUrl from "./UnsubscribeUrl.ts"
 
 interface Needs extends Pick<Deps, "settings"> {
+  readonly levels: FeatureLevelStore["Service"]
   readonly push: PushStore["Service"]
   readonly serverKeys: ServerKeys.ServerKeys
   readonly tokenSecret: Effect.Effect<Redacted.Redacted | undefined>
@@ -26,6 +29,12 @@ interface Needs extends Pick<Deps, "settings"> {
 }
 
 const path = "/api/v1/push/subscription"
+
+const severalDevices = invalid("Validation failed: endpoint: the account has several subscriptions, so name one")
+
+const tooEarly = invalid("An app's users can subscribe only when every process runs version 0.5 or later")
+
+const endpointField = { endpoint: "With the key of an app: which subscription, if the account has several" }
 
 const entity = ({ alerts, endpoint, id, policy, serverKey, standard }: Subscription) => ({
   id: String(id),
@@ -41,6 +50,16 @@ const answer = (found: Subscription | undefined) =>
 
 const hashOf = ({ identity }: Request): string => identity!.tokenHash
 
+/** Names the subscription that a request is about. An empty text names none. */
+const nameIn = Effect.fnUntraced(function*({ push }: Needs, request: Request) {
+  const { account, key } = request.identity!
+  if (key === undefined) return hashOf(request)
+  const { endpoint } = yield* PushInput.decodeEndpoint(request.fields)
+  if (endpoint) return AppDevices.nameOf(account!.id, endpoint)
+  const [only = "", ...others] = yield* push.devicesOfApp(account!.id)
+  return others.length === 0 ? only : yield* Effect.fail(severalDevices)
+})
+
 const sealedTokenOf = ({ tokenSecret }: Needs, request: Request): Effect.Effect<string | null> =>
   Effect.map(tokenSecret, (secret) => {
     const token = tokenOf(request.headers, request.fields) ?? ""
@@ -51,18 +70,21 @@ const sealedTokenOf = ({ tokenSecret }: Needs, request: Request): Effect.Effect<
 
 const subscribe = (needs: Needs): Route => {
   const isAllowed = AddressRule.allowing(needs.settings.outgoing?.allowedNetworks ?? [])
-  return personal("POST", path, "push", (request) =>
+  return personal("POST", path, "push", (request, me) =>
     Effect.gen(function*() {
+      const { key } = request.identity!
+      if (key !== undefined && !(yield* needs.levels.allHere("appPush"))) return yield* Effect.fail(tooEarly)
       const { withToken, ...device } = yield* PushInput.deviceOf(request.fields, isAllowed)
       const { alerts = [], policy = "all" } = yield* PushInput.choicesOf(request.fields)
       const saved = yield* needs.push.subscribe({
         ...device,
         alerts,
         policy,
-        tokenHash: hashOf(request),
+        tokenHash: key === undefined ? hashOf(request) : AppDevices.nameOf(me.id, device.endpoint),
+        ofApp: key && { key: key.id, account: me.id },
         serverKey: needs.serverKeys()[0]!.publicKey,
         language: wordsFor(request).language.code,
-        sealedToken: withToken ? yield* sealedTokenOf(needs, request) : null
+        sealedToken: withToken && key === undefined ? yield* sealedTokenOf(needs, request) : null
       })
       if (saved === undefined) return yield* Effect.fail(unauthorized())
       needs.onSubscribed()
@@ -91,26 +113,52 @@ export const routes = (needs: Needs): ReadonlyArray<Route> => [
     summary: "End a subscription without a token. Its messages have this address",
     answer: Output.empty
   }),
-  documented(personal("GET", path, "push", (request) => Effect.flatMap(needs.push.ofToken(hashOf(request)), answer)), {
-    summary: "The subscription of this token",
-    answer: PushSchemas.PushSubscription,
-    errors: { 404: "It has none" }
-  }),
   documented(
-    personal("PUT", path, "push", (request) =>
-      PushInput.choicesOf(request.fields).pipe(
-        Effect.flatMap((choices) => needs.push.change(hashOf(request), choices)),
-        Effect.flatMap(answer)
-      )),
+    personal(
+      "GET",
+      path,
+      "push",
+      (request) => nameIn(needs, request).pipe(Effect.flatMap(needs.push.ofToken), Effect.flatMap(answer))
+    ),
+    {
+      input: PushInput.decodeEndpoint,
+      fields: endpointField,
+      summary: "The subscription of this token",
+      answer: PushSchemas.PushSubscription,
+      errors: { 404: "It has none" }
+    }
+  ),
+  documented(
+    personal(
+      "PUT",
+      path,
+      "push",
+      (request) =>
+        Effect.all([nameIn(needs, request), PushInput.choicesOf(request.fields)]).pipe(
+          Effect.flatMap(([name, choices]) => needs.push.change(name, choices)),
+          Effect.flatMap(answer)
+        )
+    ),
     {
       summary: "Change which notifications are pushed",
-      input: PushInput.decodeChoices,
+      input: [PushInput.decodeChoices, PushInput.decodeEndpoint],
+      fields: endpointField,
       answer: PushSchemas.PushSubscription,
       errors: { 404: "The token has no subscription" }
     }
   ),
   documented(
-    personal("DELETE", path, "push", (request) => Effect.as(needs.push.unsubscribe(hashOf(request)), Answer.json({}))),
-    { summary: "End the subscription of this token", answer: Output.empty }
+    personal(
+      "DELETE",
+      path,
+      "push",
+      (request) => nameIn(needs, request).pipe(Effect.flatMap(needs.push.unsubscribe), Effect.as(Answer.json({})))
+    ),
+    {
+      summary: "End the subscription of this token",
+      input: PushInput.decodeEndpoint,
+      fields: endpointField,
+      answer: Output.empty
+    }
   )
 ]

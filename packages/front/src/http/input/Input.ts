@@ -20,6 +20,22 @@ export const Text = Schema.String.pipe(Schema.decodeTo(
 export const shortText = (lengthMax: number) =>
   Schema.String.check(Schema.isMaxLength(lengthMax)).pipe(Schema.decodeTo(Text))
 
+/**
+ * A text that JSON may hold as a whole number, such as a name or an app's own id. Integers beyond 2^53 are texts
+ * already (Json.ts).
+ */
+export const orDigits = <S extends Schema.Codec<string, string>>(text: S) =>
+  Schema.Union([
+    text,
+    Schema.Int.pipe(
+      Schema.decodeTo(
+        Schema.String,
+        SchemaTransformation.transform<string, number>({ decode: String, encode: Number })
+      ),
+      Schema.decodeTo(text)
+    )
+  ])
+
 /** Marks a field that holds no free text although its schema allows any, such as a language. See {@link decoder}. */
 export const noPlaceholder = Schema.makeFilter<unknown>((value) => !placeholders.includes(value) || "expected a value")
 
@@ -175,6 +191,15 @@ const describe = (issue: SchemaIssue.Issue): ApiError => {
   return invalid(`Validation failed: ${path === "" ? "" : `${path}: `}${message}`)
 }
 
+/** Returns the fields without the nulls in the one that has the issue. Undefined if that one has none to drop. */
+const withoutNullsAt = (fields: Fields, issue: SchemaIssue.Issue, done: Set<unknown>): Fields | undefined => {
+  const name = issuesOf(issue).issues[0]?.path?.[0]
+  if (typeof name !== "string" || typeof fields[name] !== "object" || done.has(name)) return undefined
+  done.add(name)
+  const { [name]: value, ...others } = fields
+  return Object.assign(Object.create(null), others, without({ [name]: value }, [null]))
+}
+
 /** Reads a request's fields. A route names it as its `input`, so that the OpenAPI document has them. */
 export interface Reader {
   readonly schema: Pick<Schema.Constraint, "ast">
@@ -186,10 +211,17 @@ export interface Reader {
  *
  * Some clients write the word `undefined` or `null` for a missing value. People may write these words too, so they
  * count as missing only in a request that is invalid with them. There, they do so in every field: the client evidently
- * sends them.
+ * sends them. JSON's null counts as missing in each field that has no other meaning for it.
  */
 export const decoder = <S extends Schema.ConstraintDecoder<unknown>>(schema: S) => {
-  const decode = Schema.decodeUnknownExit(schema)
+  const exactly = Schema.decodeUnknownExit(schema)
+  const decode = (fields: Fields, done?: Set<unknown>): ReturnType<typeof exactly> => {
+    const exit = exactly(fields)
+    if (Exit.isSuccess(exit)) return exit
+    const [failure, names] = [Exit.findErrorOption(exit), done ?? new Set()]
+    const rest = failure._tag === "Some" ? withoutNullsAt(fields, failure.value.issue, names) : undefined
+    return rest === undefined ? exit : decode(rest, names)
+  }
   const read = (fields: Fields): Effect.Effect<S["Type"], ApiError> => {
     let exit = decode(fields)
     if (Exit.isFailure(exit)) exit = decode(without(fields, ["undefined"]))

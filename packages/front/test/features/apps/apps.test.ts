@@ -53,9 +53,10 @@ it.live("a server key creates accounts and acts for them, until it is revoked at
       const next = yield* app.key("server")
       const rotated = `${next.secret}:auth0|1:a/b`
       assert.strictEqual((yield* other.ok("GET", mePath, { token: rotated })).id, ann.id)
+      assert.strictEqual(yield* statusAt(other, `${next.secret}~%`), 401)
       const [ending, staying] = yield* Effect.forEach(
-        [ann.token, rotated],
-        (token) => Streams.socket(other.base, "/api/v1/streaming/user", { token })
+        [{ token: ann.token }, { protocol: `${next.secret}~${encodeURIComponent("auth0|1:a/b")}` }],
+        (access) => Streams.socket(other.base, "/api/v1/streaming/user", access)
       )
       yield* app.revoke(app.server)
       assert.strictEqual(yield* statusAt(client, ann.token), 401)
@@ -125,6 +126,32 @@ it.live("a signed token creates one account at its first uses, and its stream en
       yield* eventually(client.call("GET", mePath, { token: gone }), ({ text }) => text.includes("was deleted"))
       const again = yield* app.person("8")
       assert.strictEqual((yield* client.ok("GET", mePath, { token: gone })).id, again.id)
+
+      // For its app, a deleted account is gone before it is erased.
+      const server = { token: app.server.secret }
+      yield* client.ok("DELETE", `${accountsPath}/8`, server)
+      assert.strictEqual(yield* statusAt(client, server.token, `${accountsPath}/8`), 404)
+      assert.isEmpty(yield* client.ok("GET", `${accountsPath}?id[]=${again.id}`, server))
+      const json = { external_id: 8, username: null, display_name: 1984 }
+      const created = client.call("POST", accountsPath, { ...server, json })
+      const { body: third } = yield* eventually(created, ({ status }) => status !== 409)
+      assert.notStrictEqual(third.account.id, again.id)
+      assert.deepStrictEqual([third.external_id, third.account.display_name], ["8", "1984"])
+
+      // An app's JSON has numbers as ids, and null for what it lacks.
+      const byNumber = yield* Apps.sign(app.signing, 8, { scope: null, name: null })
+      assert.strictEqual((yield* client.ok("GET", mePath, { token: byNumber })).id, third.account.id)
+      const write = (method: string, path: string, given: object) =>
+        client.ok(method, `/api/v1/${path}`, { token: byNumber, json: given })
+      const poll = { options: [2024, 2025], expires_in: 600, multiple: null }
+      const posted = yield* write("POST", "statuses", { status: "When?", external_id: 77, poll, custom: { a: null } })
+      assert.deepStrictEqual(
+        [posted.external_id, posted.poll.options[0].title, posted.custom],
+        ["77", "2024", { a: null }]
+      )
+      const profile = { note: "Cook", locked: null, display_name: null, source: { privacy: null } }
+      assert.strictEqual((yield* write("PATCH", "accounts/update_credentials", profile)).display_name, "1984")
+      yield* write("POST", `accounts/${owner.id}/follow`, { reblogs: null, notify: null })
     }))))
 
 it.live("a key has its own rate limit, which replaces that of the server's address", () =>

@@ -75,7 +75,7 @@ const wrongTokens = Effect.fnUntraced(function*(client: Client) {
       ["another audience", yield* ann({ aud: "https://other.example" }), 401, /"aud" must be https/],
       ["no audience", yield* ann({ aud: undefined }), 401, /"aud"/],
       ["more scopes than its key", yield* Apps.sign(narrow, "ann", { scope: "write" }), 401, /"scope"/],
-      ["a number as subject", yield* Apps.sign(signing, 7), 401, /"sub"/]
+      ["a subject that has lost digits", yield* Apps.sign(signing, 2 ** 53), 401, /"sub"/]
     ],
     expiry: [
       ["expired", yield* ann({ iat: now - 60, exp: now - 1 }), 401, /has expired/],

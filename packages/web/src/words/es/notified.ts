@@ -19,6 +19,7 @@ export const notified = {
     quoted_update: (who: string) => `${who} editó una publicación que citaste`,
     poll: () => "Terminó una encuesta"
   },
+  fromApp: (name: string) => `Aviso de ${name}`,
   show: { all: "Todo", mentions: "Menciones", likes: "Me gusta", reposts: "Republicado", follows: "Seguidores" },
   fresh: "Nuevas notificaciones",
   emptyTitle: "Aún no hay nada",
