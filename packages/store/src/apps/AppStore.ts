@@ -8,6 +8,8 @@ import * as ModerationLog from "../moderation/ModerationLog.ts"
 import * as AppAccounts from "./AppAccounts.ts"
 import * as AppMessageRows from "./AppMessageRows.ts"
 
+export type { AppMessage } from "./AppMessageRows.ts"
+
 export interface App {
   readonly id: bigint
   readonly name: string

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto"
 import type { Sql } from "../db/Statement.ts"
 
 /** What such a subscription has in place of the hash of a token. No hash looks like it. */
-export const nameOf = (account: AccountId, endpoint: string): string =>
+export const deviceName = (account: AccountId, endpoint: string): string =>
   `device:${account}:${createHash("sha256").update(endpoint).digest("hex")}`
 
 /** Condition: the key has not expired, and its app may act for the account, which therefore has no role. */

@@ -12,6 +12,8 @@ import { kindNumbers } from "../notifications/NotificationRows.ts"
 import * as Secrets from "../secrets/Secrets.ts"
 import * as AppDevices from "./AppDevices.ts"
 
+export { deviceName } from "./AppDevices.ts"
+
 export interface Choices {
   readonly alerts: ReadonlyArray<NotificationKind>
   readonly policy: Policy

@@ -1,7 +1,6 @@
 /** The Web Push subscription of the caller's token, or of a device of an app's user. */
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
-import * as AppDevices from "@rookery/store/internal/push/AppDevices"
-import type { PushStore, Subscription } from "@rookery/store/internal/push/PushStore"
+import { deviceName, type PushStore, type Subscription } from "@rookery/store/internal/push/PushStore"
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, type Redacted } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -55,7 +54,7 @@ const nameIn = Effect.fnUntraced(function*({ push }: Needs, request: Request) {
   const { account, key } = request.identity!
   if (key === undefined) return hashOf(request)
   const { endpoint } = yield* PushInput.decodeEndpoint(request.fields)
-  if (endpoint) return AppDevices.nameOf(account!.id, endpoint)
+  if (endpoint) return deviceName(account!.id, endpoint)
   const [only = "", ...others] = yield* push.devicesOfApp(account!.id)
   return others.length === 0 ? only : yield* Effect.fail(severalDevices)
 })
@@ -80,7 +79,7 @@ const subscribe = (needs: Needs): Route => {
         ...device,
         alerts,
         policy,
-        tokenHash: key === undefined ? hashOf(request) : AppDevices.nameOf(me.id, device.endpoint),
+        tokenHash: key === undefined ? hashOf(request) : deviceName(me.id, device.endpoint),
         ofApp: key && { key: key.id, account: me.id },
         serverKey: needs.serverKeys()[0]!.publicKey,
         language: wordsFor(request).language.code,
