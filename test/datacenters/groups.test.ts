@@ -271,6 +271,26 @@ const moderation = Effect.gen(function*() {
   for (const one of [rude, mod, ann]) yield* one.groups("POST", `/${id}/join`, { notify: one === ann })
   yield* owner.groups("PUT", `/${id}/members/${ann.id}`, { role: "moderator" })
 
+  // A scheduled reply meets the policy that a thread of the other datacenter has when it is due.
+  const [open, closed] = [yield* owner.post("Open"), yield* owner.post("Soon closed")]
+  const scheduled_at = "2099-01-01T00:00:00Z"
+  for (const parent of [open, closed]) {
+    const body = { status: "Later", in_reply_to_id: parent.id, visibility: "unlisted", scheduled_at }
+    yield* People.soon("the scheduled reply", ann.api("/statuses", { body }))
+  }
+  const limit = owner.api(`/statuses/${closed.id}/interaction_policy`, {
+    method: "PUT",
+    body: { reply_policy: "nobody" }
+  })
+  yield* People.soon("the policy", limit)
+  yield* rows(all[1], "UPDATE scheduled_posts SET attempt_at = now()")
+  const left = rows(all[1], `SELECT draft ->> 'replyTo' AS parent, attempt_at FROM scheduled_posts`)
+  yield* becomes("what is not published", left, [{ parent: closed.id, attempt_at: null }])
+  for (const { id } of [open, closed]) yield* owner.api(`/statuses/${id}`, { method: "DELETE" })
+  for (const { id } of yield* ann.api(`/accounts/${ann.id}/statuses`)) {
+    yield* ann.api(`/statuses/${id}`, { method: "DELETE" })
+  }
+
   // A block hides nothing from a moderator, and passes no invitation.
   yield* People.soon("the block", rude.api(`/accounts/${mod.id}/block`, { body: {} }))
   const insult = yield* rude.post("@chess Fools")

@@ -62,7 +62,7 @@ export const layer = <R = never>(
       yield* BulkImports.watch(runner)
       yield* OutboxSweeper.start(runner)
       yield* NotificationDelivery.start(runner)
-      yield* ScheduledPosts.start(runner)
+      yield* ScheduledPosts.start(runner, replication)
       yield* PollEndings.start(runner)
       yield* AccountRemovals.start
       yield* SanctionWork.start(runner)

@@ -31,6 +31,11 @@ export interface Replication {
    * Sends votes to the datacenter that owns their polls, which counts them. Returns results in the order of the votes.
    */
   readonly vote: (owner: number, votes: ReadonlyArray<Vote>) => Effect.Effect<ReadonlyArray<VoteResult>, Error>
+  /** Asks the owner for a post as it is now. The result is undefined if it is deleted, or not for this datacenter. */
+  readonly fetchPost?: (
+    owner: number,
+    id: PostId
+  ) => Effect.Effect<Pick<Post, "author" | "mentions" | "parts"> | undefined, Error>
   /**
    * Asks the owners of remote accounts whom these follow (graph/RemoteFollowees.ts). Undefined for a single datacenter.
    */

@@ -39,6 +39,7 @@ import * as StepPages from "./features/logIn/StepPages.ts"
 import * as RemoteMembers from "./features/moderation/RemoteMembers.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
+import * as ThreadsLive from "./features/replies/ThreadsLive.ts"
 import { isStream } from "./features/streaming/EventStreams.ts"
 import * as ClientAddress from "./http/ClientAddress.ts"
 import * as Upload from "./http/input/Upload.ts"
@@ -87,6 +88,7 @@ const makeDeps = (
       yield* ViewerStates.make({ oauth, polls: yield* PollStore, posts }, context, interactions),
       { accounts, blocksAndMutes: context, follows, hydration, settings }
     )
+    const threads = yield* ThreadsLive.make({ follows, hydration, remotePosts, tables })
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
     const tokens = yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited)
     const parts = {
@@ -104,7 +106,12 @@ const makeDeps = (
       hydration,
       blocksAndMutes: context,
       interactions,
-      reader: Reader.make(hydration, GroupMedia.addTo(viewerStates, settings), { follows, blocksAndMutes: context }),
+      reader: Reader.make(
+        hydration,
+        GroupMedia.addTo(viewerStates, settings),
+        { follows, blocksAndMutes: context },
+        threads
+      ),
       registry,
       remotePosts,
       remoteProfiles

@@ -132,6 +132,7 @@ export const make = (context: GossipContext) =>
         committed: () => due.openUnsafe(),
         ownerOf: (id) => remoteOwnerOf(context, id),
         vote: (owner, votes) => Votes.send(context, owner, votes),
+        fetchPost: (owner, id) => RemoteContents.current(context, owner, id),
         followeesElsewhere: RemoteFollowees.make(context),
         followsElsewhere: RemoteFollows.make(context),
         start: (runner) => Effect.provideContext(start(runner, context, due), services)

@@ -63,6 +63,14 @@ const ask = (context: GossipContext, origin: number, wants: ReadonlyArray<PostCo
     )
   )
 
+/** Returns the content of a post with its author, without using or filling a cache. No post has the version 0. */
+export const current = (context: GossipContext, origin: number, id: PostId) =>
+  Effect.map(ask(context, origin, [{ id, version: 0 }]), ({ answer, changes }) => {
+    const content = answer.contents.find((one) => one.id === id)
+    const post = changes._tag === "Refused" ? undefined : changes.changes.find((change) => change._tag === "Post")
+    return content && post && { ...content, author: post.author }
+  })
+
 /**
  * Applies the changes in an owner's answer: missed announcements, and edits and deletions that have not arrived yet.
  */

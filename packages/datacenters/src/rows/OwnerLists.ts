@@ -242,6 +242,11 @@ export const make = Effect.fnUntraced(
       return { value: answer?.people ?? local, isPartial: answer === undefined }
     })
 
-    return { page, thread, people }
+    return {
+      page,
+      thread,
+      people,
+      firstPostOf: (post: PostId) => states.last(post)?.announced.conversation ?? undefined
+    }
   }
 )

@@ -4,7 +4,7 @@
  */
 import { Schema } from "effect"
 import { AccountId, PostId } from "../ids/Ids.ts"
-import { joinings, roles } from "./Groups.ts"
+import { joinings, postings, roles } from "./Groups.ts"
 
 export const peopleLists = ["members", "requests", "invitations", "bans"] as const
 
@@ -14,6 +14,7 @@ export const Change = Schema.Struct({
   discoverable: Schema.optionalKey(Schema.Boolean),
   rules: Schema.optionalKey(Schema.String),
   joining: Schema.optionalKey(Schema.Literals(joinings)),
+  posting: Schema.optionalKey(Schema.Literals(postings)),
   /** Object keys. The objects stay in the datacenter that took the upload. */
   avatar: Schema.optionalKey(Schema.NullOr(Schema.String)),
   header: Schema.optionalKey(Schema.NullOr(Schema.String))

@@ -16,6 +16,10 @@ export type GroupVisibility = (typeof visibilities)[number]
 export const joinings = ["open", "approval", "invitation"] as const
 export type Joining = (typeof joinings)[number]
 
+/** Who may start threads. All members may reply. */
+export const postings = ["members", "moderators"] as const
+export type Posting = (typeof postings)[number]
+
 /** Lowest first. Moderators look after members and posts. Owners also appoint them, and may delete the group. */
 export const roles = ["member", "moderator", "owner"] as const
 export type GroupRole = (typeof roles)[number]

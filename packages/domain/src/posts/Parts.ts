@@ -25,10 +25,14 @@ const fields = {
   group: AccountId,
   /** The people whom a post in a private group mentions. Unlike `Post.mentions`, they get no access by it. */
   groupMentions: Schema.Array(Schema.Struct({ id: AccountId, username: Schema.String })),
+  /** The replies that the author has hidden from the thread that begins with this post. */
+  hiddenReplies: Schema.Array(PostId),
   /** The post that this one quotes. It never changes. */
   quote: PostId,
   /** Who may quote this post besides its author. Without it, everybody may. */
-  quotePolicy: Schema.Literals(["followers", "nobody"])
+  quotePolicy: Schema.Literals(["followers", "nobody"]),
+  /** Who may reply in the thread that begins with this post. Without it, everybody may. SQL reads it too. */
+  replyPolicy: Schema.Literals(["followers", "mentioned", "nobody"])
 } satisfies Fields
 
 type Fields = Record<string, Schema.Codec<unknown, unknown>>

@@ -4,6 +4,7 @@
 import type { PostId } from "../ids/Ids.ts"
 import * as Audience from "../posts/Audience.ts"
 import * as Parts from "../posts/Parts.ts"
+import * as Policies from "../posts/Policies.ts"
 import { isVisibleToAnyone, type Post, type Visibility } from "../posts/Post.ts"
 import type { Relationship } from "../posts/VisibilityRules.ts"
 import type { QuotePolicy } from "./QuotePolicy.ts"
@@ -29,7 +30,7 @@ export const mayQuote = (
   { follows, self }: Pick<Relationship, "follows" | "self">
 ): boolean =>
   Audience.isOpenToFollowers(Audience.from(visibility, false)) &&
-  (self || policy === "public" || (policy === "followers" && follows))
+  Policies.admits(policy === "public" ? "everybody" : policy, { self, follows, mentioned: false })
 
 /** The quote of a followers-only post is at most followers-only. */
 export const visibilityOf = (wanted: Visibility, quoted: Visibility): Visibility =>

@@ -26,6 +26,8 @@ export const features = {
   ownersMailServer: 2,
   /** Pushes to the subscription of an app's key only while that key may act for the account. */
   appPush: 2,
+  /** Enforces policies for replies, locks and who may start a group's threads, and leaves hidden replies out. */
+  replyRules: 2,
   /** Takes the keys and creates the accounts of an app that spreads them over cells. */
   appCells: 2
 } as const

@@ -19,6 +19,8 @@ import { type DuePost, ScheduledPostStore } from "@rookery/store/internal/posts/
 import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
+import * as Replication from "../Replication.ts"
+import * as RemotePolicy from "../replies/RemotePolicy.ts"
 import type { Runtime } from "../Runtime.ts"
 
 type Needs = Runtime & ActorClients
@@ -62,11 +64,13 @@ const publish = (
   runner: Needs,
   send: PostBatches.Sender,
   store: ScheduledPostStore["Service"],
+  threadRefuses: RemotePolicy.Refuses,
   { account, draft, id, isFrozen }: DuePost
 ) =>
   Effect.gen(function*() {
     if (isFrozen === true) return yield* new Refused({ reason: "The account is frozen" })
     if (yield* missesItsGroup(store, draft)) return yield* new Refused({ reason: "The text addresses a private group" })
+    if (yield* threadRefuses(account, draft)) return yield* new Refused({ reason: "The thread takes no such reply" })
     return yield* send({ author: account, requestKey: ExternalIds.requestKeyOf(draft) ?? `s:${id}`, draft })
   }).pipe(
     Effect.timeout(runner.settings.messageTimeoutMillis),
@@ -84,14 +88,17 @@ const publish = (
   )
 
 /** Publishes posts until the scope closes. */
-export const start = (runner: Needs) =>
+export const start = (runner: Needs, replication: Replication.Replication = Replication.none) =>
   Effect.gen(function*() {
     const store = yield* ScheduledPostStore
     const send = yield* PostBatches.makeSender(runner.directory, runner.settings.messageTimeoutMillis)
+    const threadRefuses = yield* RemotePolicy.make(replication, runner.settings.messageTimeoutMillis / 2)
     let inFlight = 0
     const publishLater = (post: DuePost) => {
       inFlight++
-      runner.runFork(Effect.ensuring(publish(runner, send, store, post), Effect.sync(() => void inFlight--)))
+      runner.runFork(
+        Effect.ensuring(publish(runner, send, store, threadRefuses, post), Effect.sync(() => void inFlight--))
+      )
     }
     const publishDue = Effect.gen(function*() {
       const due = yield* store.untilNext

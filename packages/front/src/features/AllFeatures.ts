@@ -41,6 +41,7 @@ import * as PostFeature from "./posts/PostFeature.ts"
 import * as PushFeature from "./push/PushFeature.ts"
 import * as QuoteFeature from "./quotes/QuoteFeature.ts"
 import * as RelationFeature from "./relations/RelationFeature.ts"
+import * as ReplyFeature from "./replies/ReplyFeature.ts"
 import * as SearchFeature from "./search/SearchFeature.ts"
 import type { NetworkAccess } from "./signUp/NetworkAccess.ts"
 import * as SignUpFeature from "./signUp/SignUpFeature.ts"
@@ -122,6 +123,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* PushFeature.make(deps, instance.pushKeys),
       yield* QuoteFeature.make(deps),
       yield* RelationFeature.make(deps),
+      yield* ReplyFeature.make(deps),
       yield* SanctionFeature.make({ ...deps, ...auth.shared }, hasWebApp),
       yield* ReportFeature.make(deps),
       yield* TransferFeature.make(deps),

@@ -106,7 +106,10 @@ class CompactGroupPost extends CompactPost {
 /** Returns the compact form of a rendering. A post that cannot be packed (PostBytes.ts) is returned unchanged. */
 export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedPost => {
   // The compact form has only the shared tails.
-  if (rendered instanceof CompactPost || rendered.emojis !== undefined || rendered.liveCard !== undefined) {
+  if (
+    rendered instanceof CompactPost || rendered.emojis !== undefined || rendered.liveCard !== undefined ||
+    rendered.replyChoices !== undefined
+  ) {
     return rendered
   }
   const packed = PostBytes.pack(rendered.post, rendered.username)

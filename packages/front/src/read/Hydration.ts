@@ -7,6 +7,7 @@ import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Post } from "@rookery/domain/internal/posts/Post"
+import type * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
@@ -31,6 +32,8 @@ export interface Hydrated {
   readonly inner: Hydrated | undefined
   /** The group that the post is in. */
   readonly group?: RenderedAccounts.RenderedAccount
+  /** The rules of its thread, if there are any and a route has looked them up (features/replies/Threads.ts). */
+  readonly thread?: ReplyRules.Thread
 }
 
 /** Unlike `Audience.of`, it does not unpack a cached post. */

@@ -62,6 +62,8 @@ export interface Owners {
     local: ReadonlyArray<bigint>
   ) => Effect.Effect<Completed<ReadonlyArray<bigint>>, StoreError>
   readonly thread: (post: PostId, limits: ThreadLimits, local: Thread) => Effect.Effect<Completed<Thread>, StoreError>
+  /** The first post of the thread of a reply that was just read, and that may have no row. */
+  readonly firstPostOf?: (post: PostId) => PostId | undefined
   readonly people: (
     which: "likedBy" | "repostedBy",
     post: PostId,

@@ -14,6 +14,8 @@ import type { Account } from "../features/auth/Identity.ts"
 import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
 import * as QuoteStates from "../features/quotes/QuoteStates.ts"
+import * as ReplyStates from "../features/replies/ReplyStates.ts"
+import * as Threads from "../features/replies/Threads.ts"
 import { type ApiError, forbidden, notFound, unavailable } from "../http/Errors.ts"
 import type { Hydrated, Hydration } from "./Hydration.ts"
 import * as Owners from "./Owners.ts"
@@ -48,6 +50,7 @@ export interface Reader {
   /** Whether the post is in a group that the viewer moderates. */
   readonly moderates: (viewer: Account | undefined, item: Hydrated) => Effect.Effect<boolean, StoreError>
   readonly owners: Owners.Owners
+  readonly threads: Threads.Threads
   readonly present: (viewer: Account | undefined, items: ReadonlyArray<Hydrated>) => Effect.Effect<Buffer, StoreError>
   /** `committed` has what the viewer did with the post, if a write has just returned that. */
   readonly presentOne: (
@@ -126,8 +129,13 @@ export interface Page {
  */
 const plainRefillsMax = 1
 
-export const make = (hydration: Hydration, viewerStates: ViewerStates, relations: Rules.Relations): Reader => {
-  const withQuotes = QuoteStates.addTo(viewerStates, hydration, relations)
+export const make = (
+  hydration: Hydration,
+  viewerStates: ViewerStates,
+  relations: Rules.Relations,
+  threads: Threads.Threads = Threads.none
+): Reader => {
+  const withQuotes = QuoteStates.addTo(ReplyStates.addTo(viewerStates, threads, relations), hydration, relations)
 
   /** Steps one to three. */
   const readOnce = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, refills: number) {
@@ -238,6 +246,7 @@ export const make = (hydration: Hydration, viewerStates: ViewerStates, relations
         ? Effect.succeed(false)
         : Effect.map(relations.follows.moderatedAmong(viewer.id, [group.row.id]), (ids) => ids.length > 0),
     owners,
+    threads,
     present,
     presentOne: (viewer, item, committed) =>
       Effect.map(withQuotes.of(viewer, [item], committed), (own) => Presentation.one(item, own, viewer === undefined)),

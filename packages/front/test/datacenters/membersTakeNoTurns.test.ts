@@ -11,7 +11,8 @@ const replicated = {
     server_secrets sign_up_decisions sso_provider trend_reviews webhooks`,
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
     reports sign_ups`,
-  ofGroups: "deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups",
+  ofGroups: `deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups
+    thread_locks`,
   ofApps: "app_accounts app_keys app_placements apps",
   forRevocationsAndEarlierVersions: "post_links quotes"
 }

@@ -42,6 +42,7 @@ import { QuoteStore } from "../quotes/QuoteStore.ts"
 import { FollowStore } from "../relations/FollowStore.ts"
 import { RelationStore } from "../relations/RelationStore.ts"
 import { FeatureLevelStore } from "../releases/FeatureLevelStore.ts"
+import { ThreadStore } from "../replies/ThreadStore.ts"
 import { SearchStore } from "../search/SearchStore.ts"
 import { SignUpStore } from "../signUp/SignUpStore.ts"
 import { StreamEventStore } from "../streaming/StreamEventStore.ts"
@@ -92,6 +93,7 @@ export const layer = Layer.mergeAll(
   Layer.effect(PushStore, PushStore.make),
   Layer.effect(QuoteStore, QuoteStore.make),
   Layer.effect(RelationStore, RelationStore.make),
+  Layer.effect(ThreadStore, ThreadStore.make),
   Layer.effect(TimelineStore, TimelineStore.make),
   Layer.effect(ConversationStore, ConversationStore.make),
   Layer.effect(SanctionStore, SanctionStore.make),

@@ -84,6 +84,7 @@ import deputies from "./migrations/0108_deputies.ts"
 import mailServer from "./migrations/0109_mail_server.ts"
 import appCells from "./migrations/0110_app_cells.ts"
 import appMessages from "./migrations/0111_app_messages.ts"
+import replyRules from "./migrations/0112_reply_rules.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -169,7 +170,8 @@ const migrations = {
   "0108_deputies": deputies,
   "0109_mail_server": mailServer,
   "0110_app_cells": appCells,
-  "0111_app_messages": appMessages
+  "0111_app_messages": appMessages,
+  "0112_reply_rules": replyRules
 }
 
 const table = "rookery_migrations"

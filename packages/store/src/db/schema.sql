@@ -762,13 +762,14 @@ CREATE TABLE groups (
   private boolean NOT NULL,
   joining text NOT NULL,
   rules text DEFAULT ''::text NOT NULL,
-  pins bigint[] DEFAULT '{}'::bigint[] NOT NULL
+  pins bigint[] DEFAULT '{}'::bigint[] NOT NULL,
+  posting text DEFAULT 'members'::text NOT NULL
 );
 ALTER TABLE groups ADD CONSTRAINT groups_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
 CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
-CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules) EXECUTE FUNCTION webhook_group_changed();
+CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules OR old.posting <> new.posting) EXECUTE FUNCTION webhook_group_changed();
 
 CREATE TABLE imports (
   file_hash text NOT NULL,
@@ -1491,6 +1492,7 @@ CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (NOT is_op
 CREATE TRIGGER quote_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (((old.parts -> 'quote'::text) IS NOT NULL OR old.content = 1) AND old.deleted_at IS NULL AND new.deleted_at IS NOT NULL) EXECUTE FUNCTION quote_deleted();
 CREATE TRIGGER quoted_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at > old.edited_at OR old.edited_at IS NULL AND new.edited_at IS NOT NULL) EXECUTE FUNCTION quoted_edited();
 CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
+CREATE TRIGGER webhook_reply_policy AFTER UPDATE OF parts ON posts FOR EACH ROW WHEN ((old.parts -> 'replyPolicy'::text) IS DISTINCT FROM (new.parts -> 'replyPolicy'::text) AND new.deleted_at IS NULL AND NOT old.edited_at IS DISTINCT FROM new.edited_at) EXECUTE FUNCTION webhook_post_changed();
 
 CREATE TABLE presence_hidden (
   account bigint NOT NULL
@@ -1885,6 +1887,14 @@ CREATE TABLE tags (
 ALTER TABLE tags ADD CONSTRAINT tags_pkey PRIMARY KEY (tag);
 CREATE INDEX tags_posts ON tags USING btree (posts DESC);
 CREATE TRIGGER tag_counted AFTER INSERT ON tags FOR EACH ROW WHEN (new.tag ~ '[\u00df-\u024f\u0370-\u03ff\u0451\u0591-\u05c7\u0610-\u065f\u0670\u1e00-\u1fff]'::text AND new.tag <> tag_key(new.tag)) EXECUTE FUNCTION tag_counted();
+
+CREATE TABLE thread_locks (
+  thread bigint NOT NULL,
+  group_id bigint NOT NULL
+);
+ALTER TABLE thread_locks ADD CONSTRAINT thread_locks_pkey PRIMARY KEY (thread);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON thread_locks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('thread');
+CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW EXECUTE FUNCTION webhook_thread_locked();
 
 CREATE TABLE topology_readers (
   process text NOT NULL,

@@ -1,5 +1,5 @@
 /** Creates a group in one transaction, so that a crash leaves all of it or nothing. */
-import type { GroupVisibility, Joining } from "@rookery/domain/internal/groups/Groups"
+import type { GroupVisibility, Joining, Posting } from "@rookery/domain/internal/groups/Groups"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -12,6 +12,7 @@ export interface NewGroup {
   readonly owner: AccountId
   readonly visibility: GroupVisibility
   readonly joining: Joining
+  readonly posting?: Posting
   readonly rules: string
   readonly note: string
   readonly discoverable: boolean
@@ -45,7 +46,9 @@ export const create = (
 ): Sql<void> =>
   sql.withTransaction(Effect.gen(function*() {
     const isPrivate = group.visibility === "private"
-    yield* sql`INSERT INTO groups VALUES (${id}, ${isPrivate}, ${group.joining}, ${storable(group.rules)})`
+    yield* sql`
+      INSERT INTO groups (account, private, joining, posting, rules)
+      VALUES (${id}, ${isPrivate}, ${group.joining}, ${group.posting ?? "members"}, ${storable(group.rules)})`
     yield* insertAccount
     yield* sql`
       UPDATE accounts SET note = ${

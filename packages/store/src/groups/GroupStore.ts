@@ -32,6 +32,8 @@ export interface Group {
   readonly id: AccountId
   readonly visibility: Groups.GroupVisibility
   readonly joining: Groups.Joining
+  /** Default: `members`. */
+  readonly posting?: Groups.Posting
   readonly rules: string
   /** The latest pin first. */
   readonly pins: ReadonlyArray<PostId>
@@ -70,7 +72,7 @@ export interface DirectoryQuery {
 }
 
 const columns =
-  "g.account AS id, CASE WHEN g.private THEN 'private' ELSE 'public' END AS visibility, g.joining, g.rules, g.pins"
+  "g.account AS id, CASE WHEN g.private THEN 'private' ELSE 'public' END AS visibility, g.joining, g.posting, g.rules, g.pins"
 
 /** The row of a deleted group stays, so that every datacenter finds its posts (GroupSweep.ts). */
 const existing = "groups g JOIN accounts a ON a.id = g.account AND NOT a.gone"
@@ -140,13 +142,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     LIMIT ${limit} OFFSET ${offset}`
 
   /** `AccountStore.update` changes the other fields. */
-  const change = (id: AccountId, { avatar, header, joining, rules }: Change) => sql`
+  const change = (id: AccountId, { avatar, header, joining, posting, rules }: Change) => sql`
     WITH pictured AS (
       UPDATE accounts SET avatar = CASE WHEN ${avatar === undefined} THEN avatar ELSE ${avatar ?? null} END,
         header = CASE WHEN ${header === undefined} THEN header ELSE ${header ?? null} END
       WHERE id = ${id} AND ${avatar !== undefined || header !== undefined}
     )
-    UPDATE groups SET joining = coalesce(${joining ?? null}, joining),
+    UPDATE groups SET joining = coalesce(${joining ?? null}, joining), posting = coalesce(${posting ?? null}, posting),
       rules = coalesce(${rules === undefined ? null : storable(rules)}, rules)
     WHERE account = ${id}`
 

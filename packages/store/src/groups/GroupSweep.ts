@@ -39,6 +39,8 @@ export const sweepGroups = (sql: SqlClient.SqlClient): Sql<number> => Effect.gen
       DELETE FROM group_roles WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
     ), uninvited AS (
       DELETE FROM group_invitations WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+    ), unlocked AS (
+      DELETE FROM thread_locks WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
     ), forgotten AS (
       DELETE FROM group_events WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
     )

@@ -2,18 +2,19 @@
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { int8s, storable, texts } from "../db/Statement.ts"
+import { bools, int8s, storable, texts } from "../db/Statement.ts"
 import { notificationKind, notifiedMax } from "../notifications/NotificationWrites.ts"
 import { groupOf, isInPrivateGroup, isMember } from "../posts/AudienceSql.ts"
 import { unprunedMatch } from "../posts/PostRows.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
+import { mayStartThread } from "../replies/ReplySql.ts"
 import { hearsGroupOf } from "./GroupSql.ts"
 
 export const isInGroup = ({ draft }: PublishRow): boolean => draft.repostOf === null && Groups.of(draft) !== null
 
 /**
- * Returns the rows whose author is not in the group now, or whose group is suspended. A scheduled post was checked long
- * ago. Repeated requests pass, so that they get their first result.
+ * Returns the rows whose author is not in the group now or may start no thread in it, or whose group is suspended. A
+ * scheduled post was checked long ago. Repeated requests pass, so that they get their first result.
  */
 export const outsidersAmong = (
   sql: SqlClient.SqlClient,
@@ -22,9 +23,11 @@ export const outsidersAmong = (
   rows.length === 0 ? Effect.succeed([]) : Effect.map(
     sql<{ ord: bigint }>`
       SELECT ord FROM unnest(${int8s(rows.map((row) => row.author))}, ${int8s(rows.map((row) => Groups.of(row.draft)))},
-        ${texts(rows.map((row) => storable(row.requestKey)))}) WITH ORDINALITY AS c (author, target, key, ord)
+        ${texts(rows.map((row) => storable(row.requestKey)))}, ${bools(rows.map((row) => row.draft.replyTo !== null))})
+        WITH ORDINALITY AS c (author, target, key, is_reply, ord)
       WHERE NOT EXISTS (SELECT FROM write_keys k WHERE k.account = c.author AND k.key = c.key)
         AND NOT (${sql.literal(isMember("c.author", "c.target"))}
+          AND (c.is_reply OR ${sql.literal(mayStartThread("c.author", "c.target"))})
           AND EXISTS (SELECT FROM authors WHERE account = c.target AND NOT disabled))`,
     (found) => found.map(({ ord }) => rows[Number(ord) - 1]!)
   )

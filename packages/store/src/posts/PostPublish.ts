@@ -27,6 +27,7 @@ import { insertNotifications, notificationKind, notifiedMax } from "../notificat
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { insertPolls } from "../polls/PollWrites.ts"
 import { forbiddenAmong, insertQuotes, isQuote } from "../quotes/QuoteWrites.ts"
+import { threadAdmits } from "../replies/ReplySql.ts"
 import { isMessageOrInPrivateGroup, isOpen, reachesFollowers } from "./AudienceSql.ts"
 import { mentionsOf, type StoredMentions, unprunedMatch } from "./PostRows.ts"
 import type { PublishResult, PublishRow } from "./PostTypes.ts"
@@ -234,6 +235,8 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
   }
 }
 
+const mayReplyInThread = `${mayReply} AND ${threadAdmits}`
+
 const publishAllowed = (
   sql: SqlClient.SqlClient,
   rows: ReadonlyArray<PublishRow>,
@@ -246,7 +249,7 @@ const publishAllowed = (
     const rules = {
       author: "NOT a.disabled",
       parent: sql.literal(target),
-      mayReply,
+      mayReply: mayReplyInThread,
       original: sql.literal(target),
       mayRepost,
       hasQuotes: rows.some(isQuote),

@@ -6,6 +6,7 @@ import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { isFree, mediaColumns } from "../media/PublishMedia.ts"
+import { threadAdmits } from "../replies/ReplySql.ts"
 import { postsOf as readPosts } from "./PostRows.ts"
 import type { PublishResult, PublishRow } from "./PostTypes.ts"
 import { columnsOf, mayReply, mayRepost } from "./PublishRows.ts"
@@ -24,15 +25,17 @@ const explain = (sql: SqlClient.SqlClient, rows: ReadonlyArray<PublishRow>) => {
   const media = mediaColumns(rows)
   return sql<RefusedRow>`
     SELECT coalesce(k.post_id, r.wrapper) AS existing, w.account IS NOT NULL AS known, w.version,
-      c.named IS NULL OR coalesce(CASE WHEN c.repost_of IS NULL THEN ${sql.literal(mayReply)}
+      c.named IS NULL OR coalesce(CASE WHEN c.repost_of IS NULL THEN ${sql.literal(mayReply)} AND ${
+        sql.literal(threadAdmits)
+      }
         ELSE ${sql.literal(mayRepost)} END, false) AS found,
       c.ord IN (SELECT w.ord FROM unnest(${media.ords}, ${media.ids}) AS w (ord, id)
         WHERE w.id NOT IN (SELECT m.id FROM media m WHERE m.id = ANY(${media.ids}) AND ${sql.literal(isFree)}
           AND m.account = c.author)) AS lacks
     FROM (
       SELECT *, coalesce(repost_of, reply_to) AS named
-      FROM unnest(${columns.authors}, ${columns.keys}, ${columns.replies}, ${columns.reposts}) WITH ORDINALITY
-        AS i (author, key, reply_to, repost_of, ord)
+      FROM unnest(${columns.authors}, ${columns.keys}, ${columns.replies}, ${columns.reposts}, ${columns.visibility},
+        ${columns.parts}) WITH ORDINALITY AS i (author, key, reply_to, repost_of, visibility, parts, ord)
     ) c
     LEFT JOIN write_keys k ON k.account = c.author AND k.key = c.key
     LEFT JOIN authors w ON w.account = c.author AND NOT w.disabled

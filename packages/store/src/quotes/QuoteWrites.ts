@@ -17,9 +17,8 @@ export const isQuote = ({ draft }: PublishRow): boolean => draft.repostOf === nu
 const mayQuote = `${mayReply} AND p.repost_of IS NULL AND CASE
   WHEN ${isMessage("p")} THEN false
   WHEN ${isInPrivateGroup("p")} THEN coalesce(${groupOf("p")} = c.target, false)
-  ELSE p.author = c.author OR (${isOpen("p")}
-  AND CASE coalesce(p.parts ->> 'quotePolicy', 'public') WHEN 'public' THEN true WHEN 'followers' THEN
-    EXISTS (SELECT FROM follows f WHERE f.follower = c.author AND f.followee = p.author AND f.active) ELSE false END) END`
+  WHEN ${isOpen("p")} THEN policy_admits(coalesce(p.parts ->> 'quotePolicy', 'everybody'), c.author, p.author, false)
+  ELSE p.author = c.author END`
 
 /**
  * Returns the rows that must not be published, because their author may not quote that post now. A scheduled post was

@@ -113,6 +113,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER webhook_post_changed AFTER UPDATE OF edited_at, deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.edited_at IS DISTINCT FROM new.edited_at OR old.deleted_at IS DISTINCT FROM new.deleted_at)) EXECUTE FUNCTION webhook_post_changed();
+CREATE TRIGGER webhook_reply_policy AFTER UPDATE OF parts ON posts FOR EACH ROW WHEN ((old.parts -> 'replyPolicy'::text) IS DISTINCT FROM (new.parts -> 'replyPolicy'::text) AND new.deleted_at IS NULL AND NOT old.edited_at IS DISTINCT FROM new.edited_at) EXECUTE FUNCTION webhook_post_changed();
 
 -- Queues the event of a local person's follow or membership that begins or ends.
 CREATE FUNCTION webhook_follow()
@@ -132,7 +133,7 @@ BEGIN
 END $function$;
 CREATE TRIGGER webhook_follow AFTER INSERT OR UPDATE OF active ON follows FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_follow();
 
--- Queues the event of a local group whose rules or way of joining have changed.
+-- Queues the event of a local group whose rules, or ways of joining or posting, have changed.
 CREATE FUNCTION webhook_group_changed()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -142,7 +143,7 @@ BEGIN
   FROM accounts WHERE id = NEW.account AND NOT remote;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules) EXECUTE FUNCTION webhook_group_changed();
+CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules OR old.posting <> new.posting) EXECUTE FUNCTION webhook_group_changed();
 
 -- Queues the events of local people's likes. Its trigger comes from adjust_webhook_triggers.
 CREATE FUNCTION webhook_liked()

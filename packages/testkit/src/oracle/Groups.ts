@@ -1,4 +1,5 @@
 /** The reference model's groups: their members and roles, and what is shown where. A ban is a block by the group. */
+import type { Policy } from "@rookery/domain/internal/posts/Policies"
 import * as Oracle from "../Oracle.ts"
 
 export type Role = "member" | "moderator" | "owner"
@@ -12,6 +13,13 @@ export interface Group {
   /** Who invited each person. */
   readonly invited: Map<bigint, bigint>
   readonly pins: Set<bigint>
+  onlyModeratorsStart?: boolean
+}
+
+export interface ThreadRules {
+  policy: Policy
+  isLocked: boolean
+  readonly hidden: Set<bigint>
 }
 
 export interface Model extends Oracle.Oracle {
@@ -19,13 +27,21 @@ export interface Model extends Oracle.Oracle {
   /** Deleted people and groups. */
   readonly deleted: Set<bigint>
   readonly groups: Map<bigint, Group>
+  /** By the id of the first post. */
+  readonly threads: Map<bigint, ThreadRules>
 }
 
 /** Stands for everybody who is logged out. */
 export const visitor = 0n
 
 export const make = (): Model => {
-  const model: Model = { ...Oracle.make(), suspended: new Set(), deleted: new Set(), groups: new Map() }
+  const model: Model = {
+    ...Oracle.make(),
+    suspended: new Set(),
+    deleted: new Set(),
+    groups: new Map(),
+    threads: new Map()
+  }
   Oracle.addAccount(model, visitor)
   return model
 }

@@ -5,6 +5,7 @@
 import type { Visibility } from "@rookery/domain/internal/posts/Post"
 import * as Oracle from "../Oracle.ts"
 import { type Group, groupOf, isActive, mayActOn, type Model } from "./Groups.ts"
+import * as Threads from "./Threads.ts"
 
 export interface Names {
   /** The group with whose name the text begins. */
@@ -31,7 +32,7 @@ export type Placed = Pick<Oracle.OraclePost, "author" | "group" | "quoteOf" | "r
 export const mayPublish = (model: Model, post: Placed): boolean => {
   const group = groupOf(model, post)
   const [parent, quoted] = [post.replyTo, post.quoteOf].map((id) => model.posts.get(id ?? 0n))
-  return isActive(model, post.author) &&
+  return isActive(model, post.author) && Threads.takes(model, post) &&
     (group === undefined || (isActive(model, group.id) && group.members.has(post.author))) &&
     (parent === undefined || mayActOn(model, post.author, parent)) &&
     (quoted === undefined || (mayActOn(model, post.author, quoted) && Oracle.mayQuote(model, post.author, quoted)))

@@ -18,6 +18,7 @@ import * as Moderation from "./Moderation.ts"
 import * as People from "./People.ts"
 import * as Posts from "./Posts.ts"
 import * as Reading from "./Reading.ts"
+import * as Replies from "./Replies.ts"
 import * as SignUp from "./SignUp.ts"
 
 export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>> = {
@@ -41,6 +42,7 @@ export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>
   groups: Groups.publicGroup,
   privateGroups: Groups.privateGroup,
   joinLinks: Groups.joinLinks,
+  replyRules: Replies.replyRules,
   branding: Community.branding,
   announcements: Community.announcements,
   reports: Moderation.reports,

@@ -32,12 +32,13 @@ export const entities = (deps: Needs, viewer: Account | undefined, groups: Reado
       (isInAny ? yield* UnreadPosts.of(deps, viewer, ids) : []).map((one) => [one.group, one])
     )
     const memberships = new Map(own.map((one) => [one.group, membershipOf(one, unread.get(one.group))]))
-    return groups.flatMap(({ id, joining, rules, visibility }) => {
+    return groups.flatMap(({ id, joining, posting = "members", rules, visibility }) => {
       const row = rows.get(id)
       return row === undefined ? [] : {
         ...AccountJson.entity(row, deps.settings),
         visibility,
         joining,
+        posting,
         rules: row.disabledAt === null ? rules : "",
         note_source: row.disabledAt === null ? row.note : "",
         membership: memberships.get(id) ?? null

@@ -50,12 +50,15 @@ const review = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Ac
 })
 
 /** Returns the post in the path, for a moderator of its group. */
-const moderatedPost = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account, subject: string) {
-  const id = yield* Input.postId(request.params[1]!)
-  const { group } = yield* GroupAccess.actorIn(deps, request, "moderator", `${subject} ${id}`)
-  const { post } = (yield* deps.reader.one(reviewing(me, group.id), id)).rendered
-  return Groups.of(post) === group.id ? { group, post } : yield* Effect.fail(notFound())
-})
+export const moderatedPost = Effect.fnUntraced(
+  function*(deps: GroupAccess.Needs & Pick<Deps, "reader">, request: Request, me: Account, subject: string) {
+    const id = yield* Input.postId(request.params[1]!)
+    const { group } = yield* GroupAccess.actorIn(deps, request, "moderator", `${subject} ${id}`)
+    const item = yield* deps.reader.one(reviewing(me, group.id), id)
+    const { post } = item.rendered
+    return Groups.of(post) === group.id ? { group, item, post } : yield* Effect.fail(notFound())
+  }
+)
 
 const removePost = (deps: Needs) =>
   personal("DELETE", `${path}/:id/statuses/:status`, "write:statuses", (request, me) =>

@@ -52,6 +52,7 @@ const settings = {
   note: Input.maybe(Input.Text),
   rules: Input.maybe(Input.Text),
   joining: Input.maybe(Schema.Literals(Groups.joinings)),
+  posting: Input.maybe(Schema.Literals(Groups.postings)),
   discoverable: Input.maybe(Input.Flag)
 }
 
@@ -66,13 +67,17 @@ const decodeSearch = Input.decoder(Schema.Struct({ q: Input.maybe(Input.shortTex
 const fields = {
   note: "The description",
   rules: `Plain text, at most ${Groups.rulesMax} characters`,
+  posting: "Who may start threads. All members may reply",
   discoverable: "Whether the directory lists it"
 }
 
-const changeOf = Effect.fnUntraced(function*({ joining, rules, ...profile }: Schema.Struct.Type<typeof settings>) {
+const changeOf = Effect.fnUntraced(function*(deps: Needs, given: Schema.Struct.Type<typeof settings>) {
+  const { joining, posting, rules, ...profile } = given
+  if (posting === "moderators") yield* deps.reader.threads.checkLevel
   const change: Change = {
     ...Struct.pick(yield* ProfileInput.changeOf(profile), ["displayName", "note", "discoverable"]),
     ...(joining ? { joining } : {}),
+    ...(posting ? { posting } : {}),
     ...(typeof rules === "string" ? { rules: yield* optionalText("Rules", rules, Groups.rulesMax) } : {})
   }
   return change
@@ -112,9 +117,9 @@ const create = (deps: Needs) => {
       const problem = usernameProblem(username, isReserved)
       if (problem !== undefined) return yield* refuse(`Username ${problem.description}`)
       const isPrivate = visibility === "private"
-      const change = yield* changeOf(input)
+      const change = yield* changeOf(deps, input)
       const { displayName = "", joining = isPrivate ? "invitation" : "open", note = "", rules = "" } = change
-      const { discoverable = joining !== "invitation" } = change
+      const { discoverable = joining !== "invitation", posting = "members" } = change
       const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
       const made = yield* makeAccount(deps, {
         id,
@@ -125,11 +130,11 @@ const create = (deps: Needs) => {
         email: null,
         passwordHash: null,
         admin: false,
-        group: { owner: me.id, visibility, joining, rules, note, discoverable }
+        group: { owner: me.id, visibility, joining, posting, rules, note, discoverable }
       })
       if (typeof made === "string") return yield* refuse("Username has already been taken")
       yield* announce(deps, me, id)
-      const group = { id, visibility, joining, rules, pins: [] }
+      const group = { id, visibility, joining, posting, rules, pins: [] }
       return yield* GroupJson.answer(deps, me, group)
     }))
 }
@@ -137,17 +142,17 @@ const create = (deps: Needs) => {
 /** Another datacenter's copy of the group is a moment behind, so the answer gets the change from here. */
 const apply = Effect.fnUntraced(function*(deps: Needs, me: Account, group: GroupAccess.Found, change: Change) {
   yield* deps.groups.run(group.id, { _tag: "Change", change })
-  const { joining = group.joining, rules = group.rules, ...profile } = change
+  const { joining = group.joining, posting = group.posting ?? "members", rules = group.rules, ...profile } = change
   const row = { ...group.row, ...profile, locked: joining !== "open" }
   const accounts = { ...deps.accounts, byIds: () => Effect.succeed([row]) }
-  return yield* GroupJson.answer({ ...deps, accounts }, me, { ...group, joining, rules })
+  return yield* GroupJson.answer({ ...deps, accounts }, me, { ...group, joining, posting, rules })
 })
 
 const update = (deps: Needs) =>
   personal("PATCH", `${path}/:id`, "write:accounts", (request, me) =>
     Effect.gen(function*() {
       const { visibility, ...input } = yield* decodeChange(request.fields)
-      const change = { ...yield* changeOf(input) }
+      const change = { ...yield* changeOf(deps, input) }
       const { group } = yield* GroupAccess.actorIn(deps, request, "moderator", "settings")
       if (visibility && visibility !== group.visibility) {
         return yield* refuse("Visibility cannot change, since members wrote their posts for these readers")

@@ -9,6 +9,7 @@ export const Group = entity("Group", "The account of a group. Its followers are 
   ...AccountSchemas.Account.fields(),
   visibility: oneOf(Groups.visibilities),
   joining: oneOf(Groups.joinings),
+  posting: about(oneOf(Groups.postings), "Who may start threads"),
   rules: Text,
   note_source: about(Text, "The description as it was typed"),
   membership: about(

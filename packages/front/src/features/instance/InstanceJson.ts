@@ -1,5 +1,6 @@
 /** Renders the server's description of itself. */
 import * as Limits from "@rookery/domain/internal/Limits"
+import { policies } from "@rookery/domain/internal/posts/Policies"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { WeekActivity } from "@rookery/store/internal/accounts/AccountStore"
 import { hostOf } from "../../http/Addresses.ts"
@@ -48,6 +49,7 @@ const configuration = (settings: FrontSettings) => ({
   statuses: {
     max_characters: settings.postCharactersMax,
     max_media_attachments: Limits.mediaPerPostMax,
+    reply_policies: policies,
     characters_reserved_per_url: TextLength.charactersPerUrl
   },
   media_attachments: {

@@ -37,7 +37,10 @@ const limits = () => ({
     "max_display_name_length",
     "max_note_length"
   )),
-  statuses: object(counts("max_characters", "max_media_attachments", "characters_reserved_per_url")),
+  statuses: object({
+    ...counts("max_characters", "max_media_attachments", "characters_reserved_per_url"),
+    reply_policies: list(Text)
+  }),
   media_attachments: object({
     supported_mime_types: list(Text),
     ...counts("image_size_limit", "image_matrix_limit", "description_limit"),

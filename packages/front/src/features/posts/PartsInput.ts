@@ -9,10 +9,12 @@ import { Effect, Result, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
+import * as ReplyInput from "../replies/ReplyInput.ts"
 
 /** The parameters, under their names in the client API. */
 export const parameters = {
   custom: Input.maybe(Schema.Union([Schema.Record(Schema.String, Schema.Unknown), Schema.String])),
+  ...ReplyInput.parameters,
   ...QuoteInput.parameters
 }
 

@@ -8,9 +8,10 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
-const shown = ({ custom, externalId }: Parts.Parts, _addresses: Addresses) => ({
+const shown = ({ custom, externalId, replyPolicy }: Parts.Parts, _addresses: Addresses) => ({
   custom: custom === undefined ? undefined : CustomFields.valueOf(custom),
-  external_id: externalId
+  external_id: externalId,
+  reply_policy: replyPolicy
 })
 
 /** Keys that every status has, with their values for a post without parts. */

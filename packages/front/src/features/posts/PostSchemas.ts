@@ -1,4 +1,5 @@
 /** Describes posts as StatusJson.ts and the modules around it render them. */
+import { policies } from "@rookery/domain/internal/posts/Policies"
 import { visibilities } from "@rookery/domain/internal/posts/Post"
 import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/internal/quotes/Quotes"
@@ -30,11 +31,13 @@ import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import * as FilterSchemas from "../filters/FilterSchemas.ts"
 import * as LinkSchemas from "../links/LinkSchemas.ts"
 import * as MediaSchemas from "../media/MediaSchemas.ts"
+import * as ReplySchemas from "../replies/ReplySchemas.ts"
 
 /** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
 const parts = (): Fields => ({
   custom: about(optional(map(Anything)), "The app's custom fields, as it sent them"),
-  external_id: about(optional(Text), "The app's own id for the post")
+  external_id: about(optional(Text), "The app's own id for the post"),
+  reply_policy: about(optional(oneOf(policies)), "Who may reply in the thread that it begins. Missing for `everybody`")
 })
 
 export const Poll = entity("Poll", "The poll of a post. It has the post's id", () => ({
@@ -100,6 +103,7 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
     orNull(object({ automatic: list(Text), manual: list(Text), current_user: oneOf(["automatic", "denied"]) })),
     "Who may quote it. Null for a repost"
   ),
+  ...ReplySchemas.ofStatus(),
   ...each(["replies_count", "reblogs_count", "favourites_count", "quotes_count"], Count),
   ...each(["favourited", "reblogged", "bookmarked", "pinned", "muted"], Flag),
   filtered: list(FilterSchemas.FilterResult),

@@ -19,6 +19,7 @@ import * as Emoji from "../community/Emoji.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaJson from "../media/MediaJson.ts"
+import { within } from "../replies/Threads.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
 import * as PostSchemas from "./PostSchemas.ts"
@@ -37,7 +38,8 @@ const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 const decodeThread = Input.decoder(Schema.Struct({
   cursor: Input.maybe(Input.shortText(40)),
-  page_size: Input.maybe(Input.WholeNumber)
+  page_size: Input.maybe(Input.WholeNumber),
+  with_hidden: Input.maybe(Input.Flag)
 }))
 
 const cursorText = ({ after, from }: ThreadPages.Cursor): string => after === undefined ? `${from}` : `${from}-${after}`
@@ -58,10 +60,21 @@ const context = (deps: Needs) =>
       const cursor = input.cursor ? yield* cursorOf(input.cursor) : undefined
       const most = Replies.pageMax[viewer === undefined ? "visitor" : "member"]
       const limit = Math.max(1, Math.min(Number(input.page_size ?? most), most))
-      const { group, rendered: { post } } = yield* targetOf(deps, request)
-      const page = yield* ThreadPages.read(deps, { viewer: visiting(viewer, group?.row.id), post, cursor, limit })
+      const item = yield* targetOf(deps, request)
+      const thread = yield* deps.reader.threads.of(item)
+      const hidden = input.with_hidden === true ? undefined : thread?.choices?.hidden
+      const { group, rendered: { post } } = item
+      const page = yield* ThreadPages.read(deps, {
+        viewer: visiting(viewer, group?.row.id),
+        post,
+        cursor,
+        limit,
+        hidden
+      })
       const [ancestors, descendants] = yield* Effect.all(
-        [page.ancestors, page.descendants].map((items) => deps.reader.present(viewer, items)),
+        [page.ancestors, page.descendants].map((items) =>
+          deps.reader.present(viewer, items.map((one) => within(thread, one)))
+        ),
         { concurrency: 2 }
       )
       const body = Buffer.concat([
@@ -69,10 +82,11 @@ const context = (deps: Needs) =>
         ancestors!,
         Buffer.from(',"descendants":'),
         descendants!,
-        Buffer.from(page.isCut ? ',"truncated":true}' : "}")
+        Buffer.from(`${page.hasHidden ? ',"has_hidden_replies":true' : ""}${page.isCut ? ',"truncated":true' : ""}}`)
       ])
+      const kept = `page_size=${limit}${input.with_hidden === true ? "&with_hidden=true" : ""}`
       const link = page.next &&
-        `<${addressOf(deps, request)}?page_size=${limit}&cursor=${cursorText(page.next)}>; rel="next"`
+        `<${addressOf(deps, request)}?${kept}&cursor=${cursorText(page.next)}>; rel="next"`
       return Answer.partial(Answer.bytes(body, link), page.isPartial)
     }))
 
@@ -148,11 +162,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     input: decodeThread,
     fields: {
       cursor: "From the `Link` header, which names the next page of a long thread. Later pages have no ancestors",
+      with_hidden: "Also the replies that the author of the thread has hidden, and those below them",
       page_size:
         `Most replies. Default and maximum: ${Replies.pageMax.member}, or ${Replies.pageMax.visitor} without a login`
     },
     answer: Output.partial(Output.linked(Output.object({
       ...Output.each(["ancestors", "descendants"], Output.list(PostSchemas.Status)),
+      has_hidden_replies: Output.optional(Output.about(Output.Flag, "`with_hidden` would give more replies")),
       truncated: Output.optional(
         Output.about(Output.Flag, "Some replies are on no page. Ask for the thread of a reply")
       )

@@ -22,6 +22,7 @@ import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import * as PollInput from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
+import * as ReplyInput from "../replies/ReplyInput.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as PartsInput from "./PartsInput.ts"
@@ -67,6 +68,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const givenPoll = replaces(input) ? PollInput.asReplacement(input.poll) : input.poll
   const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, yield* Clock.currentTimeMillis)
   const quoting = yield* QuoteInput.ofEdit(input, current)
+  const replying = yield* ReplyInput.ofChange(deps, input, current)
   const needsNoText = hasMedia || Quotes.quotedBy(current) !== null
   const whole = completed(input, current, needsNoText)
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, needsNoText)
@@ -78,7 +80,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text })
-  const parts = yield* PartsInput.patchOf(input, { ...quoting, ...placed.parts })
+  const parts = yield* PartsInput.patchOf(input, { ...quoting, ...replying, ...placed.parts })
   return yield* deps.calls.edit(id, {
     by: me.id,
     basedOn: current.version,

@@ -12,6 +12,7 @@ import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
+import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
@@ -47,6 +48,8 @@ export interface RenderedPost {
   readonly quoteOf: PostId | null
   readonly isQuoteRevoked: boolean
   readonly quotePolicy: QuotePolicy
+  /** Its policy for replies, and the hidden ones; undefined for most posts. */
+  readonly replyChoices?: ReplyRules.Choices | undefined
   /** Its custom emoji; undefined if it has none. With them, it has a tail of its own. */
   readonly emojis?: ReadonlyArray<Emoji.Entity> | undefined
   /** What CardStates.ts adds to its card for each viewer; undefined for most posts. */
@@ -320,6 +323,7 @@ export const render = (
     quoteOf: Quotes.quotedBy(post),
     isQuoteRevoked: post.isQuoteRevoked === true,
     quotePolicy,
+    replyChoices: ReplyRules.choicesOf(post),
     emojis,
     liveCard,
     post,

@@ -1,5 +1,6 @@
 /** Creates, reads, edits and deletes statuses. */
 import { AppId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
@@ -30,6 +31,8 @@ import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
+import * as ReplyInput from "../replies/ReplyInput.ts"
+import { withThread } from "../replies/Threads.ts"
 import { statusAnswer, viewerOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
@@ -107,7 +110,9 @@ const create = (deps: Needs) =>
       const groupId = Input.idOf(input.group_id)
       const placed = yield* GroupInput.ofNew(deps, me, { ...text, groupId, mentions, parent, quoted })
       const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)
-      const parts = yield* PartsInput.blobOf(input, { ...quoting.parts, ...placed.parts, externalId })
+      const audience = Audience.from(quoting.visibility, placed.group !== undefined)
+      const replying = yield* ReplyInput.ofNew(deps, input, audience, parent !== undefined)
+      const parts = yield* PartsInput.blobOf(input, { ...quoting.parts, ...replying, ...placed.parts, externalId })
       yield* QuoteInput.checkMentions(quoting, placed.mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal
@@ -123,9 +128,10 @@ const create = (deps: Needs) =>
         ...(parts === undefined ? {} : { parts })
       }
       if (input.scheduled_at) {
+        yield* deps.reader.threads.check(me.id, draft)
         return yield* ScheduledStatusRoutes.create(deps, me, { draft, scheduledAt: input.scheduled_at, requestKey })
       }
-      const post = yield* deps.calls.publish(me.id, requestKey, draft)
+      const post = yield* ReplyInput.publish(deps, me.id, requestKey, draft)
       PostChanges.published(deps, post)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
     }))
@@ -137,7 +143,7 @@ const read = (deps: Needs) =>
       const viewer = viewerOf(request)
       const item = yield* deps.reader.one(viewer, id)
       deps.views.count((item.inner ?? item).rendered.id)
-      return yield* statusAnswer(deps, viewer, item)
+      return yield* statusAnswer(deps, viewer, yield* withThread(deps.reader.threads, item))
     }))
 
 /** Answers with many statuses by id, in order. It leaves out those that the viewer may not see. */
@@ -196,6 +202,7 @@ const remove = (deps: Needs) =>
     }))
 
 const fields = {
+  ...ReplyInput.fields,
   status: "The text. A post with attachments or a quote needs none",
   spoiler_text: "A content warning",
   language: "A code such as `en`",
@@ -221,6 +228,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     headers: { "Idempotency-Key": "A repeated request with the same key gets the first post" },
     answer: [Output.either(PostSchemas.Status, PostSchemas.ScheduledStatus), refused],
     errors: {
+      403: "The thread or the group takes no such post from the caller. `error` says why",
       404: "The group, or the post replied to or quoted, does not exist",
       410: "The post with this `external_id` was deleted"
     }

@@ -1,4 +1,4 @@
-/** Lists and revokes the quotes of a status, and changes who may quote it. */
+/** Lists and revokes the quotes of a status, and changes who may quote it and reply to it. */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
@@ -20,6 +20,7 @@ import type { Account } from "../auth/Identity.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { undoneAnswer, withoutContent } from "../posts/Undoing.ts"
+import * as ReplyInput from "../replies/ReplyInput.ts"
 import { addressOf, statusAnswer, targetOf } from "../RouteSteps.ts"
 import * as QuoteChanges from "./QuoteChanges.ts"
 import { Policy } from "./QuoteInput.ts"
@@ -30,7 +31,9 @@ interface Needs extends Pick<Deps, "bus" | "calls" | "hydration" | "reader" | "s
 }
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
-const decodePolicy = Input.decoder(Schema.Struct({ quote_approval_policy: Input.maybe(Policy) }))
+const decodePolicy = Input.decoder(
+  Schema.Struct({ quote_approval_policy: Input.maybe(Policy), ...ReplyInput.parameters })
+)
 
 /**
  * The quoted author must find every quote, to revoke it. So nothing hides one from them, and one that they may not read,
@@ -96,17 +99,20 @@ const revoke = (deps: Needs) =>
       })
   )
 
-/** Without a policy in the request, the account's default applies. Earlier quotes stay. */
+/** Without either policy in the request, the account's default for quotes applies. Earlier quotes and replies stay. */
 const setPolicy = (deps: Needs) =>
   personal("PUT", "/api/v1/statuses/:id/interaction_policy", "write:statuses", (request, me) =>
     Effect.gen(function*() {
-      const { quote_approval_policy: given } = yield* decodePolicy(request.fields)
+      const input = yield* decodePolicy(request.fields)
       const item = yield* ownTargetOf(deps, request, me)
       yield* deps.reader.checkAct(me, item)
       const { id, visibility } = item.rendered
       const [account] = yield* deps.hydration.accounts([me.no])
-      const quotePolicy = Quotes.storedPolicy(given ?? account?.row.defaultQuotePolicy ?? "public", visibility)
-      const parts = Result.getOrThrow(Parts.patchOf({ quotePolicy }))
+      const byDefault = input.reply_policy ? undefined : account?.row.defaultQuotePolicy ?? "public"
+      const given = input.quote_approval_policy ?? byDefault
+      const quotePolicy = given && Quotes.storedPolicy(given, visibility)
+      const replying = yield* ReplyInput.ofChange(deps, input, item.rendered.post)
+      const parts = Result.getOrThrow(Parts.patchOf({ quotePolicy, ...replying }))
       const post = yield* deps.calls.setParts(id, { by: me.id, parts })
       PostChanges.edited(deps, id)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
@@ -124,8 +130,9 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   }),
   // A new policy is delivered to all followers, like a post.
   documented(withRateClass("post", setPolicy(deps)), {
-    summary: "Change who may quote my post",
+    summary: "Change who may quote my post, or reply in its thread. It is no edit",
     input: decodePolicy,
+    fields: ReplyInput.fields,
     answer: PostSchemas.Status
   })
 ]

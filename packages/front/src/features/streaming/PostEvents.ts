@@ -8,6 +8,7 @@ import { Array as Arr, Effect } from "effect"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
 import type { ViewerStateByPost } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
+import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as Client from "./Client.ts"
 import * as Frames from "./Frames.ts"
@@ -67,7 +68,8 @@ const prepare = (
     return { item: undefined, isEdit, decide: undefined, frame: Frames.deleted(postId) }
   }
   if (item === undefined || deps.isRepostedAgain(item)) return undefined
-  return { item, isEdit, decide: HomeEvents.decideAtOnce(item), frame: statusFrame(item, isEdit, noViewerStates) }
+  const decide = ReplyStates.hasRules(deps.reader.threads, item) ? undefined : HomeEvents.decideAtOnce(item)
+  return { item, isEdit, decide, frame: statusFrame(item, isEdit, noViewerStates) }
 }
 
 const deliveriesOf = (

@@ -21,6 +21,7 @@ import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as QuoteStates from "../quotes/QuoteStates.ts"
+import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
 import * as Client from "./Client.ts"
@@ -179,7 +180,8 @@ export const make = (
 ): Effect.Effect<StreamingServer, never, Scope.Scope> =>
   Effect.gen(function*() {
     const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
-    const viewerStates = QuoteStates.addTo(GroupMedia.addTo(withCards, deps.settings), deps.hydration, deps)
+    const withRules = ReplyStates.addTo(GroupMedia.addTo(withCards, deps.settings), deps.reader.threads, deps)
+    const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
     const { check, clients } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
     yield* PublicTimelineStreams.listen(deps.bus, {

@@ -65,11 +65,13 @@ const account: Render = Effect.fnUntraced(function*(deps, hook, { actor }) {
 
 const status: Render = (deps, hook, { object }) => statusOf(deps, hook, object!)
 
-const editedStatus: Render = (deps, hook, delivery) => {
-  // The announcement of the edit may not have reached this front's cache yet.
+const editedStatus: Render = Effect.fnUntraced(function*(deps, hook, delivery) {
+  // The announcement of the edit, or a lock, may not have reached this front's cache yet.
   deps.hydration.dropPost(delivery.object!)
-  return status(deps, hook, delivery)
-}
+  const [item] = yield* deps.hydration.posts([delivery.object!])
+  if (item?.group !== undefined) yield* deps.reader.threads.reloadLocks
+  return yield* status(deps, hook, delivery)
+})
 
 const factsOf = ({ hideCollections, locked }: AccountRow): number =>
   (hideCollections ? FollowVisibility.facts.hidesFollows : 0) | (locked ? FollowVisibility.facts.locked : 0)

@@ -17,6 +17,7 @@ import * as AccountSteps from "./stories/AccountSteps.ts"
 import * as PostSteps from "./stories/PostSteps.ts"
 import { checksOf, Leak } from "./stories/Reading.ts"
 import { activePeople, readable, type Story, topic, type Viewer } from "./stories/Story.ts"
+import * as ThreadSteps from "./stories/ThreadSteps.ts"
 
 const firstSeed = inject("oracleSeed")
 const millis = inject("oracleSeconds") * 1_000
@@ -27,7 +28,7 @@ const placesShare = millis > 0 ? 1 : 0.15
 /** How long a list or a count may lag behind a write. */
 const lagMillis = 10_000
 
-const steps = { ...PostSteps.steps, ...AccountSteps.steps }
+const steps = { ...PostSteps.steps, ...AccountSteps.steps, ...ThreadSteps.steps }
 const weights = Record.map(steps, ([weight]) => weight)
 
 const begin = Effect.fnUntraced(function*(story: Story) {

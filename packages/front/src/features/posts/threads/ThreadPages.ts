@@ -27,6 +27,8 @@ export interface ThreadQuery {
   /** Undefined for the first page. Only that one has ancestors. */
   readonly cursor: Cursor | undefined
   readonly limit: number
+  /** Replies that the author of the thread has hidden. They are left out with all below them, except the viewer's. */
+  readonly hidden?: ReadonlyArray<PostId> | undefined
 }
 
 export interface ThreadPage {
@@ -35,6 +37,8 @@ export interface ThreadPage {
   readonly next: Cursor | undefined
   /** Some replies are on no page. */
   readonly isCut: boolean
+  /** Hidden replies were left out. */
+  readonly hasHidden: boolean
   /** A datacenter did not answer. */
   readonly isPartial: boolean
 }
@@ -82,6 +86,14 @@ const branchesOf = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, 
   return Replies.merge(branches, { replies, next: null, isCut: descendants.length >= ownerLimits.descendantsMax })
 })
 
+/** A hidden reply that the viewer cannot see anyway is like any deleted or blocked one: those below it stay. */
+const hiddenAmong = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { replies }: Replies.Branches) {
+  const hidden = new Set(query.hidden)
+  const ids = hidden.size === 0 ? [] : replies.flatMap(({ id }) => hidden.has(id) ? id : [])
+  const items = ids.length === 0 ? [] : yield* visible(deps, query, ids)
+  return new Set(items.flatMap(({ author, rendered }) => author.row.id === query.viewer?.id ? [] : rendered.id))
+})
+
 /** Reads the ids of the replies from the cursor on, here and from the owner of the thread. */
 const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { after, from }: Cursor, size: number) {
   const { author, id } = query.post
@@ -96,10 +108,12 @@ const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { a
     { ancestors, descendants: [], branches: own }
   )
   const branches = yield* branchesOf(deps, query, own, value)
-  const places = Replies.inOrder(id, from, branches)
+  const hidden = yield* hiddenAmong(deps, query, branches)
+  const replies = hidden.size === 0 ? branches.replies : branches.replies.filter((reply) => !hidden.has(reply.id))
+  const places = Replies.inOrder(id, from, { ...branches, replies })
   // If that reply is gone without a trace, its branch comes again. So nothing is skipped.
   const start = places.findIndex((place) => place.id === after) + 1
-  return { ...branches, ancestors: value.ancestors, places: places.slice(start), isPartial }
+  return { ...branches, ancestors: value.ancestors, places: places.slice(start), hasHidden: hidden.size > 0, isPartial }
 })
 
 /** Adds visible replies to `found` until there are more than fit on a page. Returns whether there are. */
@@ -140,6 +154,7 @@ export const read = Effect.fnUntraced(
       descendants,
       next: last === undefined ? next : { from: last.from, after },
       isCut: reads.some(({ isCut }) => isCut),
+      hasHidden: reads.some(({ hasHidden }) => hasHidden),
       isPartial: reads.some(({ isPartial }) => isPartial)
     }
   }

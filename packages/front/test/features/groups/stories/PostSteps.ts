@@ -2,6 +2,7 @@
 import { assert } from "@effect/vitest"
 import * as Oracle from "@rookery/testkit/internal/Oracle"
 import * as Groups from "@rookery/testkit/internal/oracle/Groups"
+import * as Threads from "@rookery/testkit/internal/oracle/Threads"
 import * as Writing from "@rookery/testkit/internal/oracle/Writing"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -44,12 +45,13 @@ const spell = (story: Story, text: Text): string =>
   ].join(" ")
 
 /** Mostly one that `isLikely`, so that most steps succeed. */
-const mostly = <A>({ random }: Story, all: ReadonlyArray<A>, isLikely: (one: A) => boolean): A | undefined => {
+export const mostly = <A>({ random }: Story, all: ReadonlyArray<A>, isLikely: (one: A) => boolean): A | undefined => {
   const likely = all.filter(isLikely)
   return random.pick(likely.length > 0 && random.chance(0.8) ? likely : all)
 }
 
-const postsOf = ({ model }: Story) => [...model.posts.values()].filter((one) => one.repostOf === null && !one.deleted)
+export const postsOf = ({ model }: Story) =>
+  [...model.posts.values()].filter((one) => one.repostOf === null && !one.deleted)
 
 /** Banned people keep trying their group. Otherwise that would be rare. */
 const postsFor = (story: Story, by: Viewer) => {
@@ -61,7 +63,7 @@ const postsFor = (story: Story, by: Viewer) => {
 const somePost = (story: Story, by: Viewer) =>
   mostly(story, postsFor(story, by), (post) => Groups.mayOpen(story.model, by.id, post))
 
-const ownPost = (story: Story, by: Viewer) =>
+export const ownPost = (story: Story, by: Viewer) =>
   story.random.pick(postsFor(story, by).filter(({ author }) => author === by.id))
 
 /** A deleted group keeps its members in the model, so they go on writing to it. */
@@ -133,10 +135,14 @@ const record = (story: Story, status, text: Text, placed: Writing.Placed, recipi
   assert.includeMembers([...recipients], mentioned.filter((one) => !model.groups.has(one)), "it names only them")
 }
 
-const publish = Effect.fnUntraced(function*(story: Story, by: Viewer, text: Text, fields: object) {
-  const placed = Writing.place(story.model, text)
-  const status = yield* send(story, by, placed !== undefined, `POST ${statuses}`, fields)
-  if (placed !== undefined) record(story, status, text, placed, Writing.recipientsOf(story.model, placed, text))
+const publish = Effect.fnUntraced(function*(story: Story, by: Viewer, text: Text, fields) {
+  const { model } = story
+  const placed = Writing.place(model, text)
+  const isAllowed = placed !== undefined && (!fields.reply_policy || Threads.mayHavePolicy(placed))
+  const status = yield* send(story, by, isAllowed, `POST ${statuses}`, fields)
+  if (!isAllowed) return
+  record(story, status, text, placed, Writing.recipientsOf(model, placed, text))
+  if (fields.reply_policy) Threads.rulesOf(model, model.posts.get(BigInt(status.id))!).policy = fields.reply_policy
 })
 
 const post = (story: Story, by: Viewer) => {
@@ -147,7 +153,9 @@ const post = (story: Story, by: Viewer) => {
     { spoiler_text: text.word },
     { poll: { options: [text.word, "no"], expires_in: 3_600 } }
   ])
-  return publish(story, by, text, { ...fieldsOf(story, text), ...more })
+  const isLimited = story.random.chance(text.replyTo === null ? 0.2 : 0.03)
+  const reply_policy = isLimited ? story.random.pick(["followers", "mentioned", "nobody"]) : undefined
+  return publish(story, by, text, { ...fieldsOf(story, text), ...more, reply_policy })
 }
 
 /** An app that knows no groups sends again what it got, with a correction. Its author means the same people. */

@@ -5,6 +5,7 @@
 import { assert } from "@effect/vitest"
 import * as Oracle from "@rookery/testkit/internal/Oracle"
 import * as Groups from "@rookery/testkit/internal/oracle/Groups"
+import * as Threads from "@rookery/testkit/internal/oracle/Threads"
 import { Effect } from "effect"
 import { count, nameOf, type Story, topic, type Viewer, wordsIn } from "./Story.ts"
 
@@ -87,8 +88,21 @@ const sameSet = (found: Iterable<bigint>, expected: Iterable<bigint>, label: str
 const each = ({ model }: Reader, ids: ReadonlyArray<bigint>, holds: (post: Post) => boolean, label: string): void =>
   same(ids.filter((id) => !holds(model.posts.get(id)!)), [], `what does not belong in ${label}`)
 
+/** What a status tells of the rules of its thread. A message tells nothing. */
+const sameRules = ({ me, model }: Reader, status, label: string): void => {
+  const post = model.posts.get(BigInt(status.id))!
+  same(
+    [status.reply_refusal, status.thread_locked === true, status.reply_hidden === true],
+    Threads.isMessage(post)
+      ? [undefined, false, false]
+      : [Threads.refusalFor(model, me, post), Threads.rulesOf(model, post).isLocked, Threads.isHidden(model, post)],
+    `the rules of ${post.id} in ${label}`
+  )
+}
+
 /** Every post that there ever was, with its text, its counters and what it quotes. */
-const byId = Effect.fnUntraced(function*({ get, me, model, posts, story }: Reader) {
+const byId = Effect.fnUntraced(function*(reader: Reader) {
+  const { get, me, model, posts, story } = reader
   const asked = posts.filter(({ repostOf }) => repostOf === null).slice(0, 128)
   const { body, label } = yield* get("posts by id", `/api/x/posts?ids=${asked.map(({ id }) => id).join()}`)
   const expected = asked.filter((post) => Groups.mayOpen(model, me, post))
@@ -96,6 +110,7 @@ const byId = Effect.fnUntraced(function*({ get, me, model, posts, story }: Reade
   for (const [i, post] of expected.entries()) {
     const { content, favourites_count, poll, quote, quotes_count, reblogs_count, replies_count } = body[i]
     const quoted = model.posts.get(post.quoteOf ?? 0n)
+    if (post.replyTo === null) sameRules(reader, body[i], label)
     const voters = story.voters.get(post.id)
     const votes = voters && [...voters].filter((id) => !model.deleted.has(id)).length
     const { likes, replies, reposts } = Oracle.postCounts(model, post.id)
@@ -285,8 +300,12 @@ const details = (post: Post) =>
     const { ancestors, descendants } = thread.body
     const place = { group: post.group }
     each(reader, idsOf([...ancestors, ...descendants]), (one) => Groups.isShown(model, me, one, place), thread.label)
-    const replies = descendants.filter(({ in_reply_to_id }) => in_reply_to_id === String(post.id))
-    sameSet(idsOf(replies), shown(({ replyTo }) => replyTo === post.id, place), thread.label)
+    const direct = (all) => idsOf(all.filter(({ in_reply_to_id }) => in_reply_to_id === String(post.id)))
+    const isKept = (one: Post) => one.author === me || !Threads.isHidden(model, one)
+    sameSet(direct(descendants), shown((one) => one.replyTo === post.id && isKept(one), place), thread.label)
+    const whole = yield* get("threads", `${path}/context?with_hidden=true`)
+    sameSet(direct(whole.body.descendants), shown(({ replyTo }) => replyTo === post.id, place), whole.label)
+    for (const status of [...ancestors, ...whole.body.descendants]) sameRules(reader, status, whole.label)
     const seesAll = Groups.moderates(Groups.groupOf(model, post), me)
     sameSet(idsOf(likes.body), listed(model.likes.get(post.id)!, seesAll), likes.label)
   })

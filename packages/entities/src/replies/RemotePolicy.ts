@@ -1,0 +1,41 @@
+/**
+ * Checks a scheduled reply against the policy of a thread that began in another datacenter. The commit knows only the
+ * policies of local posts, and no front is there to ask.
+ */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
+import { ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import type { Replication } from "../Replication.ts"
+
+export type Refuses = (account: AccountId, draft: PostDraft) => Effect.Effect<boolean, StoreError>
+
+/** If the owner has not answered after `waitMillis`, the reply goes out, as other replies do during a partition. */
+export const make = Effect.fnUntraced(function*({ fetchPost, ownerOf }: Replication, waitMillis: number) {
+  const [follows, posts, threads] = [yield* FollowStore, yield* PostStore, yield* ThreadStore]
+  const refuses: Refuses = Effect.fnUntraced(function*(account, draft) {
+    if (fetchPost === undefined || draft.replyTo === null) return false
+    const first = (yield* threads.firstPosts([draft.replyTo])).get(draft.replyTo)
+    const owner = first === undefined ? undefined : ownerOf(first)
+    if (first === undefined || owner === undefined) return false
+    const root = yield* fetchPost(owner, first).pipe(
+      Effect.timeout(waitMillis),
+      Effect.catch((error) =>
+        Effect.as(Effect.logWarning("the policy of a scheduled reply's thread is unavailable", error), undefined)
+      )
+    )
+    const choices = root && ReplyRules.choicesOf(root)
+    if (choices === undefined) return false
+    const [parent] = yield* posts.byIds([draft.replyTo])
+    if (parent !== undefined && ReplyRules.isExempt(Audience.of(parent), Audience.of(draft))) return false
+    const [relation] = yield* follows.relations(account, [choices.author])
+    const replier = { id: account, follows: () => relation?.following === true, moderates: () => false }
+    return ReplyRules.refusalOf({ choices, lockedBy: undefined }, replier) !== undefined
+  })
+  return refuses
+})

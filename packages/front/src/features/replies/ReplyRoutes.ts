@@ -1,0 +1,113 @@
+/** Hides replies and locks threads. A post's policy changes with that for quotes, in QuoteRoutes.ts. */
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
+import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
+import { editedMeanwhile } from "@rookery/protocol/internal/PostOwner"
+import type { ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
+import { Effect, Result } from "effect"
+import type { Deps } from "../../Deps.ts"
+import * as Answer from "../../http/Answer.ts"
+import { forbidden, notFound } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as Output from "../../http/Output.ts"
+import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
+import { audienceOf } from "../../read/Hydration.ts"
+import type { Account } from "../auth/Identity.ts"
+import { moderatedPost } from "../groups/GroupPostRoutes.ts"
+import { path as groupsPath } from "../groups/GroupRoutes.ts"
+import * as PostChanges from "../posts/PostChanges.ts"
+
+interface Needs extends Pick<Deps, "accounts" | "calls" | "groups" | "hydration" | "reader"> {
+  readonly threadStore: ThreadStore["Service"]
+}
+
+/** Each retry means that another change of the post has succeeded. */
+const retriesMax = 30
+
+/** Returns the first post of the reply's thread, if it is the caller's. A block does not keep them from a public reply. */
+const ownThreadOf = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId) {
+  const [found] = yield* deps.hydration.posts([id])
+  const reply = found !== undefined && Audience.isOpen(audienceOf(found)) ? found : yield* deps.reader.one(me, id)
+  const [root] = yield* deps.hydration.posts([yield* deps.reader.threads.firstPostOf(reply)])
+  if (root?.author.row.id !== me.id) {
+    yield* deps.reader.one(me, id)
+    return yield* Effect.fail(forbidden("Only the author of a thread can hide replies in it"))
+  }
+  if (root.rendered.id === id) return yield* refuse("Only a reply can be hidden")
+  if (Audience.isMessage(audienceOf(reply))) return yield* refuse("A direct message cannot be hidden")
+  yield* deps.reader.checkAct(me, yield* deps.reader.one(me, root.rendered.id))
+  return root.rendered.id
+})
+
+/** Deleted replies give way when the list is full. */
+const withRoom = Effect.fnUntraced(function*({ hydration }: Needs, ids: ReadonlyArray<PostId>) {
+  if (ids.length < ReplyRules.hiddenMax) return ids
+  const found = yield* hydration.posts(ids)
+  const left = ids.filter((id, i) => found[i] !== undefined || hydration.isUnavailable(id))
+  return left.length < ReplyRules.hiddenMax
+    ? left
+    : yield* refuse(`A thread can have at most ${ReplyRules.hiddenMax} hidden replies. Limit who may reply instead`)
+})
+
+/** The list is one part, so the actor refuses a change of an earlier version. */
+const setHidden = Effect.fnUntraced(function*(deps: Needs, me: Account, first: PostId, id: PostId, isHidden: boolean) {
+  PostChanges.edited(deps, first)
+  const [root] = yield* deps.hydration.posts([first])
+  if (root === undefined) return yield* Effect.fail(notFound())
+  const hidden = root.rendered.replyChoices?.hidden ?? []
+  if (hidden.includes(id) === isHidden) return
+  const ids = isHidden ? [...yield* withRoom(deps, hidden), id] : hidden.filter((one) => one !== id)
+  const parts = Result.getOrThrow(Parts.patchOf({ hiddenReplies: ids.length === 0 ? null : ids }))
+  yield* deps.calls.setParts(first, { by: me.id, basedOn: root.rendered.post.version, parts })
+  PostChanges.edited(deps, first)
+})
+
+const hide = (deps: Needs, isHidden: boolean) =>
+  personal(
+    isHidden ? "PUT" : "DELETE",
+    "/api/x/statuses/:id/hidden",
+    "write:statuses",
+    (request, me) =>
+      Effect.gen(function*() {
+        const id = yield* Input.postId(request.params[0]!)
+        const first = yield* ownThreadOf(deps, me, id)
+        if (isHidden) yield* deps.reader.threads.checkLevel
+        yield* Effect.retry(setHidden(deps, me, first, id, isHidden), {
+          while: (error) => error._tag === "ApiError" && error.error === editedMeanwhile,
+          times: retriesMax
+        })
+        return Answer.json({})
+      })
+  )
+
+const lock = (deps: Needs, isLocked: boolean) =>
+  personal(
+    isLocked ? "PUT" : "DELETE",
+    `${groupsPath}/:id/locks/:status`,
+    "write:statuses",
+    (request, me) =>
+      Effect.gen(function*() {
+        const { threads } = deps.reader
+        const { group, item } = yield* moderatedPost(deps, request, me, isLocked ? "lock" : "unlock")
+        if (isLocked) yield* threads.checkLevel
+        yield* deps.threadStore.setLocked(yield* threads.firstPostOf(item), group.id, isLocked)
+        yield* threads.reloadLocks
+        return Answer.json({})
+      })
+  )
+
+export const routes = (deps: Needs): ReadonlyArray<Route> =>
+  [true, false].flatMap((isSet) => [
+    // The changed first post is delivered to all followers.
+    documented(withRateClass("post", hide(deps, isSet)), {
+      summary: isSet ? "Hide a reply, and those below it, from my thread" : "Show a hidden reply in my thread again",
+      answer: Output.empty,
+      errors: { 403: "The first post of the thread is not mine" }
+    }),
+    documented(lock(deps, isSet), {
+      summary: `${isSet ? "Lock" : "Unlock"} the whole thread that a post is in. For the group's moderators`,
+      answer: Output.empty
+    })
+  ])

@@ -1,0 +1,124 @@
+/** Makes the front's `Threads`. */
+import * as Groups from "@rookery/domain/internal/groups/Groups"
+import * as GroupRefusals from "@rookery/domain/internal/groups/Refusals"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Refusals from "@rookery/domain/internal/replies/Refusals"
+import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import { type Locks, ThreadStore } from "@rookery/store/internal/replies/ThreadStore"
+import { Effect } from "effect"
+import * as LoadingCache from "../../cache/LoadingCache.ts"
+import type { Deps } from "../../Deps.ts"
+import { forbidden } from "../../http/Errors.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
+import * as RemotePosts from "../../read/RemotePosts.ts"
+import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
+import { notYet, type Threads } from "./Threads.ts"
+
+type Needs = Pick<Deps, "follows" | "hydration" | "remotePosts" | "tables">
+type Store = ThreadStore["Service"]
+
+/** Locks in memory, about 1 MB. A read of a group's older threads needs a query. */
+const locksKept = 10_000
+
+const noLocks: Locks = new Map()
+
+const makeLocks = Effect.fnUntraced(function*({ tables }: Needs, store: Store) {
+  const { current, reload } = yield* tables.watch(
+    ["thread_locks"],
+    Effect.map(store.newestLocks(locksKept), (locks) => ({
+      locks,
+      floor: locks.size < locksKept ? 0n : [...locks.keys()].at(-1)!
+    }))
+  )
+  return {
+    mayBeLocked: (id: PostId) => id < current().floor || current().locks.has(id),
+    locksAmong: (ids: ReadonlyArray<PostId>) =>
+      ids.some((id) => id < current().floor)
+        ? WithoutDatabase.orElse(store.locksAmong(ids), current().locks)
+        : Effect.succeed(current().locks),
+    reloadLocks: reload
+  }
+})
+
+/** A post never changes its thread. */
+const makeFirstPostOf = Effect.fnUntraced(function*({ hydration }: Needs, store: Store) {
+  const known = yield* LoadingCache.make<PostId, PostId>({
+    bytesMax: 2 * 1024 * 1024,
+    sizeOf: () => 100,
+    millis: 3_600_000,
+    missingMillis: () => 0,
+    batchMax: 500,
+    loadsMax: 2,
+    load: store.firstPosts
+  })
+  const firstPostOf: Threads["firstPostOf"] = ({ rendered: { id, replyToAuthor } }) =>
+    replyToAuthor === null ? Effect.succeed(id) : Effect.map(
+      WithoutDatabase.orElse(known.all([id]), []),
+      ([first]) => first ?? hydration.owners.firstPostOf?.(id) ?? id
+    )
+  return firstPostOf
+})
+
+/** Returns the checks of a draft. They read nothing from a cache that the commit would read from Postgres. */
+const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firstPostOf: Threads["firstPostOf"]) => {
+  const refusalIn = Effect.fnUntraced(function*(first: PostId, author: AccountId) {
+    if (!remotePosts.isRemote(first)) hydration.dropPost(first)
+    const [root] = yield* hydration.posts([first])
+    const choices = root?.rendered.replyChoices
+    const lockedBy = (yield* store.locksAmong([first])).get(first)
+    const [relation] = choices?.policy === "followers" ? yield* follows.relations(author, [choices.author]) : []
+    const moderated = lockedBy === undefined ? [] : yield* follows.moderatedAmong(author, [lockedBy])
+    return ReplyRules.refusalOf(
+      { choices, lockedBy },
+      { id: author, follows: () => relation?.following === true, moderates: () => moderated.length > 0 }
+    )
+  })
+
+  const hasRemotePolicy = (first: PostId) =>
+    remotePosts.isRemote(first)
+      ? Effect.map(hydration.posts([first]), ([root]) => root?.rendered.replyChoices !== undefined)
+      : Effect.succeed(false)
+
+  const checkReply = Effect.fnUntraced(function*(author: AccountId, draft: PostDraft, isOnlyRemote: boolean) {
+    const [parent] = draft.replyTo === null ? [] : yield* hydration.posts([draft.replyTo])
+    if (parent === undefined || ReplyRules.isExempt(audienceOf(parent), Audience.of(draft))) return
+    const first = yield* firstPostOf(parent)
+    if (isOnlyRemote && !(yield* hasRemotePolicy(first))) return
+    const refusal = yield* refusalIn(first, author)
+    if (refusal !== undefined) return yield* Effect.fail(forbidden(Refusals.texts[refusal]))
+  })
+
+  const check: Threads["check"] = Effect.fnUntraced(function*(author, draft) {
+    if (draft.replyTo !== null) return yield* checkReply(author, draft, false)
+    const group = Groups.of(draft)
+    if (group !== null && !(yield* store.mayStart(author, group))) {
+      return yield* Effect.fail(forbidden(GroupRefusals.texts.onlyModerators))
+    }
+  })
+  const checkRemote: Threads["check"] = (author, draft) =>
+    remotePosts === RemotePosts.none ? Effect.void : checkReply(author, draft, true)
+  return { check, checkRemote }
+}
+
+export const make = Effect.fnUntraced(function*(deps: Needs) {
+  const [levels, store] = [yield* FeatureLevelStore, yield* ThreadStore]
+  const locks = yield* makeLocks(deps, store)
+  const firstPostOf = yield* makeFirstPostOf(deps, store)
+  const threads: Threads = {
+    ...locks,
+    ...checksOf(deps, store, firstPostOf),
+    firstPostOf,
+    of: Effect.fnUntraced(function*(item: Hydrated) {
+      const id = yield* firstPostOf(item)
+      const [root] = id === item.rendered.id ? [item] : yield* WithoutDatabase.orElse(deps.hydration.posts([id]), [])
+      const choices = root?.rendered.replyChoices
+      const lockedBy = ((root ?? item).group === undefined ? noLocks : yield* locks.locksAmong([id])).get(id)
+      return choices === undefined && lockedBy === undefined ? undefined : { choices, lockedBy }
+    }),
+    checkLevel: Effect.flatMap(levels.allEverywhere("replyRules"), (has) => has ? Effect.void : Effect.fail(notYet))
+  }
+  return threads
+})

@@ -1,0 +1,51 @@
+-- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
+-- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+
+-- Whether an author's policy for replies or for quotes admits somebody (domain/posts/Policies.ts).
+CREATE FUNCTION policy_admits(policy text, who bigint, author bigint, is_mentioned boolean)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  IF who = author OR policy = 'everybody' OR (is_mentioned AND policy IN ('followers', 'mentioned')) THEN
+    RETURN true;
+  END IF;
+  RETURN policy = 'followers' AND EXISTS (SELECT FROM follows WHERE follower = who AND followee = author AND active);
+END $function$;
+
+-- Whether a thread takes somebody's reply (domain/replies/ReplyRules.ts). The policy of a remote post is unknown here.
+CREATE FUNCTION thread_admits(who bigint, first_post bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  locker bigint;
+  root record;
+BEGIN
+  SELECT group_id INTO locker FROM thread_locks WHERE thread = first_post;
+  IF FOUND THEN
+    PERFORM FROM group_roles r JOIN follows f ON f.follower = r.account AND f.followee = r.group_id AND f.active
+    WHERE r.group_id = locker AND r.account = who;
+    IF NOT FOUND THEN RETURN false; END IF;
+  END IF;
+  SELECT author, parts INTO root FROM posts
+  WHERE id = first_post AND deleted_at IS NULL AND parts -> 'replyPolicy' IS NOT NULL;
+  IF NOT FOUND THEN RETURN true; END IF;
+  RETURN policy_admits(root.parts ->> 'replyPolicy', who, root.author,
+    EXISTS (SELECT FROM post_mentions WHERE account = who AND post_id = first_post)
+    OR coalesce(root.parts -> 'groupMentions' @> jsonb_build_array(jsonb_build_object('id', who::text)), false));
+END $function$;
+
+-- Queues the event of a local post whose thread was locked or unlocked.
+CREATE FUNCTION webhook_thread_locked()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM queue_webhooks('status.updated', NOT is_open(visibility), author, id) FROM posts
+  WHERE id = coalesce(NEW.thread, OLD.thread) AND deleted_at IS NULL AND NOT is_remote(id);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW EXECUTE FUNCTION webhook_thread_locked();
