@@ -4,6 +4,7 @@ import { Effect } from "effect"
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
+import sharp from "sharp"
 import { makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { startTestBrowser } from "../web/Browser.ts"
@@ -74,14 +75,19 @@ data[0]!.id satisfies number
 const useTheClient = Effect.fnUntraced(function*(url, token) {
   const folder = yield* Program.folder
   symlinkSync(join(root, "node_modules"), join(folder, "node_modules"))
-  const [, program] = /```ts\n([^`]*(?:`[^`]+`[^`]*)?)```/.exec(readFileSync(join(root, "docs/api/openapi.md"), "utf8"))
+  const blocks = readFileSync(join(root, "docs/api/openapi.md"), "utf8").split("```ts\n").slice(1)
+  const program = blocks.map((block) => block.split("```")[0]).join("")
+  const picture = sharp({ create: { width: 64, height: 64, channels: 3, background: "teal" } })
+  yield* Effect.promise(() => picture.toFile(join(folder, "avatar.png")))
   writeFileSync(join(folder, "program.mts"), program.replace("http://127.0.0.1:8080", url))
   writeFileSync(join(folder, "mistakes.mts"), program + mistakes)
   const generator = join(tools, "node_modules/openapi-typescript/bin/cli.js")
   yield* run(folder, [generator, `${url}/api/x/openapi.json`, "--output", "rookery.d.ts"])
   const strictly = ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext", "--types", "node"]
   yield* run(folder, [join(root, "node_modules/typescript/bin/tsc"), ...strictly, "mistakes.mts"])
-  assert.include(yield* run(folder, ["program.mts"], { TOKEN: token }), "maria <p>Hello</p>")
+  const output = yield* run(folder, ["program.mts"], { TOKEN: token })
+  assert.include(output, "maria <p>Hello</p>")
+  assert.include(output, `de ${url}/media/`)
 })
 
 it.live("a developer tries the reference, and uses a generated client", () =>

@@ -96,7 +96,7 @@ const requests = Effect.fnUntraced(function*(site: Site) {
 
   // A key works at once, although the account's cell has yet to copy it.
   const server = { token: (yield* app.key("server")).secret }
-  const create = (at, external_id: string, more = {}) =>
+  const create = (at, external_id: number | string, more = {}) =>
     at.call("POST", Apps.accountsPath, { ...server, json: { external_id, ...more } })
   yield* onlyOpen(1)
   const ann = (yield* create(south, "ann", { username: "ann" })).body.account
@@ -121,6 +121,9 @@ const requests = Effect.fnUntraced(function*(site: Site) {
     const post = yield* client.ok("POST", "/api/v1/statuses", { json })
     assert.deepNestedInclude(post, { "account.id": ann.id, "application.name": "recipes" })
     posts.add(post.id)
+    const message = { text: "Shipped", idempotency_key: 7 }
+    yield* client.ok("POST", `${Apps.accountsPath}/bob/notifications`, { ...server, json: message })
+    assert.lengthOf(yield* client.ok("GET", "/api/v1/notifications?types[]=app.message", as("bob")), 1)
   }
   assert.strictEqual(posts.size, 1)
   yield* until("bob hears of the post", Effect.succeed(stream.events), (events) => events.includes("update"))
@@ -142,6 +145,9 @@ const requests = Effect.fnUntraced(function*(site: Site) {
     assert.include((yield* client.call("GET", Apps.mePath, { token: yield* sign("bob") })).body.error, "was deleted")
   }
   assert.notStrictEqual((yield* create(west, "bob")).body.account.id, bob.id)
+  yield* onlyOpen(2)
+  assert.strictEqual((yield* create(south, 77)).body.external_id, "77")
+  yield* onlyOpen()
   return receiver
 })
 

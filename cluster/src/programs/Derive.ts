@@ -170,6 +170,15 @@ const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
 export const videoWorkFolder = (configuration: Configuration): string =>
   resolve(configuration.videoWorkFolder || tmpdir())
 
+/** `RATE_LIMITS=off` lifts these too. The limits of the whole front, and those of bytes, still bound its memory. */
+const clientLimits = ({ rateLimits }: Configuration) =>
+  Object.values(rateLimits).some((allowance) => allowance !== undefined) ? {} : {
+    connectionsPerAddressMax: Infinity,
+    newConnectionsPerAddressMax: Infinity,
+    requestsPerAddressMax: Infinity,
+    requestsPerAccountMax: Infinity
+  }
+
 export const front = (configuration: Configuration, frontId: string): FrontSettings => ({
   host: configuration.host,
   port: configuration.port,
@@ -206,6 +215,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
     ...defaultLimits,
     ...cacheLimits(configuration),
     ...waitLimit(configuration),
+    ...clientLimits(configuration),
     shutdownDelayMillis: configuration.shutdownDelayMillis,
     bodyBytesMax: bodyLimit(configuration),
     searchMillisMax: configuration.searchMillisMax,

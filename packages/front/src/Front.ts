@@ -181,18 +181,21 @@ export const serve = (
     }).pipe(Effect.provideContext(yield* RemoteMembers.stores(deps)))
     const { limits, trustedProxies = [] } = settings
     const addressOf = ClientAddress.make(trustedProxies)
+    const run = Effect.runForkWith(yield* Effect.context<never>())
+    const warnOf = (what: string) => (address: string) =>
+      void run(Effect.annotateLogs(Effect.logWarning(what), { address }))
     const peers = Peers.make({
       limits,
       addressOf,
       isProxy: ClientAddress.isAmong(trustedProxies),
-      isExempt: ClientAddress.isAmong(settings.exemptAddresses ?? [])
+      isExempt: ClientAddress.isAmong(settings.exemptAddresses ?? []),
+      onRefused: warnOf("connections of an address are refused: it has too many, or opens them too fast")
     })
-    const run = Effect.runForkWith(yield* Effect.context<never>())
     const throttle = Throttle.make(
       settings.rateLimits ?? defaultRateLimits,
       yield* RateLimits,
       deps.tokens,
-      (address) => void run(Effect.annotateLogs(Effect.logWarning(Logs.names.proxyNotTrusted), { address }))
+      warnOf(Logs.names.proxyNotTrusted)
     )
     const services = yield* Effect.context<never>()
     const forwarder = AppRouting.addTo(others.forwarder, deps.tokens.grants, others.registry.appCells, services)

@@ -224,9 +224,9 @@ export const defaultLimits: FrontLimits = {
   requestWaitMillisMax: 20,
   connectionsMax: 50_000,
   connectionsPerAddressMax: 1_000,
-  // Node accepts all waiting connections in a row, and answers nobody meanwhile.
-  newConnectionsPerAddressMax: 40,
-  newConnectionsMillis: 200,
+  // Node accepts all waiting connections in a row, and answers nobody meanwhile. But an app's server opens its pool at once.
+  newConnectionsPerAddressMax: 200,
+  newConnectionsMillis: 1_000,
   requestsPerAddressMax: 128,
   unreadPerAddressBytesMax: 8 * 1024 * 1024,
   pipelinedMax: 4,

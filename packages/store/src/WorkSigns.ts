@@ -28,7 +28,8 @@ export const groupJoins = anyRow(
 )
 export const graphRuns = anyRow("graph_runs WHERE published_at IS NULL AND retry_at <= now()")
 export const webhookDeliveries = anyRow(
-  "webhooks w, LATERAL (SELECT min(due_at) AS due FROM webhook_deliveries WHERE hook = w.id) d WHERE enabled AND due <= now()"
+  `webhooks w, LATERAL (SELECT min(due_at) AS due FROM webhook_deliveries WHERE hook = w.id) d WHERE enabled AND due <= now()
+    AND NOT EXISTS (SELECT FROM webhook_pauses WHERE hook = w.id AND ends_at > now())`
 )
 
 /** A post is due before the check after the next. */

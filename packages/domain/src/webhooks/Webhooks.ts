@@ -51,7 +51,7 @@ export const overlapHours = 24
 
 const retriedSeconds = 24 * 3_600
 const firstPauseSeconds = 5
-const pauseSecondsMax = 3_600
+export const pauseSecondsMax = 3_600
 
 export interface Failure {
   /** With the one that failed. */

@@ -419,6 +419,14 @@ ${link}
 
 يعمل الرابط مرة واحدة خلال الساعة القادمة. إن لم تكن صاحب الطلب، فلا داعي لفعل شيء: ستبقى كلمة مرورك كما هي.`
     },
+    "webhook-off": {
+      subject: ({ server }) => `تم إيقاف خطاف ويب في ${server}`,
+      body: ({ link, server, username }) => `مرحبًا ${username}،
+
+ردّ مستقبِل أحد خطافات الويب في ${server} بـ «410 Gone»، فتم إيقاف الخطاف. لن تصله أي أحداث حتى تعيد تشغيله:
+
+${link}`
+    },
     "password-changed": {
       subject: ({ server }) => `تغيّرت كلمة مرورك على ${server}`,
       body: ({ link, server, username }) => `مرحبًا ${username}،

@@ -447,6 +447,14 @@ ${link}
 
 Er funktioniert einmal, innerhalb der nächsten Stunde. Wenn du es nicht warst, musst du nichts tun: Dein Passwort bleibt, wie es ist.`
     },
+    "webhook-off": {
+      subject: ({ server }) => `Ein Webhook von ${server} wurde ausgeschaltet`,
+      body: ({ link, server, username }) => `Hallo ${username},
+
+der Empfänger eines Webhooks von ${server} hat mit „410 Gone“ geantwortet, deshalb wurde der Webhook ausgeschaltet. Er bekommt keine Ereignisse, bis du ihn wieder einschaltest:
+
+${link}`
+    },
     "password-changed": {
       subject: ({ server }) => `Dein Passwort für ${server} wurde geändert`,
       body: ({ link, server, username }) => `Hallo ${username},

@@ -457,6 +457,14 @@ ${link}
 
 It works once, within the next hour. If it was not you, you need not do anything: your password stays as it is.`
     },
+    "webhook-off": {
+      subject: ({ server }: MailFacts) => `A webhook of ${server} was turned off`,
+      body: ({ link, server, username }: MailFacts) => `Hello ${username},
+
+the receiver of a webhook of ${server} answered "410 Gone", so the webhook was turned off. It gets no events until you turn it on again:
+
+${link}`
+    },
     "password-changed": {
       subject: ({ server }: MailFacts) => `Your password for ${server} has changed`,
       body: ({ link, server, username }: MailFacts) => `Hello ${username},

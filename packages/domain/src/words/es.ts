@@ -443,6 +443,14 @@ ${link}
 
 Funciona una sola vez, durante la próxima hora. Si no has sido tú, no tienes que hacer nada: tu contraseña sigue siendo la misma.`
     },
+    "webhook-off": {
+      subject: ({ server }) => `Se desactivó un webhook de ${server}`,
+      body: ({ link, server, username }) => `Hola, ${username}:
+
+El receptor de un webhook de ${server} respondió «410 Gone», así que el webhook se desactivó. No recibirá eventos hasta que lo actives de nuevo:
+
+${link}`
+    },
     "password-changed": {
       subject: ({ server }) => `Tu contraseña de ${server} ha cambiado`,
       body: ({ link, server, username }) => `Hola, ${username}:

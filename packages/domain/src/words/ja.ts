@@ -428,6 +428,14 @@ ${link}
 
 このリンクは1時間以内に1回だけ使えます。お心当たりがない場合は、何もする必要はありません。パスワードは変更されません。`
     },
+    "webhook-off": {
+      subject: ({ server }) => `${server}のWebhookがオフになりました`,
+      body: ({ link, server, username }) => `${username} さん
+
+${server}のWebhookの受信先が「410 Gone」を返したため、Webhookをオフにしました。再びオンにするまでイベントは送信されません。
+
+${link}`
+    },
     "password-changed": {
       subject: ({ server }) => `${server} のパスワードが変更されました`,
       body: ({ link, server, username }) => `${username} さん

@@ -411,6 +411,14 @@ ${link}
 
 该链接在一小时内有效，且只能使用一次。如果不是你本人，请忽略此邮件，你的密码不会改变。`
     },
+    "webhook-off": {
+      subject: ({ server }) => `${server} 的一个 Webhook 已被关闭`,
+      body: ({ link, server, username }) => `${username}，你好：
+
+${server} 的一个 Webhook 的接收方返回了“410 Gone”，因此该 Webhook 已被关闭。在你重新开启之前，它不会收到任何事件：
+
+${link}`
+    },
     "password-changed": {
       subject: ({ server }) => `你在 ${server} 的密码已更改`,
       body: ({ link, server, username }) => `${username}，你好：

@@ -45,6 +45,8 @@ export interface PeersOptions {
   readonly isProxy: (address: string) => boolean
   /** Whether the settings exempt an address from limits. */
   readonly isExempt: (address: string) => boolean
+  /** Runs for a refused connection, at most once a minute. The client only sees a reset. */
+  readonly onRefused?: (address: string) => void
 }
 
 /** Maximum number of addresses whose new connections are counted at the same time. */
@@ -62,11 +64,12 @@ export const flood = { refusalsMax: 1_000, banMillis: 30_000 }
  */
 const peerKey = Symbol("peer")
 
-export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Peers => {
+export const make = ({ addressOf, isExempt, isProxy, limits, onRefused }: PeersOptions): Peers => {
   const peers = new Map<string, Peer>()
   const opened = RateWindows.make(limits.newConnectionsMillis, addressesMax)
   const refused = RateWindows.make(1_000, addressesMax)
   const banned = RateWindows.make(flood.banMillis, addressesMax)
+  const reported = RateWindows.make(60_000, 1)
 
   /** Returns the peer of an address. A new one is stored only when it has a connection or a request. */
   const peerAt = (full: string): Peer => {
@@ -86,6 +89,7 @@ export const make = ({ addressOf, isExempt, isProxy, limits }: PeersOptions): Pe
     if (connections < limits.connectionsPerAddressMax && opened.at(address).used < limits.newConnectionsPerAddressMax) {
       return true
     }
+    if (reported.at("").used++ === 0) onRefused?.(address)
     if (++refused.at(address).used >= flood.refusalsMax) banned.at(address)
     return false
   }

@@ -85,6 +85,7 @@ import mailServer from "./migrations/0109_mail_server.ts"
 import appCells from "./migrations/0110_app_cells.ts"
 import appMessages from "./migrations/0111_app_messages.ts"
 import replyRules from "./migrations/0112_reply_rules.ts"
+import webhookPauses from "./migrations/0113_webhook_pauses.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -171,7 +172,8 @@ const migrations = {
   "0109_mail_server": mailServer,
   "0110_app_cells": appCells,
   "0111_app_messages": appMessages,
-  "0112_reply_rules": replyRules
+  "0112_reply_rules": replyRules,
+  "0113_webhook_pauses": webhookPauses
 }
 
 const table = "rookery_migrations"

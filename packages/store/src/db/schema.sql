@@ -1972,6 +1972,20 @@ ALTER TABLE webhook_deliveries ADD CONSTRAINT webhook_deliveries_pkey PRIMARY KE
 CREATE INDEX webhook_deliveries_due ON webhook_deliveries USING btree (hook, due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX webhook_deliveries_of_hook ON webhook_deliveries USING btree (hook, state, id);
 
+CREATE TABLE webhook_pauses (
+  hook bigint NOT NULL,
+  ends_at timestamp with time zone NOT NULL
+);
+ALTER TABLE webhook_pauses ADD CONSTRAINT webhook_pauses_pkey PRIMARY KEY (hook);
+
+CREATE TABLE webhook_shutoffs (
+  hook bigint NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE webhook_shutoffs ADD CONSTRAINT webhook_shutoffs_pkey PRIMARY KEY (hook);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhook_shutoffs DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('hook');
+CREATE TRIGGER webhook_shut_off AFTER INSERT ON webhook_shutoffs FOR EACH ROW WHEN (new.created_at > (now() - '1 day'::interval)) EXECUTE FUNCTION webhook_shut_off();
+
 CREATE TABLE webhooks (
   id bigint DEFAULT global_id() NOT NULL,
   url text NOT NULL,

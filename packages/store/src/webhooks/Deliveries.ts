@@ -52,8 +52,9 @@ export interface Backlog {
 }
 
 const columnList = `id, hook, event, actor, object, happened_at AS "happenedAt", state, attempts,
-  extract(epoch FROM now() - queued_at)::float8 AS "ageSeconds", attempted_at AS "attemptedAt", due_at AS "dueAt",
-  status, reason`
+  extract(epoch FROM now() - queued_at)::float8 AS "ageSeconds", attempted_at AS "attemptedAt", status, reason,
+  CASE WHEN due_at IS NOT NULL THEN greatest(due_at, (
+    SELECT ends_at FROM (SELECT hook AS paused, ends_at FROM webhook_pauses) p WHERE paused = hook)) END AS "dueAt"`
 
 const reasonMax = 300
 
@@ -74,7 +75,7 @@ export const make = (sql: SqlClient.SqlClient) => {
         SELECT d.id FROM unnest(${int8s([...places.keys()])}, ${int4s([...places.values()])}) h (id, places), LATERAL (
           SELECT id FROM webhook_deliveries WHERE hook = h.id AND due_at <= now()
           ORDER BY due_at LIMIT h.places FOR UPDATE SKIP LOCKED
-        ) d))`,
+        ) d WHERE NOT EXISTS (SELECT FROM webhook_pauses p WHERE p.hook = h.id AND p.ends_at > now())))`,
       set: "attempts = attempts + 1",
       returning: columnList
     })
@@ -88,6 +89,11 @@ export const make = (sql: SqlClient.SqlClient) => {
           reason = ${reason === undefined ? null : storable(reason.slice(0, reasonMax).toWellFormed())}::text,
           due_at = now() + ${pauseSeconds ?? null}::float8 * interval '1 second'
         WHERE id = ${id} AND state = 'pending' AND attempts = ${attempts}`),
+    /** No delivery of the hook is claimed for so long. A shorter pause does not end a longer one. */
+    pause: (hook: bigint, seconds: number) =>
+      Effect.asVoid(sql`
+        INSERT INTO webhook_pauses AS p VALUES (${hook}, now() + ${seconds}::float8 * interval '1 second')
+        ON CONFLICT (hook) DO UPDATE SET ends_at = greatest(p.ends_at, excluded.ends_at)`),
     /** Newest first. The index has the states apart, so each gives a page of its own first. */
     page: (hook: bigint, states: ReadonlyArray<Webhooks.State>, query: CursorQuery): Sql<ReadonlyArray<Delivery>> =>
       Effect.map(

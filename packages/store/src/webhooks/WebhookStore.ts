@@ -24,6 +24,8 @@ export interface NewHook extends Choices {
 export interface Hook extends NewHook {
   readonly id: bigint
   readonly createdAt: Date
+  /** When the server turned it off. Null once the owner has turned it on or off. */
+  readonly shutOffAt?: Date | null
 }
 
 export interface Receiver extends Hook {
@@ -32,7 +34,8 @@ export interface Receiver extends Hook {
 }
 
 const columnList = `id, url, description, to_json(events) AS events, enabled AS "isEnabled", private AS "isPrivate",
-  created_at AS "createdAt"`
+  created_at AS "createdAt",
+  (SELECT s.created_at FROM webhook_shutoffs s WHERE s.hook = webhooks.id AND NOT enabled) AS "shutOffAt"`
 
 const { webhookSecrets } = Secrets.columns
 
@@ -56,6 +59,29 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const update = (id: bigint, assignments: Statement.Fragment) =>
     sql<Hook>`UPDATE webhooks SET ${assignments} WHERE id = ${id} RETURNING ${columns}`
+
+  /** An owner who turns a hook on or off, or gives it a URL, has seen why it stopped, and wants it to start afresh. */
+  const forgetStops = (id: bigint) => sql`
+    WITH resumed AS (DELETE FROM webhook_pauses WHERE hook = ${id}) DELETE FROM webhook_shutoffs WHERE hook = ${id}`
+
+  const change = Effect.fnUntraced(function*(id: bigint, { description, events, isEnabled, url }: Partial<Choices>) {
+    if (isEnabled !== undefined || url !== undefined) yield* forgetStops(id)
+    return yield* update(
+      id,
+      sql`url = coalesce(${url ?? null}::text, url), enabled = coalesce(${isEnabled ?? null}::boolean, enabled),
+        description = coalesce(${description === undefined ? null : storable(description)}::text, description),
+        events = ${events === undefined ? sql`events` : texts(events)}`
+    )
+  })
+
+  const shutOff = Effect.fnUntraced(function*({ id, url }: Hook) {
+    const hooks = yield* sql<Hook>`
+      UPDATE webhooks SET enabled = false WHERE id = ${id} AND url = ${url} AND enabled RETURNING ${columns}`
+    if (hooks.length > 0) {
+      yield* Effect.andThen(forgetStops(id), sql`INSERT INTO webhook_shutoffs (hook) VALUES (${id})`)
+    }
+    return hooks
+  })
 
   const insert = (hook: NewHook, secrets: string) => sql<Hook>`
     INSERT INTO webhooks (url, description, events, private, enabled, secrets)
@@ -98,30 +124,19 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           "added",
           Effect.flatMap(Secrets.seal(sql, webhookSecrets, secret), (sealed) => insert(hook, sealed))
         ),
-      change: (id: bigint, { description, events, isEnabled, url }: Partial<Choices>, audit: ModerationLog.AuditInfo) =>
-        logged(
-          audit,
-          "changed",
-          update(
-            id,
-            sql`url = coalesce(${url ?? null}::text, url), enabled = coalesce(${isEnabled ?? null}::boolean, enabled),
-              description = coalesce(${description === undefined ? null : storable(description)}::text, description),
-              events = ${events === undefined ? sql`events` : texts(events)}`
-          )
-        ),
+      change: (id: bigint, choices: Partial<Choices>, audit: ModerationLog.AuditInfo) =>
+        logged(audit, "changed", change(id, choices)),
       rotate: (id: bigint, secret: string, audit: ModerationLog.AuditInfo) =>
         logged(audit, "has a new secret", rotate(id, secret)),
       /** Its deliveries go with the next sweep. */
       remove: (id: bigint, audit: ModerationLog.AuditInfo) =>
-        logged(audit, "removed", sql<Hook>`DELETE FROM webhooks WHERE id = ${id} RETURNING ${columns}`),
-      /** Turns off a hook whose receiver is gone, unless it has another URL by now. */
-      turnOff: ({ id, url }: Hook, reason: string) =>
         logged(
-          { by: null, reason },
-          "changed",
-          sql<Hook>`
-            UPDATE webhooks SET enabled = false WHERE id = ${id} AND url = ${url} AND enabled RETURNING ${columns}`
-        )
+          audit,
+          "removed",
+          Effect.andThen(forgetStops(id), sql<Hook>`DELETE FROM webhooks WHERE id = ${id} RETURNING ${columns}`)
+        ),
+      /** Turns off a hook whose receiver is gone, unless it has another URL by now. The owners get a mail. */
+      turnOff: (hook: Hook, reason: string) => logged({ by: null, reason }, "changed", shutOff(hook))
     })
   }
 })

@@ -178,3 +178,18 @@ END $function$;
 CREATE TRIGGER webhook_report_assigned AFTER INSERT OR UPDATE ON report_assignments FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.updated', 'report');
 CREATE TRIGGER webhook_report_created AFTER INSERT ON reports FOR EACH ROW WHEN (current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_report('report.created', 'id');
 CREATE TRIGGER webhook_report_updated AFTER UPDATE OF category, rules, resolved_at ON reports FOR EACH ROW WHEN (old.category IS DISTINCT FROM new.category OR old.rules IS DISTINCT FROM new.rules OR old.resolved_at IS DISTINCT FROM new.resolved_at) EXECUTE FUNCTION webhook_report('report.updated', 'id');
+
+-- Mails the owners in this datacenter that a hook was turned off.
+CREATE FUNCTION webhook_shut_off()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO mails (kind, login, language, recipient, about)
+  SELECT 'webhook-off', a.username, coalesce(c.language, u.locale, a.default_language, 'en'), a.email, NEW.hook
+  FROM account_roles r JOIN accounts a ON a.id = r.account
+    LEFT JOIN mail_choices c ON c.account = a.id LEFT JOIN sign_ups u ON u.account = a.id
+  WHERE r.role = 'owner' AND NOT a.remote AND a.disabled_at IS NULL AND a.email IS NOT NULL;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER webhook_shut_off AFTER INSERT ON webhook_shutoffs FOR EACH ROW WHEN (new.created_at > (now() - '1 day'::interval)) EXECUTE FUNCTION webhook_shut_off();

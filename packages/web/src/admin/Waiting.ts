@@ -16,6 +16,8 @@ export interface Waiting {
   /** Only admins get these two. */
   readonly failingJobs?: ReadonlyArray<FailingJob>
   readonly away?: ReadonlyArray<string>
+  /** Only the owner gets it. */
+  readonly shutOffWebhooks?: number
 }
 
 /** A new report arrives as a notification. Polling finds the rest, and the work of other moderators. */
@@ -36,7 +38,8 @@ export const countsOf = (waiting: Waiting | undefined): Readonly<Record<string, 
     reports: waiting.reports,
     applications: waiting.applications,
     appeals: waiting.appeals,
-    status: waiting.failingJobs?.length ?? 0
+    status: waiting.failingJobs?.length ?? 0,
+    ...waiting.shutOffWebhooks ? { webhooks: waiting.shutOffWebhooks } : {}
   }
 
 /** The server stops counting at 100. */

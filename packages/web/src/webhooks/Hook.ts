@@ -11,6 +11,7 @@ export interface Hook {
   readonly events: ReadonlyArray<Webhooks.Event>
   readonly private: boolean
   readonly enabled: boolean
+  readonly shutOffAt: string | null
   readonly pendingCount: number
   readonly failedCount: number
 }

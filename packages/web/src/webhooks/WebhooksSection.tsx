@@ -34,7 +34,7 @@ const Row = ({ children, hook }: { readonly children: ReactNode; readonly hook: 
   const counted = (state: "failed" | "pending", count: number) =>
     count > 0 && `${texts.states[state]}: ${count.toLocaleString(code)}`
   const facts = [
-    hook.enabled ? texts.isOn : texts.isOff,
+    hook.enabled ? texts.isOn : hook.shutOffAt ? texts.isShutOff : texts.isOff,
     hook.private && texts.isPrivate,
     counted("pending", hook.pendingCount),
     counted("failed", hook.failedCount)

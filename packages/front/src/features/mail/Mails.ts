@@ -98,6 +98,7 @@ const writers: Readonly<Record<MailKind | "sanction" | "applied", Writer>> = {
   approved: toRecipient(({ settings }) => `${settings.publicUrl}${logInPath}?next=%2Fwelcome`),
   rejected: toRecipient(({ settings }) => contactOf(settings)),
   "applications-wait": toRecipient(({ settings }) => `${settings.publicUrl}/settings/applications`),
+  "webhook-off": toRecipient(({ settings }, { about }) => `${settings.publicUrl}/admin/webhooks?hook=${about}`),
   sanction: aboutSanction,
   // Not a mail itself: it stands for one `applications-wait` to each member of the staff.
   applied: ({ signUps }) => Effect.as(signUps.applications.mailStaff, undefined)

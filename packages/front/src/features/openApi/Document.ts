@@ -67,12 +67,25 @@ const oauthOf = (publicUrl: string, operations: ReadonlyArray<Operation>) => {
   }
 }
 
+const signatureHeaders = Object.entries({
+  "webhook-id": "The same in each attempt. Use it to ignore duplicates",
+  "webhook-timestamp": "The time of this attempt, in seconds since 1970",
+  "webhook-signature": "`v1,` and the HMAC-SHA-256 of `id.timestamp.body` in Base64. Several are separated by spaces"
+}).map(([name, description]) => ({ name, in: "header", required: true, description, schema: { type: "string" } }))
+
 const webhookOf = (body: Shape, converter: JsonSchemas.Converter) => ({
   post: {
     operationId: "receiveEvent",
     summary: "An event for a webhook, signed as the Standard Webhooks specification says",
+    // The signature takes the place of a token.
+    security: [],
+    parameters: signatureHeaders,
     requestBody: { required: true, content: { "application/json": { schema: converter.ofAnswer(body.ast) } } },
-    responses: { "2XX": { description: "Delivered" }, "410": { description: "Turns the webhook off" } }
+    responses: {
+      "2XX": { description: "Delivered" },
+      "410": { description: "Turns the webhook off" },
+      "429": { description: "With `Retry-After`, all events of the webhook wait" }
+    }
   }
 })
 

@@ -81,16 +81,17 @@ const objectOf = (fields: ReadonlyArray<Field>): { readonly schema: JsonSchema }
   }
 }
 
-/** Every route takes JSON and both kinds of forms. The document has those that its clients are expected to send. */
+/**
+ * Every route takes JSON and both kinds of forms. The document has those that its clients are expected to send. With
+ * files that is only multipart: given a choice, generators take JSON, which cannot hold them.
+ */
 const bodyOf = (fields: ReadonlyArray<Field>, files: ReadonlyArray<Field>, types: ReadonlyArray<string>): Body => {
   const all = [...files, ...fields]
-  const withoutFiles = files.some(({ isRequired }) => isRequired) || fields.length === 0 ? [] : types
   return {
     ...all.some(({ isRequired }) => isRequired) && { required: true },
-    content: {
-      ...Object.fromEntries(withoutFiles.map((type) => [type, objectOf(fields)])),
-      ...files.length > 0 && { "multipart/form-data": objectOf(all) }
-    }
+    content: Object.fromEntries(
+      (files.length > 0 ? ["multipart/form-data"] : types).map((type) => [type, objectOf(all)])
+    )
   }
 }
 

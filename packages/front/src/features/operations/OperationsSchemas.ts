@@ -51,6 +51,7 @@ export const Overview = entity(
   () => ({
     ...each(["reports", "applications", "appeals"], Count),
     away: optional(away()),
+    shut_off_webhooks: about(optional(Count), "Webhooks that the server has turned off. Only for the owner"),
     failing_jobs: about(
       optional(
         list(object({ name: Text, reason: about(orNull(Text), "Null for an overdue job"), succeeded_at: orNull(Time) }))

@@ -5,6 +5,7 @@ import * as JobStates from "@rookery/observe/internal/JobStates"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
+import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -16,7 +17,7 @@ interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
 }
 
-export type Stores = ModerationStore | SanctionStore | SignUpStore
+export type Stores = ModerationStore | SanctionStore | SignUpStore | WebhookStore
 
 const newest = { before: undefined, after: undefined, limit: 100 }
 
@@ -36,6 +37,7 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
     const moderation = yield* ModerationStore
     const sanctions = yield* SanctionStore
     const { applications } = yield* SignUpStore
+    const webhooks = yield* WebhookStore
     return moderating(deps, "GET", "overview", "admin:read", doc, (_, me, role) =>
       Effect.gen(function*() {
         const { degraded, missing } = yield* deps.readiness
@@ -44,7 +46,8 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
           applications: (yield* applications.undecided(newest)).length,
           appeals: (yield* sanctions.appealed("pending", newest)).length,
           ...(Roles.isAtLeast(role, "admin") &&
-            { failing_jobs: JobStates.failing().map(jobOf), away: [...missing, ...degraded] })
+            { failing_jobs: JobStates.failing().map(jobOf), away: [...missing, ...degraded] }),
+          ...(role === "owner" && { shut_off_webhooks: (yield* webhooks.all).filter((hook) => hook.shutOffAt).length })
         })
       }))
   })

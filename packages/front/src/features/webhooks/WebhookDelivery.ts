@@ -15,6 +15,7 @@ export interface Needs extends Payloads.Needs {
 }
 
 const gone = 410
+const tooManyRequests = 429
 
 const retryOrFail = (
   { ageSeconds, attempts }: Delivery,
@@ -42,7 +43,11 @@ const send = Effect.fnUntraced(function*(needs: Needs, to: Receiver, delivery: D
     wantsBody: () => false
   })
   if (status >= 200 && status < 300) return { state: "delivered", status } satisfies Outcome
-  if (status !== gone) return yield* retryOrFail(delivery, { status }, RetryAfter.secondsOf(now, headers))
+  const askedSeconds = RetryAfter.secondsOf(now, headers)
+  if (status === tooManyRequests && askedSeconds > 0) {
+    yield* needs.webhooks.deliveries.pause(to.id, Math.min(askedSeconds, Webhooks.pauseSecondsMax))
+  }
+  if (status !== gone) return yield* retryOrFail(delivery, { status }, askedSeconds)
   yield* needs.webhooks.turnOff(to, "The receiver answered 410 Gone")
   return { state: "failed", status } satisfies Outcome
 })

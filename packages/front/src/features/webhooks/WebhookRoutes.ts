@@ -48,6 +48,7 @@ const entity = ({ webhooks }: Needs, hook: Hook) =>
     events: hook.events,
     private: hook.isPrivate,
     enabled: hook.isEnabled,
+    shut_off_at: hook.shutOffAt ?? null,
     created_at: hook.createdAt,
     pending_count: pending,
     failed_count: failed

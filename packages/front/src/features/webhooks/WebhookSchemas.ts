@@ -30,6 +30,7 @@ export const Webhook = entity("Webhook", "An address to which the server sends e
   events: list(oneOf(Webhooks.events)),
   private: about(Flag, "Whether it also gets what visitors cannot see"),
   enabled: Flag,
+  shut_off_at: about(orNull(Time), "When the server turned it off, because its receiver answered 410"),
   created_at: Time,
   pending_count: about(Count, "Deliveries that wait in this datacenter"),
   failed_count: about(Count, "Deliveries that this datacenter has given up")

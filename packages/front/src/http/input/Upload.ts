@@ -9,8 +9,9 @@ import type { IncomingMessage } from "node:http"
 import type { Readable } from "node:stream"
 import { ApiError, badRequest } from "../Errors.ts"
 import { costOf, refusalOf } from "./Body.ts"
-import * as Fields from "./Fields.ts"
+import type * as Fields from "./Fields.ts"
 import * as Spool from "./Spool.ts"
+import * as StructuredParts from "./StructuredParts.ts"
 
 /** Names of the files that a route takes. Others are discarded while they arrive. */
 export type FileNames = ReadonlyArray<string>
@@ -90,6 +91,7 @@ const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstanc
   try {
     return new Busboy({
       headers: request.headers as { readonly "content-type": string },
+      isPartAFile: StructuredParts.isFile,
       limits: {
         fieldSize: limits.fieldBytesMax,
         fields: fieldsMax,
@@ -197,7 +199,7 @@ export const make = (limits: UploadLimits): Uploads => {
       parser.on("error", () => fail(malformed))
       parser.on("finish", () => {
         const { writing } = share
-        const uploaded = { fields: Fields.collect(parts.entries), files: parts.files, spooled: writing?.file }
+        const uploaded = { fields: StructuredParts.fieldsOf(parts.entries), files: parts.files, spooled: writing?.file }
         if (writing === undefined) resume(Effect.succeed(uploaded))
         else void writing.ended.then((error) => error ?? resume(Effect.succeed(uploaded)))
       })

@@ -5,8 +5,10 @@ import { Effect, Exit, Schema } from "effect"
 import * as Document from "../../../src/features/openApi/Document.ts"
 import * as JsonSchemas from "../../../src/features/openApi/JsonSchemas.ts"
 import { namesInPath } from "../../../src/features/openApi/Requests.ts"
+import * as Signature from "../../../src/features/webhooks/Signature.ts"
 import * as Answer from "../../../src/http/Answer.ts"
 import * as Input from "../../../src/http/input/Input.ts"
+import * as StructuredParts from "../../../src/http/input/StructuredParts.ts"
 import * as Output from "../../../src/http/Output.ts"
 import { documented, open, route } from "../../../src/http/Route.ts"
 import { routed, routedWithPages } from "../../fixtures/ContractPaths.ts"
@@ -39,6 +41,25 @@ describe("every route", () => {
     })
     assert.deepStrictEqual(strays, [])
   })
+})
+
+it("a multipart body may have objects and lists as generated clients send them", () => {
+  const fields = StructuredParts.fieldsOf([
+    ["note", "{}"],
+    ["source", '{"language":"de"}'],
+    ["attribution_domains", '["a.example"]'],
+    ["fields_attributes", '{"name":"a"}'],
+    ["fields_attributes", "{"]
+  ])
+  assert.deepStrictEqual(
+    { ...fields },
+    {
+      note: "{}",
+      source: { language: "de" },
+      attribution_domains: ["a.example"],
+      fields_attributes: [{ name: "a" }, "{"]
+    }
+  )
 })
 
 describe("a description", () => {
@@ -125,6 +146,27 @@ it.live("a server has a valid document of all its routes, and a page of it", () 
       assert.strictEqual(new Set(operations.map(({ operationId }) => operationId)).size, operations.length)
       const paths = Object.keys(document.paths)
       assert.strictEqual(new Set(paths.map((path) => path.replaceAll(/\{\w+\}/g, "*"))).size, paths.length)
+
+      // Linters demand these of each operation, also of a webhook.
+      const event = document.webhooks.event.post
+      for (const { operationId, security, summary } of [...operations, event]) {
+        assert.isTrue(Boolean(operationId && summary) && Array.isArray(security), operationId)
+        assert.includeMembers(Object.keys(document.components.securitySchemes), security.flatMap(Object.keys))
+      }
+      assert.sameMembers(
+        event.parameters.map(({ name }) => name),
+        Object.keys(Signature.headersOf([], "", 0, Buffer.of()))
+      )
+      // Generators use one type of body, and send its objects and lists without brackets.
+      for (const { name, requestBody: { content = {} } = {} } of operations) {
+        const form = content["multipart/form-data"]
+        if (form === undefined) continue
+        assert.lengthOf(Object.keys(content), 1, name)
+        for (const [field, { type }] of Object.entries(form.schema.properties)) {
+          const [kind] = [type].flat()
+          if (kind === "array" || kind === "object") assert.strictEqual(StructuredParts.kinds.get(field), kind, field)
+        }
+      }
 
       const page = yield* client.call("GET", "/api/x/")
       assert.strictEqual(page.headers.get("content-type"), "text/html; charset=utf-8")

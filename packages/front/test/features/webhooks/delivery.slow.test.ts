@@ -8,6 +8,7 @@ import { SqlClient } from "effect/sql"
 import { failuresInRowMax, perHook } from "../../../src/features/webhooks/WebhookWorker.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
+import { nextMail, smtpSink } from "../../fixtures/SmtpSink.ts"
 import * as Staff from "../../fixtures/Staff.ts"
 
 const withOwner = (use, settings: object = Receivers.settings) =>
@@ -102,6 +103,41 @@ it.live("a refused delivery comes again under its id for a day, and then when th
     assert.lengthOf(receiver.events(secret), 1)
     assert.throws(() => receiver.events(), /No matching signature/)
   }))
+
+it.live("after a 429, all events of that hook wait, for at most an hour", () =>
+  withOwner(function*({ client, hook, owner, sql }) {
+    const [busy, other] = [yield* hook(), yield* hook()]
+    busy.answer = answering(429, { "retry-after": "999999" })
+    yield* busy.ok("POST", "/ping")
+    yield* attempted(busy)
+    busy.answer = answering(200)
+    for (const text of ["one", "two"]) yield* Effect.andThen(client.post(owner, text), other.settled)
+    const [newest] = yield* busy.ok("GET", "/deliveries")
+    assert.deepStrictEqual([busy.requests.length, newest.attempts], [1, 0])
+    assert.closeTo(Date.parse(newest.next_attempt_at) - Date.now(), 3_540_000, 60_000)
+    yield* sql`UPDATE webhook_pauses SET ends_at = now()`
+    yield* busy.until((events) => events.length === 3)
+  }))
+
+it.live("the owner is told of a hook that a 410 has turned off", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const sink = yield* smtpSink
+    const mail = { smtpUrl: sink.url, from: "rookery@rookery.example" }
+    yield* withOwner(function*({ client, hook, owner, sql }) {
+      const [gone] = [yield* hook(), yield* hook({ enabled: false })]
+      const waiting = Effect.map(owner.get("/api/x/admin/overview"), (overview) => overview.shut_off_webhooks)
+      yield* sql`UPDATE accounts SET email = 'olga@rookery.example' WHERE username = 'olga'`
+      gone.answer = answering(410)
+      yield* Effect.forEach(["one", "two", "three"], (text) => client.post(owner, text))
+      assert.include((yield* nextMail(sink.mails)).text, `/admin/webhooks?hook=${gone.id}`)
+      yield* eventually(sql`SELECT 1 FROM mails`, (rows) => rows.length === 0)
+      assert.isEmpty(sink.mails)
+      assert.isString((yield* gone.ok("GET")).shut_off_at)
+      assert.strictEqual(yield* waiting, 1)
+      assert.isNull((yield* gone.ok("PATCH", "", { enabled: false })).shut_off_at)
+      assert.strictEqual(yield* waiting, 0)
+    }, { ...Receivers.settings, mail })
+  })))
 
 it.live("a receiver that is down is left alone, and its backlog is bounded", () =>
   withOwner(function*({ client, hook, owner, sql }) {

@@ -16,6 +16,7 @@ export const webhooks = {
   isOn: "مفعَّل",
   isOnHint: "لا تُرسل أبدًا الأحداث التي تقع وهو متوقف.",
   isOff: "متوقف",
+  isShutOff: "أُوقف لأن المستقبِل ردّ بـ «410 Gone»",
   rotate: "سر جديد",
   confirmRotate: (hours: string) => `هل تريد إنشاء سر جديد؟ يبقى السابق صالحًا لمدة ${hours} ساعة.`,
   deliveries: "عمليات التسليم",

@@ -16,6 +16,7 @@ export const webhooks = {
   isOn: "An",
   isOnHint: "Was passiert, während er aus ist, wird nie gesendet.",
   isOff: "Aus",
+  isShutOff: "Ausgeschaltet, weil der Empfänger mit „410 Gone“ geantwortet hat",
   rotate: "Neues Geheimnis",
   confirmRotate: (hours: string) => `Ein neues Geheimnis erstellen? Das bisherige gilt noch ${hours} Stunden.`,
   deliveries: "Zustellungen",

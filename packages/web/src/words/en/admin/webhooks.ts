@@ -16,6 +16,7 @@ export const webhooks = {
   isOn: "On",
   isOnHint: "Events that happen while it is off are never sent.",
   isOff: "Off",
+  isShutOff: "Turned off, because the receiver answered “410 Gone”",
   rotate: "New secret",
   confirmRotate: (hours: string) => `Make a new secret? The previous one keeps working for ${hours} hours.`,
   deliveries: "Deliveries",

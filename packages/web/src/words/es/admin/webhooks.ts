@@ -16,6 +16,7 @@ export const webhooks = {
   isOn: "Activado",
   isOnHint: "Los eventos que ocurren mientras está desactivado no se envían nunca.",
   isOff: "Desactivado",
+  isShutOff: "Desactivado porque el receptor respondió «410 Gone»",
   rotate: "Nuevo secreto",
   confirmRotate: (hours: string) => `¿Crear un secreto nuevo? El anterior seguirá funcionando ${hours} horas.`,
   deliveries: "Entregas",

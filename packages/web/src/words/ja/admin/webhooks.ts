@@ -16,6 +16,7 @@ export const webhooks = {
   isOn: "オン",
   isOnHint: "オフの間に起きたイベントは送信されません。",
   isOff: "オフ",
+  isShutOff: "受信先が「410 Gone」を返したため、オフになりました",
   rotate: "新しいシークレット",
   confirmRotate: (hours: string) => `新しいシークレットを作成しますか？以前のものはあと${hours}時間使えます。`,
   deliveries: "配信",

@@ -15,6 +15,7 @@ export const webhooks = {
   isOn: "已开启",
   isOnHint: "关闭期间发生的事件不会被发送。",
   isOff: "已关闭",
+  isShutOff: "接收方返回了“410 Gone”，已被关闭",
   rotate: "更换密钥",
   confirmRotate: (hours: string) => `生成新密钥？旧密钥在 ${hours} 小时内仍然有效。`,
   deliveries: "投递记录",

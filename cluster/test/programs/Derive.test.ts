@@ -1,0 +1,24 @@
+import { assert, it } from "@effect/vitest"
+import * as Load from "@rookery/config/internal/Load"
+import { ConfigProvider, Effect } from "effect"
+import * as Derive from "../../src/programs/Derive.ts"
+
+const limitsWith = (RATE_LIMITS: string) =>
+  Effect.map(
+    Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromEnv({ env: { RATE_LIMITS } }))),
+    (loaded) => {
+      const { limits } = Derive.front(loaded, "front")
+      return [
+        limits.connectionsPerAddressMax,
+        limits.newConnectionsPerAddressMax,
+        limits.requestsPerAddressMax,
+        limits.requestsPerAccountMax
+      ]
+    }
+  )
+
+it.effect("RATE_LIMITS=off also lifts the limits of a client's connections and concurrent requests", () =>
+  Effect.gen(function*() {
+    assert.deepStrictEqual(yield* limitsWith("write=off"), [1_000, 200, 128, 32])
+    assert.deepStrictEqual(yield* limitsWith("off"), [Infinity, Infinity, Infinity, Infinity])
+  }))
