@@ -237,6 +237,44 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, siz
   }
 })
 
+/** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */
+const ownIds = Effect.fnUntraced(function*({ app, as, clients, network }: Site) {
+  const [east, west, south] = clients
+  const [server, many] = [{ token: app.server.secret }, "/api/x/app/statuses"]
+  const publish = (author: string, json: object) => east!.ok("POST", "/api/v1/statuses", { ...as(author), json })
+  const run = yield* publish("ann", { custom: { km: 5 }, activity_type: "run", external_id: "run" })
+  yield* publish("bob", { status: "A note", visibility: "direct", external_id: "run" })
+  assert.strictEqual((yield* publish("bob", { status: "Fast", in_reply_to_id: "ext:ann:run" })).in_reply_to_id, run.id)
+
+  const steps = Array.from({ length: 9 }, (_, n) => ({ author: `cook${n}`, external_id: `step${n}` }))
+  const statuses = [...["ann", "bob"].map((author) => ({ author, external_id: "run" })), ...steps]
+  const codesOf = (method: string, path: string, changes: ReadonlyArray<object>) =>
+    Effect.map(
+      west!.ok(method, many + path, { ...server, json: { statuses: changes } }),
+      (results) => results.map(({ code }) => code)
+    )
+  const merges = statuses.map((one) => ({ ...one, custom: { stars: 4 } }))
+  assert.deepStrictEqual(yield* codesOf("PATCH", "/custom", merges), statuses.map(() => 200))
+  const read = south!.ok(
+    "GET",
+    `${many}?${statuses.map((one) => `external_id[]=${one.external_id}`).join("&")}`,
+    server
+  )
+  assert.deepStrictEqual(
+    (yield* read).map(({ author, status }) => [author, status.custom.stars]),
+    statuses.map(({ author }) => [author, 4])
+  )
+  const runs = south!.ok("GET", "/api/v1/timelines/public?activity_type=run", as("bob"))
+  yield* until("the south has the merge", runs, (all) => all.length === 1 && all[0].custom.stars === 4)
+
+  network.cut("east", "south")
+  assert.deepStrictEqual(yield* codesOf("PATCH", "/custom", merges.slice(0, 2)), [200, 503])
+  network.heal("east", "south")
+  yield* until("the south is back", read, (all) => all.length === statuses.length)
+  assert.deepStrictEqual(yield* codesOf("POST", "/delete", statuses), statuses.map(() => 200))
+  assert.isEmpty(yield* read)
+})
+
 const endings = Effect.fnUntraced(function*(site: Site) {
   const { app, as, clients, everywhere, network, owner, sign, sizes, spread } = site
   const [east, west, south] = clients
@@ -277,6 +315,7 @@ it.live("an app's keys, ids, webhooks and imports span the cells", () =>
     const receiver = yield* requests(site)
     yield* site.onlyOpen(0, 1, 2)
     yield* anImport(site, receiver)
+    yield* ownIds(site)
     yield* firstUses(site)
     yield* endings(site)
   }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")), 600_000)

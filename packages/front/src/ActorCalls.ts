@@ -142,7 +142,12 @@ export interface ActorCalls {
   /** Changes parts without an edit (docs/development/post-parts.md). */
   readonly setParts: (
     post: PostId,
-    change: { readonly parts: PartsBlob.Patch; readonly by?: AccountId; readonly basedOn?: number }
+    change: {
+      readonly parts: PartsBlob.Patch
+      readonly mergeCustom?: string
+      readonly by?: AccountId
+      readonly basedOn?: number
+    }
   ) => Effect.Effect<Post, ApiError>
   readonly remove: (post: PostId, by: AccountId) => Effect.Effect<Post, ApiError>
   /** Removes a post as a moderator, with a reason. */

@@ -52,6 +52,8 @@ export const Edit = Rpc.make("Edit", {
 export const SetParts = Rpc.make("SetParts", {
   payload: {
     parts: PartsBlob.Patch,
+    /** The JSON of a merge patch for the custom fields. Runners without the feature `customFields` ignore it. */
+    mergeCustom: Schema.optionalKey(Schema.String),
     /** If given, anybody but the author gets `NotFound`. */
     by: Schema.optionalKey(AccountId),
     /** The version from which the patch was derived. If the post has another one, the change is refused. */

@@ -1,6 +1,6 @@
 /**
- * An app's custom fields on a post: a JSON object that the server returns and never interprets. `parts` holds it as a
- * text, since `jsonb` would reorder its keys and refuse U+0000.
+ * The custom fields of a post or an account: a JSON object that the server returns and never interprets. It is stored as
+ * a text, since `jsonb` would reorder its keys and refuse U+0000.
  */
 import { Predicate, Result } from "effect"
 
@@ -33,3 +33,24 @@ export const textOf = (given: unknown): Result.Result<string, string> => {
 
 /** Undefined for a text that is not JSON, so that the post can still be shown. */
 export const valueOf = (text: string): unknown => Result.getOrUndefined(Result.try((): unknown => JSON.parse(text)))
+
+/** Whether there is a field. A post with one needs no text. */
+export const hasAny = (text: string | undefined): boolean => text !== undefined && text !== "{}"
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  Predicate.isObject(value) && !Array.isArray(value)
+
+/** It uses a Map, since assigning the key `__proto__` to an object would lose it. */
+const mergedValue = (target: unknown, patch: unknown): unknown => {
+  if (!isRecord(patch)) return patch
+  const entries = new Map(isRecord(target) ? Object.entries(target) : [])
+  for (const [key, value] of Object.entries(patch)) {
+    if (value === null) entries.delete(key)
+    else entries.set(key, mergedValue(entries.get(key), value))
+  }
+  return Object.fromEntries(entries)
+}
+
+/** Applies a JSON merge patch (RFC 7396). Both texts come from `textOf`. Fails with a sentence if the result is too large. */
+export const merged = (text: string | undefined, patch: string): Result.Result<string, string> =>
+  textOf(mergedValue(valueOf(text ?? "{}"), valueOf(patch)))

@@ -6,6 +6,7 @@ import { Exit, Result, Schema } from "effect"
 import { AccountId, PostId } from "../ids/Ids.ts"
 import * as Snowflake from "../ids/Snowflake.ts"
 import { Card } from "../links/Card.ts"
+import { ActivityType } from "./ActivityTypes.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
 /**
@@ -13,6 +14,8 @@ import * as PartsBlob from "./PartsBlob.ts"
  * The key is stored, so never rename one, or use it for another type.
  */
 const fields = {
+  /** What the post stands for in its app, such as `run`. */
+  activityType: ActivityType,
   /** The preview of a link. The server sets it after publishing. */
   card: Card,
   /** The original time of an imported post, in milliseconds since 1970. Its id may hold it only roughly (ids/PastIds.ts). */

@@ -28,6 +28,8 @@ export const features = {
   appPush: 2,
   /** Enforces policies for replies, locks and who may start a group's threads, and leaves hidden replies out. */
   replyRules: 2,
+  /** Merges into the custom fields of posts, and replicates those of accounts. */
+  customFields: 2,
   /** Takes the keys and creates the accounts of an app that spreads them over cells. */
   appCells: 2
 } as const

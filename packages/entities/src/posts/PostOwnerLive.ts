@@ -8,13 +8,15 @@ import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as Media from "@rookery/domain/internal/media/Media"
 import * as Poll from "@rookery/domain/internal/polls/Poll"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { parentsOf, type Post } from "@rookery/domain/internal/posts/Post"
 import { NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
-import { editedMeanwhile, PostOwner } from "@rookery/protocol/internal/PostOwner"
+import { editedMeanwhile, PostOwner, type SetParts } from "@rookery/protocol/internal/PostOwner"
 import type { AuditInfo } from "@rookery/store/internal/moderation/ModerationStore"
 import { type EditChange, PostStore } from "@rookery/store/internal/posts/PostStore"
-import { Effect } from "effect"
+import { Effect, Result } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import * as PostEvents from "../hashtags/PostEvents.ts"
@@ -55,10 +57,21 @@ const gone = new NotFound({ what: "post" })
 const staleEdit = new Refused({ reason: editedMeanwhile })
 const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
 
+const withCustom = (post: Post, patch: PartsBlob.Patch, merge?: string): Result.Result<PartsBlob.Patch, string> =>
+  merge === undefined
+    ? Result.succeed(patch)
+    : Result.map(CustomFields.merged(Parts.read(post.parts).custom, merge), (custom) => ({ ...patch, custom }))
+
 /** Applies the changes of the parts to those that the post has now. */
-const partsAfter = (post: Post, patch: PartsBlob.Patch): Effect.Effect<PartsBlob.PartsBlob | undefined, Refused> =>
+const partsAfter = (
+  post: Post,
+  patch: PartsBlob.Patch,
+  mergeCustom?: string
+): Effect.Effect<PartsBlob.PartsBlob | undefined, Refused> =>
   Effect.mapError(
-    Effect.fromResult(PartsBlob.patched(post.parts, patch)),
+    Effect.fromResult(
+      Result.flatMap(withCustom(post, patch, mergeCustom), (all) => PartsBlob.patched(post.parts, all))
+    ),
     (reason) => new Refused({ reason: `Validation failed: ${reason}` })
   )
 
@@ -155,11 +168,11 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           return written.post
         })
 
-      const setPartsOnce = (patch: PartsBlob.Patch, by: AccountId | undefined, basedOn: number | undefined) =>
+      const setPartsOnce = ({ basedOn, by, mergeCustom, parts: patch }: typeof SetParts.payloadSchema.Type) =>
         Effect.gen(function*() {
           const post = yield* (by === undefined ? load : owned(by))
           if (post.repostOf !== null || post.absent === true) return yield* Effect.fail(gone)
-          const parts = yield* partsAfter(post, patch)
+          const parts = yield* partsAfter(post, patch, mergeCustom)
           if (parts === post.parts) return post
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           const written = yield* posts.setParts(id, post.version, parts)
@@ -221,7 +234,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
 
       return PostOwner.of({
         Edit: ({ payload: { basedOn, by, ...change } }) => alone(StaleVersions.retry(editOnce(by, change, basedOn))),
-        SetParts: ({ payload: { basedOn, by, parts } }) => alone(StaleVersions.retry(setPartsOnce(parts, by, basedOn))),
+        SetParts: ({ payload }) => alone(StaleVersions.retry(setPartsOnce(payload))),
         Delete: ({ payload }) => alone(remove(payload), true),
         Moderate: ({ payload }) => alone(moderate(payload), true),
         SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked), asAnswer),

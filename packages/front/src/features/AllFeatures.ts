@@ -5,8 +5,10 @@ import type { Listener } from "../cache/Invalidations.ts"
 import type { Deps } from "../Deps.ts"
 import type { Route } from "../http/Route.ts"
 import * as AccountFeature from "./accounts/AccountFeature.ts"
+import * as ActivityFeature from "./activities/ActivityFeature.ts"
 import * as AppAccess from "./apps/AppAccess.ts"
 import * as AppFeature from "./apps/AppFeature.ts"
+import * as AppPostFeature from "./apps/posts/AppPostFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
 import type { Community } from "./community/Community.ts"
 import * as CommunityFeature from "./community/CommunityFeature.ts"
@@ -103,6 +105,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       streaming,
       operations,
       yield* AccountFeature.make({ ...deps, ...auth.shared, ...mail.shared, ...media.shared, ...search.shared }),
+      yield* ActivityFeature.make(deps),
       yield* ActivityMailFeature.make(deps),
       yield* AppFeature.make(deps),
       yield* CommunityFeature.make({ ...deps, community }),
@@ -131,7 +134,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* WebhookFeature.make(deps)
     ]
 
-    const { pages, routes } = OpenApiFeature.make(deps, features)
+    const { pages, routes } = OpenApiFeature.make(deps, yield* AppPostFeature.addTo(deps, features))
     const all: AllFeatures = {
       routes: MembersOnlyFeature.make(deps, instance, AppAccess.guard(routes)),
       pages,

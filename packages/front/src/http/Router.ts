@@ -23,10 +23,10 @@ const makeNode = (): Node => ({ fixed: new Map(), parameter: undefined, routes: 
 const missing: Match = { _tag: "Missing" }
 
 /**
- * Maximum length of an encoded path parameter. The longest is a tag of 100 characters, of which each may take nine when
- * encoded.
+ * Maximum length of an encoded path parameter. The longest has an app's ids of an author and a post: 128 characters
+ * each, which may take five and nine when encoded.
  */
-const parameterLengthMax = 1_000
+const parameterLengthMax = 2_000
 const none: ReadonlyArray<string> = []
 
 /** Throws when two routes have the same method and pattern. */

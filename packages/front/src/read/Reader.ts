@@ -10,6 +10,7 @@ import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import * as Activities from "../features/activities/Activities.ts"
 import type { Account } from "../features/auth/Identity.ts"
 import { usualContexts } from "../features/filters/PostFilters.ts"
 import * as PollJson from "../features/polls/PollJson.ts"
@@ -69,7 +70,7 @@ export interface Reader {
     item: Hydrated
   ) => Effect.Effect<ReturnType<typeof PollJson.entity> | undefined, StoreError>
   /** Returns a page of the posts that the viewer may see. */
-  readonly readPage: <E>(timeline: Timeline<E>, query: PageQuery) => Effect.Effect<Page, E | StoreError>
+  readonly readPage: <E>(timeline: Timeline<E>, query: TimelineQuery) => Effect.Effect<Page, E | StoreError>
   /** `readPage` with the parameters of release 0.2. */
   readonly page: <E>(
     viewer: Account | undefined,
@@ -110,6 +111,14 @@ export interface Timeline<E> {
    * follows.
    */
   readonly readsRepliesTo?: Rules.ReadsRepliesTo | undefined
+}
+
+export interface TimelineQuery extends PageQuery {
+  /**
+   * Only posts of these types. No index has them, so others count as hidden posts that the database cannot leave out:
+   * `Refill.ts` bounds how many a page reads.
+   */
+  readonly activityTypes?: ReadonlyArray<string>
 }
 
 export interface Page {
@@ -191,7 +200,13 @@ export const make = (
 
   const { owners } = hydration
 
-  const readPage = <E>(timeline: Timeline<E>, query: PageQuery): Effect.Effect<Page, E | StoreError> => {
+  const readPage = <E>(timeline: Timeline<E>, query: TimelineQuery): Effect.Effect<Page, E | StoreError> => {
+    if (query.activityTypes !== undefined) {
+      const { activityTypes, ...bounds } = query
+      const belongs = (item: Hydrated) =>
+        Activities.hasTypeIn(activityTypes, item) && timeline.belongs?.(item) !== false
+      return readPage({ ...timeline, belongs }, bounds)
+    }
     const { source } = timeline
     if (source === undefined || owners === Owners.none) return readFull(timeline, query)
     let isPartial = false

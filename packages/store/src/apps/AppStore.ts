@@ -7,6 +7,9 @@ import { operations, type Sql, storable, type Stored } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import * as AppAccounts from "./AppAccounts.ts"
 import * as AppMessageRows from "./AppMessageRows.ts"
+import * as AppPosts from "./AppPosts.ts"
+
+export type { Found, Wanted } from "./AppPosts.ts"
 
 export type { AppMessage } from "./AppMessageRows.ts"
 
@@ -122,7 +125,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           (rows) => rows.length > 0
         ),
       ...AppAccounts.make(sql),
-      ...AppMessageRows.make(sql)
+      ...AppMessageRows.make(sql),
+      ...AppPosts.make(sql)
     }),
     /** This datacenter becomes the app's. */
     add: (name: string, audit: Audit): Stored<App | "NameTaken" | "TooMany"> => write("AppStore.add", add(name, audit)),

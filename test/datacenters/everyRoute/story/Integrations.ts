@@ -8,6 +8,7 @@ import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"
 import { refused } from "../Stage.ts"
 import { type Cast, idOf, post } from "./Cast.ts"
+import { ownIds } from "./OwnIds.ts"
 
 export const webhooks = async ({ ann, bob, cat, olga, receiver, settle }: Cast) => {
   const { id } = await olga("POST x/admin/webhooks", { url: receiver.url, events: ["status.created"] })
@@ -61,6 +62,8 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   await cook("GET v1/notifications?types[]=app.message")
   await post(cook, "Rye bread", { external_id: "bread" })
   await server(`GET x/app/accounts?id[]=${account.id}&id[]=${spread.account.id}`)
+  await settle()
+  await ownIds(server, cook)
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)
   await settle()
   await server("GET x/app/accounts/42", undefined, refused)

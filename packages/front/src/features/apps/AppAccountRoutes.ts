@@ -8,7 +8,7 @@ import type { ModerationStore } from "@rookery/store/internal/moderation/Moderat
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { ApiError, forbidden, invalid } from "../../http/Errors.ts"
+import { ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Handler, type Request, type Route, route, type RouteDoc, token } from "../../http/Route.ts"
@@ -16,7 +16,7 @@ import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import { anyAccount, found } from "../RouteSteps.ts"
-import { accountsPath } from "./AppAccess.ts"
+import { accountsPath, byServerKey } from "./AppAccess.ts"
 import { notForStaff } from "./AppTokens.ts"
 import * as NewAccounts from "./NewAccounts.ts"
 
@@ -29,8 +29,6 @@ const AppAccount = Output.entity("AppAccount", "An account of an app", () => ({
   account: AccountSchemas.Account
 }))
 
-const needsServerKey = forbidden("This needs a server key, without the id of an account after it")
-
 /** A route below `accountsPath`, which takes only a server key that acts for nobody. */
 export const forServer = (
   method: Route["method"],
@@ -40,10 +38,7 @@ export const forServer = (
   scope = method === "GET" ? "read:accounts" : "write:accounts"
 ): Route =>
   documented(
-    route(method, accountsPath + path, token(scope), (request) => {
-      const { account, key } = request.identity!
-      return key === undefined || account !== undefined ? Effect.fail(needsServerKey) : handle(request, key.app)
-    }),
+    route(method, accountsPath + path, token(scope), byServerKey(handle)),
     doc
   )
 

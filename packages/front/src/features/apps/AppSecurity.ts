@@ -24,7 +24,7 @@ export const schemes = {
 /** Returns the kinds of token that an operation takes. */
 export const schemesFor = (operation: Operation): ReadonlyArray<keyof typeof schemes | "oauth"> => {
   const { access, pattern } = operation
-  if (pattern.startsWith(AppAccess.accountsPath)) return ["serverKey"]
+  if (pattern.startsWith(AppAccess.serverPath)) return ["serverKey"]
   const isForApps = !AppAccess.isClosed(operation) && access.kind !== "open" && isGrantable(access.scope ?? "")
   return isForApps ? ["oauth", "serverKey", "signedToken"] : ["oauth"]
 }

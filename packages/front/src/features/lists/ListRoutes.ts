@@ -12,6 +12,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route } from "../../http/Route.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as ActivityFilter from "../activities/ActivityFilter.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { accountList, addressOf, anyAccount, found } from "../RouteSteps.ts"
@@ -36,6 +37,7 @@ const decodeSettings = Input.decoder(Schema.Struct({
 const decodeMembers = Input.decoder(
   Schema.Struct({ account_ids: Schema.optionalKey(Input.listOf(Input.Id, Lists.membersMax)) })
 )
+const decodeTimeline = Input.decoder(Schema.Struct(ActivityFilter.Paging))
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
 
 const entity = ({ exclusive, id, repliesPolicy, title }: List) => ({
@@ -184,7 +186,7 @@ const containing = (deps: Needs) =>
 const timeline = (deps: Needs) =>
   personal("GET", "/api/v1/timelines/list/:id", "read:lists", (request, me) =>
     Effect.gen(function*() {
-      const bounds = Input.pageBounds(yield* decodePage(request.fields))
+      const bounds = ActivityFilter.queryOf(yield* decodeTimeline(request.fields))
       const feed = yield* found(yield* deps.listFeeds.of(me.id, yield* listId(request)))
       const page = yield* ListTimeline.page(deps, me, feed, bounds)
       const bytes = yield* deps.reader.present(me, page.items)
@@ -218,7 +220,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(containing(deps), { summary: "My lists that have this account", answer: Output.list(ListSchemas.List) }),
   documented(timeline(deps), {
     summary: "The timeline of a list",
-    input: decodePage,
+    input: decodeTimeline,
     answer: Output.partial(Output.paged(PostSchemas.Status))
   })
 ]

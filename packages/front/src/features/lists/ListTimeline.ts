@@ -1,11 +1,10 @@
 /** Reads list timelines. The rules are those of home timelines, except that the list decides about replies. */
 import * as Audience from "@rookery/domain/internal/posts/Audience"
-import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
-import type { Page } from "../../read/Reader.ts"
+import type { Page, TimelineQuery } from "../../read/Reader.ts"
 import type { ReadsRepliesTo } from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { ListFeed, ListFeeds } from "./ListFeeds.ts"
@@ -34,7 +33,7 @@ export const page = (
   { listFeeds, reader }: Needs,
   owner: Account,
   feed: ListFeed,
-  query: PageQuery
+  query: TimelineQuery
 ): Effect.Effect<Page, StoreError> =>
   reader.readPage({
     viewer: owner,

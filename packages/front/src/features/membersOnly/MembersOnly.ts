@@ -39,10 +39,13 @@ const forVisitors: ReadonlySet<string> = new Set([
   "/sign-up",
   "/sign-up/status",
   "/forgot-password",
-  // For the server key of an app, which sees only its own accounts there
+  // For the server key of an app, which sees only its own accounts and posts there
   "/api/x/app/accounts",
   "/api/x/app/accounts/:external_id",
   "/api/x/app/accounts/:external_id/notifications",
+  "/api/x/app/statuses",
+  "/api/x/app/statuses/custom",
+  "/api/x/app/statuses/delete",
   // Links that contain a secret
   "/api/web/push_subscriptions/:id/:key",
   "/archive/:key",

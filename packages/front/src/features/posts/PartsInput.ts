@@ -2,27 +2,33 @@
  * Turns request parameters into the optional content of a new, scheduled or edited post
  * (docs/development/post-parts.md).
  */
+import { ActivityType } from "@rookery/domain/internal/posts/ActivityTypes"
 import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { Effect, Result, Schema } from "effect"
 import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as CustomInput from "../activities/CustomInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
 import * as ReplyInput from "../replies/ReplyInput.ts"
 
 /** The parameters, under their names in the client API. */
 export const parameters = {
-  custom: Input.maybe(Schema.Union([Schema.Record(Schema.String, Schema.Unknown), Schema.String])),
   ...ReplyInput.parameters,
+  activity_type: Input.maybe(Schema.Union([ActivityType.check(Input.noPlaceholder), Schema.Literal("")])),
+  custom: Input.maybe(CustomInput.Custom),
   ...QuoteInput.parameters
 }
 
 type Given = Schema.Struct.Type<typeof parameters>
 
 /** One line for each field. Undefined keeps the field in an edit, and null removes it. */
-const changesOf = ({ custom }: Given): Result.Result<Parts.Changes, string> =>
-  Result.all({ custom: custom ? CustomFields.textOf(custom) : Result.succeed(custom === undefined ? undefined : null) })
+const changesOf = ({ activity_type: activityType, custom }: Given): Result.Result<Parts.Changes, string> =>
+  Result.all({
+    activityType: Result.succeed(activityType === "" ? null : activityType),
+    custom: custom ? CustomFields.textOf(custom) : Result.succeed(custom === undefined ? undefined : null)
+  })
 
 const refuse = (reason: string): ApiError => invalid(`Validation failed: ${reason}`)
 

@@ -8,7 +8,8 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
-const shown = ({ custom, externalId, replyPolicy }: Parts.Parts, _addresses: Addresses) => ({
+const shown = ({ activityType, custom, externalId, replyPolicy }: Parts.Parts, _addresses: Addresses) => ({
+  activity_type: activityType,
   custom: custom === undefined ? undefined : CustomFields.valueOf(custom),
   external_id: externalId,
   reply_policy: replyPolicy

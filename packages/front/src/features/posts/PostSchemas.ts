@@ -35,6 +35,7 @@ import * as ReplySchemas from "../replies/ReplySchemas.ts"
 
 /** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
 const parts = (): Fields => ({
+  activity_type: about(optional(Text), "What the post stands for in its app, such as `run`"),
   custom: about(optional(map(Anything)), "The app's custom fields, as it sent them"),
   external_id: about(optional(Text), "The app's own id for the post"),
   reply_policy: about(optional(oneOf(policies)), "Who may reply in the thread that it begins. Missing for `everybody`")

@@ -16,6 +16,7 @@ import { hostOf } from "../../http/Addresses.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
@@ -71,7 +72,8 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const replying = yield* ReplyInput.ofChange(deps, input, current)
   const needsNoText = hasMedia || Quotes.quotedBy(current) !== null
   const whole = completed(input, current, needsNoText)
-  const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, needsNoText)
+  const mayBeBlank = needsNoText || CustomInput.replacesText(whole, current)
+  const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, mayBeBlank)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const before = { ...current, mentions: Groups.linkedPeople(current) }
   const mentions = replaces(input)

@@ -1,5 +1,6 @@
 /** Creates, reads, edits and deletes statuses. */
 import { AppId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as ActivityTypes from "@rookery/domain/internal/posts/ActivityTypes"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
@@ -24,6 +25,7 @@ import {
   route,
   withRateClass
 } from "../../http/Route.ts"
+import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
@@ -101,7 +103,8 @@ const create = (deps: Needs) =>
       if (earlier !== undefined) return yield* repeated(deps, me, earlier)
       const media = (yield* MediaInput.idsOf(input)) ?? []
       yield* ClipsInPosts.check(deps, me.id, media)
-      const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined
+      const needsNoText = media.length > 0 || Input.idOf(input.quoted_status_id) !== undefined ||
+        CustomInput.replacesText(input)
       const text = yield* StatusInput.contentOf(input, deps.settings.postCharactersMax, needsNoText)
       const quoted = yield* originalOf(deps, me, input.quoted_status_id)
       const poll = yield* pollOf(input.poll, media.length > 0)
@@ -203,12 +206,13 @@ const remove = (deps: Needs) =>
 
 const fields = {
   ...ReplyInput.fields,
-  status: "The text. A post with attachments or a quote needs none",
+  status: "The text. A post with attachments, a quote or custom fields needs none",
   spoiler_text: "A content warning",
   language: "A code such as `en`",
   media_ids: "Uploads from `POST /api/v2/media`",
   allowed_mentions: "If the text mentions other accounts than these, the post is refused",
   poll: "A post cannot have both a poll and attachments",
+  activity_type: `What the post stands for in its app, such as \`run\`: ${ActivityTypes.rule}`,
   custom:
     "The app's custom fields: a JSON object of at most 4,096 bytes. An edit keeps, replaces or (with null) removes it"
 }

@@ -13,9 +13,11 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Request, type Route, route } from "../../http/Route.ts"
-import type { Page } from "../../read/Reader.ts"
+import type { Page, TimelineQuery } from "../../read/Reader.ts"
 import { visiting } from "../../read/Relationships.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
+import * as Activities from "../activities/Activities.ts"
+import * as ActivityFilter from "../activities/ActivityFilter.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, anyAccount, viewerOf } from "../RouteSteps.ts"
@@ -28,7 +30,7 @@ export interface Needs extends Pick<Deps, "accounts" | "groups" | "reader" | "se
 }
 
 export const decodeQuery = Input.decoder(Schema.Struct({
-  ...Input.Paging,
+  ...ActivityFilter.Paging,
   exclude_replies: Schema.optionalKey(Input.Flag),
   exclude_reblogs: Schema.optionalKey(Input.Flag),
   only_media: Schema.optionalKey(Input.Flag),
@@ -42,7 +44,7 @@ type Filter = Omit<AuthorQuery, keyof PageQuery>
 const emptyPage: Page = { items: [], cursors: undefined }
 
 /** Returns the pinned posts. They are few and have their own order, so there is only one page. */
-const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, limit: number) =>
+const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, { activityTypes, limit }: TimelineQuery) =>
   Effect.flatMap(
     Effect.flatMap(
       deps.groups.find(author),
@@ -50,15 +52,18 @@ const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, lim
     ),
     (ids) =>
       Effect.map(deps.reader.visible(viewer, ids, "profile"), (items): Page => ({
-        items: items.slice(0, limit),
+        items: items.filter((item) => activityTypes === undefined || Activities.hasTypeIn(activityTypes, item)).slice(
+          0,
+          limit
+        ),
         cursors: undefined
       }))
   )
 
 const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, input: StatusesInput, filter: Filter) => {
-  const bounds = Input.pageBounds(input)
+  const bounds = ActivityFilter.queryOf(input)
   if (input.pinned === true) {
-    return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds.limit)
+    return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds)
   }
   const tag = TextTokens.tagKeyOf(input.tagged ?? "")
   return deps.reader.readPage({

@@ -9,6 +9,7 @@ import * as Output from "../../http/Output.ts"
 import { core, documented, personal, type Route } from "../../http/Route.ts"
 import * as ReadAhead from "../../read/ReadAhead.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
+import * as ActivityFilter from "../activities/ActivityFilter.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf } from "../RouteSteps.ts"
 import type { HomeCheck } from "./HomeCheck.ts"
@@ -21,14 +22,14 @@ interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration" | 
   readonly homePage: TimelineStore["Service"]["homePage"]
 }
 
-const decodePage = Input.decoder(Schema.Struct(Input.Paging))
+const decodePage = Input.decoder(Schema.Struct(ActivityFilter.Paging))
 
 const decodeExplain = Input.decoder(Schema.Struct({ status_id: Input.Id }))
 
 const home = (deps: Needs) =>
   personal("GET", "/api/v1/timelines/home", "read:statuses", (request, me) =>
     Effect.gen(function*() {
-      const bounds = Input.pageBounds(yield* decodePage(request.fields))
+      const bounds = ActivityFilter.queryOf(yield* decodePage(request.fields))
       const page = yield* deps.reader.readPage(
         {
           viewer: me,

@@ -19,6 +19,7 @@ import { documented, optional, type Request, type Route, route } from "../../htt
 import type { OpenTimeline } from "../../read/Discovery.ts"
 import type { Page, SkeletonRead, Timeline } from "../../read/Reader.ts"
 import { isPromoted } from "../../read/Rules.ts"
+import * as ActivityFilter from "../activities/ActivityFilter.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, tagList, tagNamed, viewerOf } from "../RouteSteps.ts"
@@ -38,14 +39,14 @@ const otherTagsMax = 16
 const Tags = Schema.optionalKey(Input.listOf(Input.shortText(TextTokens.nameOfTagMax), otherTagsMax))
 
 const decodePublic = Input.decoder(Schema.Struct({
-  ...Input.Paging,
+  ...ActivityFilter.Paging,
   local: Schema.optionalKey(Input.Flag),
   remote: Schema.optionalKey(Input.Flag),
   only_media: Schema.optionalKey(Input.Flag)
 }))
 
 const decodeTag = Input.decoder(Schema.Struct({
-  ...Input.Paging,
+  ...ActivityFilter.Paging,
   any: Tags,
   all: Tags,
   none: Tags,
@@ -108,7 +109,7 @@ const publicTimeline = (deps: Needs) =>
         context: "offered",
         ...filtered(deps, { _tag: "Public" }, input, idsOf(deps, PublicTimelines.publicTimeline)),
         belongs: isPromoted
-      }, Input.pageBounds(input))
+      }, ActivityFilter.queryOf(input))
       return yield* answer(deps, request, page)
     }))
 
@@ -124,7 +125,7 @@ const hashtagTimeline = (deps: Needs) =>
       const isPlain = any.length + all.length + none.length === 0
       const tags = { _tag: "Tags", any: [tag, ...any], all, none } as const
       const viewer = viewerOf(request)
-      const bounds = Input.pageBounds(input)
+      const bounds = ActivityFilter.queryOf(input)
       const page = isPlain
         // The timeline in memory may contain a post that lost the hashtag in an edit.
         // One that is not reindexed yet has the outdated key.

@@ -70,3 +70,14 @@ export const without = (fields: Fields, values: ReadonlyArray<unknown>): Fields 
   for (const [name, value] of Object.entries(fields)) if (!values.includes(value)) kept[name] = copyOf(value)
   return kept
 }
+
+/** Returns those of the named fields that are texts with this prefix. For a hot path, where a decoder costs too much. */
+export const startingWith = (
+  fields: Fields,
+  names: ReadonlyArray<string>,
+  prefix: string
+): ReadonlyArray<readonly [name: string, text: string]> =>
+  names.flatMap((name) => {
+    const value = fields[name]
+    return typeof value === "string" && value.startsWith(prefix) ? [[name, value] as const] : []
+  })

@@ -55,8 +55,15 @@ export const parseLossless = (text: string): unknown => {
   if (!manyDigits.test(text)) return JSON.parse(text)
   const value = JSON.parse(text, keepDigits)
   // An app's custom fields come back as they were sent, so a number in them must not become a string.
-  return typeof value?.custom === "object" ? { ...value, custom: JSON.parse(text).custom } : value
+  const owners = ownersOfCustom(value)
+  if (owners.length > 0) ownersOfCustom(JSON.parse(text)).forEach(({ custom }, i) => owners[i]!.custom = custom)
+  return value
 }
+
+/** A body has custom fields at its top, or in each of many `statuses`. */
+const ownersOfCustom = (body: { readonly statuses?: object | null } | null): Array<{ custom: unknown }> =>
+  [body, ...typeof body?.statuses === "object" ? Object.values(body.statuses ?? {}) : []]
+    .filter((owner) => typeof owner?.custom === "object")
 
 const keepDigits = (_key: string, value: unknown, context?: { readonly source?: string }): unknown =>
   typeof value === "number" && !Number.isSafeInteger(value) && context?.source !== undefined &&

@@ -151,7 +151,7 @@ it.live(
         for (const route of routes) {
           const scope = scopeOf(route)
           const isAllowed = (scope === undefined || Scopes.covers(new Set(scopes.split(" ")), scope)) &&
-            AppSecurity.schemesFor(route).includes(scheme) && !route.pattern.startsWith(Apps.accountsPath)
+            AppSecurity.schemesFor(route).includes(scheme) && !route.pattern.startsWith("/api/x/app/")
           const { status, text } = yield* send(client, route, token)
           const isRefused = status === 403 && /authorized scopes|server key/.test(text)
           if (isRefused === isAllowed || status === 401 || status === 500) {

@@ -1,0 +1,98 @@
+/**
+ * Lets routes take an app's own ids (`References.ts` in `domain`). A reference is replaced by our id before the handler
+ * runs, so it allows nothing that our id would not.
+ */
+import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as References from "@rookery/domain/internal/apps/References"
+import { AppId } from "@rookery/domain/internal/ids/Ids"
+import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
+import type { AppStore } from "@rookery/store/internal/apps/AppStore"
+import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect } from "effect"
+import { type ApiError, forbidden, invalid } from "../../../http/Errors.ts"
+import * as Fields from "../../../http/input/Fields.ts"
+import type { Handler, Request, Route } from "../../../http/Route.ts"
+import { found } from "../../RouteSteps.ts"
+import type { AppPosts } from "./AppPosts.ts"
+
+interface Needs {
+  readonly appPosts: AppPosts
+  readonly apps: AppStore["Service"]
+  readonly posts: PostStore["Service"]
+}
+
+type Resolve = (deps: Needs, request: Request, reference: string) => Effect.Effect<bigint, ApiError | StoreError>
+
+/** People hold signed tokens, and must not learn which account has which of the app's ids. */
+const needsServerKey = forbidden("Only a server key can name other accounts by the app's ids")
+
+const malformed = invalid("Validation failed: A post's reference is ext:AUTHOR:POST, with the app's ids of both")
+
+const ofPost: Resolve = Effect.fnUntraced(function*({ appPosts, posts }, { identity }, text) {
+  const reference = References.parsePost(text)
+  if (reference === undefined) return yield* Effect.fail(malformed)
+  const { author, externalId } = reference
+  const key = identity?.key
+  if (identity?.account !== undefined && (author === "" || identity.tokenHash === `${key?.id}:${author}`)) {
+    const requestKey = ExternalIds.requestKey(AppId.make(identity.appId), externalId)
+    return yield* found(yield* posts.byRequestKey(identity.account.id, requestKey))
+  }
+  if (key?.kind !== "server") return yield* Effect.fail(needsServerKey)
+  const { failureOf, found: [post] } = yield* appPosts.find(key.app, [reference])
+  return post?.id ?? (yield* Effect.fail(failureOf(reference)))
+})
+
+const ofAccount: Resolve = Effect.fnUntraced(function*({ apps }, { identity }, text) {
+  if (identity?.key?.kind !== "server") return yield* Effect.fail(needsServerKey)
+  const externalId = text.slice(References.prefix.length)
+  const accounts = yield* apps.accountsOf(identity.key.app.id, [externalId].filter(Apps.isExternalId))
+  return yield* found(accounts.get(externalId) ?? undefined)
+})
+
+const aboutPost = "A post's id, or `ext:AUTHOR:POST` with the app's own ids. `ext::POST` is the caller's post"
+const aboutAccount = "An account's id, or with a server key `ext:` and the app's own id"
+
+/** By the segment of the path before `:id`. */
+const kinds: ReadonlyMap<string, readonly [Resolve, description: string]> = new Map([
+  ["statuses", [ofPost, aboutPost]],
+  ["posts", [ofPost, aboutPost]],
+  ["polls", [ofPost, aboutPost]],
+  ["accounts", [ofAccount, aboutAccount]]
+])
+
+const postFields = ["in_reply_to_id", "quoted_status_id"]
+
+const inPath = (deps: Needs, resolve: Resolve, handle: Handler): Handler => (request) =>
+  request.params[0]!.startsWith(References.prefix)
+    ? Effect.flatMap(
+      resolve(deps, request, request.params[0]!),
+      (id) => handle({ ...request, params: request.params.with(0, String(id)) })
+    )
+    : handle(request)
+
+const inFields = (deps: Needs, handle: Handler): Handler => (request) => {
+  const references = Fields.startingWith(request.fields, postFields, References.prefix)
+  return references.length === 0 ? handle(request) : Effect.flatMap(
+    Effect.forEach(references, ([name, text]) => Effect.map(ofPost(deps, request, text), (id) => [name, String(id)])),
+    (ids) => handle({ ...request, fields: { ...request.fields, ...Object.fromEntries(ids) } })
+  )
+}
+
+const described = (route: Route, handle: Handler, names: ReadonlyArray<string>, sentence: string): Route => ({
+  ...route,
+  handle,
+  ...route.doc && {
+    doc: { ...route.doc, fields: { ...Object.fromEntries(names.map((name) => [name, sentence])), ...route.doc.fields } }
+  }
+})
+
+/** Returns other routes unchanged. */
+export const addTo = (deps: Needs, route: Route): Route => {
+  if (route.method === "POST" && route.pattern === "/api/v1/statuses") {
+    return described(route, inFields(deps, route.handle), postFields, aboutPost)
+  }
+  const [, root, , segment = "", parameter] = route.pattern.split("/")
+  const kind = root === "api" && parameter === ":id" && route.access.kind !== "open" ? kinds.get(segment) : undefined
+  return kind === undefined ? route : described(route, inPath(deps, kind[0], route.handle), ["id"], kind[1])
+}
