@@ -1,52 +1,21 @@
 /** Tests the import of an app's data into a running datacenter, as its people and those of another one see it. */
 import { assert, describe, inject, it } from "@effect/vitest"
 import * as Accounts from "@rookery/cluster/internal/admin/Accounts"
-import * as ImportReserved from "@rookery/cluster/internal/admin/graph/ImportReserved"
-import * as ImportData from "@rookery/cluster/internal/admin/imports/ImportData"
-import * as TableFile from "@rookery/cluster/internal/admin/tables/TableFile"
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
 import * as SearchStore from "@rookery/store/internal/search/SearchStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, References, type Scope, Stream } from "effect"
-import { writeFile } from "node:fs/promises"
-import { join } from "node:path"
 import { gzipSync } from "node:zlib"
-import * as Program from "../cluster/Program.ts"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { query } from "../datacenters/inProcess/People.ts"
 import * as People from "../datacenters/People.ts"
+import { follow, importInto, like, linesOf, person, post } from "./Data.ts"
 
 interface Status extends People.Status {
   readonly external_id?: string
 }
-
-const person = (id: string, more: object = {}) => ({ type: "person", id, username: id, ...more })
-const follow = (follower: string, followee: string, more: object = {}) => ({
-  type: "follow",
-  follower,
-  followee,
-  ...more
-})
-const post = (id: string, author: string, created_at: string, more: object = {}) => ({
-  type: "post",
-  id,
-  author,
-  text: id,
-  created_at,
-  ...more
-})
-
-const linesOf = (lines: ReadonlyArray<object | string>) =>
-  lines.map((line) => typeof line === "string" ? line : JSON.stringify(line)).join("\n")
-
-const fileOf = Effect.fnUntraced(function*(content: string | Uint8Array) {
-  const path = join(yield* Program.folder, "data.jsonl")
-  yield* Effect.promise(() => writeFile(path, content))
-  return path
-})
 
 const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000).toISOString()
 
@@ -55,15 +24,8 @@ const setUp = Effect.fnUntraced(function*(datacenters: number) {
   const east = all[0]!
   const urls = yield* Effect.forEach(all, Fronts.serve)
   yield* east.run(Effect.flatMap(AppStore, (apps) => apps.add("recipes", { by: null, reason: "" })))
-  const run = Effect.fnUntraced(function*(content: string | Uint8Array, skipBadLines = false) {
-    const path = yield* fileOf(content)
-    const file = yield* Effect.promise(() => TableFile.open(path))
-    const options = { file, app: "recipes", skipBadLines, postCharactersMax: 500, host: "localhost" }
-    return yield* east.run(Effect.scoped(Effect.flatMap(
-      ImportReserved.make(east.running()!.replication),
-      (importAccounts) => ImportData.importData({ ...options, threshold: FanoutMode.defaultThreshold }, importAccounts)
-    )))
-  })
+  const run = (content: string | Uint8Array, skipBadLines = false, more = {}) =>
+    importInto(east, content, { skipBadLines, ...more })
   const as = (name: string) =>
     Effect.map(east.run(Accounts.token(name, "")), (token) => People.at({ frontsUrl: urls[0]!, token }))
   return { all, east, urls, run, as }
@@ -86,7 +48,13 @@ describe("the import of an app's data", () => {
     () =>
       quietly(Effect.gen(function*() {
         const { all, as, east, run, urls } = yield* setUp(2)
-        const events = ["account.created", "status.created", "follow.created", "follow.deleted"] as const
+        const events = [
+          "account.created",
+          "status.created",
+          "follow.created",
+          "follow.deleted",
+          "favourite.created"
+        ] as const
         const hook = { url: urls[0], events, description: "", isPrivate: true, isEnabled: true }
         yield* east.run(
           Effect.flatMap(WebhookStore, (hooks) => hooks.create(hook, "whsec_AAAA", { by: null, reason: "" }))
@@ -114,7 +82,7 @@ describe("the import of an app's data", () => {
           post("pie", "ann", daysAgo(100)),
           post("soup", "ann", "2019-05-04T12:00:00.123+02:00", { text: "Lentil soup #dinner", custom })
         ]
-        const file = linesOf([...posts, ...people, posts[0]!])
+        const file = linesOf([like("bob", "soup"), like("bob", "pie"), ...posts, ...people, posts[0]!])
         assert.deepInclude(yield* run(file), { posts: { lines: 6, written: 6 }, people: { lines: 2, written: 0 } })
 
         for (const reader of [bob, cat]) {
@@ -125,6 +93,7 @@ describe("the import of an app's data", () => {
         yield* becomes(cat, "/timelines/home", ["stew", "pie", "soup"])
         const soup = (yield* cat.home).at(-1)!
         assert.deepInclude(soup, { created_at: "2019-05-04T10:00:00.123Z", custom })
+        assert.deepInclude((yield* bob.home).at(-1), { favourited: true, favourites_count: 1 })
         yield* People.until("west counts", cat.status(soup.id), ({ json }) => (json as Status).replies_count === 1)
         const { descendants } = yield* ann.api<{ descendants: Array<Status> }>(`/statuses/${soup.id}/context`)
         assert.deepStrictEqual(descendants.map((one) => one.external_id), ["yum", "thanks"])
@@ -140,7 +109,7 @@ describe("the import of an app's data", () => {
         assert.lengthOf(yield* ann.notifications, 1)
         for (const at of all) {
           // Mail and push follow from notifications.
-          assert.lengthOf(yield* query(at, "SELECT FROM notifications"), at === east ? 1 : 0)
+          assert.lengthOf(yield* query(at, "SELECT FROM notifications WHERE NOT dismissed"), at === east ? 1 : 0)
           const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
           assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
         }
@@ -155,8 +124,12 @@ describe("the import of an app's data", () => {
         assert.deepStrictEqual(yield* query(east, "SELECT event FROM webhook_deliveries"), [{
           event: "follow.deleted"
         }])
+        yield* bob.api(`/statuses/${(yield* bob.api<Array<Status>>("/favourites"))[0]!.id}/unfavourite`, {
+          method: "POST"
+        })
         const more = post("again", "bob", daysAgo(1), { in_reply_to: "pie" })
-        assert.deepInclude(yield* run(linesOf([...people, posts[5], more])), {
+        assert.deepInclude(yield* run(linesOf([...people, posts[5], more, like("bob", "soup"), like("bob", "pie")])), {
+          likes: { lines: 2, written: 0 },
           follows: { lines: 1, written: 0 },
           posts: { lines: 2, written: 1 }
         })
@@ -210,5 +183,35 @@ describe("the import of an app's data", () => {
       const text = `\ufeff${linesOf([...good, bad[0]![0]]).replaceAll("\n", "\r\n")}\r\n`
       const imported = yield* run(gzipSync(Buffer.from(text, "utf16le")), true)
       assert.deepInclude(imported, { posts: { lines: 1, written: 1 }, badLines: 1 })
+
+      const thread = [
+        post("lost", "ann", "2021-05-04", { in_reply_to: "gone" }),
+        post("answer", "ann", "2021-05-04 12:00:00.123456+00", { in_reply_to: "lost" }),
+        like("ann", "answer")
+      ]
+      const refused = yield* Effect.flip(run(linesOf(thread)))
+      assert.match(refused.message, /line 1: .*--keep-orphans.*\n.*line 2: .*\n.*line 3: post: neither/)
+      assert.deepInclude(yield* run(linesOf(thread), false, { keepOrphans: true }), {
+        posts: { lines: 2, written: 2 },
+        likes: { lines: 1, written: 1 },
+        orphans: 1
+      })
+      assert.lengthOf(yield* query(east, "SELECT FROM posts WHERE reply_to IS NOT NULL"), 1)
+
+      // Two authors may use one id, and then a reference must say whose post it means.
+      const soups = [person("dan"), person("eve"), post("soup", "dan", at)]
+      yield* run(linesOf(soups))
+      const unclear = [post("more", "eve", at, { in_reply_to: "soup" }), like("eve", "soup")]
+      assert.match((yield* Effect.flip(run(linesOf(unclear)))).message, /in_reply_to_author\n.*post_author$/)
+
+      yield* query(east, "UPDATE readers SET following = 7499")
+      assert.include(
+        (yield* Effect.flip(run(linesOf([follow("ann", "dan"), follow("ann", "eve")])))).message,
+        "line 2: follower: a person can follow 7500 others"
+      )
+      for (const written of [1, 0]) {
+        assert.deepInclude(yield* run(linesOf([follow("ann", "dan")])), { follows: { lines: 1, written } })
+      }
+      assert.include((yield* Effect.flip(run(linesOf([follow("ann", "eve")])))).message, "can follow 7500")
     })), 180_000)
 })

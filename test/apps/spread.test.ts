@@ -1,22 +1,15 @@
 /** Tests an app that spreads its accounts over three cells. `ROOKERY_FIRST_USES` sets the size of its crowd. */
 import { assert, inject, it } from "@effect/vitest"
-import * as ImportReserved from "@rookery/cluster/internal/admin/graph/ImportReserved"
-import * as ImportData from "@rookery/cluster/internal/admin/imports/ImportData"
-import * as TableFile from "@rookery/cluster/internal/admin/tables/TableFile"
 import * as Webhooks from "@rookery/cluster/internal/admin/Webhooks"
-import * as SiteImport from "@rookery/datacenters/internal/apps/SiteImport"
-import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
 import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
 import { Effect, References, Schedule, Stream } from "effect"
-import { writeFileSync } from "node:fs"
-import { join } from "node:path"
-import * as Program from "../cluster/Program.ts"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"
 import { query } from "../datacenters/inProcess/People.ts"
 import { until } from "../datacenters/People.ts"
 import * as Apps from "./AppClient.ts"
+import { exportFrom, follow, importInto, like, linesOf } from "./Data.ts"
 
 const crowd = Number(process.env["ROOKERY_FIRST_USES"] ?? 120)
 /** All cells share this process, and with many more their requests to each other would time out. */
@@ -27,7 +20,8 @@ const setUp = Effect.gen(function*() {
     postgresUrl: inject("postgresUrl"),
     seed: 1,
     datacenters: 3,
-    site: "main"
+    site: "main",
+    gossip: { rowMillis: 7 * 86_400_000 }
   })
   const fronts: Array<Array<string>> = []
   for (const cell of all) fronts.push([yield* Fronts.serve(cell, { topology: { fronts } })])
@@ -170,23 +164,9 @@ const firstUses = Effect.fnUntraced(function*({ clients, sign, sizes }: Site) {
   assert.isAtMost(Math.max(...found) - Math.min(...found), 5 + crowd / 20, found.join())
 })
 
-const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, sizes }: Site, receiver) {
+const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, network, sizes }: Site, receiver) {
   const [east] = all
-  const run = Effect.fnUntraced(function*(lines: ReadonlyArray<object>) {
-    const path = join(yield* Program.folder, "data.jsonl")
-    writeFileSync(path, lines.map((line) => JSON.stringify(line)).join("\n"))
-    const file = yield* Effect.promise(() => TableFile.open(path))
-    const options = { file, app: "recipes", skipBadLines: false, postCharactersMax: 500, host: "localhost" }
-    const { replication } = east!.running()!
-    return yield* east!.run(
-      Effect.scoped(Effect.flatMap(ImportReserved.make(replication), (importAccounts) =>
-        ImportData.importData(
-          { ...options, threshold: FanoutMode.defaultThreshold },
-          importAccounts,
-          (app, spreads) => SiteImport.make(replication, app, spreads, (error) => error as never)
-        )))
-    )
-  })
+  const run = (lines: ReadonlyArray<object>) => importInto(east!, linesOf(lines))
   const ids = Array.from({ length: 9 }, (_, n) => `cook${n}`)
   const post = (id: string, author: string, more = {}) => ({
     type: "post",
@@ -199,15 +179,16 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, siz
   const lines = [
     ...ids.map((id) => ({ type: "person", id, username: id, locked: true })),
     ...ids.slice(1).map((follower) => ({ type: "follow", follower, followee: "cook0" })),
-    ...ids.map((author, n) => post(`step${n}`, author, n === 0 ? {} : { in_reply_to: `step${n - 1}` }))
+    ...ids.map((author, n) => post(`step${n}`, author, n === 0 ? {} : { in_reply_to: `step${n - 1}` })),
+    ...ids.flatMap((id) => [like(id, "step0"), like(id, "step8")])
   ]
   yield* everywhere("EXISTS (SELECT FROM webhooks WHERE 'status.created' = ANY (events))")
   const events = receiver.events().length
-  const written = ({ follows, people, posts }) => [people.written, follows.written, posts.written]
-  assert.deepStrictEqual(written(yield* run(lines)), [9, 8, 9])
+  const written = ({ follows, likes, people, posts }) => [people, follows, posts, likes].map((one) => one.written)
+  assert.deepStrictEqual(written(yield* run(lines)), [9, 8, 9, 18])
   assert.isAbove(Math.min(...yield* sizes("cook")), 0)
   // "soup" is a post that the west has from the API.
-  assert.deepStrictEqual(written(yield* run([...lines, post("tasty", "bob", { in_reply_to: "soup" })])), [0, 0, 1])
+  assert.deepStrictEqual(written(yield* run([...lines, post("tasty", "bob", { in_reply_to: "soup" })])), [0, 0, 1, 0])
 
   const [client] = clients
   const first = yield* client!.ok("POST", "/api/v1/statuses", {
@@ -229,12 +210,37 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, siz
     Effect.flatMap(([{ id }]) => client!.ok("GET", `/api/v1/statuses/${id}/context`, as("ann")))
   )
   yield* until("the soup has its reply", soup, ({ descendants }) => descendants[0]?.external_id === "tasty")
+  for (const { id } of [first, descendants[7]]) {
+    const path = `/api/v1/statuses/${id}`
+    yield* until("all like it", client!.ok("GET", `${path}/favourited_by`, as("cook0")), (all) => all.length === 9)
+    for (const reader of ids) {
+      const status = client!.ok("GET", path, as(reader))
+      yield* until(`${reader} likes it`, status, (one) => one.favourited && one.favourites_count === 9, 60)
+    }
+  }
   assert.isEmpty(yield* client!.ok("GET", "/api/v1/notifications", as("cook0")))
   assert.lengthOf(receiver.events(), events)
   for (const at of all) {
     const steps = yield* at.run(Stream.runCollect(checkCounters({ repair: false })))
     assert.deepStrictEqual(steps.flatMap(({ wrong }) => wrong), [], at.name)
   }
+
+  const { leftOut, text, written: exported } = yield* exportFrom(east!, "jsonl")
+  assert.deepStrictEqual([exported, [...leftOut]], [{ person: 12, follow: 8, post: 11, like: 18 }, []])
+  assert.match(text, /"id":"tasty".*"in_reply_to":"soup","in_reply_to_author":"ann"/)
+  network.cut("east", "south")
+  assert.include((yield* Effect.flip(exportFrom(east!, "jsonl"))).message, "a request to south failed")
+  network.heal("east", "south")
+
+  // Other cells know how many their people follow.
+  const setFollowing = (change: string) =>
+    Effect.forEach(all, (at) => query(at, `UPDATE readers SET following = following ${change}`))
+  yield* setFollowing("+ 7499")
+  const follows = ids.slice(1).map((id) => follow(id, "ann"))
+  const full = yield* importInto(east!, linesOf(follows), { skipBadLines: true })
+  assert.deepStrictEqual([full.follows.written, full.badLines + full.tooManyFollows], [0, 8])
+  assert.isAbove(full.tooManyFollows, 0)
+  yield* setFollowing("- 7499")
 })
 
 /** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */

@@ -15,6 +15,7 @@ const loaders = {
   "author": async () => (await import("./Author.ts")).command,
   "timeline": async () => (await import("./Timeline.ts")).command,
   "import": async () => (await import("./integrations/Import.ts")).command,
+  "export": async () => (await import("./integrations/Export.ts")).command,
   "import-graph": async () => (await import("./ImportGraph.ts")).command,
   "graph": async () => (await import("./Graph.ts")).command,
   "status": async () => (await import("./Status.ts")).command,

@@ -1,5 +1,6 @@
 /** How commands reach other datacenters, for example to reserve the usernames of new accounts. */
 import { load } from "@rookery/config/internal/Load"
+import * as SiteExport from "@rookery/datacenters/internal/apps/SiteExport"
 import * as SiteImport from "@rookery/datacenters/internal/apps/SiteImport"
 import * as SecretOwner from "@rookery/datacenters/internal/http/SecretOwner"
 import * as Registry from "@rookery/datacenters/internal/identity/Registry"
@@ -63,6 +64,10 @@ export const forImport = Effect.gen(function*() {
         : SiteImport.make({ ...linked, cellAccountsMax }, app, spreads, explainFailure)
   }
 })
+
+/** Returns the other cells, for the export of an app that has spread its accounts. */
+export const forExport = (app: ImportingApp) =>
+  Effect.map(requireLinks, (linked) => SiteExport.sources(linked, app, explainFailure))
 
 /** For commands that need other datacenters. The links stay open until the scope closes. */
 export const requireLinks = Effect.gen(function*() {

@@ -1,20 +1,13 @@
 /** Writes accounts and follows as CSV for other programs. */
-import * as Paths from "@rookery/config/internal/Paths"
 import { lineOf } from "@rookery/domain/internal/tables/CsvWriter"
 import { exportFollows } from "@rookery/store/internal/graph/FollowExport"
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
 import { longRead } from "@rookery/store/internal/replicas/Routing"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { once } from "node:events"
-import { createWriteStream } from "node:fs"
-import { rename, rm, stat } from "node:fs/promises"
 import { join } from "node:path"
-import type { Writable } from "node:stream"
-import { finished } from "node:stream/promises"
-import { createGzip } from "node:zlib"
-import { AdminError } from "../AdminError.ts"
 import * as progressBar from "../ProgressBar.ts"
+import { openFile, requireReplaceable, trying } from "../tables/OutputFile.ts"
 
 /** First lines of the two files, as each program expects them. */
 export const heads = {
@@ -27,56 +20,6 @@ export interface Options {
   readonly format: keyof typeof heads
   readonly gzip: boolean
 }
-
-const trying = <A>(what: string, run: () => Promise<A>): Effect.Effect<A, AdminError> =>
-  Effect.tryPromise({
-    try: run,
-    catch: (cause) => new AdminError({ message: `cannot write ${what}: ${Paths.failureOf(what, cause)}` })
-  })
-
-/**
- * Opens `path` with a temporary name. `finish` gives it its own name, so an interrupted export leaves no half file that
- * looks whole.
- */
-const openFile = (path: string, gzip: boolean) =>
-  Effect.map(
-    Effect.acquireRelease(
-      Effect.sync(() => {
-        // The files say who follows whom, also for people who hide it.
-        const file = createWriteStream(`${path}.partial`, { mode: 0o600 })
-        const input: Writable = gzip ? createGzip({ level: 4 }) : file
-        if (input !== file) input.pipe(file)
-        // An error destroys both, so that a waiting writer learns of it.
-        file.on("error", (error) => input.destroy(error))
-        input.on("error", () => {})
-        return { file, input }
-      }),
-      ({ file, input }) =>
-        Effect.promise(async () => {
-          input.destroy()
-          file.destroy()
-          await rm(`${path}.partial`, { force: true })
-        })
-    ),
-    ({ file, input }) => ({
-      write: (text: string) =>
-        trying(path, async () => {
-          if (input.errored) throw input.errored
-          if (!input.write(text)) await once(input, "drain")
-        }),
-      finish: trying(path, async () => {
-        input.end()
-        await finished(file)
-        await rename(`${path}.partial`, path)
-      })
-    })
-  )
-
-/** Finds out before either file is replaced that both can be. */
-const requireReplaceable = (path: string) =>
-  trying(path, async () => {
-    if ((await stat(path).catch(() => undefined))?.isDirectory() === true) throw new Error("it is a folder, not a file")
-  })
 
 /** Usernames are text, so they go through the writer. Follows are only digits, and stay as Postgres wrote them. */
 const accountLines = (lines: string): string =>

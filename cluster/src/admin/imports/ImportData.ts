@@ -1,10 +1,9 @@
 /**
- * Imports an app's people, follows and posts. Each batch is one transaction, and what the app has already is skipped.
+ * Imports an app's people, follows, posts and likes. Each batch is one transaction, and what the app has already is skipped.
  * So an interrupted import can simply be run again. Running servers watch the progress, and reload what changed.
  */
 import { type AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { Threshold } from "@rookery/domain/internal/timelines/FanoutMode"
@@ -20,15 +19,20 @@ import { AdminError } from "../AdminError.ts"
 import * as AuthorMode from "../AuthorMode.ts"
 import * as ImportPeople from "../graph/ImportPeople.ts"
 import * as ProgressBar from "../ProgressBar.ts"
-import { cannotRead, type TableFile } from "../tables/TableFile.ts"
-import * as JsonLines from "./JsonLines.ts"
+import { attempt, cannotRead, type TableFile } from "../tables/TableFile.ts"
+import type { Line } from "./Fields.ts"
+import * as Formats from "./Formats.ts"
 import * as Records from "./Records.ts"
+import type { DateOrder } from "./Times.ts"
 
 export interface Options {
   readonly file: TableFile
   /** Its name or id. */
   readonly app: string
   readonly skipBadLines: boolean
+  /** Whether a reply to an unknown post becomes a post. */
+  readonly keepOrphans?: boolean
+  readonly dates?: DateOrder | undefined
   readonly postCharactersMax: number
   /** The server's host, as in `@name@host`. */
   readonly host: string
@@ -39,6 +43,13 @@ export interface Options {
 export interface Tally {
   readonly lines: number
   readonly written: number
+}
+
+export const plurals: Record<Staging.Kind, string> = {
+  person: "people",
+  follow: "follows",
+  post: "posts",
+  like: "likes"
 }
 
 /** Lines in one transaction. New posts of their authors wait for it. */
@@ -62,33 +73,47 @@ interface Run {
 const ahead = <A, E, R>(batches: Stream.Stream<A, E, R>): Stream.Stream<A, E, R> =>
   Stream.buffer(batches, { capacity: 1 })
 
-const findApp = Effect.fnUntraced(function*(name: string) {
+export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" | "export") {
   const app = yield* (yield* AppStore).find(name)
   if (app === undefined) return yield* new AdminError({ message: `there is no app "${name}"; see "rookery apps"` })
   if (app.isOwn && app.client !== null) {
     return { id: app.id, client: AppId.make(app.client), spreads: app.spreads ?? null }
   }
-  return yield* new AdminError({ message: `another datacenter owns the accounts of "${name}"; import them there` })
+  return yield* new AdminError({ message: `another datacenter owns the accounts of "${name}"; ${verb} them there` })
+})
+
+/** Reads the file into `staging`, and checks each line by itself. */
+const read = Effect.fnUntraced(function*(staging: Staging.Staging, options: Options, now: number) {
+  const { dates, file, postCharactersMax } = options
+  const format = yield* attempt(file.path, () => Formats.byContent(file))
+  if (format === "csv" && file.encoding === "windows-1252") {
+    yield* Console.error(`${file.path} is read as Windows-1252; --encoding names another encoding`)
+  }
+  const lines = Stream.fromAsyncIterable(
+    Formats.formats[format].batchesOf(file, BATCH),
+    (cause) => cannotRead(file.path, cause)
+  )
+  yield* ProgressBar.withSteps((onStep) => {
+    const check = ({ line, value }: Records.Given) =>
+      Result.flatMap(value, (json) => Records.stage(line, json, { now, postCharactersMax, dates })).pipe(
+        Result.mapError((reason) => ({ line, reason }))
+      )
+    const checked = Stream.map(lines, (batch) => {
+      if (batch.length > 0) onStep("reading", batch.at(-1)!.line / (file.lines ?? Infinity))
+      return batch.map(check)
+    })
+    return Stream.runForEach(
+      ahead(checked),
+      (results) => staging.add(Array.getSuccesses(results), Array.getFailures(results))
+    )
+  })
 })
 
 /** Reads and checks the whole file. Fails unless its good lines may be imported. */
 const stage = Effect.fnUntraced(
   function*(staging: Staging.Staging, options: Options, now: number, site: Site | undefined) {
-    const { file, postCharactersMax, skipBadLines } = options
-    const lines = Stream.fromAsyncIterable(JsonLines.batchesOf(file, BATCH), (cause) => cannotRead(file.path, cause))
-    const checked = Stream.map(
-      lines,
-      (batch) =>
-        batch.map(({ line, value }) =>
-          Result.flatMap(value, (json) => Records.stage(line, json, { now, postCharactersMax })).pipe(
-            Result.mapError((reason) => ({ line, reason }))
-          )
-        )
-    )
-    yield* Stream.runForEach(
-      ahead(checked),
-      (results) => staging.add(Array.getSuccesses(results), Array.getFailures(results))
-    )
+    const { file, skipBadLines } = options
+    yield* read(staging, options, now)
     if (site !== undefined) {
       yield* Stream.runForEach(
         staging.missingPosts,
@@ -96,7 +121,7 @@ const stage = Effect.fnUntraced(
       )
     }
     const counts = yield* staging.check
-    const isEmpty = counts.person + counts.follow + counts.post === 0
+    const isEmpty = Staging.kinds.every((kind) => counts[kind] === 0)
     const describe = (lines: ReadonlyArray<Staging.BadLine>) =>
       lines.map(({ line, reason }) => `  line ${line}: ${reason}`)
     if (!isEmpty && (counts.bad === 0 || skipBadLines)) {
@@ -115,8 +140,15 @@ const stage = Effect.fnUntraced(
 )
 
 const personOf = ({ at, data, id }: Staging.Staged): ImportWriter.Person => {
-  const { display_name, locked, note, username } = JSON.parse(data) as Records.Person
-  return { externalId: id!, at, username, displayName: display_name ?? "", note: note ?? "", locked: locked ?? false }
+  const { display_name, locked, note, username } = JSON.parse(data) as Line<"person">
+  return {
+    externalId: id!,
+    at,
+    username: username!,
+    displayName: display_name ?? "",
+    note: note ?? "",
+    locked: locked ?? false
+  }
 }
 
 const namesTaken = (usernames: ReadonlyArray<string>): AdminError =>
@@ -129,15 +161,15 @@ const edgesOf = (batch: ReadonlyArray<Staging.Resolved>) =>
     account === null || otherAccount === null ? [] : [{ follower: account, followee: otherAccount, at }]
   )
 
+/** The post that a line replies to or likes. Undefined if there is none, or its author is gone. */
+const referenceOf = ({ other, otherAccount, otherPerson }: Staging.Resolved): ImportPosts.Reference | undefined =>
+  other === null || (otherPerson && otherAccount === null) ? undefined : { externalId: other, author: otherAccount }
+
 const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: AccountId): ImportPosts.EarlierPost => {
-  const { at, data, id, other, otherAccount } = staged
-  const post = JSON.parse(data) as Records.Post
-  const [text, spoiler] = [post.text.toWellFormed(), post.spoiler_text?.toWellFormed() ?? ""]
-  const parts = Records.customOf(post).pipe(
-    Result.flatMap((custom) => Parts.patchOf({ createdAt: at, custom, externalId: id! })),
-    Result.flatMap((patch) => PartsBlob.patched(undefined, patch)),
-    Result.getOrThrow
-  )
+  const { at, data, id } = staged
+  const post = JSON.parse(data) as Line<"post">
+  const [text, spoiler] = [post.text?.toWellFormed() ?? "", post.spoiler_text?.toWellFormed() ?? ""]
+  const parts = Result.getOrThrow(Records.partsOf(post))
   const draft = {
     text,
     spoiler,
@@ -149,8 +181,7 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     repostOf: null,
     app: app.client
   }
-  const parent = other === null ? undefined : { externalId: other, author: otherAccount }
-  return { externalId: id!, author, at, parent, draft: PartsBlob.attach(draft, parts) }
+  return { externalId: id!, author, at, parent: referenceOf(staged), draft: PartsBlob.attach(draft, parts) }
 }
 
 /** Undefined for a post whose author is gone. */
@@ -162,6 +193,17 @@ const writePosts = (writer: ImportWriter.Writer<AdminError>, batch: ReturnType<t
     ...written,
     length: batch.length
   }))
+
+const writeLikes = Effect.fnUntraced(
+  function*(writer: ImportWriter.Writer<AdminError>, batch: ReadonlyArray<Staging.Resolved>) {
+    const posts = ImportPosts.indexOf(yield* writer.find(batch.map(({ other }) => other!)))
+    return yield* writer.likes(batch.flatMap((staged) => {
+      const [{ account }, reference] = [staged, referenceOf(staged)]
+      const post = reference && posts.get(reference)
+      return account === null || post === undefined ? [] : [{ account, post: post.id, author: post.author }]
+    }))
+  }
+)
 
 const writeAll = Effect.fnUntraced(function*<Batch extends { readonly length: number }, E, E2, R, R2>(
   what: string,
@@ -197,10 +239,10 @@ export const importData = Effect.fnUntraced(
   ) {
     const [sql, app, people] = [
       yield* SqlClient.SqlClient,
-      yield* findApp(options.app),
+      yield* findApp(options.app, "import"),
       yield* ImportPeople.make(importAccounts)
     ]
-    const staging = yield* Staging.make(app, BATCH)
+    const staging = yield* Staging.make(app, BATCH, options.keepOrphans)
     if (staging === undefined) return yield* new AdminError({ message: "another import is running; wait for its end" })
     // The id has the database's time, and a machine number of this datacenter.
     const start = yield* people.ids.mint
@@ -223,11 +265,16 @@ export const importData = Effect.fnUntraced(
     if (site !== undefined) {
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))
     }
+    let tooManyFollows = 0
     const follows = yield* writeAll(
       "follows",
       counts.follow,
       staging.follows,
-      (batch) => writer.follows(edgesOf(batch))
+      (batch) =>
+        Effect.map(writer.follows(edgesOf(batch)), ({ count, tooMany }) => {
+          tooManyFollows += tooMany
+          return count
+        })
     )
     yield* AuthorMode.promoteCrowded(options.threshold)
     const prepared = ahead(Stream.map(staging.posts, (batch) => postsOf(run, batch)))
@@ -239,7 +286,8 @@ export const importData = Effect.fnUntraced(
     )
     // Also if no post was new, since an earlier run may have ended before this step.
     yield* Stream.runForEach(staging.authors, (authors) => writer.refresh(authors.map(({ account }) => account)))
-    return { people: persons, follows, posts, badLines: counts.bad }
+    const likes = yield* writeAll("likes", counts.like, staging.likes, (batch) => writeLikes(writer, batch))
+    return { people: persons, follows, posts, likes, badLines: counts.bad, orphans: counts.orphans, tooManyFollows }
   },
   Effect.scoped
 )

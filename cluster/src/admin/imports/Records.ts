@@ -1,118 +1,82 @@
-/** The lines of an app's import (docs/api/import.md), and what can be checked in one line alone. */
-import * as Apps from "@rookery/domain/internal/apps/Apps"
-import * as Limits from "@rookery/domain/internal/Limits"
-import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
-import { ExternalId } from "@rookery/domain/internal/posts/ExternalIds"
+/** Reads one line of an import by the table in Fields.ts, and checks what can be checked in it alone. */
+import * as Parts from "@rookery/domain/internal/posts/Parts"
+import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
-import * as Input from "@rookery/front/internal/http/input/Input"
-import type { Staged } from "@rookery/store/internal/imports/Staging"
-import { Predicate, Result, Schema, SchemaIssue } from "effect"
+import { type Kind, kinds, type Staged } from "@rookery/store/internal/imports/Staging"
+import { Predicate, Result } from "effect"
+import * as Fields from "./Fields.ts"
+import type { Read, Rules } from "./Values.ts"
 
-export interface Rules {
-  /** The start of the import, in milliseconds since 1970. */
-  readonly now: number
-  readonly postCharactersMax: number
+/** What the readers of both formats yield. */
+export interface Given {
+  /** From 1. */
+  readonly line: number
+  readonly value: Read<unknown>
 }
 
-/** A time of 0 means that the exporter had none. */
-const EARLIEST = Date.UTC(1970, 0, 2)
+const quoted = kinds.map((kind) => `"${kind}"`)
+const unknownType = `expected an object whose "type" is ${quoted.slice(0, -1).join(", ")} or ${quoted.at(-1)}`
 
-const text = (isGood: (text: string) => boolean, rule: string) =>
-  Schema.String.check(Schema.makeFilter((given) => isGood(given) || rule))
+/** Returns the cause as one short line that begins with the field. */
+export const about = (name: string, cause: string): string =>
+  (cause.startsWith(`${name} `) ? cause : `${name}: ${cause}`).replaceAll(/[\s\p{Cc}]+/gu, " ").slice(0, 200)
 
-const upTo = (max: number) => text((given) => TextLength.fits(given, max), `has more than ${max} characters`)
+type Line = Record<string, unknown>
 
-/** A number means the same as its digits. One beyond 2^53 is refused, since it may have been rounded. */
-const PersonId = Schema.Union([text(Apps.isExternalId, Apps.externalIdRule), Schema.Int])
-const PostId = Schema.Union([ExternalId, Schema.Int])
+const valuesOf = (kind: Kind, given: Line, rules: Rules): Read<Line> => {
+  const fields = Fields.of(kind)
+  const unknown = Object.keys(given).find((name) => name !== "type" && !fields.has(name))
+  if (unknown !== undefined) return Result.fail(about(unknown, `a ${kind} has no such field, and it would be lost`))
+  const line: Line = {}
+  for (const [name, { isRequired, value }] of fields) {
+    if (Fields.isAbsent(given[name])) {
+      if (isRequired) return Result.fail(about(name, "it is missing"))
+      continue
+    }
+    const read = value.read(given[name], rules)
+    if (Result.isFailure(read)) return Result.fail(about(name, read.failure))
+    line[name] = read.success
+  }
+  return Result.succeed(line)
+}
 
-const Person = Schema.Struct({
-  type: Schema.Literal("person"),
-  id: PersonId,
-  username: text((name) => /^\w{1,30}$/.test(name), "must have 1 to 30 letters, digits and _"),
-  display_name: Input.maybe(upTo(Limits.displayNameMax)),
-  note: Input.maybe(upTo(Limits.noteMax)),
-  locked: Input.maybe(Schema.Boolean),
-  created_at: Input.maybe(Input.Instant)
-})
+/** Returns all that a post stores in its parts. */
+export const partsOf = (post: Fields.Line<"post">): Read<PartsBlob.PartsBlob | undefined> => {
+  const changes: Line = { createdAt: post.created_at, externalId: post.id }
+  for (const [name, { part }] of Fields.of("post")) if (part !== undefined) changes[part] = (post as Line)[name]
+  return Result.flatMap(Parts.patchOf(changes), (patch) => PartsBlob.patched(undefined, patch))
+}
 
-const Follow = Schema.Struct({
-  type: Schema.Literal("follow"),
-  follower: PersonId,
-  followee: PersonId,
-  created_at: Input.maybe(Input.Instant)
-})
+export const hasContent = (text: string): boolean => text.replaceAll("\0", "").trim() !== ""
 
-const Post = Schema.Struct({
-  type: Schema.Literal("post"),
-  id: PostId,
-  author: PersonId,
-  text: text((given) => given.replaceAll("\0", "").trim() !== "", "is empty"),
-  created_at: Input.Instant,
-  in_reply_to: Input.maybe(PostId),
-  visibility: Input.maybe(Schema.Literals(["public", "unlisted", "private"])),
-  spoiler_text: Input.maybe(Schema.String),
-  sensitive: Input.maybe(Schema.Boolean),
-  language: Input.maybe(text((tag) => Input.languageOf(tag) !== undefined, "expected a code such as en")),
-  custom: Schema.optionalKey(Schema.Unknown)
-})
+/** The rules that concern several fields. Each returns the cause, or undefined for a good line. */
+const problems: { readonly [K in Kind]?: (line: Fields.Line<K>, rules: Rules) => string | undefined } = {
+  follow: ({ followee, follower }) => follower === followee ? "people cannot follow themselves" : undefined,
+  post: (post, { postCharactersMax }) => {
+    const { in_reply_to, in_reply_to_author, spoiler_text, text = "" } = post
+    if (!hasContent(text)) return "text: is empty"
+    if (!TextLength.fitsInPost(text, postCharactersMax, spoiler_text)) {
+      return `text: has more than ${postCharactersMax} characters; POST_TEXT_MAX sets this limit`
+    }
+    if (in_reply_to === undefined && in_reply_to_author !== undefined) return "in_reply_to: it is missing"
+    return Result.getOrUndefined(Result.flip(partsOf(post)))
+  }
+}
 
-export type Person = typeof Person.Type
-export type Post = typeof Post.Type
-type Line = Person | typeof Follow.Type | Post
-
-/** A field that is not known would be lost, so it is refused. */
-const decoders = new Map<unknown, (value: unknown) => Result.Result<Line, Schema.SchemaError>>(
-  [Person, Follow, Post].map((schema) => [
-    schema.fields.type.literal,
-    Schema.decodeUnknownResult(schema, { onExcessProperty: "error" })
-  ])
-)
-
-const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
-
-const decode = (value: unknown): Result.Result<Line, string> => {
-  const decoder = decoders.get(Predicate.hasProperty(value, "type") ? value.type : undefined)
-  if (decoder === undefined) return Result.fail('expected an object whose "type" is "person", "follow" or "post"')
-  return Result.mapError(decoder(value), ({ issue }) => {
-    const { message, path = [] } = issuesOf(issue).issues[0]!
-    return `${path.map(String).join(".")}: ${message}`.replaceAll(/[\s\p{Cc}]+/gu, " ").slice(0, 200)
+/** Fails with the cause. The `data` of the result is the JSON of a `Fields.Line`. */
+export const stage = (number: number, given: unknown, rules: Rules): Read<Staged> => {
+  const type = Predicate.hasProperty(given, "type") && typeof given.type === "string" ? given.type : ""
+  const kind = kinds.find((one) => one === type.trim().toLowerCase())
+  if (kind === undefined) return Result.fail(unknownType)
+  return Result.flatMap(valuesOf(kind, given as Line, rules), (line) => {
+    const problem = problems[kind]?.(line, rules)
+    if (problem !== undefined) return Result.fail(problem)
+    const other = kind === "person" ? (line as Fields.Line<"person">).username!.toLowerCase() : null
+    const data = kind === "follow" ? "" : JSON.stringify(line)
+    const staged: Staged = { kind, line: number, id: null, person: null, other, at: rules.now, data }
+    for (const [name, { column }] of Fields.of(kind)) {
+      if (column !== undefined && name in line) Object.assign(staged, { [column]: line[name] })
+    }
+    return Result.succeed(staged)
   })
 }
-
-/** The text of a post's custom fields, if it has any. */
-export const customOf = ({ custom }: Post): Result.Result<string | undefined, string> =>
-  Predicate.isNullish(custom) ? Result.succeed(undefined) : CustomFields.textOf(custom)
-
-const referencesOf = (line: Line, rules: Rules): Result.Result<Pick<Staged, "id" | "other" | "person">, string> => {
-  if (line.type === "person") {
-    return Result.succeed({ id: String(line.id), person: null, other: line.username.toLowerCase() })
-  }
-  if (line.type === "follow") {
-    const [person, other] = [String(line.follower), String(line.followee)]
-    return person === other
-      ? Result.fail("people cannot follow themselves")
-      : Result.succeed({ id: null, person, other })
-  }
-  if (!TextLength.fitsInPost(line.text, rules.postCharactersMax, line.spoiler_text ?? "")) {
-    return Result.fail(`text: has more than ${rules.postCharactersMax} characters; POST_TEXT_MAX sets this limit`)
-  }
-  const references = { id: String(line.id), person: String(line.author), other: line.in_reply_to?.toString() ?? null }
-  return Result.map(customOf(line), () => references)
-}
-
-/** Fails with the cause. The `data` of the result is the line's JSON. */
-export const stage = (number: number, value: unknown, rules: Rules): Result.Result<Staged, string> =>
-  Result.flatMap(decode(value), (line) => {
-    const at = Predicate.isNullish(line.created_at) ? rules.now : Input.instantOf(line.created_at)!
-    if (at > rules.now) return Result.fail("created_at: it is in the future")
-    if (at < EARLIEST) return Result.fail("created_at: it is before 2 January 1970")
-    const data = line.type === "follow" ? "" : JSON.stringify(line)
-    return Result.map(referencesOf(line, rules), (references) => ({
-      kind: line.type,
-      line: number,
-      at,
-      data,
-      ...references
-    }))
-  })

@@ -18,6 +18,8 @@ export interface TableFile {
   readonly hash: string
   readonly encoding: string
   readonly version: string
+  /** About how many it has, for a progress bar. */
+  readonly lines?: number
 }
 
 /** Runs something that reads `path`. Fails with the reason. */
@@ -54,6 +56,7 @@ export const open = async (path: string): Promise<TableFile> => {
   const hash = createHash("sha256")
   let decoder: InstanceType<typeof TextDecoder> | undefined
   let isUnicode = true
+  let lines = 1
   const check = (chunk?: Buffer): void => {
     try {
       if (isUnicode) decoder?.decode(chunk, { stream: chunk !== undefined })
@@ -66,10 +69,11 @@ export const open = async (path: string): Promise<TableFile> => {
     decoder ??= new TextDecoder(unicodeFormOf(chunk), { fatal: true })
     hash.update(chunk)
     check(chunk)
+    for (let at = chunk.indexOf(0x0a); at !== -1; at = chunk.indexOf(0x0a, at + 1)) lines++
   }
   check()
   const encoding = isUnicode ? decoder?.encoding ?? "utf-8" : "windows-1252"
-  return { path, hash: hash.digest("hex"), encoding, version: versionOf(found) }
+  return { path, hash: hash.digest("hex"), encoding, version: versionOf(found), lines }
 }
 
 /**

@@ -1,22 +1,37 @@
 /** `rookery import FILE --app NAME` */
 import { load } from "@rookery/config/internal/Load"
 import { hostOf } from "@rookery/front/internal/http/Addresses"
-import { Console, Effect } from "effect"
+import { tooManyFollows } from "@rookery/store/internal/imports/ImportWrites"
+import { Console, Effect, Option, Result } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import * as OtherDatacenters from "../../admin/datacenters/OtherDatacenters.ts"
 import { count } from "../../admin/Figures.ts"
 import * as ImportData from "../../admin/imports/ImportData.ts"
+import { dateOrders } from "../../admin/imports/Times.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
 import * as TableFile from "../../admin/tables/TableFile.ts"
 import * as Derive from "../../programs/Derive.ts"
 
 const flags = {
-  path: pathArgument("file", "people, follows and posts as JSON Lines, plain or gzipped"),
+  path: pathArgument("file", "people, follows, posts and likes as JSON Lines or CSV, plain or gzipped"),
   app: Flag.String("app").pipe(Flag.withDescription("the app whose ids the file uses")),
   skipBadLines: Flag.Boolean("skip-bad-lines").pipe(
     Flag.withDefault(false),
     Flag.withDescription("list bad lines and leave them out, instead of refusing the file")
+  ),
+  keepOrphans: Flag.Boolean("keep-orphans").pipe(
+    Flag.withDefault(false),
+    Flag.withDescription("make a post of a reply to an unknown post, instead of refusing it with its answers")
+  ),
+  dates: Flag.Literals("dates", dateOrders).pipe(Flag.withDescription("how to read 04/05/2021"), Flag.optional),
+  encoding: Flag.String("encoding").pipe(
+    Flag.withDescription("of CSV that is not Unicode, such as shift_jis; default: windows-1252"),
+    Flag.filter(
+      (name) => Result.isSuccess(Result.try(() => new TextDecoder(name))),
+      () => "an encoding such as windows-1251"
+    ),
+    Flag.optional
   )
 }
 
@@ -27,27 +42,36 @@ const describe = (what: string, { lines, written }: ImportData.Tally): string =>
 export const command = Command.make(
   "import",
   flags,
-  Effect.fnUntraced(function*({ path, ...given }) {
+  Effect.fnUntraced(function*({ dates, encoding, path, ...given }) {
     const configuration = yield* load
+    const file = yield* TableFile.attempt(path, () => TableFile.open(path))
     const options = {
       ...given,
-      file: yield* TableFile.attempt(path, () => TableFile.open(path)),
+      file: Option.isSome(encoding) && !file.encoding.startsWith("utf") ? { ...file, encoding: encoding.value } : file,
+      dates: Option.getOrUndefined(dates),
       postCharactersMax: configuration.postTextMax,
       host: hostOf(Derive.publicUrlOf(configuration)),
       threshold: Derive.entities(configuration).threshold
     }
-    const { badLines, follows, people, posts } = yield* OtherDatacenters.forImport.pipe(
+    const done = yield* OtherDatacenters.forImport.pipe(
       Effect.flatMap(({ importAccounts, siteFor }) => ImportData.importData(options, importAccounts, siteFor)),
       Effect.scoped,
       AdminLayer.withIds
     )
-    const bad = badLines > 0 ? [`bad lines: ${count(badLines)} left out`] : []
-    yield* Console.log(
-      [describe("people", people), describe("follows", follows), describe("posts", posts), ...bad].join("\n")
-    )
+    const { badLines, follows, likes, orphans, people, posts } = done
+    const report = [
+      describe("people", people),
+      describe("follows", { ...follows, lines: follows.lines - done.tooManyFollows }),
+      describe("posts", posts),
+      likes.lines > 0 && describe("likes", likes),
+      orphans > 0 && `replies without their post: ${count(orphans)} taken as posts`,
+      done.tooManyFollows > 0 && `further follows: ${count(done.tooManyFollows)} left out, since ${tooManyFollows}`,
+      badLines > 0 && `bad lines: ${count(badLines)} left out`
+    ]
+    yield* Console.log(report.filter((line) => line !== false).join("\n"))
   })
 ).pipe(
   Command.withDescription(
-    "Import an app's people, follows and posts with their original times. Nobody is notified. If interrupted, run it again"
+    "Import an app's people, follows, posts and likes with their original times. Nobody is notified. If interrupted, run it again"
   )
 )

@@ -1,10 +1,12 @@
-/** Writes this cell's share of an import that runs in another cell (SiteImport.ts). */
+/** Does this cell's share of an import or export that runs in another cell (SiteImport.ts, SiteExport.ts). */
 import { type AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import * as BulkImport from "@rookery/store/internal/graph/BulkImport"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import * as ExportRows from "@rookery/store/internal/imports/ExportRows"
+import * as ImportLikes from "@rookery/store/internal/imports/ImportLikes"
 import * as ImportPosts from "@rookery/store/internal/imports/ImportPosts"
 import * as ImportWriter from "@rookery/store/internal/imports/ImportWriter"
 import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
@@ -18,6 +20,8 @@ import { acceptInAdvance } from "../moves/FollowRows.ts"
 import { answerCells } from "../site/CellCalls.ts"
 import type * as Topology from "../Topology.ts"
 import * as AppCellStore from "./AppCellStore.ts"
+import * as LikedPosts from "./LikedPosts.ts"
+import * as SiteExport from "./SiteExport.ts"
 
 export type Batch<T> = { readonly app: bigint; readonly items: ReadonlyArray<T> }
 
@@ -32,6 +36,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const [sql, apps, ids, store] = yield* Effect.all([SqlClient.SqlClient, AppStore, IdSource, AppCellStore.make])
   const { shardOf } = yield* ShardDirectory.make
   const reservations = { topology, usernameReservations: yield* UsernameReservationStore.make }
+  const keepLiked = yield* LikedPosts.makeKeep(topology)
 
   const createAccounts: ImportWriter.Needs<string>["createAccounts"] = (accounts, around) =>
     UsernameReservations.createAccounts(reservations, accounts, around(BulkImport.importReservedAccounts(accounts)))
@@ -45,6 +50,9 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
       apps.find(String(id)),
       (app): ImportingApp | undefined => app?.client ? { id, client: AppId.make(app.client) } : undefined
     )
+
+  const requireApp = (id: bigint) =>
+    Effect.filterOrFail(findApp(id), (app) => app !== undefined, () => "it does not know the app")
 
   const writerFor = Effect.fnUntraced(function*(app: ImportingApp, makesIds: boolean) {
     const machine = Snowflake.machineOf(yield* ids.mint)
@@ -60,10 +68,14 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
     kind: RequestKind<Batch<T>, A>,
     handle: (app: ImportingApp, items: ReadonlyArray<T>) => Effect.Effect<A, E, SqlClient.SqlClient>
   ) =>
-    answerCells(topology, kind, ({ app: id, items }) =>
-      Effect.gen(function*() {
-        return yield* handle((yield* findApp(id)) ?? (yield* Effect.fail("it does not know the app")), items)
-      }).pipe(Effect.provideService(SqlClient.SqlClient, sql)))
+    answerCells(
+      topology,
+      kind,
+      ({ app: id, items }) =>
+        Effect.flatMap(requireApp(id), (app) => handle(app, items)).pipe(
+          Effect.provideService(SqlClient.SqlClient, sql)
+        )
+    )
 
   yield* answerCells(
     topology,
@@ -89,7 +101,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
     AppRequests.follows,
     Effect.fnUntraced(function*(app, edges) {
       const writer = yield* writerFor(app, false)
-      return { count: yield* writer.follows(yield* writable(app, edges, ({ follower }) => follower)) }
+      return yield* writer.follows(yield* writable(app, edges, ({ follower }) => follower))
     })
   )
   yield* on(
@@ -114,6 +126,28 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
     Effect.fnUntraced(function*(app, authors) {
       yield* (yield* writerFor(app, false)).refresh(authors)
       return {}
+    })
+  )
+  yield* on(
+    AppRequests.likers,
+    Effect.fnUntraced(function*(app, likes) {
+      yield* ImportLikes.expect(sql, yield* writable(app, likes, ({ author }) => author))
+      return {}
+    })
+  )
+  yield* on(
+    AppRequests.likes,
+    Effect.fnUntraced(function*(app, sent) {
+      const likes = yield* writable(app, sent, ({ account }) => account)
+      yield* keepLiked(likes)
+      return { count: yield* (yield* writerFor(app, false)).likes(likes) }
+    })
+  )
+  yield* answerCells(
+    topology,
+    AppRequests.exportRows,
+    Effect.fnUntraced(function*({ after, app, kind }) {
+      return { rows: SiteExport.fitting(yield* ExportRows.make(sql, yield* requireApp(app))(kind, after)) }
     })
   )
 })

@@ -1,11 +1,12 @@
 /**
  * Implements the port `Site` of imports. The command runs in the app's cell, and sends each other cell its people, with
- * their follows and posts. ImportAnswers.ts writes them there.
+ * their follows, posts and likes. ImportAnswers.ts writes them there.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as ImportLikes from "@rookery/store/internal/imports/ImportLikes"
 import * as ImportPosts from "@rookery/store/internal/imports/ImportPosts"
-import type { Site, Write, Writer } from "@rookery/store/internal/imports/ImportWriter"
+import type { Site, Write, Writer, WrittenFollows } from "@rookery/store/internal/imports/ImportWriter"
 import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
@@ -19,6 +20,7 @@ import * as Topology from "../Topology.ts"
 import * as AppCells from "./AppCells.ts"
 import * as AppCellStore from "./AppCellStore.ts"
 import { type Batch, expectFollowers } from "./ImportAnswers.ts"
+import * as LikedPosts from "./LikedPosts.ts"
 
 type Post = ImportPosts.EarlierPost
 
@@ -36,10 +38,11 @@ const sum = (counts: ReadonlyArray<number>): number => counts.reduce((a, b) => a
 const nextWave = (posts: ReadonlyArray<Post>, cellOf: (account: AccountId) => number) => {
   const [now, later] = [[] as Array<Post>, [] as Array<Post>]
   const writers = new Map<string, number | "later">()
+  const keyOf = ({ author, externalId }: ImportPosts.Reference): string => `${author} ${externalId}`
   for (const post of posts) {
     const cell = cellOf(post.author)
-    const isReady = post.parent === undefined || (writers.get(post.parent.externalId) ?? cell) === cell
-    writers.set(post.externalId, isReady ? cell : "later")
+    const isReady = post.parent === undefined || (writers.get(keyOf(post.parent)) ?? cell) === cell
+    writers.set(keyOf(post), isReady ? cell : "later")
     ;(isReady ? now : later).push(post)
   }
   return { now, later }
@@ -85,6 +88,7 @@ export const make = Effect.fnUntraced(
       AppCellStore.make,
       AppCells.makeDecide(topology)
     ])
+    const keepLiked = yield* LikedPosts.makeKeep(topology)
     const spread = yield* Placement.makeSpread(
       topology,
       ({ cell, id }) =>
@@ -112,13 +116,10 @@ export const make = Effect.fnUntraced(
         others.length > 0 && parent !== undefined &&
         (parent.author === null || cellOf(parent.author) !== cellOf(author))
       const wanted = new Set(posts.filter(isFar).map(({ parent }) => parent!.externalId))
-      const known = Map.groupBy(yield* findIn([own, ...others], [...wanted]), ({ externalId }) => externalId)
-      return posts.map((post): Post => {
-        if (!isFar(post)) return post
-        const parent = post.parent!
-        const found = known.get(parent.externalId)?.find(({ author }) => author === (parent.author ?? author))
-        return { ...post, parent: { ...parent, found } }
-      })
+      const known = ImportPosts.indexOf(yield* findIn([own, ...others], [...wanted]))
+      return posts.map((post): Post =>
+        isFar(post) ? { ...post, parent: { ...post.parent!, found: known.get(post.parent!) } } : post
+      )
     })
 
     const around = (here: Writer<E>): Writer<E> => ({
@@ -141,13 +142,13 @@ export const make = Effect.fnUntraced(
           (cell, some): Write<unknown, E> =>
             cell === own ? expectFollowers(sql, some) : send(cell, AppRequests.followers, some)
         )
-        return sum(
-          yield* byCell(
-            edges,
-            ({ follower }) => cellOf(follower),
-            (cell, some) => cell === own ? here.follows(some) : counted(send(cell, AppRequests.follows, some))
-          )
-        )
+        const written = (yield* byCell(
+          edges,
+          ({ follower }) => cellOf(follower),
+          (cell, some): Write<ReadonlyArray<WrittenFollows>, E> =>
+            cell === own ? Effect.map(here.follows(some), (one) => [one]) : send(cell, AppRequests.follows, some)
+        )).flat()
+        return { count: sum(written.map(({ count }) => count)), tooMany: sum(written.map(({ tooMany }) => tooMany)) }
       }),
       posts: Effect.fnUntraced(function*(posts) {
         const written = []
@@ -163,6 +164,21 @@ export const make = Effect.fnUntraced(
         }
         return { count: sum(written.map(({ count }) => count)), ids: written.flatMap(({ ids }) => ids) }
       }),
+      find: (ids) => findIn([own, ...others], [...new Set(ids)]),
+      likes: Effect.fnUntraced(function*(likes) {
+        yield* byCell(
+          likes.filter(({ account, author }) => cellOf(account) !== cellOf(author)),
+          ({ author }) => cellOf(author),
+          (cell, some): Write<unknown, E> =>
+            cell === own ? ImportLikes.expect(sql, some) : send(cell, AppRequests.likers, some)
+        )
+        return sum(
+          yield* byCell(likes, ({ account }) => cellOf(account), (cell, some) =>
+            cell === own
+              ? Effect.andThen(Effect.mapError(keepLiked(some), explain), here.likes(some))
+              : counted(send(cell, AppRequests.likes, some)))
+        )
+      }),
       refresh: (authors) =>
         Effect.asVoid(
           byCell(
@@ -175,7 +191,7 @@ export const make = Effect.fnUntraced(
 
     const site: Site<E> = {
       around,
-      postsElsewhere: (ids) => Effect.map(findIn(others, ids), (posts) => posts.map(({ externalId }) => externalId)),
+      postsElsewhere: (ids) => findIn(others, ids),
       awaitPeople: Effect.fnUntraced(function*(ids) {
         for (const cell of [own, ...others]) {
           const knows: Write<boolean, E> = cell === own

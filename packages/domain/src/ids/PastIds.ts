@@ -30,3 +30,15 @@ export const make = (machine: number, first: number): (millis: number) => bigint
     return Snowflake.make(at + Math.floor(place / sequences), machine, place % sequences)
   }
 }
+
+/**
+ * Like {@link make}, where the order within one time does not matter. It uses all ids of a millisecond before it goes on,
+ * since an account has its time only in its id.
+ */
+export const makeUnordered = (machine: number, first: number): (millis: number) => bigint => {
+  const propose = make(machine, 0)
+  return (millis) => {
+    const id = propose(millis)
+    return Snowflake.make(Snowflake.millisOf(id), machine, (Number(id % BigInt(sequences)) + first) % sequences)
+  }
+}

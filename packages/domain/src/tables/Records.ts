@@ -105,23 +105,33 @@ export const rowsOfLines = (lines: ReadonlyArray<string>, separator: Separator):
 /**
  * Takes the next lines of a file, without their ends. Returns the rows that they complete, except empty ones. Throws
  * {@link TableError}.
+ *
+ * A table of free text also gives the `ends` of the lines. Then any row may have several lines, and their breaks are
+ * kept. Only where the row itself ends with a carriage return, as after a conversion, they become line feeds.
  */
-export type Splitter = (lines: ReadonlyArray<string>, isEnd: boolean) => Array<Row>
+export type Splitter = (lines: ReadonlyArray<string>, isEnd: boolean, ends?: ReadonlyArray<string>) => Array<Row>
 
 export const makeSplitter = (separator: Separator): Splitter => {
   let line = 0
+  let rowEnd = "\n"
   /** A row with a line break in a quoted cell. */
   let open: Text | undefined
-  return (lines, isEnd) => {
+  return (lines, isEnd, ends) => {
     const complete: Array<Text> = []
-    for (const text of lines) {
+    for (const [at, text] of lines.entries()) {
       line++
       const row = open ?? { line, text, isComment: isComment(text) }
-      if (open !== undefined) open.text += `\n${text}`
+      if (open !== undefined) open.text += text
       if (row.text.length > ROW_LENGTH_MAX) throw new TableError(row.line, open === undefined ? "length" : "quote")
-      const continues = !row.isComment && separator !== " " && endsInQuotes(text, separator, open !== undefined)
-      open = continues ? row : undefined
-      if (!continues) complete.push(row)
+      const mayContinue = separator !== " " && (ends !== undefined || !row.isComment)
+      open = mayContinue && endsInQuotes(text, separator, open !== undefined) ? row : undefined
+      if (open !== undefined) {
+        open.text += ends?.[at] ?? "\n"
+        continue
+      }
+      rowEnd = ends?.[at] ?? rowEnd
+      if (rowEnd !== "\n") row.text = row.text.replaceAll(/\r\n?/g, "\n")
+      complete.push(row)
     }
     if (isEnd && open !== undefined) throw new TableError(open.line, "quote")
     return rowsOf(complete, separator)

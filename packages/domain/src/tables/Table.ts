@@ -22,6 +22,8 @@ export interface Table {
 export interface Shape {
   readonly isHeader: (cells: ReadonlyArray<string>) => boolean
   readonly isRow?: (cells: ReadonlyArray<string>) => boolean
+  /** Its cells hold any text, so quoted ones must stay exactly as they are. The caller drops decoration. */
+  readonly hasFreeText?: boolean
 }
 
 /** In order of preference. */
@@ -31,11 +33,12 @@ const HEAD_LINES = 1_000
 /** Lines that decide about the separator. */
 const SAMPLE_LINES = 200
 
-const lineEnd = /\r\n?|\n/
+const lineEnd = /\r\n?|\n/g
 /** Excel's way to name the separator. Excel may save it again with empty cells behind it. */
 const separatorLine = /^"?sep=(.)"?[,;\t]*$/i
 /** The fence around text that was copied from Markdown, and the end-of-file mark of DOS. */
-const isDecoration = (text: string): boolean => text === "\x1a" || (text.startsWith("```") && /^```\w*\s*$/.test(text))
+export const isDecoration = (text: string): boolean =>
+  text === "\x1a" || (text.startsWith("```") && /^```\w*\s*$/.test(text))
 
 const hasContent = (line: string): boolean => /^\s*[^\s#%]/.test(line)
 
@@ -65,6 +68,8 @@ export const makeReader = (shape: Shape): Reader => {
   let rest = ""
   let linesRead = 0
   let head: Array<string> = []
+  /** Of the lines that the splitter has not got yet. */
+  let ends: Array<string> | undefined = shape.hasFreeText === true ? [] : undefined
   let headLength = 0
   let known: { readonly separator: Separator; readonly split: Splitter } | undefined
 
@@ -72,11 +77,13 @@ export const makeReader = (shape: Shape): Reader => {
     const text = rest + part
     // A carriage return at the end may be the first half of a line end.
     const held = !isEnd && text.endsWith("\r") ? "\r" : ""
-    const lines = text.slice(0, text.length - held.length).split(lineEnd)
+    const whole = text.slice(0, text.length - held.length)
+    const lines = whole.split(lineEnd)
+    ends = ends?.concat(whole.match(lineEnd) ?? [])
     rest = isEnd ? "" : lines.pop()! + held
     linesRead += lines.length
     if (rest.length > ROW_LENGTH_MAX) throw new TableError(linesRead + 1, "length")
-    return lines.map((line) => isDecoration(line) ? "" : line)
+    return ends !== undefined ? lines : lines.map((line) => isDecoration(line) ? "" : line)
   }
 
   return (part, isEnd) => {
@@ -93,7 +100,9 @@ export const makeReader = (shape: Shape): Reader => {
       known = { separator, split: makeSplitter(separator) }
       head = []
     }
-    return { separator: known.separator, rows: known.split(lines, isEnd) }
+    const rows = known.split(lines, isEnd, ends)
+    ends &&= []
+    return { separator: known.separator, rows }
   }
 }
 

@@ -6,7 +6,7 @@ import { type AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import type { SqlClient, Statement } from "effect/sql"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
 import { isOpen } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
@@ -20,13 +20,8 @@ export interface EarlierPost {
   readonly author: AccountId
   /** In milliseconds since 1970. */
   readonly at: number
-  /** The app's id of the post that it replies to, with that post's author if it is known. */
-  readonly parent: {
-    readonly externalId: string
-    readonly author: AccountId | null
-    /** Set for a post of another cell. */
-    readonly found?: Parent | undefined
-  } | undefined
+  /** The post that it replies to. `found` is set for one of another cell. */
+  readonly parent: (Reference & { readonly found?: Parent | undefined }) | undefined
   /** Not a direct post. */
   readonly draft: PostDraft
 }
@@ -35,10 +30,6 @@ interface Parent {
   readonly author: AccountId
   readonly id: PostId
   readonly conversation: PostId | null
-}
-
-interface Keyed extends Parent {
-  readonly key: string
 }
 
 export interface Found extends Parent {
@@ -50,22 +41,52 @@ interface Row extends PublishRow {
   readonly parent: Parent | undefined
 }
 
-const keyedPosts = (sql: SqlClient.SqlClient, keys: ReadonlyArray<string>) => sql<Keyed>`
-  SELECT k.key, k.account AS author, k.post_id AS id, (SELECT conversation FROM posts WHERE id = k.post_id)
-  FROM unnest(${texts([...new Set(keys)])}) AS wanted (key)
-  CROSS JOIN LATERAL (SELECT * FROM write_keys WHERE key = wanted.key AND key LIKE 'x:%' OFFSET 0) k`
+const standInPrefix = "rookery:"
+
+/** The id under which an export has a post that its app gave none. */
+export const standInId = (post: string): string => standInPrefix + post
+
+/**
+ * Selects `author` and `id` of this datacenter's posts with an id of the app, which is SQL. It knows stand-ins too, so an
+ * export that is imported where it came from adds nothing.
+ */
+export const postsNamed = (sql: SqlClient.SqlClient, app: ImportingApp, externalId: string): Statement.Fragment => {
+  const named = sql.literal(`${externalId} COLLATE "default"`)
+  return sql`
+    SELECT k.account AS author, k.post_id AS id FROM write_keys k
+    WHERE k.key = ${ExternalIds.requestKey(app.client, "")} || ${named} AND k.key LIKE 'x:%'
+    UNION ALL
+    SELECT s.author, s.id FROM posts s
+    WHERE starts_with(${named}, ${standInPrefix}) AND s.id = CASE WHEN ${named} ~ ${`^${standInPrefix}[1-8]?[0-9]{1,18}$`}
+        THEN substr(${named}, ${standInPrefix.length + 1}::int)::bigint END
+      AND NOT is_remote(s.id) AND s.parts -> 'createdAt' IS NULL
+      AND EXISTS (SELECT FROM app_accounts own WHERE own.account = s.author AND own.app = ${app.id} OFFSET 0)`
+}
 
 /** Returns this datacenter's posts with these ids of the app. Several authors may have used one id. */
 export const find = (
   sql: SqlClient.SqlClient,
   app: ImportingApp,
   externalIds: ReadonlyArray<string>
-): Sql<ReadonlyArray<Found>> => {
-  const prefix = ExternalIds.requestKey(app.client, "")
-  return Effect.map(
-    keyedPosts(sql, externalIds.map((id) => prefix + id)),
-    (rows) => rows.map(({ key, ...post }) => ({ ...post, externalId: key.slice(prefix.length) }))
-  )
+): Sql<ReadonlyArray<Found>> => sql<Found>`
+  SELECT wanted.id AS "externalId", k.author, k.id, (SELECT conversation FROM posts WHERE id = k.id)
+  FROM unnest(${texts([...new Set(externalIds)])}) AS wanted (id)
+  CROSS JOIN LATERAL (${postsNamed(sql, app, "wanted.id")} OFFSET 0) k`
+
+/** Names a post by the app's id, and by its author if that is known. */
+export interface Reference {
+  readonly externalId: string
+  readonly author: AccountId | null
+}
+
+/** Looks up references among posts. */
+export const indexOf = (posts: ReadonlyArray<Found>) => {
+  const known = new Map<string, Found>()
+  const add = (post: Found): void => {
+    for (const author of [post.author, null]) known.set(`${author} ${post.externalId}`, post)
+  }
+  posts.forEach(add)
+  return { add, get: ({ author, externalId }: Reference): Found | undefined => known.get(`${author} ${externalId}`) }
 }
 
 const threadOf = (parent: Parent | undefined): PostId | null => parent?.conversation ?? parent?.id ?? null
@@ -130,28 +151,22 @@ export const write = Effect.fnUntraced(function*(
   propose: (millis: number) => bigint,
   posts: ReadonlyArray<EarlierPost>
 ) {
-  const keyOf = ({ externalId }: { readonly externalId: string }) => ExternalIds.requestKey(app.client, externalId)
   // Publishing takes the same locks first, so these authors cannot use a key meanwhile.
   const authors = int8s(posts.map(({ author }) => author))
   yield* sql`SELECT FROM authors WHERE account = ANY(${authors}) ORDER BY account FOR UPDATE`
-  const keys = posts.flatMap((post) => post.parent === undefined ? [keyOf(post)] : [keyOf(post), keyOf(post.parent)])
-  const known = Map.groupBy(yield* keyedPosts(sql, keys), ({ key }) => key)
-  const lookUp = (post: NonNullable<EarlierPost["parent"]>) =>
-    known.get(keyOf(post))?.find(({ author }) => author === (post.author ?? author))
-  const fresh = posts.filter((post) => lookUp(post) === undefined)
-  const earlier = posts.flatMap((post) => lookUp(post)?.id ?? [])
+  const named = posts.flatMap(({ externalId, parent }) => [externalId, parent?.externalId ?? externalId])
+  const known = indexOf(yield* find(sql, app, named))
+  const fresh = posts.filter((post) => known.get(post) === undefined)
+  const earlier = posts.flatMap((post) => known.get(post)?.id ?? [])
   if (fresh.length === 0) return { ids: earlier, count: 0 } satisfies Written
 
   const ids = (yield* freeIds(sql, propose, fresh.map(({ at }) => at))).map((id) => PostId.make(id))
   const names = yield* namesOfApp(sql, app, fresh.flatMap(({ draft }) => draft.mentions ?? []))
   const rows = fresh.map((post, i): Row => {
-    const [id, key, { author }, parent] = [
-      ids[i]!,
-      keyOf(post),
-      post,
-      post.parent && (post.parent.found ?? lookUp(post.parent))
-    ]
-    known.set(key, [{ key, author, id, conversation: threadOf(parent) }])
+    const [id, { author, externalId }] = [ids[i]!, post]
+    const parent = post.parent && (post.parent.found ?? known.get(post.parent))
+    known.add({ externalId, author, id, conversation: threadOf(parent) })
+    const key = ExternalIds.requestKey(app.client, externalId)
     const draft = { ...post.draft, mentions: post.draft.mentions?.filter((name) => names.has(name)) ?? [] }
     return { id, author, at: post.at, parent, draft, requestKey: key, version: undefined, claimMillis: 0 }
   })

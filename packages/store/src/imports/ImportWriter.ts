@@ -9,6 +9,7 @@ import type { Sql } from "../db/Statement.ts"
 import * as BulkImport from "../graph/BulkImport.ts"
 import type { StoreError } from "../StoreError.ts"
 import { withoutWebhooks } from "../webhooks/Silence.ts"
+import * as ImportLikes from "./ImportLikes.ts"
 import * as ImportPosts from "./ImportPosts.ts"
 import * as ImportWrites from "./ImportWrites.ts"
 
@@ -20,14 +21,23 @@ export interface Person extends Omit<ImportWrites.NewPerson, "account"> {
 
 export type Write<A, E> = Effect.Effect<A, E | SqlError.SqlError | StoreError, SqlClient.SqlClient>
 
+export interface WrittenFollows {
+  readonly count: number
+  /** Those that were left out, since their followers have reached the limit. */
+  readonly tooMany: number
+}
+
 /** The functions return how many rows were new. */
 export interface Writer<E> {
   readonly people: (people: ReadonlyArray<Person>) => Write<number, E>
-  readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<number, E>
+  readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<WrittenFollows, E>
   /** The caller must index `ids`. */
   readonly posts: (
     posts: ReadonlyArray<ImportPosts.EarlierPost>
   ) => Write<{ readonly count: number; readonly ids: ReadonlyArray<PostId> }, E>
+  /** Returns the posts with these ids of the app. */
+  readonly find: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
+  readonly likes: (likes: ReadonlyArray<ImportLikes.EarlierLike>) => Write<number, E>
   /** Makes the timelines with posts of these authors load again. */
   readonly refresh: (authors: ReadonlyArray<AccountId>) => Write<void, E>
 }
@@ -36,8 +46,8 @@ export interface Writer<E> {
 export interface Site<E> {
   /** Returns a writer that gives each row to the cell that owns it. */
   readonly around: (here: Writer<E>) => Writer<E>
-  /** Returns each of the app's ids once for each post that has it in another cell. */
-  readonly postsElsewhere: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<string>, E>
+  /** Returns the posts of other cells with these ids of the app. */
+  readonly postsElsewhere: Writer<E>["find"]
   /** Waits until every cell knows the app and these people. */
   readonly awaitPeople: (externalIds: ReadonlyArray<string>) => Write<void, E>
 }
@@ -69,7 +79,8 @@ export const formerOwner = (sql: SqlClient.SqlClient, machine: number): Sql<stri
 export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> => {
   const { app, createAccounts, machine, namesTaken, shardOf } = needs
   // Servers begin at sequence 0, and other imports at other numbers, so few of the proposed ids are taken.
-  const propose = PastIds.make(machine, randomInt(1_024, 3_072))
+  const first = randomInt(1_024, 3_072)
+  const [propose, proposeAccount] = [PastIds.make(machine, first), PastIds.makeUnordered(machine, first)]
 
   /** Runs writes in a transaction, together with the progress that servers watch. */
   const commit = <A>(writes: Write<A, never>, countOf: (written: A) => number) => {
@@ -86,7 +97,7 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       const known = yield* AppAccounts.make(sql).accountsOf(app.id, people.map(({ externalId }) => externalId))
       const fresh = people.filter(({ externalId }) => !known.has(externalId))
       if (fresh.length === 0) return 0
-      const ids = yield* ImportWrites.freeIds(sql, propose, fresh.map(({ at }) => at))
+      const ids = yield* ImportWrites.freeIds(sql, proposeAccount, fresh.map(({ at }) => at))
       const accounts = fresh.map((person, i) => {
         const id = AccountId.make(ids[i]!)
         return { ...person, id, account: id, shard: shardOf(`${id}`) }
@@ -99,8 +110,18 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
       yield* createAccounts(accounts, (create) => withoutWebhooks(sql, Effect.tap(create, adopt)))
       return accounts.length
     }),
-    follows: (edges) => commit(Effect.flatMap(ImportWrites.undecided(sql, edges), BulkImport.importEdges), identity),
+    follows: (edges) =>
+      commit(
+        Effect.gen(function*() {
+          const fresh = yield* ImportWrites.undecided(sql, edges)
+          const allowed = yield* ImportWrites.withinLimit(sql, fresh)
+          return { count: yield* BulkImport.importEdges(allowed), tooMany: fresh.length - allowed.length }
+        }),
+        ({ count }) => count
+      ),
     posts: (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count),
+    find: (externalIds) => ImportPosts.find(sql, app, externalIds),
+    likes: (likes) => commit(ImportLikes.write(sql, likes), identity),
     refresh: (authors) => commit(BulkImport.invalidateWindows(authors), () => authors.length)
   }
 }

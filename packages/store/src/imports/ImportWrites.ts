@@ -1,10 +1,12 @@
 /** What the writes of an app's import share, and those for people and follows. They bypass the actors, as BulkImport.ts does. */
 import type { AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
+import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as AppAccounts from "../apps/AppAccounts.ts"
 import { bools, int8s, type Sql, storable, texts } from "../db/Statement.ts"
 import type * as BulkImport from "../graph/BulkImport.ts"
+import { countedFollows } from "../relations/RelationLimits.ts"
 import { blockedText } from "../relations/RelationRules.ts"
 
 export interface ImportingApp {
@@ -71,6 +73,28 @@ export const undecided = (
         AND NOT EXISTS (SELECT FROM follow_requests r WHERE r.account = e.follower AND r.target = e.followee)
         AND NOT ${sql.literal(blockedText("e.follower", "e.followee"))}`,
     (rows) => rows.map(({ ord }) => edges[Number(ord) - 1]!)
+  )
+
+export const tooManyFollows = `a person can follow ${Limits.followeesMax} others`
+
+/** Leaves out the new follows for which their followers have no room. Call it in the transaction that writes the rest. */
+export const withinLimit = (
+  sql: SqlClient.SqlClient,
+  edges: ReadonlyArray<BulkImport.ImportEdge>
+): Sql<ReadonlyArray<BulkImport.ImportEdge>> =>
+  Effect.map(
+    sql<{ account: AccountId; following: number }>`
+      SELECT account, ${sql.literal(countedFollows("r"))} AS following FROM readers r
+      WHERE account = ANY(${int8s(edges.map(({ follower }) => follower))}) ORDER BY account FOR UPDATE`,
+    (rows) => {
+      const room = new Map(rows.map(({ account, following }) => [account, Limits.followeesMax - following]))
+      const taken = new Map(rows.map(({ account }) => [account, new Set<AccountId>()]))
+      return edges.filter(({ followee, follower }) => {
+        const followees = taken.get(follower)
+        if (followees !== undefined && followees.size < room.get(follower)!) followees.add(followee)
+        return followees?.has(followee) ?? true
+      })
+    }
   )
 
 /** Returns those of the usernames' keys that belong to the app's people. */

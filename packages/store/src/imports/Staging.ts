@@ -6,22 +6,30 @@
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
-import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
-import { Effect, Stream } from "effect"
-import { SqlClient, type SqlError, type Statement } from "effect/sql"
-import { float8s, int4s, type Sql, storable, texts } from "../db/Statement.ts"
-import type { ImportingApp } from "./ImportWrites.ts"
+import { Effect } from "effect"
+import { SqlClient, type Statement } from "effect/sql"
+import { float8s, int4s, int8s, storable, texts } from "../db/Statement.ts"
+import { countedFollows } from "../relations/RelationLimits.ts"
+import { type Found, postsNamed } from "./ImportPosts.ts"
+import { type ImportingApp, tooManyFollows } from "./ImportWrites.ts"
+import * as Scratch from "./Scratch.ts"
+
+/** In the order in which they are written: each refers only to earlier kinds, and to itself. */
+export const kinds = ["person", "follow", "post", "like"] as const
+export type Kind = (typeof kinds)[number]
 
 /** A line of the file. All ids are the app's own. */
 export interface Staged {
-  readonly kind: "person" | "follow" | "post"
+  readonly kind: Kind
   readonly line: number
   /** Of a person or post. */
   readonly id: string | null
-  /** The follower or the author. */
+  /** Who follows, has written or likes. */
   readonly person: string | null
-  /** The key of a person's username, the followee, or the post replied to. */
+  /** The key of a person's username, the followee, or the post that is replied to or liked. */
   readonly other: string | null
+  /** The author of that post. Only with it is a post's id sure to be unique. */
+  readonly otherPerson?: string | null
   /** In milliseconds since 1970. */
   readonly at: number
   /** The rest of the line, which is not looked at here. */
@@ -36,55 +44,72 @@ export interface BadLine {
 /** The accounts are null if they are deleted. */
 export interface Resolved extends Staged {
   readonly account: AccountId | null
-  /** The followee, or the author of the post replied to if that is in the file. */
+  /** The followee, or the account of `otherPerson`. That is always set for a post of the file. */
   readonly otherAccount: AccountId | null
 }
 
 /** Advisory lock that an import holds while it runs. Two of them could give one id to different posts. */
 const importLock = 7_215_030_096n
 
-const columns = "line integer PRIMARY KEY, id text, person text, other text, at float8, data text"
+/** `other_person` is empty if the line names none. */
+const columns = "line integer PRIMARY KEY, id text, person text, other text, other_person text, at float8, data text"
 
 const tables = [
-  ...["person", "follow", "post"].map((kind) =>
-    `CREATE TEMP TABLE staged_${kind} (${columns})`.replaceAll("text", 'text COLLATE "C"')
-  ),
+  ...kinds.map((kind) => `CREATE TEMP TABLE staged_${kind} (${columns})`.replaceAll("text", 'text COLLATE "C"')),
   "CREATE INDEX ON staged_person (id)",
-  "CREATE INDEX ON staged_post (id)",
-  "CREATE INDEX ON staged_post (other) WHERE other IS NOT NULL",
-  `CREATE TEMP TABLE posts_elsewhere (id text COLLATE "C")`,
+  "CREATE INDEX ON staged_post (id, person)",
+  "CREATE INDEX ON staged_post (other, other_person) WHERE other IS NOT NULL",
+  `CREATE TEMP TABLE posts_elsewhere (id text COLLATE "C", author bigint)`,
   "CREATE INDEX ON posts_elsewhere (id)",
   "CREATE TEMP TABLE bad_lines (line integer PRIMARY KEY, reason text)"
 ]
 
+const mappingOf = (sql: SqlClient.SqlClient, app: ImportingApp, person: string) =>
+  sql`app_accounts m WHERE m.app = ${app.id} AND m.id_hash = external_id_hash(${sql.literal(person)}) COLLATE "default"`
+
+/** Selects the authors of up to two posts of the file that the line `p` may mean. People's ids are visible ASCII. */
+const meantInFile = `SELECT q.person FROM staged_post q WHERE q.id = p.other
+  AND q.person >= p.other_person AND q.person <= coalesce(nullif(p.other_person, ''), chr(127)) LIMIT 2`
+
+/** The number of posts that the line `p` may mean. Those of the file hide those that the app has. */
+const meant = (sql: SqlClient.SqlClient, app: ImportingApp) => sql`
+  coalesce(nullif((SELECT count(*) FROM (${sql.literal(meantInFile)}) q), 0), (
+    SELECT count(*) FROM (
+      SELECT author FROM (${postsNamed(sql, app, "p.other")}) here
+      UNION ALL SELECT author FROM posts_elsewhere e WHERE e.id = p.other
+    ) k WHERE p.other_person = '' OR k.author = (SELECT m.account FROM ${mappingOf(sql, app, "p.other_person")})))`
+
 /** The posts that can be written, each with a key that sorts it after the post that it replies to. */
-const threads = (sql: SqlClient.SqlClient, { client }: ImportingApp) => sql`
+const threads = (sql: SqlClient.SqlClient, app: ImportingApp) => sql`
   RECURSIVE threads AS (
-    SELECT line, id, at AS due, 0 AS depth, NULL::text COLLATE "C" AS parent_person, person FROM staged_post p
-    WHERE other IS NULL OR (NOT EXISTS (SELECT FROM staged_post q WHERE q.id = p.other) AND (
-      SELECT count(*) FROM write_keys k
-      WHERE k.key = ${ExternalIds.requestKey(client, "")} || p.other COLLATE "default" AND k.key LIKE 'x:%'
-    ) + (SELECT count(*) FROM posts_elsewhere e WHERE e.id = p.other) = 1)
+    SELECT line, id, at AS due, 0 AS depth, nullif(other_person, '') AS parent_person, person FROM staged_post p
+    WHERE CASE WHEN other IS NULL THEN true WHEN EXISTS (${sql.literal(meantInFile)}) THEN false
+      ELSE ${meant(sql, app)} = 1 END
     UNION ALL
     SELECT r.line, r.id, greatest(t.due, r.at), t.depth + 1, t.person, r.person FROM threads t
-    CROSS JOIN LATERAL (SELECT * FROM staged_post WHERE other = t.id OFFSET 0) r
+    CROSS JOIN LATERAL (
+      SELECT * FROM staged_post p WHERE other = t.id AND other_person IN (t.person, '')
+        AND (SELECT count(*) FROM (${sql.literal(meantInFile)}) q) = 1 OFFSET 0) r
   )`
 
+const accountsOf = (sql: SqlClient.SqlClient, app: ImportingApp) => sql`accounts_of_app AS MATERIALIZED (
+  SELECT m.external_id COLLATE "C" AS id, a.id AS account FROM app_accounts m JOIN accounts a ON a.id = m.account
+  WHERE m.app = ${app.id} AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id))`
+
+type Check = readonly [table: string, query: Statement.Fragment]
+
 /** Each query selects `line` and `reason`. A line without a reason repeats another, and is only dropped. */
-const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<readonly [string, Statement.Fragment]> => {
-  const isKnown = (id: string) =>
-    sql`EXISTS (SELECT FROM app_accounts m WHERE m.app = ${app.id} AND m.id_hash = external_id_hash(${
-      sql.literal(id)
-    }) COLLATE "default")`
+const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Check> => {
+  const isKnown = (id: string) => sql`EXISTS (SELECT FROM ${mappingOf(sql, app, id)})`
   const repeats = (table: string) =>
     [
       table,
       sql`
     SELECT line, CASE WHEN content <> first_content THEN 'line ' || first || ' has the same id' END AS reason FROM (
       SELECT line, content, first_value(line) OVER same AS first, first_value(content) OVER same AS first_content
-      FROM (SELECT line, id, md5(data) AS content FROM ${
+      FROM (SELECT line, id, person, md5(data) AS content FROM ${
         sql.literal(table)
-      }) s WINDOW same AS (PARTITION BY id ORDER BY line)
+      }) s WINDOW same AS (PARTITION BY id, person ORDER BY line)
     ) s WHERE line <> first`
     ] as const
   const unknown = (table: string, column: string, field: string) =>
@@ -113,56 +138,72 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<read
     unknown("staged_follow", "person", "follower"),
     unknown("staged_follow", "other", "followee"),
     unknown("staged_post", "person", "author"),
+    unknown("staged_like", "person", "person"),
     [
       "staged_follow",
       sql`
-      SELECT line, ${`follower: a person can follow ${Limits.followeesMax} others`}::text AS reason
-      FROM (SELECT line, dense_rank() OVER (PARTITION BY person ORDER BY other) AS place FROM staged_follow) f
-      WHERE place > ${Limits.followeesMax}`
-    ],
-    [
-      "staged_post",
-      sql`
-      WITH ${threads(sql, app)}
-      SELECT line, 'in_reply_to: ' || CASE WHEN EXISTS (SELECT FROM staged_post q WHERE q.id = p.other)
-        THEN 'a post above it in its thread is bad, or the replies form a circle'
-        ELSE 'neither the app nor a good line has exactly one post ' || to_json(other) END AS reason
-      FROM staged_post p WHERE other IS NOT NULL AND NOT EXISTS (SELECT FROM threads t WHERE t.line = p.line)`
+      WITH ${accountsOf(sql, app)}, followers AS MATERIALIZED (
+        SELECT a.*, ${
+          sql.literal(countedFollows("r"))
+        } AS following FROM accounts_of_app a JOIN readers r USING (account)
+        WHERE a.id IN (SELECT person FROM staged_follow)
+      )
+      SELECT line, ${`follower: ${tooManyFollows}`}::text AS reason FROM (
+        SELECT line, coalesce(a.following, 0) + dense_rank() OVER (PARTITION BY person ORDER BY other) AS place
+        FROM staged_follow f LEFT JOIN followers a ON a.id = f.person LEFT JOIN accounts_of_app b ON b.id = f.other
+        WHERE a.account IS NULL OR NOT EXISTS (SELECT FROM follows WHERE follower = a.account AND followee = b.account)
+      ) f WHERE place > ${Limits.followeesMax}`
     ]
   ]
 }
 
-/** Keeps one connection until the scope closes. Returns undefined while another import runs. */
-export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: number) {
-  const sql = yield* SqlClient.SqlClient
-  const connection = yield* sql.reserve
-  const run = <A = unknown>(statement: Statement.Statement<object>) =>
-    connection.executeUnprepared(...statement.compile(), undefined) as Sql<ReadonlyArray<A>>
+/** The checks of references to posts. They come last, since they need all other bad posts gone. */
+const postChecks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Check> => {
+  const notOne = (field: string, advice: string) => sql`
+    'neither the app nor a good line has exactly one post ' || to_json(other) || CASE WHEN ${meant(sql, app)} > 1
+      THEN ${`; name its author in ${field}_author`}::text ELSE ${advice}::text END`
+  return [
+    [
+      "staged_post",
+      sql`
+      WITH ${threads(sql, app)}
+      SELECT line, 'in_reply_to: ' || CASE WHEN ${meant(sql, app)} = 1
+        THEN 'a post above it in its thread is bad, or the replies form a circle'
+        ELSE ${notOne("in_reply_to", "; with --keep-orphans the reply becomes a post")} END AS reason
+      FROM staged_post p WHERE other IS NOT NULL AND NOT EXISTS (SELECT FROM threads t WHERE t.line = p.line)`
+    ],
+    [
+      "staged_like",
+      sql`SELECT line, 'post: ' || ${notOne("post", "")} AS reason FROM staged_like p WHERE ${meant(sql, app)} <> 1`
+    ]
+  ]
+}
 
+/**
+ * Keeps one connection until the scope closes. Returns undefined while another import runs. With `keepOrphans`, a reply
+ * to an unknown post becomes a post.
+ */
+export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: number, keepOrphans: boolean = false) {
+  const sql = yield* SqlClient.SqlClient
+  const { batchesOf, run } = yield* Scratch.make(batchSize)
   const [lock] = yield* run<{ isTaken: boolean }>(sql`SELECT pg_try_advisory_lock(${importLock}) AS "isTaken"`)
   if (!lock!.isTaken) return undefined
-  // If this fails, the connection is gone, and so is all that it held.
-  yield* Effect.addFinalizer(() =>
-    Effect.ignore(Effect.forEach(
-      [sql`CLOSE ALL`, sql`DISCARD TEMP`, sql`SELECT pg_advisory_unlock(${importLock})`],
-      (statement) => run(statement)
-    ))
-  )
   for (const statement of tables) yield* run(sql.unsafe(statement))
 
-  /** Runs the query at once, and reads its result in batches. */
-  const batchesOf = <A>(query: Statement.Fragment): Stream.Stream<ReadonlyArray<A>, SqlError.SqlError> => {
-    const fetch = Effect.tap(
-      run<A>(sql.unsafe(`FETCH ${batchSize} FROM batches`)),
-      (rows) => rows.length === 0 ? run(sql`CLOSE batches`) : Effect.void
-    )
-    const batches = Stream.takeWhile(Stream.fromEffectRepeat(fetch), (rows) => rows.length > 0)
-    return Stream.unwrap(Effect.as(run(sql`DECLARE batches NO SCROLL CURSOR WITH HOLD FOR ${query}`), batches))
-  }
+  const accounts = accountsOf(sql, app)
 
-  const accounts = sql`accounts_of_app AS MATERIALIZED (
-    SELECT m.external_id COLLATE "C" AS id, a.id AS account FROM app_accounts m JOIN accounts a ON a.id = m.account
-    WHERE m.app = ${app.id} AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id))`
+  // The sort makes the query end before the first write.
+  const moveBad = ([table, query]: Check) =>
+    run(sql`
+      WITH found AS MATERIALIZED (SELECT * FROM (${query}) q ORDER BY reason, line),
+        moved AS (DELETE FROM ${sql.literal(table)} WHERE line IN (SELECT line FROM found))
+      INSERT INTO bad_lines SELECT line, reason FROM found WHERE reason IS NOT NULL`)
+
+  const detachOrphans = run<{ orphans: number }>(sql`
+    WITH detached AS (
+      UPDATE staged_post SET other = NULL, other_person = '' WHERE line = ANY(ARRAY(
+        SELECT line FROM staged_post p WHERE other IS NOT NULL AND ${meant(sql, app)} = 0)) RETURNING 1)
+    SELECT count(*)::int AS orphans FROM detached`)
 
   return {
     add: (lines: ReadonlyArray<Staged>, bad: ReadonlyArray<BadLine>) =>
@@ -171,35 +212,34 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
           const text = (key: "id" | "person" | "other" | "data") => texts(some.map((line) => line[key]))
           yield* run(sql`
             INSERT INTO ${sql.literal(`staged_${kind}`)} SELECT * FROM unnest(${int4s(some.map(({ line }) => line))},
-              ${text("id")}, ${text("person")}, ${text("other")}, ${float8s(some.map(({ at }) => at))}, ${
-                text("data")
-              })`)
+              ${text("id")}, ${text("person")}, ${text("other")}, ${texts(some.map((line) => line.otherPerson ?? ""))},
+              ${float8s(some.map(({ at }) => at))}, ${text("data")})`)
         }
         if (bad.length === 0) return
         yield* run(sql`
           INSERT INTO bad_lines SELECT * FROM unnest(${int4s(bad.map(({ line }) => line))},
             ${texts(bad.map(({ reason }) => storable(reason)))})`)
       }),
-    /** The ids of posts that are replied to, and are not in the file. */
+    /** The ids of posts that are replied to or liked, and are not in the file. */
     missingPosts: batchesOf<{ readonly id: string }>(sql`
-      SELECT other AS id FROM staged_post WHERE other IS NOT NULL EXCEPT SELECT id FROM staged_post`),
-    /** Records those that other cells have, once for each post. Call it before `check`. */
-    addPostsElsewhere: (ids: ReadonlyArray<string>) =>
-      run(sql`INSERT INTO posts_elsewhere SELECT unnest(${texts(ids)})`),
+      SELECT DISTINCT other AS id FROM (SELECT * FROM staged_post UNION ALL SELECT * FROM staged_like) p
+      WHERE other IS NOT NULL AND NOT EXISTS (${sql.literal(meantInFile)})`),
+    /** Records those that other cells have. Call it before `check`. */
+    addPostsElsewhere: (posts: ReadonlyArray<Found>) =>
+      run(sql`
+        INSERT INTO posts_elsewhere SELECT * FROM unnest(${texts(posts.map(({ externalId }) => externalId))},
+          ${int8s(posts.map(({ author }) => author))})`),
     /** Moves lines that contradict others or the database to the bad ones. Returns how many there are of each kind. */
     check: Effect.gen(function*() {
-      yield* run(sql`ANALYZE staged_person, staged_follow, staged_post`)
-      for (const [table, query] of checks(sql, app)) {
-        // The sort makes the query end before the first write.
-        yield* run(sql`
-          WITH found AS MATERIALIZED (SELECT * FROM (${query}) q ORDER BY reason, line),
-            moved AS (DELETE FROM ${sql.literal(table)} WHERE line IN (SELECT line FROM found))
-          INSERT INTO bad_lines SELECT line, reason FROM found WHERE reason IS NOT NULL`)
-      }
-      const [counts] = yield* run<Record<Staged["kind"] | "bad", number>>(sql`
-        SELECT (SELECT count(*) FROM staged_person)::int AS person, (SELECT count(*) FROM staged_follow)::int AS follow,
-          (SELECT count(*) FROM staged_post)::int AS post, (SELECT count(*) FROM bad_lines)::int AS bad`)
-      return counts!
+      yield* run(sql.unsafe(`ANALYZE ${kinds.map((kind) => `staged_${kind}`).join()}`))
+      yield* Effect.forEach(checks(sql, app), moveBad)
+      const orphans = keepOrphans ? (yield* detachOrphans)[0]!.orphans : 0
+      yield* Effect.forEach(postChecks(sql, app), moveBad)
+      const sizes = kinds.map((kind) => `(SELECT count(*) FROM staged_${kind})::int AS "${kind}"`)
+      const [counts] = yield* run<Record<Kind | "bad", number>>(
+        sql.unsafe(`SELECT ${sizes.join()}, (SELECT count(*) FROM bad_lines)::int AS bad`)
+      )
+      return { ...counts!, orphans }
     }),
     badLines: (limit: number | null) =>
       batchesOf<BadLine>(sql`SELECT * FROM bad_lines ORDER BY line LIMIT ${limit}::int`),
@@ -207,17 +247,29 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     /** The ids of all people that good lines name. */
     everybody: batchesOf<{ readonly id: string }>(sql`
       SELECT id FROM staged_person UNION SELECT person FROM staged_post
-      UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow`),
+      UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow
+      UNION SELECT person FROM staged_like`),
     /** Oldest first. Read it when the people are written, as the next ones. */
     follows: batchesOf<Resolved>(sql`
       WITH ${accounts} SELECT f.*, a.account, b.account AS "otherAccount" FROM staged_follow f
       LEFT JOIN accounts_of_app a ON a.id = f.person LEFT JOIN accounts_of_app b ON b.id = f.other ORDER BY at, line`),
     /** Oldest first, but a reply always comes after its post. */
     posts: batchesOf<Resolved>(sql`
-      WITH ${threads(sql, app)}, ${accounts} SELECT p.*, a.account, b.account AS "otherAccount"
+      WITH ${threads(sql, app)}, ${accounts}
+      SELECT p.*, a.account, t.parent_person AS "otherPerson", b.account AS "otherAccount"
       FROM threads t JOIN staged_post p USING (line)
       LEFT JOIN accounts_of_app a ON a.id = p.person LEFT JOIN accounts_of_app b ON b.id = t.parent_person
       ORDER BY t.due, t.depth, line`),
+    /** Oldest first. */
+    likes: batchesOf<Resolved>(sql`
+      WITH ${accounts}, resolved AS (
+        SELECT p.*, coalesce(nullif(other_person, ''), (${
+          sql.literal(meantInFile)
+        })) AS "otherPerson" FROM staged_like p
+      )
+      SELECT p.*, a.account, b.account AS "otherAccount" FROM resolved p
+      LEFT JOIN accounts_of_app a ON a.id = p.person LEFT JOIN accounts_of_app b ON b.id = p."otherPerson"
+      ORDER BY at, line`),
     authors: batchesOf<{ readonly account: AccountId }>(
       sql`WITH ${accounts} SELECT account FROM accounts_of_app WHERE id IN (SELECT person FROM staged_post)`
     )

@@ -1,5 +1,6 @@
 /** Requests about the accounts of an app that spreads them over the cells of its site. */
 import { PostDraft } from "@rookery/domain/internal/posts/Post"
+import { kinds } from "@rookery/store/internal/imports/Staging"
 import { Schema } from "effect"
 import { Account, kind, Post } from "../JsonMessage.ts"
 
@@ -38,7 +39,7 @@ const Edge = Schema.Struct({ follower: Account, followee: Account, at: Schema.op
 
 /** Goes to the followees' cell before `follows` goes to that of the followers. */
 export const followers = batch("followers", Edge, {})
-export const follows = batch("follows", Edge, written)
+export const follows = batch("follows", Edge, { ...written, tooMany: Schema.Int })
 
 const found = { author: Account, id: Post, conversation: Schema.NullOr(Post) }
 
@@ -67,3 +68,18 @@ export const posts = batch(
 )
 
 export const refresh = batch("refresh", Account, {})
+
+const Like = Schema.Struct({ account: Account, post: Post, author: Account })
+
+/** Goes to the cell of the posts before `likes` goes to that of the people. */
+export const likers = batch("likers", Like, {})
+export const likes = batch("likes", Like, written)
+
+const place = { account: Account, key: Schema.String }
+
+/** Asks a cell for the next page of an export. */
+export const exportRows = kind(
+  "app-export",
+  { app, kind: Schema.Literals(kinds), after: Schema.NullOr(Schema.Struct(place)) },
+  { rows: Schema.Array(Schema.Struct({ ...place, at: Schema.Number, data: Schema.Unknown })) }
+)

@@ -91,8 +91,11 @@ export const conversationMuted = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me
   RelationChanges.viewerContext(deps, me)
 
 export const listener = ({ hydration, interactions }: Needs): Invalidations.Listener => ({
-  // An import may have added replies.
-  Imported: () => hydration.revalidatePosts(),
+  // An import may have added replies and likes.
+  Imported: () => {
+    hydration.revalidatePosts()
+    interactions.clear()
+  },
   PostChanged: ({ by, postIds }) => {
     for (const id of postIds) hydration.dropPost(BigInt(id))
     if (by === undefined) interactions.clear()

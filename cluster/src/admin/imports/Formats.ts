@@ -1,0 +1,35 @@
+/** The two formats of an app's data. */
+import { chunksOf, type TableFile } from "../tables/TableFile.ts"
+import * as CsvLines from "./CsvLines.ts"
+import * as JsonLines from "./JsonLines.ts"
+import type { Given } from "./Records.ts"
+
+interface Format {
+  readonly batchesOf: (file: TableFile, size: number) => AsyncIterable<ReadonlyArray<Given>>
+  /** What a file begins with. */
+  readonly head: string
+  /** Returns a line with its end. */
+  readonly textOf: (line: Readonly<Record<string, unknown>>) => string
+}
+
+export const names = ["jsonl", "csv"] as const
+export type Name = (typeof names)[number]
+
+export const formats: Record<Name, Format> = {
+  jsonl: { batchesOf: JsonLines.batchesOf, head: "", textOf: (line) => `${JSON.stringify(line)}\n` },
+  csv: CsvLines
+}
+
+export const byName = (path: string): Name => /\.csv(?:\.gz)?$/i.test(path) ? "csv" : "jsonl"
+
+/** Tells the format by what comes first in the file: an object or a header. Only without either does its name count. */
+export const byContent = async ({ encoding, path }: TableFile): Promise<Name> => {
+  for await (const chunk of chunksOf(path)) {
+    for (const line of new TextDecoder(encoding).decode(chunk).split(/[\r\n]/)) {
+      if (/^[{[]/.test(line.trimStart())) return "jsonl"
+      if (CsvLines.isHeader(line.split(/[,;\t|]/))) return "csv"
+    }
+    break
+  }
+  return /\.(?:csv|tsv|txt)(?:\.gz)?$/i.test(path) ? "csv" : "jsonl"
+}

@@ -1,0 +1,106 @@
+/** The types of values in the lines of an import. */
+import { booleanIn } from "@rookery/domain/internal/tables/Cells"
+import { isSpreadsheetError } from "@rookery/domain/internal/tables/Records"
+import { Result } from "effect"
+import * as BrokenLines from "../tables/BrokenLines.ts"
+import * as Times from "./Times.ts"
+
+/** Fails with the cause. */
+export type Read<A> = Result.Result<A, string>
+
+export interface Rules {
+  /** The start of the import, in milliseconds since 1970. */
+  readonly now: number
+  readonly postCharactersMax: number
+  readonly dates?: Times.DateOrder | undefined
+}
+
+export interface Value<A> {
+  /** Takes a value of JSON that is not null or empty. Whole numbers beyond 2^53 come as bigints. */
+  readonly read: (given: unknown, rules: Rules) => Read<A>
+  /** Turns a cell of CSV into what `read` takes. Without it, that is the cell's text. */
+  readonly fromCell?: (cell: string) => Read<unknown>
+  /** The opposite, for a value that is a text. Other values are written as JSON. */
+  readonly toCell?: (given: string) => string
+}
+
+export const checked = (isGood: (text: string) => boolean, rule: string): Value<string> => ({
+  read: (given) =>
+    typeof given !== "string" ?
+      Result.fail("expected a string")
+      : isGood(given) ?
+      Result.succeed(given)
+      : Result.fail(rule)
+})
+
+export const text: Value<string> = checked(() => true, "")
+
+const isNumeric = (given: unknown): given is number | bigint => typeof given === "number" || typeof given === "bigint"
+
+/** Such as 17.0, 1,001 and 1E+05. Without the sign, as in 5e12, it may be an id in hexadecimal digits. */
+const formattedNumber = /^(?:\d+[.,]00?|\d{1,3}(?:[.,\s'’]\d{3})+|\d(?:[.,]\d+)?e\+\d+)$/i
+const keptAsText = /^="(\d+)"$/
+
+/** Says what a spreadsheet has done to an id. Undefined if it looks whole. */
+const damageOf = (cell: string): string | undefined => {
+  if (isSpreadsheetError(cell)) return `a spreadsheet has replaced it by ${cell}`
+  if (!formattedNumber.test(cell)) return undefined
+  return BrokenLines.roundingOf(cell) ??
+    `${cell} looks like a formatted number; save ids as text, or put ' before an id that is meant so`
+}
+
+const needsApostrophe = (text: string): boolean => {
+  const bare = text.replace(/^'+/, "")
+  return damageOf(bare) !== undefined || keptAsText.test(bare)
+}
+
+/** A whole number means the same as its digits. Otherwise ids are text: 007 is not 7. */
+export const id = (isGood: (text: string) => boolean, rule: string): Value<string> => ({
+  read: (given, rules) => {
+    if (!isNumeric(given)) return checked(isGood, rule).read(given, rules)
+    return typeof given === "bigint" || Number.isSafeInteger(given)
+      ? checked(isGood, rule).read(String(given), rules)
+      : Result.fail(`${given} is not a whole number, or has lost digits; write the id as a string`)
+  },
+  fromCell: (cell) => {
+    if (cell.startsWith("'")) return Result.succeed(needsApostrophe(cell) ? cell.slice(1) : cell)
+    const damage = damageOf(cell)
+    return damage === undefined ? Result.succeed(keptAsText.exec(cell)?.[1] ?? cell) : Result.fail(damage)
+  },
+  toCell: (given) => needsApostrophe(given) ? `'${given}` : given
+})
+
+export const flag: Value<boolean> = {
+  read: (given) =>
+    Result.fromNullishOr(
+      typeof given === "object" ? undefined : booleanIn(String(given)),
+      () => "expected true or false"
+    )
+}
+
+export const oneOf = <const A extends string>(choices: ReadonlyArray<A>): Value<A> => ({
+  read: (given) =>
+    Result.fromNullishOr(
+      choices.find((choice) => typeof given === "string" && choice === given.toLowerCase()),
+      () => `expected ${choices.slice(0, -1).join(", ")} or ${choices.at(-1)}`
+    )
+})
+
+/** A time of 0 means that the exporter had none. */
+const EARLIEST = Date.UTC(1970, 0, 2)
+
+/** In milliseconds since 1970. */
+export const time: Value<number> = {
+  read: (given, { dates, now }) => {
+    const spelled = typeof given === "string" || isNumeric(given) ? String(given) : JSON.stringify(given)
+    return Result.match(Times.millisOf(spelled, dates), {
+      onFailure: (cause) => Result.fail(`${cause}: ${BrokenLines.shown(spelled)}`),
+      onSuccess: (at) =>
+        at > now ?
+          Result.fail("it is in the future")
+          : at < EARLIEST ?
+          Result.fail("it is before 2 January 1970")
+          : Result.succeed(at)
+    })
+  }
+}

@@ -1,0 +1,148 @@
+/** Tests how the files of an app's data are read, before the database sees them. */
+import { assert, describe, inject, it } from "@effect/vitest"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
+import { awkwardText } from "@rookery/testkit/internal/AwkwardText"
+import * as Seeded from "@rookery/testkit/internal/Seeded"
+import { Result } from "effect"
+import * as Formats from "../../../src/admin/imports/Formats.ts"
+import * as Records from "../../../src/admin/imports/Records.ts"
+import * as Times from "../../../src/admin/imports/Times.ts"
+import * as TableFile from "../../../src/admin/tables/TableFile.ts"
+import { useFiles } from "../Files.ts"
+
+const { folderWith } = useFiles()
+const rules = { now: Date.UTC(2026, 0), postCharactersMax: 500 }
+
+/** Returns the values of each line, or why it is bad. */
+const read = async (content: string | Uint8Array, name = "data") => {
+  const file = await TableFile.open(`${folderWith({ [name]: content })}/${name}`)
+  const batches = await Array.fromAsync(Formats.formats[await Formats.byContent(file)].batchesOf(file, 100))
+  return batches.flat().map(({ line, value }) =>
+    Result.match(Result.flatMap(value, (given) => Records.stage(line, given, rules)), {
+      onFailure: (cause) => `line ${line}: ${String(cause)}`,
+      onSuccess: ({ data, kind, other, person }) => data === "" ? [kind, person, other] : JSON.parse(data)
+    })
+  )
+}
+
+describe("a time", () => {
+  const isoOf = (text: string, order?) =>
+    Result.merge(Result.map(Times.millisOf(text, order), (millis) => new Date(millis).toISOString()))
+
+  it("may have any spelling that is not ambiguous", () => {
+    const spellings = {
+      "2021-05-04T00:00:00.000Z":
+        "2021-05-04|2021/5/4|20210504|04.05.2021|4 May 2021|May 4th, 2021|04-MAY-2021|2021年5月4日|2021-05-04 12:00 AM",
+      "2021-05-04T12:00:00.123Z": "2021-05-04 12:00:00.123456+00|2021-05-04T17:30:00,123+05:30|1620129600123|" +
+        "1620129600.1239|1620129600123456|2021-05-04 14:00:00.123 +0200 CEST",
+      "2021-05-04T12:00:00.000Z": "2021-05-04 12:00:00 UTC| 2021-05-04 9:00-03 |20210504T120000Z|1620129600|" +
+        "Tue, 04 May 2021 12:00:00 GMT|Tue May 04 12:00:00 +0000 2021|May 4, 2021 at 12:00 PM|4.5.2021 12:00|" +
+        "Tue May 04 2021 14:00:00 GMT+0200 (Central European Summer Time)|2021-05-04T14:00+02:00[Europe/Berlin]",
+      "2021-05-13T13:05:00.000Z": "13/05/2021 13:05|5/13/2021 1:05:00 p.m."
+    }
+    for (const [iso, all] of Object.entries(spellings)) {
+      for (const text of all.split("|")) assert.strictEqual(isoOf(text), iso, text)
+    }
+  })
+
+  it("is refused with the cause, or read in the order that was given", () => {
+    for (const [text, cause] of [
+      ["04/05/2021", "--dates day-first"],
+      ["4.5.21", "four digits"],
+      ["2021-05-04 12:00 CST", "as an offset"],
+      ["44320,5", "spreadsheet's number"],
+      ...["2021-02-30", "2021-05", "12:00", "2021-05-04 25:00", "2021-05-04 13:00 pm", "2021-05-04 1:00+99", "17"]
+        .map((text) => [text, "expected a time"])
+    ]) assert.include(isoOf(text!), cause, text)
+    assert.include(isoOf("04/05/2021", "day-first"), "2021-05-04")
+    assert.include(isoOf("04/05/2021", "month-first"), "2021-04-05")
+    assert.include(isoOf("13/05/2021", "month-first"), "expected a time")
+  })
+
+  it("stays that of thousands of accounts", () => {
+    const propose = PastIds.makeUnordered(3, 3_000)
+    const ids = new Set(Array.from({ length: 4_096 }, () => propose(rules.now)))
+    assert.deepStrictEqual([ids.size, ...new Set([...ids].map(PastIds.millisOf))], [4_096, rules.now])
+  })
+})
+
+describe("JSON Lines", () => {
+  it("keep the digits of long ids, and refuse what has lost some", async () => {
+    const lines = await read([
+      '{"type":"follow","follower":9007199254740993,"followee":17}',
+      '{"type":"follow","follower":1.2e18,"followee":17}',
+      '{"type":"post","id":9007199254740993,"author":1,"text":"a","created_at":1620129600,"custom":{"n":9007199254740993}}'
+    ].join("\n"))
+    assert.deepStrictEqual(lines[0], ["follow", "9007199254740993", "17"])
+    assert.include(lines[1], "has lost digits")
+    assert.include(lines[2], "custom has a number beyond 2^53")
+  })
+})
+
+describe("CSV", () => {
+  const people = [
+    { id: "007", username: "ann", note: 'Zoë; "5 €",\n\n```\n#b', locked: true },
+    { id: "#8", username: "bob", note: "a\nb", locked: false }
+  ]
+  const table = (separator = ",", [yes, no] = ["t", "f"], end = "\n") =>
+    [
+      ["id", "username", "note", "locked"],
+      ["007", "ann", '"Zoë; ""5 €"",\n\n```\n#b"', yes],
+      ["#8", "bob", '"a\nb"', no]
+    ]
+      .map((cells) => cells.join(separator) + end).join("")
+
+  it("is read as Excel and psql write it", async () => {
+    const excel = table(";", ["TRUE", "FALSE"], "\r\n")
+    for (const [name, content] of Object.entries({
+      psql: table(),
+      footer: `${table("|")}(2 rows)\n`,
+      mark: `\ufeff${excel}`,
+      named: `sep=;\r\n${excel}`,
+      titled: `Our people;;;\r\n;;;\r\n${excel.replace("id;username", "ID;User name")}`,
+      unicode: Buffer.from(`\ufeff${table("\t", ["WAHR", "FALSCH"], "\r\n")}`, "utf16le"),
+      windows: Buffer.from(excel.replace("€", "\x80"), "latin1"),
+      converted: table().replaceAll("\n", "\r\n"),
+      mac: table(",", ["1", "0"], "\r")
+    })) assert.deepStrictEqual(await read(content), people, name)
+    assert.deepStrictEqual(await read(`${table()}followee,follower\n="007",5e12\n`), [...people, [
+      "follow",
+      "5e12",
+      "007"
+    ]])
+  })
+
+  it("names the cause of what it cannot read", async () => {
+    for (
+      const [rows, cause] of [
+        ["follower,followee\n1.2E+18,1", "line 2: follower: a spreadsheet has rounded an id to 1.2E+18"],
+        ["follower;followee\n1;1,23457E+18", "followee: a spreadsheet has rounded"],
+        ["id,username\n17.0,ann", "id: 17.0 looks like a formatted number"],
+        ['id,username\n"1,001",ann', "looks like a formatted number"],
+        ["id,username,note\n1,ann,a, b", "more cells than the header"],
+        ["id,username,email\n1,ann,a@example.org", "email: a person has no such field"],
+        ["id\tusername\tnote\n1\tann\t\\N", "(FORMAT csv, HEADER)"],
+        [
+          Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb", "latin1"),
+          "it is UTF-8, but other lines are not"
+        ],
+        ["1,ann\n2,bob", "CSV with a header"],
+        ["id,username,ID\n1,ann,2", "two columns"],
+        ['id,username\n1,"ann\n2,bob', "line 2: a quote"]
+      ] as const
+    ) assert.include((await read(rows, "data.csv").catch((error) => [error.message]))[0], cause)
+  })
+
+  it("gives back any text that an export has written", async () => {
+    const seed = inject("oracleSeed")
+    const random = Seeded.make(seed)
+    const lines = Array.from({ length: 1_100 }, (_, n) => ({
+      id: random.pick(["", "#", "=", "'", "''", '"']) + random.pick([`${n}`, "1.0", "1.2E+18", '="1"', "N/A"]),
+      username: "ann",
+      note: awkwardText(random) || "a"
+    }))
+    const { head, textOf } = Formats.formats.csv
+    const file = head + lines.map((line) => textOf({ type: "person", ...line })).join("")
+    assert.deepStrictEqual(await read(file), lines, `ROOKERY_SEED=${seed}`)
+  })
+})

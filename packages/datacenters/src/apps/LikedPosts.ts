@@ -1,0 +1,31 @@
+/** Gives rows to the posts of other cells that an import is about to like, as a front does before a like. */
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
+import { int8s } from "@rookery/store/internal/db/Statement"
+import type { EarlierLike } from "@rookery/store/internal/imports/ImportLikes"
+import { Array, Effect } from "effect"
+import { SqlClient } from "effect/sql"
+import { ownerOf } from "../Datacenters.ts"
+import { postsMax } from "../messages/requests/ReadRequests.ts"
+import { apply } from "../postgres/Apply.ts"
+import * as StateRequests from "../rows/StateRequests.ts"
+import type { Linked } from "../Topology.ts"
+
+export const makeKeep = Effect.fnUntraced(function*(topology: Linked) {
+  const sql = yield* SqlClient.SqlClient
+  const { datacenters } = topology
+  const { shardOf } = yield* ShardDirectory.make
+  // The age of a post matters only if its owner has not confirmed it.
+  const settings = { datacenters, shardOf, tombstoneMillis: Date.now() }
+  return Effect.fnUntraced(function*(likes: ReadonlyArray<EarlierLike>) {
+    const ids = int8s(likes.map(({ post }) => post))
+    const missing = yield* sql<{ id: PostId }>`
+      SELECT id FROM unnest(${ids}) AS id WHERE is_remote(id) EXCEPT SELECT id FROM posts WHERE id = ANY(${ids})`
+    for (const [owner, all] of Map.groupBy(missing.map(({ id }) => id), (id) => ownerOf(datacenters, id)!)) {
+      for (const some of Array.chunksOf(all, postsMax)) {
+        const { changes } = yield* StateRequests.ask(topology, owner, some)
+        yield* apply(sql, settings, owner, changes, true, some)
+      }
+    }
+  })
+})

@@ -1,0 +1,33 @@
+/** Reads the other cells' shares of an export. The command runs in the app's cell. */
+import type * as ExportRows from "@rookery/store/internal/imports/ExportRows"
+import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
+import { Effect } from "effect"
+import { askPatiently } from "../links/DatacenterCalls.ts"
+import { answerBytesMax } from "../links/LinkBounds.ts"
+import * as AppRequests from "../messages/requests/AppRequests.ts"
+import * as Topology from "../Topology.ts"
+
+/** `explain` makes the command's error. */
+export const sources = <E>(
+  topology: Topology.Linked,
+  app: ImportingApp,
+  explain: (error: unknown) => E
+): ReadonlyArray<ExportRows.Source<E>> =>
+  Topology.otherCells(topology).map((cell) => (kind, after) =>
+    Effect.mapBoth(askPatiently(topology, cell, AppRequests.exportRows, { app: app.id, kind, after }), {
+      onFailure: explain,
+      onSuccess: ({ rows }) => rows
+    })
+  )
+
+/** Of a row in an answer, apart from its key and its data. */
+const frameBytes = 100
+
+/** Returns the first rows of a page that fit into an answer, and at least one. */
+export const fitting = (rows: ReadonlyArray<ExportRows.Row>): ReadonlyArray<ExportRows.Row> => {
+  let bytes = frameBytes
+  const end = rows.findIndex(({ data, key }) =>
+    (bytes += frameBytes + Buffer.byteLength(JSON.stringify([key, data]))) > answerBytesMax
+  )
+  return end === -1 ? rows : rows.slice(0, Math.max(1, end))
+}

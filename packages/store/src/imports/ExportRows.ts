@@ -1,0 +1,137 @@
+/** Reads what an app's accounts have in this datacenter, in pages, for an export. */
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import type { Sql } from "../db/Statement.ts"
+import { postsOf } from "../posts/PostRows.ts"
+import { isSuspended } from "../relations/RelationLimits.ts"
+import type { ImportingApp } from "./ImportWrites.ts"
+import type { Kind } from "./Staging.ts"
+
+/** Where a page ends. Rows are in the order of both. */
+export interface Place {
+  readonly account: AccountId
+  /** The id of the followee or the post. */
+  readonly key: string
+}
+
+/** It is JSON apart from `account`, so that another cell can send it. */
+export interface Row<Data = unknown> extends Place {
+  /** In milliseconds since 1970. Likes have no time, but a number that rises. */
+  readonly at: number
+  readonly data: Data
+}
+
+interface PersonData {
+  readonly externalId: string
+  readonly username: string
+  readonly displayName: string
+  readonly note: string
+  readonly locked: boolean
+  readonly isSuspended: boolean
+  readonly pictures: number
+}
+
+interface PostData extends Pick<Post, "language" | "parts" | "sensitive" | "spoiler" | "text" | "visibility"> {
+  readonly replyTo: string | null
+  readonly isRepost: boolean
+  /** Whether the app sent it. Otherwise its external id is that of another program. */
+  readonly isOfApp: boolean
+  /** Whether the archive has lost its text. */
+  readonly isLost: boolean
+  readonly hasPoll: boolean
+  readonly attachments: number
+}
+
+export interface Data {
+  readonly person: PersonData
+  readonly follow: object
+  readonly post: PostData
+  readonly like: object
+}
+
+/** Returns the rows after a place, or the first ones. Only an empty page is the end. */
+export type Source<E> = (kind: Kind, after: Place | null) => Effect.Effect<ReadonlyArray<Row>, E>
+
+const rowsMax = 1_000
+
+const dataOf = (app: ImportingApp, post: Post): PostData => {
+  const { language, parts, sensitive, spoiler, text, visibility } = post
+  return {
+    text,
+    spoiler,
+    sensitive,
+    visibility,
+    language,
+    ...(parts !== undefined && { parts }),
+    replyTo: post.replyTo?.toString() ?? null,
+    isRepost: post.repostOf !== null,
+    isOfApp: post.app === app.client,
+    isLost: post.absent === true,
+    hasPoll: post.poll !== undefined,
+    attachments: post.media.length
+  }
+}
+
+/** In all cells. */
+export const countAccounts = (sql: SqlClient.SqlClient, app: ImportingApp): Sql<number> =>
+  Effect.map(
+    sql<{ count: number }>`SELECT count(account)::int FROM app_accounts WHERE app = ${app.id}`,
+    ([row]) => row!.count
+  )
+
+export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
+  const ownAccounts = sql`m.app = ${app.id} AND NOT is_remote(m.account)`
+
+  const people = (after: Place | null) =>
+    Effect.map(
+      sql<{ account: AccountId } & PersonData>`
+        SELECT m.account, m.external_id AS "externalId", username, display_name AS "displayName", note, locked,
+          disabled_at IS NOT NULL AS "isSuspended", num_nonnulls(avatar, header) AS pictures
+        FROM app_accounts m JOIN accounts a ON a.id = m.account
+        WHERE ${ownAccounts} AND m.account > ${after?.account ?? 0n}
+          AND NOT EXISTS (SELECT FROM account_removals r WHERE r.account = a.id)
+        ORDER BY m.account LIMIT ${rowsMax}`,
+      (rows) => rows.map(({ account, ...data }): Row => ({ account, key: "", at: PastIds.millisOf(account), data }))
+    )
+
+  /** `rows` selects `key`, `at` and `data` for `m.account`. It needs an index with `key` after the account. */
+  const owned = (rows: string, after: Place | null): Sql<ReadonlyArray<Row>> => {
+    const [account, key] = [after?.account ?? 0n, BigInt(after?.key ?? 0)]
+    return sql<Row>`
+      SELECT m.account, r.key::text, r.at::float8, r.data FROM (
+        SELECT account FROM app_accounts m
+        WHERE ${ownAccounts} AND m.account >= ${account} AND NOT ${sql.literal(isSuspended("m.account"))}
+        ORDER BY account OFFSET 0
+      ) m CROSS JOIN LATERAL (
+        SELECT * FROM (${sql.literal(rows)}) r (key, at, data)
+        WHERE key > CASE WHEN m.account = ${account} THEN ${key}::bigint ELSE 0 END ORDER BY key LIMIT ${rowsMax}
+      ) r ORDER BY m.account, r.key LIMIT ${rowsMax}`
+  }
+
+  const posts = (after: Place | null) =>
+    Effect.gen(function*() {
+      const places = yield* owned("SELECT id, 0, 0 FROM posts WHERE author = m.account AND deleted_at IS NULL", after)
+      const found = yield* postsOf(sql, places.map(({ key }) => BigInt(key) as PostId))
+      const byKey = new Map(found.map((post) => [String(post.id), post]))
+      return places.flatMap((place): ReadonlyArray<Row> => {
+        const post = byKey.get(place.key)
+        return post ? [{ ...place, at: Parts.createdAt(post.id, post.parts), data: dataOf(app, post) }] : []
+      })
+    })
+
+  const pages: Record<Kind, (after: Place | null) => Sql<ReadonlyArray<Row>>> = {
+    person: people,
+    follow: (after) =>
+      owned(
+        "SELECT followee, millis_of(created_at), '{}'::json FROM follows WHERE follower = m.account AND active",
+        after
+      ),
+    post: posts,
+    like: (after) => owned("SELECT post_id, id, '{}'::json FROM likes WHERE account = m.account", after)
+  }
+  return (kind: Kind, after: Place | null) => pages[kind](after)
+}

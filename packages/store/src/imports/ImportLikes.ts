@@ -1,0 +1,64 @@
+/** Writes an app's earlier likes with their counters, and notifies nobody. */
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { Effect } from "effect"
+import type { SqlClient, Statement } from "effect/sql"
+import { int8s, type Sql } from "../db/Statement.ts"
+import { notificationKind } from "../notifications/NotificationWrites.ts"
+import { isInAudience, isOpenToFollowers } from "../posts/AudienceSql.ts"
+import { blockedText } from "../relations/RelationRules.ts"
+
+export interface EarlierLike {
+  readonly account: AccountId
+  readonly post: PostId
+  /** Of the post. */
+  readonly author: AccountId
+}
+
+const given = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>) => sql`
+  unnest(${int8s(likes.map(({ account }) => account))}, ${int8s(likes.map(({ post }) => post))},
+    ${int8s(likes.map(({ author }) => author))}) WITH ORDINALITY AS i (account, post, author, ord)`
+
+/**
+ * Stores notifications that are dismissed already. Each keeps its like from notifying when it arrives from another cell,
+ * and stays when the like is taken back, so that a later import does not restore it. Their ids are negative, so that
+ * no page of notifications has to read past them.
+ */
+const silenced = (sql: SqlClient.SqlClient, likes: Statement.Fragment) => sql`
+  INSERT INTO notifications (id, account, kind, object, from_account, dismissed)
+  SELECT -nextval('notifications_id_seq'), author, ${notificationKind.favourite}::smallint, post, account, true
+  FROM ${likes}
+  WHERE NOT is_remote(author) ORDER BY 2, 4, 5 ON CONFLICT DO NOTHING`
+
+/** For the cell of the posts, before that of the people writes the likes. */
+export const expect = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>): Sql<void> =>
+  Effect.asVoid(silenced(sql, given(sql, likes)))
+
+/**
+ * Returns how many were new. It leaves out likes that were taken back, those of deleted posts, and those across a block.
+ * A post for followers may be liked by somebody who no longer is one.
+ */
+export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>): Sql<number> =>
+  Effect.map(
+    sql<{ count: number }>`
+      WITH post AS MATERIALIZED (
+        SELECT id, author, visibility, parts FROM posts
+        WHERE id = ANY(${int8s(likes.map(({ post }) => post))}) AND deleted_at IS NULL
+      ), wanted AS MATERIALIZED (
+        SELECT i.* FROM ${given(sql, likes)} JOIN post p ON p.id = i.post
+        WHERE (${sql.literal(isOpenToFollowers("p"))} OR ${sql.literal(isInAudience("i.account", "p"))})
+          AND NOT ${sql.literal(blockedText("i.account", "i.author"))}
+          AND NOT EXISTS (SELECT FROM remote_likes r WHERE r.account = i.account AND r.post_id = i.post OFFSET 0)
+          AND NOT EXISTS (
+            SELECT FROM notifications n WHERE n.account = i.author AND n.kind = ${notificationKind.favourite}::smallint
+              AND n.object = i.post AND n.from_account = i.account OFFSET 0)
+      ), made AS (
+        INSERT INTO likes (account, post_id) SELECT account, post FROM wanted ORDER BY ord
+        ON CONFLICT DO NOTHING RETURNING post_id
+      ), silenced AS (${silenced(sql, sql`wanted`)}
+      ), counted AS (
+        INSERT INTO post_counts AS c (post_id, likes) SELECT post_id, count(*) FROM made GROUP BY 1 ORDER BY 1
+        ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes
+      )
+      SELECT count(*)::int FROM made`,
+    ([row]) => row!.count
+  )

@@ -1,0 +1,156 @@
+/** Tests that an export has an app's data, however it was made, and that an empty server gives the same file back. */
+import { assert, inject, it } from "@effect/vitest"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { AppStore } from "@rookery/store/internal/apps/AppStore"
+import { step } from "@rookery/store/internal/archive/Archive"
+import * as Client from "@rookery/store/internal/db/Client"
+import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { parse } from "csv-parse/sync"
+import { Effect, Redacted, References } from "effect"
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { gunzipSync } from "node:zlib"
+import * as Program from "../cluster/Program.ts"
+import * as Deployment from "../datacenters/inProcess/Deployment.ts"
+import * as Fronts from "../datacenters/inProcess/Fronts.ts"
+import { query } from "../datacenters/inProcess/People.ts"
+import { until } from "../datacenters/People.ts"
+import * as Apps from "./AppClient.ts"
+import { exportFrom, follow, importInto, like, linesOf, post } from "./Data.ts"
+
+const longId = "12345678901234567891"
+const awkward = '=1+1; "a",\r\n```\n# b\n```\n\t@ann 鸦 '
+/** More than a page of an export. */
+const many = 1_010
+
+const earlier = [
+  `{"type":"person","id":${longId},"username":"cat","note":"-1","locked":true,"created_at":"2015-03-04"}`,
+  follow(longId, "ann", { created_at: "2016-01-01 10:00:00.123456+00" }),
+  post("old", longId, "2019-05-04", { text: "Archived soup", spoiler_text: "Food", sensitive: false, language: "de" }),
+  post("#older", longId, "2019-05-03", { in_reply_to: "old", visibility: "private", custom: { b: [1], a: "\0" } }),
+  ...Array.from({ length: many }, (_, n) => post(`n${n}`, longId, "2020-01-01")),
+  like("bob", "old"),
+  like("bob", "n1")
+]
+
+const setUp = Effect.gen(function*() {
+  const east = (yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 1, datacenters: 1 })).all[0]!
+  const client = Apps.makeClient(yield* Fronts.serve(east))
+  const olga = yield* Apps.signUp(client, "olga")
+  yield* query(east, "UPDATE accounts SET admin = true, role = 'owner' WHERE username = 'olga'")
+  const app = yield* Apps.add(client, olga, "recipes")
+  const by = (id: string, path: string, json: object = {}, method = "POST") =>
+    client.ok(method, `/api/v1/${path}`, { token: id === "olga" ? olga.token : `${app.server.secret}:${id}`, json })
+  return { east, app, by }
+})
+
+const fill = Effect.fnUntraced(function*({ app, by, east }: Effect.Success<typeof setUp>) {
+  const [ann, , dan] = yield* Effect.forEach(["ann", "bob", "dan"], app.person)
+  const note = `https://example.org/${"a".repeat(600)}`
+  yield* by("ann", "accounts/update_credentials", { display_name: "+Ann", note }, "PATCH")
+  yield* importInto(east, linesOf(earlier))
+  const plain = yield* by("ann", "statuses", { status: awkward })
+  const [mine, yours, strange, deleted] = yield* Effect.forEach(
+    [["ann", "soup"], ["bob", "soup"], ["olga", "soup"], ["ann", "deleted"]],
+    ([id, external_id]) => by(id!, "statuses", { status: `Soup of ${id}`, external_id })
+  )
+  for (const [n, { id }] of [plain, mine, yours, strange, deleted].entries()) {
+    yield* by("bob", "statuses", { status: "Yes", in_reply_to_id: id, external_id: `reply${n}` })
+    yield* by("ann", `statuses/${id}/favourite`)
+  }
+  yield* by("ann", `statuses/${deleted.id}`, {}, "DELETE")
+  yield* by("ann", `statuses/${mine.id}`, { status: "Edited" }, "PUT")
+  yield* by("bob", `statuses/${plain.id}/reblog`)
+  yield* by("bob", "statuses", { status: "Secret", visibility: "direct" })
+  yield* by("bob", "statuses", { status: "Which?", poll: { options: ["a", "b"], expires_in: 3600 } })
+  for (const { id } of [ann.account, strange.account]) yield* by("bob", `accounts/${id}/follow`)
+  yield* by("dan", "statuses", { status: "Spam" })
+  yield* by("olga", `admin/accounts/${dan.account.id}/action`, { type: "suspend" })
+  yield* until(
+    "old posts are archived",
+    Effect.repeat(east.run(step(Snowflake.floorAt(Date.now()))), {
+      until: ({ did }) => ["idle", "busy", "held up"].includes(did)
+    }),
+    ({ did }) => did === "idle"
+  )
+  assert.isNotEmpty(yield* query(east, "SELECT FROM posts WHERE content = 2 AND parts ->> 'externalId' = 'old'"))
+  return plain
+})
+
+/** Imports into an empty server with the command. Returns a function that exports from there. */
+const emptyServerWith = Effect.fnUntraced(function*(content: string) {
+  const url = yield* TestCluster.database(inject("postgresUrl"))
+  yield* Effect.flatMap(AppStore.make, (apps) => apps.add("recipes", { by: null, reason: "" })).pipe(
+    Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" }))
+  )
+  const run = (...args: Array<string>) =>
+    Effect.tap(
+      Program.run("rookery", [...args, "--app", "recipes"], { DATABASE_URL: url }),
+      ({ code, output }) => Effect.sync(() => assert.strictEqual(code, 0, output))
+    )
+  const path = join(yield* Program.folder, "data")
+  writeFileSync(path, content)
+  assert.match((yield* run("import", path)).output, /reading .*100 %[^]*likes: 5 imported/)
+  return (...args: Array<string>) => run("export", ...args)
+})
+
+it.live(
+  "an export has what was imported and what the API made, and is the same after an import",
+  () =>
+    Effect.gen(function*() {
+      const server = yield* setUp
+      const { by, east } = server
+      const plain = yield* fill(server)
+      const { leftOut, text, written } = yield* exportFrom(east, "jsonl")
+      assert.deepStrictEqual(written, { person: 3, follow: 2, post: many + 11, like: 5 })
+      assert.deepInclude(Object.fromEntries(leftOut), {
+        "suspended people, with all that is theirs": 1,
+        "follows that refer to something that is not in the file": 1,
+        "links of replies to posts that are not in the file": 2,
+        "direct messages": 1,
+        "reposts": 1,
+        "polls": 1
+      })
+      assert.notMatch(text, /Secret|Spam|olga/)
+      const lines = text.trimEnd().split("\n").map((line) => JSON.parse(line))
+      const named = (id: string) => lines.find((line) => line.id === id)
+      assert.deepInclude(named(longId), { note: "-1", locked: true, created_at: "2015-03-04T00:00:00.000Z" })
+      assert.deepInclude(named("old"), {
+        text: "Archived soup",
+        spoiler_text: "Food",
+        sensitive: false,
+        language: "de"
+      })
+      assert.deepInclude(named("#older"), { visibility: "private", custom: { b: [1], a: "\0" } })
+      assert.deepInclude(named(`rookery:${plain.id}`), { author: "ann", text: awkward, created_at: plain.created_at })
+      assert.deepInclude(named("soup"), { text: "Edited" })
+      assert.deepInclude(named("reply0"), { in_reply_to: `rookery:${plain.id}` })
+      assert.deepInclude(named("reply2"), { in_reply_to: "soup", in_reply_to_author: "bob" })
+      assert.deepInclude(lines, follow(longId, "ann", { created_at: "2016-01-01T10:00:00.123Z" }))
+      assert.deepInclude(lines, like("ann", "soup", { post_author: "bob" }))
+
+      const csv = (yield* exportFrom(east, "csv")).text
+      for (const cell of parse(csv, { bom: true }).flat()) assert.notMatch(cell, /^\s*[=+@-]/)
+      const again = yield* importInto(east, csv)
+      assert.deepStrictEqual([again.people, again.follows, again.posts, again.likes].map((one) => one.written), [
+        0,
+        0,
+        0,
+        0
+      ])
+
+      // Each format must keep all that the other has.
+      const fromCsv = yield* (yield* emptyServerWith(csv))()
+      assert.strictEqual(fromCsv.stdout, text)
+      assert.match(fromCsv.output, /writing .*100 %[^]*people: 3 exported/)
+      const path = join(yield* Program.folder, "data.csv.gz")
+      yield* (yield* emptyServerWith(text))(path)
+      assert.strictEqual(gunzipSync(readFileSync(path)).toString(), csv)
+
+      // What happens while an export reads is not in it.
+      yield* query(east, "INSERT INTO app_placements (app, spreads) SELECT id, false FROM apps")
+      const slowCell = () => Effect.as(by("ann", "statuses", { status: "Late" }), [])
+      assert.strictEqual((yield* exportFrom(east, "jsonl", slowCell)).text, text)
+    }).pipe(Effect.scoped, Effect.provideService(References.MinimumLogLevel, "Error")),
+  400_000
+)
