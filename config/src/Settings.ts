@@ -149,7 +149,10 @@ const product = {
     doc: "What the server is for, in one or two sentences. If set, the owner cannot change it in the web app"
   }),
   instanceContactEmail,
-  postTextMax: integer("POST_TEXT_MAX", 1, 10_000, { fallback: 500, doc: "Maximum length of a post, in characters" }),
+  postTextMax: integer("POST_TEXT_MAX", 1, 10_000, {
+    fallback: 500,
+    doc: "Maximum length of a post, in characters. Unless it is set, the owner can change it"
+  }),
   registrationsOpen: boolean("REGISTRATIONS_OPEN", {
     fallback: true,
     doc: "Whether strangers may sign up. If false, the owner can only invite people"

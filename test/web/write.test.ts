@@ -35,6 +35,33 @@ const postsOf = async (name: string): Promise<ReadonlyArray<string>> => {
 const picture = () => sharp({ create: { width: 600, height: 400, channels: 3, background: "#47a" } }).png().toBuffer()
 
 describe("a new post", () => {
+  it("is formatted with keys and buttons, has a preview, and keeps its format in an edit", async () => {
+    const { close, page, problems } = await visitAs(site(), "ada", "/write")
+    await field(page).fill("Steps")
+    await page.keyboard.press("Control+A")
+    await page.keyboard.press("Control+B")
+    await page.keyboard.press("Control+End")
+    await page.keyboard.type(`\nfold \`@kenji\` as in [the guide](${site().url}/about)`)
+    await page.getByRole("button", { name: "Formatting" }).click()
+    await page.getByRole("button", { name: "Numbered list" }).click()
+    const preview = page.getByRole("region", { name: "Preview" })
+    await preview.getByRole("listitem").getByText(`(${new URL(site().url).host})`).waitFor()
+    assert.deepStrictEqual(await seriousProblems(page), [])
+    await page.getByLabel("Plain text").check()
+    await preview.waitFor({ state: "detached" })
+    await page.getByLabel("Plain text").uncheck()
+    await page.keyboard.press("Control+Enter")
+    await postWith(page, "the guide").locator("li code").getByText("@kenji").waitFor()
+    await openMenu(page, "the guide")
+    await page.getByRole("menuitem", { name: "Edit", exact: true }).click()
+    assert.match(await field(page).inputValue(), /^\*\*Steps\*\*\n1\. fold/)
+    await field(page).fill("**Stages**\n```\nfold(a)\n  unfold()\n```\n> Slowly\n\n- مرحبا")
+    await page.keyboard.press("Control+Enter")
+    await postWith(page, "Stages").locator("pre").waitFor()
+    assert.deepStrictEqual(problems, [])
+    await close()
+  }, longMillisMax)
+
   it(
     "completes names and hashtags, survives a reload, and shows at once; undo brings text and picture back",
     async () => {

@@ -1,5 +1,6 @@
 /** `rookery posts …` and `rookery reports …` */
 import { load } from "@rookery/config/internal/Load"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
@@ -29,7 +30,7 @@ const remove = Command.make("delete", { id, reason }, ({ id, reason }) =>
         yield* Database.findNats(configuration)
       )
     }
-    yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(post.text, 80))}`)
+    yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(PostText.wordsOf(post), 80))}`)
   }).pipe(AdminLayer.withStores)).pipe(Command.withDescription("Delete any post and its reposts for ever"))
 
 export const posts = Command.make("posts").pipe(

@@ -3,6 +3,7 @@ import type { Configuration } from "@rookery/config/internal/Load"
 import { settings } from "@rookery/config/internal/Settings"
 import type * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Entities from "@rookery/entities/internal/Settings"
+import * as PostLength from "@rookery/front/internal/features/formatting/PostLength"
 import { defaultLimits, type FrontSettings } from "@rookery/front/internal/Settings"
 import type * as GraphJob from "@rookery/graph/internal/jobs/GraphJob"
 import { Effect } from "effect"
@@ -156,9 +157,8 @@ const isAddress = (item: string): boolean => /[.:]/.test(item)
 export const publicUrlOf = ({ host, port, publicUrl }: Pick<Configuration, "host" | "port" | "publicUrl">): string =>
   withoutSlash(publicUrl ?? urlOf(host, port))
 
-/** The default grows with the length of posts: in a url-encoded form, the longest emoji takes 105 bytes. */
 const bodyLimit = ({ bodyBytesMax, postTextMax }: Configuration): number =>
-  bodyBytesMax === defaultLimits.bodyBytesMax ? Math.max(bodyBytesMax, 110 * postTextMax) : bodyBytesMax
+  PostLength.bodyBytesMax(bodyBytesMax, postTextMax)
 
 const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
   const { instanceTitle, smtpFrom: from, smtpUrl } = configuration
@@ -203,6 +203,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   linkPreviews: configuration.linkPreviews,
   pushTokenSecret: configuration.pushTokenSecret && Effect.succeed(configuration.pushTokenSecret),
   postCharactersMax: configuration.postTextMax,
+  isPostLengthFixed: configuration.given.has("postTextMax"),
   video: {
     ffmpegPath: configuration.ffmpegPath,
     atOnce: configuration.videoConversions,

@@ -29,6 +29,7 @@ import * as AppTokens from "./features/apps/AppTokens.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
 import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
 import * as Community from "./features/community/Community.ts"
+import * as PostLength from "./features/formatting/PostLength.ts"
 import * as GroupLookupLive from "./features/groups/GroupLookupLive.ts"
 import * as GroupMedia from "./features/groups/GroupMedia.ts"
 import * as Instance from "./features/instance/Instance.ts"
@@ -208,7 +209,7 @@ export const serve = (
       addressOf,
       metrics: RouteMetrics.make(),
       peers,
-      limits,
+      limits: PostLength.requestLimits(instance.settings),
       overload,
       errorPage: StepPages.forUnreachable(instance.settings),
       uploads: Upload.make({

@@ -72,6 +72,8 @@ export interface FrontSettings extends Addresses {
   readonly rateLimits?: RequestLimits
   /** Maximum number of characters in a post, content warning included. */
   readonly postCharactersMax: number
+  /** Whether the environment sets it. Otherwise the owner can. */
+  readonly isPostLengthFixed?: boolean
   /** Read it with `VideoSettings.of`, which has the defaults. */
   readonly video?: Partial<VideoSettings>
   /** The weights of the "For you" timeline. The defaults apply unless set. */

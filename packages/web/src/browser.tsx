@@ -9,6 +9,7 @@ import "./styles/longPictures.css"
 import "./styles/pages.css"
 import "./styles/people.css"
 import "./styles/write.css"
+import "./styles/formatting.css"
 import "./styles/timelines.css"
 import {
   type DehydratedState,

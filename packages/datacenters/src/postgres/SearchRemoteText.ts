@@ -2,6 +2,7 @@
  * Adds the texts of remote posts to the search index. SearchIndex.ts creates their rows without text, and the caller
  * fetches the texts. This holds the lock of the index, so that no other process changes the same rows.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { textLocations } from "@rookery/store/internal/archive/Reader"
 import { int8s, storable } from "@rookery/store/internal/db/Statement"
@@ -23,9 +24,10 @@ export const postsWithoutText = (
     SELECT post_id AS id, version FROM post_search WHERE words_at = ${datacenter}::smallint AND post_id >= ${since}
     ORDER BY post_id DESC LIMIT ${limit}`
 
-const filled = (row: Row, { language, media, mentions, spoiler, text }: PostContent): Row => ({
+const filled = (row: Row, { language, media, mentions, parts, spoiler, text }: PostContent): Row => ({
   ...row,
   text: storable(text),
+  format: PostText.formatOf({ parts }),
   spoiler: storable(spoiler),
   language,
   mentions: mentions.map(({ id, username }) => ({ id: String(id), username: storable(username) })),

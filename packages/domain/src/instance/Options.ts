@@ -75,6 +75,12 @@ export const definitions = {
   for_you: flag(true, 'Whether members have the ranked timeline "For you"'),
   for_you_learning: flag(true, 'Whether "For you" learns its time scales and weights from the server\'s history'),
   trends_need_review: flag(false, "Whether only what a moderator has approved may trend"),
+  formatting: flag(true, "Whether posts that are sent with `content_type=text/markdown` are formatted"),
+  post_characters_max: wholeNumber(
+    0,
+    10_000,
+    "The length of posts, unless `POST_TEXT_MAX` is set. 0 restores the default"
+  ),
   members_only: flag(false, "Whether nothing is readable without logging in"),
   suggested_accounts: accountIds(suggestedAccountsMax, "Ids of the accounts that are suggested first, in this order"),
   owner_checklist: flag(true, "Whether the owner's Home shows the steps that a new server needs")

@@ -1,8 +1,9 @@
 /** Decides which link of a post gets a preview. */
+import * as PostText from "../formatting/PostText.ts"
 import * as Snowflake from "../ids/Snowflake.ts"
 import * as Parts from "../posts/Parts.ts"
 import type { Post } from "../posts/Post.ts"
-import * as TextTokens from "../text/TextTokens.ts"
+import type * as TextTokens from "../text/TextTokens.ts"
 import { type Card, lengthsMax } from "./Card.ts"
 
 /** A post or a profile of this server. */
@@ -14,6 +15,7 @@ export type Link = OwnLink | { readonly kind: "page"; readonly url: string }
 
 type Linking = Pick<Post, "media" | "parts" | "text">
 
+/** As `PostText.read` returns them. */
 type Tokens = ReadonlyArray<TextTokens.Part>
 
 const isTracking = (parameter: string): boolean => /^(?:utm_[a-z]+|fbclid|gclid|mc_eid|msclkid)=/.test(parameter)
@@ -33,10 +35,11 @@ const ownLinkOf = ({ pathname }: URL): OwnLink | undefined => {
 }
 
 /** A post with attachments or a quote has no preview, since they take its place. */
-const urlsOf = ({ media, text }: Linking, { quote }: Parts.Parts, tokens: Tokens): ReadonlyArray<URL> =>
-  media.length > 0 || quote !== undefined
-    ? []
-    : tokens.flatMap(({ end, kind, start }) => kind === "link" ? [new URL(text.slice(start, end))] : [])
+const urlsOf = (post: Linking, { quote }: Parts.Parts, tokens: Tokens): ReadonlyArray<URL> => {
+  if (post.media.length > 0 || quote !== undefined) return []
+  const words = PostText.wordsOf(post)
+  return tokens.flatMap(({ end, kind, start }) => kind === "link" ? [new URL(words.slice(start, end))] : [])
+}
 
 const partsOf = ({ parts }: Linking): Parts.Parts => parts === undefined ? {} : Parts.read(parts)
 
@@ -44,7 +47,7 @@ const partsOf = ({ parts }: Linking): Parts.Parts => parts === undefined ? {} : 
 export const linksOf = (
   post: Linking,
   ownHost: string,
-  tokens: Tokens = TextTokens.parse(post.text)
+  tokens: Tokens = PostText.read(post).tokens
 ): ReadonlyArray<Link> =>
   urlsOf(post, partsOf(post), tokens).flatMap((parsed): ReadonlyArray<Link> | Link => {
     if (parsed.host === ownHost) return ownLinkOf(parsed) ?? []
@@ -64,7 +67,7 @@ export const linkOf = (post: Linking, ownHost: string, tokens?: Tokens): Link | 
 export const targetOf = (
   post: Linking,
   { link }: Card,
-  tokens: Tokens = TextTokens.parse(post.text)
+  tokens: Tokens = PostText.read(post).tokens
 ): string | undefined => {
   const posted = urlsOf(post, {}, tokens).find((url) => normalised(url) === link)
   return posted && link + posted.hash

@@ -24,6 +24,8 @@ const fields = {
   custom: Schema.String,
   /** An app's own id for the post (ExternalIds.ts). It never changes. */
   externalId: Schema.String,
+  /** How its text is read (formatting/PostText.ts). Without it, the text is plain. */
+  format: Schema.Literal("markdown"),
   /** The group that the post is in. It never changes. SQL reads it too (store/posts/AudienceSql.ts). */
   group: AccountId,
   /** The people whom a post in a private group mentions. Unlike `Post.mentions`, they get no access by it. */

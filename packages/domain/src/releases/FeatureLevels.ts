@@ -16,6 +16,8 @@ export const features = {
   growingTopology: 1,
   /** Records its level, and tells other datacenters. */
   featureLevels: 2,
+  /** Reads the Markdown of posts, so that a name in code is no mention. */
+  formatting: 2,
   /** Tells a group's join link from an invitation to the server, which anybody could sign up with. */
   joinLinks: 2,
   /** Knows that ids of `formerMachines` in the topology stay with their datacenter. */

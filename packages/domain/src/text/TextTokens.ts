@@ -152,12 +152,21 @@ export const tagsOf = (text: string): ReadonlyArray<string> => tagsAmong(parse(t
 export const isLocal = (item: Part, host: string): boolean =>
   item.kind === "mention" && (item.domain === undefined || item.domain === host)
 
-/** Returns the usernames of `host` that a text mentions, in lower case and without duplicates. */
-export const namesOf = (text: string, host: string): ReadonlyArray<string> => {
+/** Returns the usernames of `host` among the parts of a text, in lower case and without duplicates. */
+export const namesAmong = (parts: ReadonlyArray<Part>, host: string): ReadonlyArray<string> => {
   const found = new Set<string>()
-  for (const item of parse(text)) if (item.kind === "mention" && isLocal(item, host)) found.add(item.name.toLowerCase())
+  for (const item of parts) if (item.kind === "mention" && isLocal(item, host)) found.add(item.name.toLowerCase())
   return [...found].slice(0, mentionsMax)
 }
+
+export const namesOf = (text: string, host: string): ReadonlyArray<string> => namesAmong(parse(text), host)
+
+/** Returns the names, in lower case, that begin a line or follow a space. */
+export const namesSetApart = (text: string, parts: ReadonlyArray<Part>): ReadonlyArray<string> =>
+  parts.flatMap((item) => {
+    const isApart = text[item.start] === "@" && (text[item.start - 1] ?? "").trim() === ""
+    return item.kind === "mention" && item.domain === undefined && isApart ? [item.name.toLowerCase()] : []
+  })
 
 /** What `namesAfterEdit` needs to know of the post before the edit. */
 export interface EditedPost {
@@ -175,9 +184,6 @@ export const namesAfterEdit = (text: string, host: string, before: EditedPost): 
   if (before.visibility === "public" || before.visibility === "unlisted") return namesOf(text, host)
   const plain = new Set(parse(before.text).flatMap((item) => item.kind === "mention" ? [item.name.toLowerCase()] : []))
   for (const { username } of before.mentions) plain.delete(username.toLowerCase())
-  for (const item of parse(text)) {
-    const isApart = text[item.start] === "@" && (text[item.start - 1] ?? "").trim() === ""
-    if (item.kind === "mention" && item.domain === undefined && isApart) plain.delete(item.name.toLowerCase())
-  }
+  for (const name of namesSetApart(text, parse(text))) plain.delete(name)
   return namesOf(text, host).filter((name) => !plain.has(name))
 }

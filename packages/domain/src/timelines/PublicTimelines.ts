@@ -1,6 +1,6 @@
 /** The public timeline and the hashtag timelines. A string names each of them: `*` or `#tag`. */
+import * as PostText from "../formatting/PostText.ts"
 import type { Post, Visibility } from "../posts/Post.ts"
-import * as TextTokens from "../text/TextTokens.ts"
 
 export const publicTimeline = "*"
 
@@ -35,7 +35,7 @@ export const forPostWithTags = (post: TimelinePost, tags: ReadonlyArray<string>)
 }
 
 /** The same for a post with its text, which contains the tags. */
-export const forPost = (post: Post): ReadonlyArray<string> => forPostWithTags(post, TextTokens.tagsOf(post.text))
+export const forPost = (post: Post): ReadonlyArray<string> => forPostWithTags(post, PostText.tagsOf(post))
 
 /** The shard that holds a timeline, from 1 to `shardCount`. Hashes its name with FNV-1a over the code units. */
 export const shardOf = (timeline: string, shardCount: number): number => {

@@ -158,7 +158,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
             return yield* Effect.fail(tooManyEdits)
           }
           const written = yield* Effect.catchTag(
-            posts.edit(id, post.version, change),
+            posts.edit(id, post.version, { ...change, partsBefore: post.parts }),
             "NoMedia",
             () => Effect.fail(new Refused({ reason: Media.unusable }))
           )

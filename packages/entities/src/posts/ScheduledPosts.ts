@@ -6,6 +6,7 @@
  * A singleton would take seconds to move after a crash, and all posts due in that time would be late. The database's
  * clock decides when a post is due.
  */
+import * as FormattedAddressing from "@rookery/domain/internal/formatting/FormattedAddressing"
 import * as Addressing from "@rookery/domain/internal/groups/Addressing"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
@@ -53,7 +54,7 @@ const isFinal = (error: unknown): error is NotFound | Refused =>
  */
 const missesItsGroup = Effect.fnUntraced(function*(store: ScheduledPostStore["Service"], draft: PostDraft) {
   if (Groups.of(draft) !== null || Audience.meansMessage(draft.visibility)) return false
-  const { first } = Addressing.namesOf(draft, "")
+  const { first } = FormattedAddressing.namesOf(draft, "")
   if (first.length === 0) return false
   const { named } = Addressing.resolve({ first, unclear: [] }, yield* store.groupsNamed(first))
   return named?.visibility === "private" &&

@@ -2,11 +2,11 @@
  * The compact form of rendered posts in the cache: one object and one string each. The full form has eleven objects,
  * and the garbage collector would visit them for each of a hundred thousand posts.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as PostBytes from "./PostBytes.ts"
 
@@ -79,7 +79,7 @@ class CompactPost implements StatusJson.RenderedPost {
     return this.unpacked().username
   }
   get tags(): ReadonlyArray<string> {
-    return TextTokens.tagsOf(this.post.text)
+    return PostText.tagsOf(this.post)
   }
   get head(): string {
     return this.bytes.slice(this.headAt)

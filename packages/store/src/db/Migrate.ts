@@ -86,6 +86,7 @@ import appCells from "./migrations/0110_app_cells.ts"
 import appMessages from "./migrations/0111_app_messages.ts"
 import replyRules from "./migrations/0112_reply_rules.ts"
 import webhookPauses from "./migrations/0113_webhook_pauses.ts"
+import formattingStaysOff from "./migrations/0114_formatting_stays_off.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -173,7 +174,8 @@ const migrations = {
   "0110_app_cells": appCells,
   "0111_app_messages": appMessages,
   "0112_reply_rules": replyRules,
-  "0113_webhook_pauses": webhookPauses
+  "0113_webhook_pauses": webhookPauses,
+  "0114_formatting_stays_off": formattingStaysOff
 }
 
 const table = "rookery_migrations"

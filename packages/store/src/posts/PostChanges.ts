@@ -1,9 +1,9 @@
 /** Edits and deletions of posts. Locks are taken in the same order as in publishing: authors, posts, counters. */
 import type { PgTypes } from "@effect/sql-pg"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/internal/media/Media"
 import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
@@ -125,7 +125,8 @@ export const mediaUnavailable = "no media"
 export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, change: EditChange) =>
   Effect.gen(function*() {
     const names = texts((change.mentions ?? []).map(storable))
-    const tags = texts(TextTokens.tagsOf(storable(change.text)))
+    const parts = change.parts === undefined ? change.partsBefore : change.parts
+    const tags = texts(PostText.tagsOf({ text: storable(change.text), parts }))
     const [queued] = yield* sql<OutboxId>`
       WITH fence AS MATERIALIZED (
         SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts

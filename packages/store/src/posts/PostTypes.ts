@@ -61,6 +61,8 @@ export interface EditChange {
   readonly poll?: PollDraft | null
   /** All parts of the edited post, unknown keys included. Null removes them. If missing, they stay. */
   readonly parts?: PartsBlob | null
+  /** Those of the version that is changed. If they stay, they have the format of the new text. */
+  readonly partsBefore?: PartsBlob | undefined
 }
 
 /** Nothing was written, because a picture belongs to somebody else, is not stored, or is in another post. */

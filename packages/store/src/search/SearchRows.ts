@@ -2,7 +2,8 @@
  * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
  * `search_progress`.
  */
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import type * as Formats from "@rookery/domain/internal/formatting/Formats"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
@@ -21,6 +22,7 @@ export interface Row {
   readonly visibility: number
   readonly version: number
   readonly text: string
+  readonly format?: Formats.Format
   readonly spoiler: string
   readonly sensitive: boolean
   readonly language: string | null
@@ -62,7 +64,7 @@ export const isIndexedHere = `(${Share.isIn("unasked", "p.id")} OR ${isInPrivate
 
 const selectRows = `
   SELECT p.id, p.author, p.visibility, p.version, p.text, p.spoiler, p.sensitive, p.language, p.mentions, p.media,
-    ${pollOptionsOf("p")} AS "pollOptions",
+    ${pollOptionsOf("p")} AS "pollOptions", coalesce(p.parts ->> 'format', 'plain') AS format,
     p.reply_to IS NOT NULL AS "isReply", p.media IS NOT NULL AS "hasMedia", p.content, ${chunkColumn},
     p.deleted_at IS NOT NULL OR p.repost_of IS NOT NULL AS "isGone", NOT ${isIndexedHere} AS "isAsked",
     EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed", ${isMessage("p")} AS "isMessage",
@@ -88,7 +90,7 @@ const searched = (row: Row) => ({
   ...row,
   otherTexts: [...(row.pollOptions ?? []), ...(row.media ?? []).map(({ description }) => description ?? "")],
   storedTags: row.storedTags ?? null,
-  tags: row.isGone ? [] : row.announcedTags ?? TextTokens.tagsOf(row.text),
+  tags: row.isGone ? [] : row.announcedTags ?? PostText.tagsOf(row),
   mentioned: (row.mentions ?? []).map(({ username }) => username)
 })
 

@@ -1,7 +1,7 @@
 /**
  * The table `tags`, which counts the public posts of each hashtag and keeps its spelling, and the search for hashtags.
  */
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { int8s, texts } from "../db/Statement.ts"
@@ -33,17 +33,16 @@ const recentChangesMax = 200
 const prefixEnd = "\u{10ffff}"
 
 /** Returns how a text writes each of its hashtags, the first time. */
-const spellingsIn = (text: string): ReadonlyMap<string, string> =>
+const spellingsIn = (post: PostText.Source): ReadonlyMap<string, string> =>
   new Map(
-    TextTokens.parse(text).toReversed().flatMap((part) =>
+    PostText.read(post).tokens.toReversed().flatMap((part) =>
       part.kind === "tag" ? [[part.tag, part.written] as const] : []
     )
   )
 
 /** A public post. Its text is empty if it is not in this datacenter. */
-export interface TaggedPost {
+export interface TaggedPost extends PostText.Source {
   readonly id: bigint
-  readonly text: string
   readonly tags: ReadonlyArray<string>
 }
 
@@ -55,9 +54,10 @@ interface Use {
 
 const usesOf = (posts: ReadonlyArray<TaggedPost>): ReadonlyMap<string, Use> => {
   const uses = new Map<string, Use>()
-  for (const { id, tags, text } of posts) {
+  for (const post of posts) {
+    const { id, tags } = post
     if (tags.length === 0) continue
-    const spellings = spellingsIn(text)
+    const spellings = spellingsIn(post)
     for (const tag of tags) {
       const use = uses.get(tag) ?? { posts: 0n, spelling: null, spelledIn: null }
       const spelling = spellings.get(tag)
@@ -107,7 +107,7 @@ export const tagsBeginning = (
  */
 export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: number): Sql<ReadonlyArray<SpelledTag>> =>
   Effect.map(
-    sql<{ tag: string; text: string | null }>`
+    sql<{ tag: string; text: string | null; parts: string | null }>`
       WITH used AS MATERIALIZED (
         (SELECT post_id, tag, visibility FROM post_tags WHERE post_id > (SELECT posts_to FROM search_progress)
           ORDER BY post_id DESC LIMIT ${recentUsesMax})
@@ -119,8 +119,11 @@ export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: numb
         WHERE ${sql.literal(isPublic())} AND starts_with(tag, ${prefix}) GROUP BY tag ORDER BY posts DESC, tag
           LIMIT ${limit}
       )
-      SELECT f.tag, (SELECT text FROM posts WHERE id = f.first) AS text FROM found f ORDER BY f.posts DESC, f.tag`,
-    (rows) => rows.map(({ tag, text }) => ({ tag, spelling: spellingsIn(text ?? "").get(tag) ?? tag }))
+      SELECT f.tag, (SELECT text FROM posts WHERE id = f.first) AS text,
+        (SELECT parts::text FROM posts WHERE id = f.first) AS parts
+      FROM found f ORDER BY f.posts DESC, f.tag`,
+    (rows) =>
+      rows.map(({ parts, tag, text }) => ({ tag, spelling: spellingsIn({ text: text ?? "", parts }).get(tag) ?? tag }))
   )
 
 export const spellingsOf = (sql: SqlClient.SqlClient, tags: ReadonlyArray<string>): Sql<ReadonlyArray<SpelledTag>> =>

@@ -2,21 +2,20 @@
  * Converts posts and searches to Postgres full-text search: a `tsvector` for each post, and a `tsquery` for each
  * search.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { Media } from "@rookery/domain/internal/media/Media"
 import * as IndexTerms from "@rookery/domain/internal/search/IndexTerms"
 import type { Condition } from "@rookery/domain/internal/search/SearchQuery"
 import * as SearchText from "@rookery/domain/internal/search/SearchText"
 import * as Alphabets from "@rookery/domain/internal/text/Alphabets"
 import * as Letters from "@rookery/domain/internal/text/Letters"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { SqlClient, Statement } from "effect/sql"
 import { storable } from "../db/Statement.ts"
 
 /** The parts of a post that are searched. */
-export interface SearchedPost {
+export interface SearchedPost extends PostText.Source {
   readonly id: bigint
   readonly author: bigint
-  readonly text: string
   readonly spoiler: string
   /** Options of the poll, and descriptions of the pictures. */
   readonly otherTexts: ReadonlyArray<string>
@@ -62,7 +61,7 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
   ...post.tags.map(IndexTerms.tag),
   ...post.mentioned.map(IndexTerms.mention),
   ...languagesOf(post.language).map(IndexTerms.language),
-  ...(TextTokens.parse(post.text).some((part) => part.kind === "link") ? [IndexTerms.link] : []),
+  ...(PostText.read(post).tokens.some((part) => part.kind === "link") ? [IndexTerms.link] : []),
   ...(post.hasMedia ? [IndexTerms.media] : []),
   ...clipTermsOf(post.media ?? []),
   ...(post.isReply ? [IndexTerms.reply] : []),
@@ -82,7 +81,7 @@ export const vectorOf = (post: SearchedPost): string => {
   }
   const language = languagesOf(post.language).at(-1)?.toLowerCase() ?? ""
   let start = 1
-  for (const text of [post.spoiler, post.text, ...post.otherTexts]) {
+  for (const text of [post.spoiler, PostText.wordsOf(post), ...post.otherTexts]) {
     const found = SearchText.wordsOf(text, start)
     for (const { isTail, letter, marked, place, word } of found) {
       if (marked === undefined) add(word, place)

@@ -1,4 +1,4 @@
-/** Tests the options that keep the behaviour of a release: no confirmation of addresses, and a fixed "For you". */
+/** Tests the options that keep the behaviour of a release: no confirmation of addresses, a fixed "For you", no formatting. */
 import { assert, it } from "@effect/vitest"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -17,13 +17,13 @@ const tied = { name: "related_posts_tied", value: "true", version: 0n }
 const options = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
   SELECT name, value::text, changed_at AS version
   FROM server_options LEFT JOIN replicated_rows ON table_name = 'server_options' AND key->>'name' = name
-  ORDER BY name`)
+  ORDER BY name COLLATE "C"`)
 
 it.live.each(
   [
-    [["0053_account_moves"], [off("confirm_emails"), tied]],
-    [["0068_for_you"], [off("for_you_learning"), tied]],
-    [["0068_for_you", "0097_webhooks"], [off("for_you_learning")]]
+    [["0053_account_moves"], [off("confirm_emails"), off("formatting"), tied]],
+    [["0068_for_you"], [off("for_you_learning"), off("formatting"), tied]],
+    [["0068_for_you", "0097_webhooks"], [off("for_you_learning"), off("formatting")]]
   ] as const
 )(
   "a database and a backup of %s keep their behaviour",

@@ -146,6 +146,8 @@ export interface ServerSettings extends Readonly<Record<ServerSetting, string>>,
   /** Whether the environment forbids the modes of sign-up that admit strangers. */
   readonly signUpLimited: boolean
   readonly sendsMail: boolean
+  /** Whether the environment sets the length of posts. */
+  readonly postCharactersFixed: boolean
 }
 
 export const serverSettingsQuery = (call: CallAdmin) =>

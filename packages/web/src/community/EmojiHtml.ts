@@ -20,12 +20,12 @@ export const partsOf = <A>(text: string, emojis: ReadonlyArray<Emoji>, show: (em
 const tagOf = (emoji: Emoji): string =>
   `<img class="custom-emoji" src="${urlOf(emoji).replaceAll('"', "%22")}" alt=":${emoji.shortcode}:" loading="lazy">`
 
-/** For HTML from the server. Links and attributes stay as they are. */
+/** For HTML from the server. Links, code and attributes stay as they are. */
 export const withEmoji = (html: string, emojis: ReadonlyArray<Emoji>): string => {
   if (emojis.length === 0) return html
-  let isInLink = false
+  let depth = 0
   return html.split(/(<[^<>]*>)/).map((part, i) => {
-    if (part.startsWith("<a ") || part === "</a>") isInLink = part !== "</a>"
-    return i % 2 === 1 || isInLink ? part : partsOf(part, emojis, tagOf).join("")
+    if (/^<\/?(?:a|code)[ >]/.test(part)) depth += part[1] === "/" ? -1 : 1
+    return i % 2 === 1 || depth > 0 ? part : partsOf(part, emojis, tagOf).join("")
   }).join("")
 }

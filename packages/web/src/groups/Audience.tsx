@@ -1,4 +1,5 @@
 /** Tells the composer who will see a draft, by the rules of the server (front's `groups/GroupInput.ts`). */
+import * as FormattedAddressing from "@rookery/domain/internal/formatting/FormattedAddressing"
 import * as Addressing from "@rookery/domain/internal/groups/Addressing"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
@@ -10,7 +11,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useQuoted } from "../quotes/DraftQuote.tsx"
 import { useWords } from "../words/Words.ts"
-import type { Draft, Part, Visibility } from "../write/drafts/Draft.ts"
+import { type Draft, formatSent, type Part, type Visibility } from "../write/drafts/Draft.ts"
 import { isBlank, partsOf } from "../write/drafts/ThreadParts.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { type Group, groupOf, isMember } from "./Group.ts"
@@ -34,9 +35,11 @@ export interface Audience {
 }
 
 /** A content warning without a text or pictures becomes the text. */
-const namesIn = ({ pictures, text, warning = "" }: Part, host: string): Addressing.Names =>
-  Addressing.namesOf(
-    text.trim() === "" && pictures.length === 0 ? { text: warning, spoiler: "" } : { text, spoiler: warning },
+const namesIn = (draft: Draft, { pictures, text, warning = "" }: Part, host: string): Addressing.Names =>
+  FormattedAddressing.namesOf(
+    text.trim() === "" && pictures.length === 0
+      ? { text: warning, spoiler: "" }
+      : { text, spoiler: warning, format: formatSent(draft, text) },
     host
   )
 
@@ -50,8 +53,11 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
   const isPublished = published !== undefined
   // The server refuses a post that addresses any other group.
   const addressed = partsOf(draft).filter((part) => !isBlank(part)).map((part) => {
-    const names = Addressing.inReplyTo(namesIn(part, host), parent?.mentions ?? [])
-    return Addressing.resolve(isPublished ? Addressing.addedBy(names, namesIn(published, host)) : names, mine)
+    const names = Addressing.inReplyTo(namesIn(draft, part, host), parent?.mentions ?? [])
+    return Addressing.resolve(
+      isPublished ? Addressing.addedBy(names, namesIn(published, published, host)) : names,
+      mine
+    )
   })
   const named = addressed[0]?.named
   const quoted = useQuoted(draft).data

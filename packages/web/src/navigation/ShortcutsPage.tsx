@@ -1,10 +1,14 @@
 /** Lists the keyboard shortcuts of `navigation/Keys.ts`. */
 import type { ReactNode } from "react"
+import { markNames, marks } from "../formatting/Marks.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
+import { useTexts } from "../words/Areas.ts"
+import { formatting } from "../words/en/community/formatting.ts"
 import { useWords } from "../words/Words.ts"
 
 export default function ShortcutsPage(): ReactNode {
   const words = useWords()
+  const texts = useTexts("formatting", formatting)
   const meanings = {
     j: words.nextPost,
     k: words.previousPost,
@@ -15,6 +19,9 @@ export default function ShortcutsPage(): ReactNode {
     ".": words.showNew,
     n: words.write.title,
     "Ctrl + Enter": words.write.post,
+    ...Object.fromEntries(
+      markNames.map((name) => [`Ctrl + ${marks[name].keys.replace("+", " + ")}`, texts.marks[name]])
+    ),
     "/": words.search,
     "?": words.keys
   }

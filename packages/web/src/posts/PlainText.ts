@@ -1,14 +1,15 @@
 /**
- * Turns the HTML of posts into plain text. The server makes that HTML, so it has only paragraphs, line breaks, links
- * and five entities.
+ * Turns the HTML of posts into plain text. The server makes that HTML, so its tags are known, and it has five
+ * entities.
  */
+import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" }
 
 export const plainText = (html: string): string =>
-  withoutQuoteLink(html).replaceAll(/<\/p><p>|<br ?\/?>/g, "\n").replaceAll(/<[^<>]*>/g, "").replaceAll(
+  flattened(withoutQuoteLink(html)).replaceAll(/<\/p><p>|<br ?\/?>/g, "\n").replaceAll(/<[^<>]*>/g, "").replaceAll(
     /&(amp|lt|gt|quot|#39);/g,
     (_, name: string) => entities[name]!
   )

@@ -10,14 +10,14 @@ import { directionOfHtml, withDirections } from "./Direction.ts"
 const linesMax = 12
 const charactersPerLine = 60
 
-/** Estimates the lines of a text from its HTML, which contains only paragraphs, line breaks and links. */
+/** Estimates the lines of a text from its HTML. */
 const linesOf = (html: string): number =>
-  html.split(/<br \/>|<br>|<\/p>/).reduce(
+  html.split(/<br \/>|<br>|<\/(?:p|pre|li)>|\n/).reduce(
     (lines, part) => lines + Math.ceil(part.replaceAll(/<[^<>]*>/g, "").length / charactersPerLine),
     0
   )
 
-/** The server makes the HTML from plain text, so it contains nothing that others wrote as HTML. */
+/** The server writes every tag itself, so the HTML contains nothing that others wrote as HTML. */
 export const PostText = ({ isWhole = false, post }: { readonly post: Post; readonly isWhole?: boolean }): ReactNode => {
   const words = useWords()
   const [isOpen, setOpen] = useState(isWhole || isServer)

@@ -1,6 +1,7 @@
 /** The texts of the app in Arabic. Actions are nouns, so that they fit men and women. */
 import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
+import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
@@ -510,6 +511,7 @@ export const ar: Required<Words> = {
   areas: {
     admin,
     community,
+    formatting,
     forYou,
     groups,
     insights,

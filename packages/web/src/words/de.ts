@@ -4,6 +4,7 @@
  */
 import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
+import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
@@ -416,6 +417,7 @@ export const de: Required<Words> = {
   areas: {
     admin,
     community,
+    formatting,
     forYou,
     groups,
     insights,

@@ -1,6 +1,7 @@
 /** The texts of the app in English. Other languages have the same fields. */
 import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
+import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
@@ -405,6 +406,7 @@ export const en = {
 export type AreaTexts = WordsOf<{
   admin: typeof admin
   community: typeof community
+  formatting: typeof formatting
   forYou: typeof forYou
   groups: typeof groups
   insights: typeof insights

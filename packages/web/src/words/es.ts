@@ -6,6 +6,7 @@
 import type { Words } from "./en.ts"
 import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
+import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
@@ -416,6 +417,7 @@ export const es: Required<Words> = {
   areas: {
     admin,
     community,
+    formatting,
     forYou,
     groups,
     insights,

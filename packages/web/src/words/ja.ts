@@ -3,6 +3,7 @@ import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
+import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
@@ -407,6 +408,7 @@ export const ja: Required<Words> = {
   areas: {
     admin,
     community,
+    formatting,
     forYou,
     groups,
     insights,

@@ -3,6 +3,7 @@ import type { Words } from "./en.ts"
 import { counted } from "./Grammar.ts"
 import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
+import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
@@ -402,6 +403,7 @@ export const zh: Required<Words> = {
   areas: {
     admin,
     community,
+    formatting,
     forYou,
     groups,
     insights,

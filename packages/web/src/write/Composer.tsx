@@ -6,6 +6,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import type { SignedIn } from "../auth/Accounts.ts"
 import { ConfirmRecipients } from "../conversations/ConfirmRecipients.tsx"
+import { useFormatTools } from "../formatting/FormatTools.tsx"
 import { AudienceNote, useAudience } from "../groups/Audience.tsx"
 import { PictureList } from "../media/PictureList.tsx"
 import { usePictures } from "../media/usePictures.ts"
@@ -87,6 +88,13 @@ export const Composer = (
   const [currentId, setCurrent] = useState(parts.at(-1)!.id)
   const current = parts.find(({ id }) => id === currentId) ?? parts[0]!
   const field = useRef<HTMLTextAreaElement>(null)
+  const formatTools = useFormatTools({
+    isOffered: defaults.format !== undefined || (isPublished && start.format === "markdown"),
+    format: whole.format,
+    text: current.text,
+    field,
+    onFormat: (format) => change({ format })
+  })
 
   const isWritten = JSON.stringify(draft) !== JSON.stringify(start)
   const mayPost = !isSending && pictures.uploads.length === 0 && isWritten && isReady(draft, limits, now) &&
@@ -197,7 +205,9 @@ export const Composer = (
           <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
           {isInline ? button : <PolicyChoice draft={whole} onChange={change} />}
         </div>
+        {formatTools.panel}
         <Toolbar
+          formatButton={formatTools.button}
           draft={draft}
           part={current}
           field={field}

@@ -1,4 +1,5 @@
 /** Checks whom a direct post would reach, before anything of its thread is sent. */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { Account, Api } from "../api/Api.ts"
 import { recipientsIn, withoutMentions } from "../conversations/Recipients.ts"
 import type { Draft } from "./drafts/Draft.ts"
@@ -20,7 +21,9 @@ export const checkRecipients = async (
 ): Promise<Question | "nobody" | undefined> => {
   if (draft.visibility !== "direct") return undefined
   const written = partsOf(draft).filter((part) => !isBlank(part))
-  const reached = await Promise.all(written.map(({ text }) => recipientsIn(api, text, me, host)))
+  const namesIn = (text: string): string =>
+    PostText.namesOf({ text, format: draft.format }, host).map((name) => `@${name}`).join(" ")
+  const reached = await Promise.all(written.map(({ text }) => recipientsIn(api, namesIn(text), me, host)))
   if (reached.some((people) => people.length === 0)) return "nobody"
   const isConfirmed = ({ id }: Account): boolean => draft.recipients?.includes(id) === true
   const accounts = [...new Map(reached.flat().filter((one) => !isConfirmed(one)).map((one) => [one.id, one])).values()]

@@ -5,7 +5,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
 import { instanceQuery, postQuery } from "../api/Queries.ts"
 import { myGroupsQuery } from "../groups/Queries.ts"
-import { type Draft, draftOf, pictureOf, type Visibility, writtenText } from "./drafts/Draft.ts"
+import { type Draft, draftOf, formatOfStored, pictureOf, type Visibility, writtenText } from "./drafts/Draft.ts"
 import { localTime } from "./drafts/Schedule.ts"
 
 export const preferencesQuery = (api: Api) =>
@@ -112,6 +112,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
         params as unknown as ScheduledParams
       return {
         text: writtenText(params),
+        format: formatOfStored(params, writtenText(params)),
         warning: spoilerText === "" ? undefined : spoilerText,
         pictures: mediaAttachments.map(pictureOf),
         isSensitive: mediaAttachments.length === 0 ? undefined : sensitive,

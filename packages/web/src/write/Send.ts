@@ -2,6 +2,7 @@
  * Publishes, edits and schedules posts. A post is sent at once, and "Undo" deletes it again. If the app waited with
  * sending instead, a post that it had confirmed would be lost with the tab.
  */
+import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
 import { isRefusal } from "@rookery/domain/internal/groups/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
@@ -12,7 +13,7 @@ import { isInPrivateGroup } from "../groups/Group.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
 import type { Words } from "../words/Words.ts"
-import { type Draft, type DraftPicture, fieldsOf, focusText } from "./drafts/Draft.ts"
+import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
 
 /** What somebody writes: a new post, an answer, a new version of a post, or of a scheduled one. */
@@ -47,7 +48,11 @@ const describe = async (api: Api, pictures: ReadonlyArray<DraftPicture>): Promis
 }
 
 /** The client has one type for posts with pictures and another for those without. This is either. */
-const parametersOf = (draft: Draft) => fieldsOf(draft, Date.now()) as unknown as mastodon.rest.v1.CreateStatusParams
+const parametersOf = (draft: Draft) => {
+  const format = formatSent(draft, draft.text)
+  const fields = { ...fieldsOf(draft, Date.now()), ...format && { contentType: contentTypes[format] } }
+  return fields as unknown as mastodon.rest.v1.CreateStatusParams
+}
 
 /** Publishes a new post, or schedules it. A scheduled post has `scheduledAt`. */
 export const create = async (

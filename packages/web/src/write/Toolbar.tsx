@@ -24,6 +24,7 @@ interface ToolbarProps {
   /** Adds a post to the thread. Undefined if the draft cannot be one. */
   readonly onAddPart: (() => void) | undefined
   readonly onFiles: (files: ReadonlyArray<File>) => void
+  readonly formatButton: ReactNode
 }
 
 interface ToolProps {
@@ -91,6 +92,7 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
         onPress={() => files.current!.click()}
       />
       <EmojiButton field={field} />
+      {props.formatButton}
       <Tool
         icon="poll"
         label={poll === undefined ? words.addPoll : words.removePoll}

@@ -3,8 +3,17 @@ import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
 import { type Cast, idOf, post } from "./Cast.ts"
 
 export const search = async ({ ann, bob, members, servers, visitors }: Cast) => {
+  // Other cells must find its words, and neither the name nor the hashtag in its code.
+  const formatted = await post(bob, "_@ann_ An un**usual** nest in the _#yew_: `@cat #fir`", {
+    content_type: "text/markdown"
+  })
   await servers.run("search-index")
   await servers.run("remote-account-ranks")
+  for (
+    const path of [`v1/statuses/${formatted.id}`, "v1/timelines/tag/yew", "v1/timelines/tag/fir", "v2/search?q=unusual"]
+  ) {
+    await members(`GET ${path}`)
+  }
   for (
     const query of ["elm", "tree&type=statuses", "unlisted", "meet", `news&account_id=${idOf(bob)}`, "%23e", "rook"]
   ) {

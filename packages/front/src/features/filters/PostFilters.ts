@@ -7,6 +7,7 @@
  * show the old text, and `filtered` tells it to hide the post.
  */
 import * as Filters from "@rookery/domain/internal/filters/Filters"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as Links from "@rookery/domain/internal/links/Links"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
@@ -38,10 +39,10 @@ const shortened = (description: string): string =>
   description.normalize("NFKD").slice(0, 3 * Limits.mediaDescriptionMax)
 
 /** All texts that the author wrote, and `more`, as `Filters.matchesOf` needs them. */
-export const textOfPost = ({ media, poll, spoiler, text }: Post, more: ReadonlyArray<string> = []): string =>
+export const textOfPost = ({ media, parts, poll, spoiler, text }: Post, more: ReadonlyArray<string> = []): string =>
   Filters.textOf([
     spoiler,
-    text,
+    PostText.wordsOf({ text, parts }),
     ...(poll?.options ?? []),
     ...media.map(({ description }) => shortened(description ?? "")),
     ...more

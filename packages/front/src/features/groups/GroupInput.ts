@@ -2,6 +2,7 @@
  * Decides the audience of what somebody writes: into which group it goes, and what that makes of its visibility and its
  * mentions. Where the author may mean fewer people than it would reach, the write is refused.
  */
+import * as FormattedAddressing from "@rookery/domain/internal/formatting/FormattedAddressing"
 import * as Addressing from "@rookery/domain/internal/groups/Addressing"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import * as Refusals from "@rookery/domain/internal/groups/Refusals"
@@ -36,7 +37,7 @@ const notMember = (isBanned: boolean): ApiError =>
   forbidden(isBanned ? Refusals.texts.banned : Refusals.texts.notMember)
 const closed = new ApiError({ status: 404, error: Refusals.texts.closed })
 
-export interface Wanted extends Addressing.Written {
+export interface Wanted extends FormattedAddressing.Written {
   readonly groupId: bigint | undefined
   readonly visibility: Visibility
   /** Usernames in lower case. */
@@ -67,8 +68,8 @@ type Addressed = Addressing.Addressed<NamedGroup>
 
 const nobody: Addressed = { named: undefined, doubted: undefined }
 
-const namesOf = (deps: Pick<Needs, "settings">, written: Addressing.Written): Addressing.Names =>
-  Addressing.namesOf(written, hostOf(deps.settings.publicUrl))
+const namesOf = (deps: Pick<Needs, "settings">, written: FormattedAddressing.Written): Addressing.Names =>
+  FormattedAddressing.namesOf(written, hostOf(deps.settings.publicUrl))
 
 /** Most texts have no such names, and need no query. */
 const resolve = (deps: Needs, me: Account, names: Addressing.Names): Effect.Effect<Addressed, StoreError> =>
@@ -193,7 +194,7 @@ export const ofEdit = Effect.fnUntraced(function*(
   deps: EditNeeds,
   me: Account,
   post: Post,
-  edit: Addressing.Written & Pick<Wanted, "mentions">
+  edit: FormattedAddressing.Written & Pick<Wanted, "mentions">
 ): Effect.fn.Return<Pick<Placed, "mentions" | "parts">, ApiError | StoreError> {
   const audience = Audience.of(post)
   const addressed = yield* resolve(deps, me, Addressing.addedBy(namesOf(deps, edit), namesOf(deps, post)))

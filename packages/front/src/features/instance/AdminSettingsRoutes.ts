@@ -2,6 +2,7 @@
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -19,6 +20,8 @@ import { fieldNames, read, readOptions } from "./SettingsInput.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "settings"> {
   readonly instance: Instance
+  /** Programs of earlier releases pass none. */
+  readonly featureLevels?: FeatureLevelStore["Service"]
 }
 
 const decode = Input.decoder(Schema.Struct({
@@ -37,6 +40,8 @@ const shown = ({ instance, settings }: Needs) =>
       ...optionsOf(settings),
       sign_up: modeOf(settings),
       sign_up_limited: instance.isSignUpLimited === true,
+      post_characters_max: settings.postCharactersMax,
+      post_characters_fixed: settings.isPostLengthFixed === true,
       sends_mail: settings.mail !== undefined,
       fixed_by: Object.fromEntries(
         InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
@@ -47,6 +52,12 @@ const fixed = (variable: string): Detail => ({
   error: "ERR_FIXED",
   description: `is set by the environment variable ${variable}`
 })
+
+/** An earlier front that edits a message would make a mention of a name in its code. */
+const tooEarly: Detail = {
+  error: "ERR_INVALID",
+  description: "can be turned on once all processes and datacenters run 0.5 or later"
+}
 
 const noAccount = (id: string): Detail => ({ error: "ERR_INVALID", description: `names ${id}, which is no account` })
 
@@ -81,9 +92,14 @@ const update = (deps: Needs) =>
       const options = readOptions(request.fields)
       const isTooOpen = deps.instance.isSignUpLimited === true &&
         SignUp.admitsStrangers(options.change.sign_up ?? "closed")
+      const isLengthFixed = deps.settings.isPostLengthFixed === true && options.change.post_characters_max !== undefined
+      const isTooEarly = options.change.formatting === true && !optionsOf(deps.settings).formatting &&
+        !(yield* deps.featureLevels?.allEverywhere("formatting") ?? Effect.succeed(true))
       const unknown = yield* unknownAmong(deps, options.change.suggested_accounts ?? [])
       const refused = [
         ...unknown.slice(0, 1).map((id) => ["suggested_accounts", [noAccount(id)]] as const),
+        ...isLengthFixed ? [["post_characters_max", [fixed("POST_TEXT_MAX")]] as const] : [],
+        ...isTooEarly ? [["formatting", [tooEarly]] as const] : [],
         ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),
         ...options.problems.map(({ detail, name }) => [name, [detail]] as const)

@@ -13,6 +13,7 @@ import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
+import * as PostLength from "../formatting/PostLength.ts"
 import * as OwnersServer from "../mail/OwnersServer.ts"
 import * as MediaLinks from "../membersOnly/MediaLinks.ts"
 import * as ServerKeys from "../push/ServerKeys.ts"
@@ -24,8 +25,8 @@ const exchangeMillis = 5_000
 
 export interface Instance {
   /**
-   * The front's settings. `title`, `description`, `contactEmail`, `mail` and `registrationsOpen` are getters: a copy
-   * of the object would not follow changes.
+   * The front's settings. `title`, `description`, `contactEmail`, `mail`, `postCharactersMax` and `registrationsOpen`
+   * are getters: a copy of the object would not follow changes.
    */
   readonly settings: FrontSettings
   /** When the owner last saved the settings, in milliseconds since 1970. */
@@ -80,6 +81,9 @@ export const start = (
       vapidKey: () => ServerKeys.announced(pushKeys()[0]!.publicKey),
       get registrationsOpen() {
         return SignUp.admitsStrangers(SignUp.modeOf(options.current().sign_up, configured.registrationsOpen))
+      },
+      get postCharactersMax() {
+        return PostLength.inForce(configured, options.current())
       },
       get mail() {
         return configured.mail ?? mail.current()

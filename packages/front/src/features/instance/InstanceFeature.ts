@@ -1,6 +1,7 @@
 /** What the server says about itself, its set-up, and its owner's settings. */
 import { SharedResults } from "@rookery/store/internal/cache/SharedResults"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
@@ -21,13 +22,13 @@ export interface Shared {
 export const make = (
   deps: Deps & AuthFeature.Shared & { readonly instance: Instance },
   hasWebApp: boolean
-): Effect.Effect<Feature & { readonly shared: Shared }, never, IdSource | SharedResults> =>
+): Effect.Effect<Feature & { readonly shared: Shared }, never, FeatureLevelStore | IdSource | SharedResults> =>
   Effect.gen(function*() {
     const sharing = { results: yield* SharedResults, isSaving: deps.overload.isSaving }
     const accounts = deps.remotePosts.discovery.accounts(deps.accounts)
     const totals = yield* Totals.make(accounts, sharing)
     const activity = yield* Totals.makeActivity(accounts, sharing)
-    const needs = { ...deps, activity, ids: yield* IdSource, totals }
+    const needs = { ...deps, activity, featureLevels: yield* FeatureLevelStore, ids: yield* IdSource, totals }
     return {
       routes: [
         ...InstanceRoutes.routes(needs),

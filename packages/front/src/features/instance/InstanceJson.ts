@@ -9,6 +9,7 @@ import { headerPath } from "../accounts/AccountJson.ts"
 import * as Documents from "../community/Documents.ts"
 import * as Rules from "../community/Rules.ts"
 import * as Theme from "../community/Theme.ts"
+import * as FormatInput from "../formatting/FormatInput.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
 import { modeOf } from "../signUp/Joining.ts"
@@ -48,6 +49,7 @@ const configuration = (settings: FrontSettings) => ({
   },
   statuses: {
     max_characters: settings.postCharactersMax,
+    supported_mime_types: FormatInput.announced(settings),
     max_media_attachments: Limits.mediaPerPostMax,
     reply_policies: policies,
     characters_reserved_per_url: TextLength.charactersPerUrl

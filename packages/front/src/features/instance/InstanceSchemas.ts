@@ -39,6 +39,7 @@ const limits = () => ({
   )),
   statuses: object({
     ...counts("max_characters", "max_media_attachments", "characters_reserved_per_url"),
+    supported_mime_types: about(list(Text), "The values of a post's `content_type`"),
     reply_policies: list(Text)
   }),
   media_attachments: object({
@@ -143,6 +144,7 @@ export const ServerSettings = entity("ServerSettings", "What the owner can chang
   ...each(texts, Text),
   ...options((shape) => shape),
   sign_up_limited: about(Flag, "Whether `REGISTRATIONS_OPEN` allows only `invitation` and `closed`"),
+  post_characters_fixed: about(Flag, "Whether `POST_TEXT_MAX` sets the length of posts"),
   sends_mail: about(Flag, "Whether there is a mail server"),
   fixed_by: about(object(each(texts, orNull(Text))), "The environment variable that sets a value, or null")
 }))

@@ -1,5 +1,6 @@
 /** The `PreviewCard` entity. */
 import { withoutEmoji } from "@rookery/domain/internal/community/CustomEmoji"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { type Card, lengthsMax } from "@rookery/domain/internal/links/Card"
 import type * as Links from "@rookery/domain/internal/links/Links"
 import * as Media from "@rookery/domain/internal/media/Media"
@@ -77,7 +78,10 @@ export const ofOwn = (
   const card: Shown = {
     url: post === undefined ? profile : `${profile}/${post.id}`,
     title: `${authorName} (@${author.username})`,
-    description: lineOf(post === undefined ? author.note : post.spoiler || post.text, lengthsMax.description),
+    description: lineOf(
+      post === undefined ? author.note : post.spoiler || PostText.wordsOf(post),
+      lengthsMax.description
+    ),
     siteName: settings.title,
     authorName,
     language: post?.language ?? "",

@@ -1,5 +1,6 @@
 /** Posts and names as short plain text, for push messages and mails. */
 import { withoutEmoji } from "@rookery/domain/internal/community/CustomEmoji"
+import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 
 /** Parts of the `Account` entity. */
@@ -41,4 +42,4 @@ export const ofFragment = (html: string): string =>
     .replaceAll(/&[#a-z0-9]{2,4};/g, (entity) => entities[entity] ?? entity)
 
 /** For the content of a post. */
-export const ofHtml = (html: string): string => ofFragment(withoutQuoteLink(html)).trim()
+export const ofHtml = (html: string): string => ofFragment(flattened(withoutQuoteLink(html))).trim()

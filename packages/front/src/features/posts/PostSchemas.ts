@@ -33,9 +33,12 @@ import * as LinkSchemas from "../links/LinkSchemas.ts"
 import * as MediaSchemas from "../media/MediaSchemas.ts"
 import * as ReplySchemas from "../replies/ReplySchemas.ts"
 
+const contentType = () => about(optional(Text), "`text/markdown` if the text is formatted. Plain posts have none")
+
 /** The keys that PartsJson.ts adds to a status, to a version in its history, and to a scheduled status. */
 const parts = (): Fields => ({
   activity_type: about(optional(Text), "What the post stands for in its app, such as `run`"),
+  content_type: contentType(),
   custom: about(optional(map(Anything)), "The app's custom fields, as it sent them"),
   external_id: about(optional(Text), "The app's own id for the post"),
   reply_policy: about(optional(oneOf(policies)), "Who may reply in the thread that it begins. Missing for `everybody`")
@@ -114,6 +117,7 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
 /** The text of a post for writing it again. */
 export const source = (): Fields => ({
   text: about(Text, "As it was typed. In a group it begins with the group's `@name`, so that it leads there again"),
+  content_type: contentType(),
   original_text: optional(about(Text, "As it was typed, if the group's `@name` was added to `text`"))
 })
 

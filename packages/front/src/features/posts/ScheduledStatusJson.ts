@@ -26,7 +26,7 @@ const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text }:
 })
 
 const groupParamsOf = (draft: PostDraft, group: string | undefined, { publicUrl }: Addresses) => ({
-  ...HandedBack.sourceOf(draft.text, group, publicUrl),
+  ...HandedBack.ofPost(draft, group, publicUrl),
   visibility: HandedBack.visibilityOf(draft, group),
   group_id: Groups.of(draft)?.toString()
 })

@@ -1,4 +1,5 @@
 /** Details of a status: its thread, its earlier versions, and who liked and reposted it. */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
 import type { PostEdit, PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -92,7 +93,7 @@ const context = (deps: Needs) =>
 
 /** The `StatusEdit` entity. */
 export const editEntity = (edit: PostEdit, account: unknown, names: TextHtml.Names, addresses: Addresses) => ({
-  content: TextHtml.toHtml(edit.text, names),
+  content: TextHtml.ofReading(PostText.read(edit), names),
   spoiler_text: edit.spoiler,
   sensitive: edit.sensitive,
   created_at: new Date(edit.at).toISOString(),
@@ -130,7 +131,7 @@ const source = (deps: Needs) =>
         ({ group, rendered: { post } }) =>
           Answer.json({
             id: String(post.id),
-            ...HandedBack.sourceOf(post.text, group?.row.username, deps.settings.publicUrl),
+            ...HandedBack.ofPost(post, group?.row.username, deps.settings.publicUrl),
             spoiler_text: post.spoiler
           })
       )

@@ -2,12 +2,12 @@
  * Edits a post. An edit with `status` replaces it, since Mastodon's apps remove a poll or a content warning by leaving
  * it out. Language, media and quote stay. An edit without `status` changes only what it names.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { editedMeanwhile } from "@rookery/protocol/internal/PostOwner"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
@@ -18,6 +18,7 @@ import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as FormatInput from "../formatting/FormatInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaInput from "../media/MediaInput.ts"
@@ -62,7 +63,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   if (current.author !== me.id) return yield* Effect.fail(notFound())
   yield* deps.reader.checkAct(me, item)
   const input = typeof given.status === "string"
-    ? { ...given, status: HandedBack.restored(given.status, current.text, item.group?.row.username, publicUrl) }
+    ? { ...given, status: HandedBack.restoredIn(given.status, current, item.group?.row.username, publicUrl) }
     : given
   const media = yield* MediaInput.editsOf(input, current.media.map((one) => one.id))
   const hasMedia = (media ?? current.media).length > 0
@@ -74,15 +75,16 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const whole = completed(input, current, needsNoText)
   const mayBeBlank = needsNoText || CustomInput.replacesText(whole, current)
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, mayBeBlank)
+  const { parts: formatParts, ...format } = yield* FormatInput.of(deps.settings, input, text, current)
   // A name in the old text may belong to somebody by now, who must not become a recipient unasked.
   const before = { ...current, mentions: Groups.linkedPeople(current) }
   const mentions = replaces(input)
-    ? TextTokens.namesAfterEdit(text, hostOf(publicUrl), before)
+    ? PostText.namesAfterEdit({ text, ...format }, hostOf(publicUrl), before)
     : before.mentions.map(({ username }) => username.toLowerCase())
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
-  const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text })
-  const parts = yield* PartsInput.patchOf(input, { ...quoting, ...replying, ...placed.parts })
+  const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })
+  const parts = yield* PartsInput.patchOf(input, { ...formatParts, ...quoting, ...replying, ...placed.parts })
   return yield* deps.calls.edit(id, {
     by: me.id,
     basedOn: current.version,

@@ -3,6 +3,8 @@
  * state (liked, reposted and so on) has fixed places in the tail. `true ` is as long as `false`, so setting a value
  * only overwrites five bytes of a copy.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import type { Reading } from "@rookery/domain/internal/formatting/Reading"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Links from "@rookery/domain/internal/links/Links"
@@ -128,7 +130,7 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
 
 /** Parsed links, mentions and hashtags of a text. */
 interface Named {
-  readonly tokens: ReadonlyArray<TextTokens.Part>
+  readonly reading: Reading
   readonly tags: ReadonlyArray<string>
   /** The keys of its optional content. Undefined if the tail has their defaults. */
   readonly optional: object | undefined
@@ -209,10 +211,9 @@ const writeList = <A>(items: ReadonlyArray<A>, entity: (item: A) => unknown): vo
 const headOf = (post: Post, username: string, named: Named, addresses: Addresses): string => {
   const { publicUrl } = addresses
   const id = String(post.id)
-  const html = TextHtml.toHtml(
-    post.text,
-    named.tokens.length === 0 ? undefined : namesOf(post, publicUrl),
-    named.tokens
+  const html = TextHtml.ofReading(
+    named.reading,
+    named.reading.tokens.length === 0 ? undefined : namesOf(post, publicUrl)
   )
   JsonBytes.begin()
   writeFacts(id, post)
@@ -290,7 +291,8 @@ export const render = (
   addresses: Addresses,
   group?: Post["mentions"][number] & { readonly no: LocalNo }
 ): RenderedPost => {
-  const tokens = TextTokens.parse(post.text)
+  const reading = PostText.read(post)
+  const { tokens } = reading
   const tags = TextTokens.tagsAmong(tokens)
   const { app, authorNo, id, pinned, replyToAuthor, repostOf, visibility } = post
   const quotePolicy = Quotes.policyOf(post)
@@ -332,7 +334,7 @@ export const render = (
     head: headOf(
       post,
       username,
-      { tokens, tags, optional },
+      { reading, tags, optional },
       Audience.isPrivateGroup(Audience.of(post)) ? MediaJson.withTicket(addresses, "") : addresses
     ),
     tail: emojis === undefined

@@ -1,10 +1,10 @@
 /** Creates, reads, edits and deletes statuses. */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { AppId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as ActivityTypes from "@rookery/domain/internal/posts/ActivityTypes"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import * as ExternalIds from "@rookery/domain/internal/posts/ExternalIds"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { ScheduledPostStore } from "@rookery/store/internal/posts/ScheduledPostStore"
 import { Effect, Schema } from "effect"
@@ -27,6 +27,7 @@ import {
 } from "../../http/Route.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as FormatInput from "../formatting/FormatInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
@@ -109,13 +110,15 @@ const create = (deps: Needs) =>
       const quoted = yield* originalOf(deps, me, input.quoted_status_id)
       const poll = yield* pollOf(input.poll, media.length > 0)
       const parent = yield* originalOf(deps, me, input.in_reply_to_id)
-      const mentions = TextTokens.namesOf(text.text, hostOf(deps.settings.publicUrl))
+      const { parts: formatParts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
+      const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
       const groupId = Input.idOf(input.group_id)
-      const placed = yield* GroupInput.ofNew(deps, me, { ...text, groupId, mentions, parent, quoted })
+      const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
       const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)
       const audience = Audience.from(quoting.visibility, placed.group !== undefined)
       const replying = yield* ReplyInput.ofNew(deps, input, audience, parent !== undefined)
-      const parts = yield* PartsInput.blobOf(input, { ...quoting.parts, ...replying, ...placed.parts, externalId })
+      const looked = { ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
+      const parts = yield* PartsInput.blobOf(input, looked)
       yield* QuoteInput.checkMentions(quoting, placed.mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
       if (refusal !== undefined) return refusal
@@ -199,7 +202,7 @@ const remove = (deps: Needs) =>
       const group = item.group?.row.username
       return Answer.json({
         ...JSON.parse((yield* deps.reader.presentOne(me, item)).toString("utf8")),
-        ...HandedBack.sourceOf(post.text, group, deps.settings.publicUrl),
+        ...HandedBack.ofPost(post, group, deps.settings.publicUrl),
         visibility: HandedBack.visibilityOf(post, group)
       })
     }))
@@ -207,6 +210,7 @@ const remove = (deps: Needs) =>
 const fields = {
   ...ReplyInput.fields,
   status: "The text. A post with attachments, a quote or custom fields needs none",
+  ...FormatInput.fields,
   spoiler_text: "A content warning",
   language: "A code such as `en`",
   media_ids: "Uploads from `POST /api/v2/media`",

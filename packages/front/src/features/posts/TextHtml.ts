@@ -2,12 +2,11 @@
  * Converts plain text to the HTML that clients show. It escapes text, makes paragraphs, and links URLs, people and
  * hashtags.
  */
+import * as Reading from "@rookery/domain/internal/formatting/Reading"
 import * as HashtagScanner from "@rookery/domain/internal/text/HashtagScanner"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 
-const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" }
-
-export const escape = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!)
+export const escape: (text: string) => string = Reading.escape
 
 /** The people and the host to which names in a text can link. */
 export interface Names {
@@ -20,7 +19,7 @@ export interface Names {
 
 const link = (url: string): string => {
   const scheme = url.slice(0, url.indexOf("//") + 2)
-  return `<a href="${escape(url)}" rel="nofollow noopener noreferrer" target="_blank">` +
+  return Reading.linkTag(url) +
     `<span class="invisible">${escape(scheme)}</span><span>${escape(url.slice(scheme.length))}</span></a>`
 }
 
@@ -44,6 +43,9 @@ const nameLink = (part: TextTokens.Part, text: string, names: Names | undefined)
     `@<span>${escape(username)}</span></a></span>`
 }
 
+const anchorOf = (part: TextTokens.Part, text: string, names: Names | undefined): string | undefined =>
+  part.kind === "link" ? link(text) : nameLink(part, text, names)
+
 const linked = (
   text: string,
   names: Names | undefined,
@@ -54,8 +56,7 @@ const linked = (
   let html = ""
   let at = from
   for (const part of parts) {
-    const shown = text.slice(part.start, part.end)
-    const anchor = part.kind === "link" ? link(shown) : nameLink(part, shown, names)
+    const anchor = anchorOf(part, text.slice(part.start, part.end), names)
     if (anchor === undefined) continue
     html += escape(text.slice(at, part.start)) + anchor
     at = part.end
@@ -80,3 +81,9 @@ export const toHtml = (text: string, names?: Names, parts = TextTokens.parse(tex
   const to = text.trimEnd().length
   return from >= to ? "" : `<p>${inParagraphs(linked(text, names, parts, from, to))}</p>`
 }
+
+/** Converts a post in any format, as `PostText.read` returns it. */
+export const ofReading = (reading: Reading.Reading, names: Names | undefined): string =>
+  reading.marks.length === 0
+    ? toHtml(reading.words, names, reading.tokens)
+    : Reading.toHtml(reading, (part, text) => anchorOf(part, text, names))

@@ -181,6 +181,8 @@ describe("the server's settings", () => {
         assert.deepStrictEqual(yield* fixed.ok("GET", "/api/x/admin/settings", { token }), {
           ...server,
           ...defaultOptions,
+          post_characters_max: 500,
+          post_characters_fixed: false,
           sends_mail: false,
           sign_up_limited: false,
           title: "Fixed",

@@ -6,6 +6,7 @@ import { Panel } from "../../admin/Panel.tsx"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { WritingPanel } from "../../formatting/WritingPanel.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
@@ -119,6 +120,7 @@ export default function ServerSection(): ReactNode {
               onChange={(isOn) => void save({ for_you: isOn })}
             />
           </Panel>
+          <WritingPanel settings={settings} />
           <Panel title={checklist.title}>
             <Switch
               label={checklist.show}

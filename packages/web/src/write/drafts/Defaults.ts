@@ -1,7 +1,9 @@
 /** What a draft gets where its author has chosen nothing. */
+import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
 import { useQuery } from "@tanstack/react-query"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
+import { instanceQuery } from "../../api/Queries.ts"
 import { preferencesQuery } from "../Queries.ts"
 import { type Draft, type Visibility, visibilityOfReply } from "./Draft.ts"
 import { partsOf, withParts } from "./ThreadParts.ts"
@@ -10,6 +12,8 @@ interface Defaults {
   readonly visibility: Visibility
   readonly language: string
   readonly isSensitive: boolean
+  /** Undefined if the server does not format posts. */
+  readonly format: "markdown" | undefined
 }
 
 /**
@@ -17,9 +21,13 @@ interface Defaults {
  */
 export const useDefaults = (parent: Post | undefined): Defaults => {
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
+  const statuses: { readonly supportedMimeTypes?: ReadonlyArray<string> } & object | undefined = useQuery(
+    instanceQuery(useApi())
+  ).data?.configuration.statuses
   // If the setting could not be loaded, a post must not become more public than the author wants.
   const preferred = preferences?.["posting:default:visibility"] ?? "private"
   return {
+    format: statuses?.supportedMimeTypes?.includes(contentTypes.markdown) === true ? "markdown" : undefined,
     visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
     language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
     isSensitive: preferences?.["posting:default:sensitive"] ?? true
@@ -28,11 +36,12 @@ export const useDefaults = (parent: Post | undefined): Defaults => {
 
 export const withDefaults = (
   draft: Draft,
-  { isSensitive, language, visibility }: Defaults,
+  { format, isSensitive, language, visibility }: Defaults,
   isTargetGone: boolean
 ): Draft => ({
   ...withParts(draft, partsOf(draft).map((part) => ({ ...part, isSensitive: part.isSensitive ?? isSensitive }))),
   // A post that is gone may have been a direct message.
   visibility: draft.visibility ?? (isTargetGone ? "direct" : draft.defaultVisibility ?? visibility),
+  format: draft.format ?? format,
   language: draft.language ?? language
 })

@@ -1,4 +1,5 @@
 /** What somebody is writing, and how it is sent to the API. */
+import * as Formats from "@rookery/domain/internal/formatting/Formats"
 import type { mastodon } from "masto"
 import type { Post } from "../../api/Api.ts"
 import { groupOf } from "../../groups/Group.ts"
@@ -52,6 +53,8 @@ export interface Draft extends Part {
   /** The default when the draft was begun. A later change of the author's preference must not widen it. */
   readonly defaultVisibility?: Visibility | undefined
   readonly language?: string | undefined
+  /** Undefined until the author chooses one. Until then it is Markdown, if the server formats posts. */
+  readonly format?: Formats.Format | undefined
   readonly quotePolicy?: QuotePolicy | undefined
   /** The id of the post that the first post quotes. */
   readonly quote?: string | undefined
@@ -124,6 +127,14 @@ const pollOf = ({ expiresAt, multiple, options }: mastodon.v1.Poll): DraftPoll =
 export const writtenText = (source: { readonly text: string; readonly originalText?: string }): string =>
   source.originalText ?? source.text
 
+/** A plain post stays plain only if its text would otherwise change its meaning. */
+export const formatOfStored = (stored: object, text: string): Draft["format"] =>
+  "contentType" in stored ? "markdown" : Formats.mayHaveMarks(text) ? "plain" : undefined
+
+/** A text without marks is sent without a format. */
+export const formatSent = ({ format }: Pick<Draft, "format">, text: string): Draft["format"] =>
+  Formats.mayHaveMarks(text) ? format : undefined
+
 /** Returns the draft for a post that exists already. `text` is what its author wrote. */
 export const draftOf = (post: Post, text: string): Draft => ({
   text,
@@ -133,6 +144,7 @@ export const draftOf = (post: Post, text: string): Draft => ({
   visibility: post.visibility,
   recipients: post.visibility === "direct" ? post.mentions.map(({ id }) => id) : undefined,
   language: post.language ?? undefined,
+  format: formatOfStored(post, text),
   group: groupOf(post)?.id,
   quote: quotedIdIn(post),
   quotePolicy: policyOf(post),

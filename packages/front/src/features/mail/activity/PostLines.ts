@@ -1,9 +1,10 @@
 /** The text of a post in a mail. It has the links and the directions that it has in the web app. */
+import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
 import { type Direction, directionOf, ofWords } from "@rookery/domain/internal/text/Direction"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import * as PlainText from "../../posts/PlainText.ts"
 
-/** Plain text, or one link, mention or hashtag. The text of a link is its whole address. */
+/** Plain text, or one link, mention or hashtag. The text of a link is its whole address, or its name and its host. */
 export interface Run {
   readonly text: string
   readonly link?: string
@@ -48,7 +49,7 @@ const ellipsis: Run = { text: "…" }
 export const of = (content: string): ReadonlyArray<Line> => {
   const shown: Array<Line> = []
   let left = charactersMax
-  for (const { direction, runs } of allLinesOf(PlainText.withoutQuoteLink(content))) {
+  for (const { direction, runs } of allLinesOf(flattened(PlainText.withoutQuoteLink(content)))) {
     if (shown.length === linesMax) return [...shown, { direction, runs: [ellipsis] }]
     for (const [i, run] of runs.entries()) {
       const length = lengthOf(run)

@@ -1,4 +1,5 @@
 /** The posts that sanctions name. A suspended or frozen person can read them in no other way. */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
@@ -35,7 +36,7 @@ export const load = (
           id: String(id),
           created_at: new Date(Snowflake.millisOf(id)).toISOString(),
           deleted: post === undefined && !hydration.isUnavailable(id),
-          text: [shown?.spoiler, shown?.text].filter(Boolean).join("\n\n"),
+          text: [shown?.spoiler, shown && PostText.wordsOf(shown)].filter(Boolean).join("\n\n"),
           media_count: shown?.media.length ?? 0
         }
       })

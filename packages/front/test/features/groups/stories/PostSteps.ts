@@ -36,8 +36,21 @@ const handleOf = (story: Story, account: bigint) => `@${nameOf(story, account)}`
 
 const bodyOf = ({ isFiltered, word }: Text) => `${word} #${topic}${isFiltered ? ` ${filteredWord}` : ""}`
 
+const emphasized = ({ random }: Story, words: string): string => {
+  const sign = random.pick(["", "*", "**", "***", "_", "__", "~~"])
+  return sign + words + sign
+}
+
+/** It also names somebody in code, which makes no recipient. */
+const inMarkdown = (story: Story, text: Text): string => {
+  const named = [text.addressed?.id ?? [], text.people, text.hinted?.id ?? []].flat()
+  const [block, bystander] = [story.random.pick([" ", "\n> ", "\n- ", "\n\n1. "]), story.random.pick(story.people).id]
+  return `${named.map((one) => emphasized(story, handleOf(story, one))).join(" ")}${block}` +
+    `**${bodyOf(text)}** \`${handleOf(story, bystander)}\``
+}
+
 const spell = (story: Story, text: Text): string =>
-  [
+  text.isFormatted ? inMarkdown(story, text) : [
     ...text.addressed ? [story.random.pick(spellings)(nameOf(story, text.addressed.id))] : [],
     ...text.people.map((one) => handleOf(story, one)),
     ...text.hinted ? [handleOf(story, text.hinted.id)] : [],
@@ -94,6 +107,7 @@ const someText = (story: Story, by: Viewer): Text => {
     // Apps repeat the names of the parent in a reply, so there they hint at nothing.
     hinted: parent === undefined ? words.hinted : undefined,
     author: by.id,
+    isFormatted: random.chance(0.3),
     visibility: random.weighted({ public: 6, unlisted: 1, private: 1.5, direct: 1.5 }),
     chosen: random.chance(words.addressed ?? parent ?? quoted ? 0.05 : 0.45) ? someGroup(story, by) : undefined,
     replyTo: parent?.id ?? null,
@@ -108,6 +122,7 @@ const referencesOf = ({ quoteOf, replyTo }: Text) => ({
 
 const fieldsOf = (story: Story, text: Text) => ({
   status: spell(story, text),
+  content_type: text.isFormatted ? "text/markdown" : undefined,
   visibility: text.visibility,
   group_id: text.chosen?.id.toString(),
   ...referencesOf(text)
@@ -171,7 +186,12 @@ const sendAgain = (story: Story, by: Viewer, old: Text, placed: Writing.Placed, 
     ...group && story.random.chance(0.5) && { replyTo: null, quoteOf: null }
   }
   const status = given.text.replace(old.word, text.word)
-  return publish(story, by, text, { status, visibility: given.visibility, ...referencesOf(text) })
+  return publish(story, by, text, {
+    status,
+    content_type: given.content_type,
+    visibility: given.visibility,
+    ...referencesOf(text)
+  })
 }
 
 const remove = Effect.fnUntraced(function*(story: Story, by: Viewer, isRedrafted: boolean) {

@@ -25,6 +25,8 @@ export interface Viewer {
 export interface Text extends Writing.Draft {
   readonly word: string
   readonly isFiltered: boolean
+  /** Whether it is Markdown. An edit and a redraft keep that. */
+  readonly isFormatted: boolean
 }
 
 export interface Scheduled {

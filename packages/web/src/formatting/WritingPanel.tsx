@@ -1,0 +1,61 @@
+/** The owner's options for what members write: formatting, and the length of posts. */
+import { useQueryClient } from "@tanstack/react-query"
+import type { ReactNode, SubmitEvent } from "react"
+import { Panel } from "../admin/Panel.tsx"
+import type { ServerSettings } from "../api/Admin.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { instanceQuery } from "../api/Queries.ts"
+import { Switch } from "../parts/Switch.tsx"
+import { type OwnersOptions, useOptions } from "../settings/useOptions.ts"
+import { useTexts } from "../words/Areas.ts"
+import { formatting } from "../words/en/community/formatting.ts"
+import { useWords } from "../words/Words.ts"
+
+export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
+  const words = useWords()
+  const texts = useTexts("formatting", formatting).owner
+  const [api, queries, options] = [useApi(), useQueryClient(), useOptions()]
+  const { postCharactersFixed: isFixed, postCharactersMax } = settings
+  // The composer has its limits from the instance.
+  const save: OwnersOptions["save"] = (change) =>
+    options.save(change).then(() => queries.invalidateQueries({ queryKey: instanceQuery(api).queryKey }))
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    void save({ post_characters_max: Number(new FormData(event.currentTarget).get("length")) })
+  }
+  return (
+    <Panel title={texts.title}>
+      <Switch
+        label={texts.formatting}
+        hint={texts.formattingHint}
+        isOn={settings.formatting}
+        onChange={(isOn) => void save({ formatting: isOn })}
+      />
+      <form className="form" onSubmit={submit}>
+        <div className="field">
+          <label htmlFor="post-length">{texts.length}</label>
+          <input
+            id="post-length"
+            name="length"
+            className="input"
+            type="number"
+            min={1}
+            max={10_000}
+            required
+            disabled={isFixed}
+            defaultValue={postCharactersMax}
+            aria-describedby="post-length-hint"
+          />
+          <p className="field-hint" id="post-length-hint">
+            {isFixed ? words.setup.server.fixed("POST_TEXT_MAX") : texts.lengthHint}
+          </p>
+        </div>
+        {!isFixed && (
+          <p className="form-actions">
+            <button className="button">{texts.setLength}</button>
+          </p>
+        )}
+      </form>
+    </Panel>
+  )
+}
