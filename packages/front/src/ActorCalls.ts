@@ -154,7 +154,7 @@ export interface ActorCalls {
   readonly moderate: (post: PostId, by: AccountId, reason: string) => Effect.Effect<Post, ApiError>
   readonly setLike: (post: PostId, by: AccountId, liked: boolean) => Effect.Effect<Post, ApiError>
   /** Like `setLike`, for a post that was just read. It is cheaper, since the runner need not read the post. */
-  readonly like: (copy: Post, by: AccountId, liked: boolean) => Effect.Effect<LikedPost, ApiError>
+  readonly like: (copy: Post, by: AccountId, liked: boolean, emoji?: string) => Effect.Effect<LikedPost, ApiError>
   /** Votes in the post's poll, and returns the post with its new totals. */
   readonly vote: (post: PostId, by: AccountId, choices: number) => Effect.Effect<Post, ApiError>
   readonly setFollow: (
@@ -236,7 +236,13 @@ export const make = (
       Effect.matchEffect(needsPostgres(likeEnvelopes(one)), {
         onSuccess: (done) =>
           done !== undefined ? Effect.succeed(done) : Effect.map(
-            write(postOwner(String(one.postId)).SetLike({ by: one.account, liked: one.liked })),
+            write(
+              postOwner(String(one.postId)).SetLike({
+                by: one.account,
+                liked: one.liked,
+                ...one.emoji && { emoji: one.emoji }
+              })
+            ),
             (post) => ({ post })
           ),
         onFailure: (error) => Effect.fail(answerOf(error))
@@ -272,7 +278,7 @@ export const make = (
       moderate: (id, by, reason) =>
         write(trackRetries((again) => postOwner(String(id)).Moderate({ by, reason, again }))),
       setLike: (postId, account, liked) => Effect.map(like({ postId, account, liked }), ({ post }) => post),
-      like: (copy, account, liked) => like({ postId: copy.id, account, liked, copy }),
+      like: (copy, account, liked, emoji) => like({ postId: copy.id, account, liked, emoji, copy }),
       vote: (id, by, choices) => write(trackRetries((again) => postOwner(String(id)).Vote({ by, choices, again }))),
       setFollow: (id, followee, following, flags) =>
         write(userTimeline(String(id)).SetFollow({ followee, following, ...(flags === undefined ? {} : { flags }) })),

@@ -102,7 +102,7 @@ const makeDeps = (
       accounts,
       follows,
       tokens: yield* AppTokens.addTo(tokens, { accounts, directory, registry, settings, tables }, isLimited),
-      notificationSubjects: NotificationSubjects.make(),
+      notificationSubjects: NotificationSubjects.make(settings),
       skeleton: yield* Skeleton.make(calls),
       hydration,
       blocksAndMutes: context,

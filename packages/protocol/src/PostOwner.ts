@@ -79,9 +79,9 @@ export const Moderate = Rpc.make("Moderate", {
   error: PostError
 })
 
-/** Sets whether `by` likes the post. Idempotent. Returns the post with its new count. */
+/** Sets whether `by` likes the post. Idempotent. Without `emoji`, a like keeps its own. Returns the post with its new counts. */
 export const SetLike = Rpc.make("SetLike", {
-  payload: { by: AccountId, liked: Schema.Boolean },
+  payload: { by: AccountId, liked: Schema.Boolean, emoji: Schema.optionalKey(Schema.String) },
   success: Post,
   error: PostError
 })

@@ -29,7 +29,10 @@ export const PublishAll = Rpc.make("PublishAll", {
 
 /** Gives each like to its `PostOwner`. Likes and answers are a `LikeBatch`, in the same order. */
 export const LikeAll = Rpc.make("LikeAll", {
-  payload: { likes: Schema.Uint8Array.check(Schema.makeFilter(LikeBatch.isWhole)) },
+  payload: {
+    likes: Schema.Uint8Array.check(Schema.makeFilter(LikeBatch.isWhole)),
+    emoji: Schema.optionalKey(Schema.Array(Schema.NullOr(Schema.String)))
+  },
   success: Schema.Struct({ answers: Schema.Uint8Array, posts: Schema.Array(Post) }),
   error: Unavailable
 })

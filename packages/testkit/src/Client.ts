@@ -138,8 +138,8 @@ export const make = Effect.fnUntraced(function*(options: Options, remotePosts?: 
   const remove = (by: AccountId, post: PostId) =>
     withRetries(`delete of ${post}`, trackRetries((again) => postOwner(String(post)).Delete({ by, again })))
 
-  const setLike = (by: AccountId, post: PostId, liked: boolean) =>
-    withRetries(`like of ${post} by ${by}`, sendLike(post, by, liked))
+  const setLike = (by: AccountId, post: PostId, liked: boolean, emoji?: string) =>
+    withRetries(`like of ${post} by ${by}`, sendLike(post, by, liked, emoji))
 
   /** Reads one page of ids from the actor. Some of the posts may be deleted already. */
   const skeleton = (reader: Person, query: PageQuery): Effect.Effect<ReadonlyArray<Entry>, RetriesExhausted> =>

@@ -22,6 +22,9 @@ const ofAuthors = (count: string, set: string) =>
 
 const all = [
   ofPosts("likes", "SELECT count(*) FROM likes l WHERE l.post_id = c.post_id"),
+  `SELECT 'post reactions ' || emoji, post_id::text, coalesce(counted, 0), coalesce(there, 0)::integer
+   FROM (SELECT post_id, key AS emoji, value::int AS counted FROM post_counts, jsonb_each(reactions)) c
+   FULL JOIN (SELECT post_id, emoji, count(*) AS there FROM likes WHERE emoji IS NOT NULL GROUP BY 1, 2) l USING (post_id, emoji)`,
   ofPosts("reposts", "SELECT count(*) FROM reposts r WHERE r.post_id = c.post_id AND NOT r.private"),
   ofPosts("private_reposts", "SELECT count(*) FROM reposts r WHERE r.post_id = c.post_id AND r.private"),
   ofPosts(

@@ -98,6 +98,23 @@ export const reactions = Effect.fnUntraced(function*({ ann, bob, dan }) {
     yield* ann.send("POST", `/v1/statuses/${id}/un${verb}`)
     yield* is(people, others, `un${verb}`)
   }
+
+  const react = (person, emoji) => person.send("PUT", `/x/statuses/${id}/reaction`, { emoji })
+  const shown = ({ reactions }) => reactions?.map(({ count, me, name }) => `${name}${count}${me ? "!" : ""}`).join()
+  const shownTo = (person) => Effect.map(person.get(`/v1/statuses/${id}`), shown)
+  const stream = yield* EventStream.listen(ann, `/api/v1/streaming/reactions?posts=${id}`)
+  yield* react(dan, "🎉")
+  yield* People.until("a third cell streams it", Effect.map(stream, JSON.stringify), (all) => all.includes("🎉"))
+  yield* is(Effect.map(react(ann, "👍"), shown), "🎉1,👍1!")
+  yield* is(Effect.map(react(ann, "🎉"), shown), "🎉2!")
+  yield* is(shownTo(ann), "🎉2!")
+  yield* is(namesAt(ann, `/x/statuses/${id}/reacted_by?emoji=🎉`), ["ann", "dan"])
+  yield* People.until("the owner has both", shownTo(bob), (found) => found === "🎉2")
+  const notified = yield* bob.get("/v1/notifications?types[]=favourite")
+  assert.deepStrictEqual(notified.map(({ account, emoji }) => account.username + emoji), ["ann🎉", "dan🎉"])
+  yield* ann.send("DELETE", `/x/statuses/${id}/reaction`)
+  yield* is(shownTo(ann), "🎉1")
+  yield* People.until("the owner has one", shownTo(bob), (found) => found === "🎉1")
 })
 
 export const staff = Effect.fnUntraced(function*({ amy, ann, bob, dan, everywhere, join }) {

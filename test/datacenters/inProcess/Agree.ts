@@ -35,7 +35,8 @@ const everywhere: Readonly<
       coalesce(r.following, w.following_elsewhere) AS following
     FROM accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id WHERE NOT a.gone ORDER BY a.id`,
   counters: (sql) => sql`
-    SELECT p.id::text, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies
+    SELECT p.id::text, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
+      c.reactions
     FROM posts p LEFT JOIN post_counts c ON c.post_id = p.id WHERE p.deleted_at IS NULL AND p.visibility < 3 ORDER BY p.id`
 }
 

@@ -197,13 +197,17 @@ const edit = (scenario: Scenario, { by, post, text }: Of<"Edit">) =>
     Oracle.edit(scenario.oracle, id, text)
   })
 
+export const scenarioEmoji = ["🎉", "👍", undefined]
+
 const like = (scenario: Scenario, { by, liked, post }: Of<"Like">) =>
   Effect.gen(function*() {
     const id = scenario.posts[post]
     const liker = scenario.people[by]!
     if (id === undefined || !(yield* areHere(liker.datacenter, [id]))) return
-    yield* liker.datacenter.running()!.client.setLike(liker.id, id, liked)
-    Oracle.setLike(scenario.oracle, liker.id, id, liked)
+    // It depends on the story so far, so that people change their emoji, and sometimes send none.
+    const emoji = liked ? scenarioEmoji[(by + scenario.posts.length) % 3] : undefined
+    yield* liker.datacenter.running()!.client.setLike(liker.id, id, liked, emoji)
+    Oracle.setLike(scenario.oracle, liker.id, id, liked, emoji)
   })
 
 const revoke = (scenario: Scenario, { by, post, quoted }: Of<"Revoke">) =>

@@ -6,6 +6,7 @@ import { GossipStore } from "@rookery/datacenters/internal/gossip/GossipStore"
 import * as PostContentCodec from "@rookery/datacenters/internal/messages/PostContentCodec"
 import { fetcherIdOf, RemoteContentFetcher } from "@rookery/datacenters/internal/posts/RemoteContentFetcher"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -17,7 +18,7 @@ import { newest } from "../../oracle/Perform.ts"
 import { violated } from "../../oracle/Scenario.ts"
 import * as Agree from "./Agree.ts"
 import type { Datacenter } from "./Deployment.ts"
-import { pairOf, type Person, type Scenario } from "./Scenario.ts"
+import { pairOf, type Person, type Scenario, scenarioEmoji } from "./Scenario.ts"
 
 const contentsMax = 200
 /** After a cut, requests over the link pause for a moment. */
@@ -82,12 +83,16 @@ const resolveContested = (scenario: Scenario) =>
       }
       for (const [id, post] of oracle.posts) {
         if (!contested.has(pairOf(one.id, post.author))) continue
-        Oracle.setLike(
-          oracle,
-          one.id,
-          id,
-          yield* has(one.datacenter, (sql) => sql`SELECT FROM likes WHERE account = ${one.id} AND post_id = ${id}`)
-        )
+        const hasLike = (emoji: string | null) =>
+          has(
+            one.datacenter,
+            (sql) =>
+              sql`SELECT FROM likes WHERE account = ${one.id} AND post_id = ${id} AND emoji IS NOT DISTINCT FROM ${emoji}::text`
+          )
+        Oracle.setLike(oracle, one.id, id, false)
+        for (const emoji of scenarioEmoji) {
+          if (yield* hasLike(emoji ?? null)) Oracle.setLike(oracle, one.id, id, true, emoji)
+        }
       }
     }
   })
@@ -156,8 +161,10 @@ const counters = (scenario: Scenario, at: Datacenter) =>
         actual: posts.length
       })
     }
-    for (const { id, likes, replies, reposts } of posts) {
-      const [expected, actual] = [Oracle.postCounts(oracle, id), { likes, reposts, replies }]
+    for (const { id, likes, reactions, replies, reposts } of posts) {
+      const reacted = Array.from(Oracle.reactions(oracle, id), ([name, people]) => [name, people.length] as const)
+      const expected = { ...Oracle.postCounts(oracle, id), reactions: Reactions.sum(reacted) }
+      const actual = { likes, reposts, replies, reactions }
       if (JSON.stringify(expected) !== JSON.stringify(actual)) {
         yield* violated("a post's counters equal its sets (I10)", { at: at.name, id, expected, actual })
       }

@@ -1,14 +1,15 @@
 /**
  * Encodes the quoted post, the link and the group of replicated posts, and whether they were imported, as extensions
- * after a message's last change.
+ * after a message's last change. The reactions of likes and counters go there too.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
 import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
+import * as ReactionCodec from "./ReactionCodec.ts"
 import type { ReplicatedChange, ReplicatedPost } from "./ReplicatedChange.ts"
 
-const fields = { quoted: 1, link: 2, group: 3, imported: 4 } as const
+const fields = { quoted: 1, link: 2, group: 3, imported: 4, reactions: 5 } as const
 
 /** A name in the DNS has at most 253. */
 const hostBytesMax = 2_048
@@ -29,6 +30,8 @@ const groupValueOf = (ids: ReadonlyArray<AccountId>): Uint8Array => {
 
 /** `item` is the place of the change in its message, from 1. */
 export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: number): void => {
+  const reactions = ReactionCodec.valueOf(change)
+  if (reactions !== undefined) Extensions.put(out, { field: fields.reactions, item, value: reactions })
   if (change._tag !== "Post") return
   const { group, groupMentions = [], imported, link, quoted } = change
   if (imported) Extensions.put(out, { field: fields.imported, item, value: new Uint8Array() })
@@ -42,8 +45,10 @@ export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: n
 
 /** The bytes that `put` writes, at most. */
 export const bytesOf = (change: ReplicatedChange, itemsMax: number): number => {
-  if (change._tag !== "Post") return 0
-  if (((change.quoted ?? change.group ?? change.imported) === undefined && change.link === undefined)) return 0
+  const hasNone = change._tag === "Post"
+    ? (change.quoted ?? change.group ?? change.imported) === undefined && change.link === undefined
+    : ReactionCodec.valueOf(change) === undefined
+  if (hasNone) return 0
   const out = ByteCodec.writer(64)
   put(out, change, itemsMax)
   return out.length
@@ -65,9 +70,11 @@ const groupOf = (value: Uint8Array): Pick<ReplicatedPost, "group" | "groupMentio
 /** Reads the rest of a message. Returns a function that completes the change in a place. */
 export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, item: number) => ReplicatedChange => {
   const groups = Extensions.take({ ...from }, fields.group)
+  const reactions = Extensions.take({ ...from }, fields.reactions)
   const imports = Extensions.take({ ...from }, fields.imported)
   const [quotes, links] = [Extensions.take({ ...from }, fields.quoted), Extensions.take(from, fields.link)]
   return (change, item) => {
+    if (reactions.has(item)) return ReactionCodec.complete(change, reactions.get(item)!)
     const [quoted, link, group] = [quotes.get(item), links.get(item), groups.get(item)]
     return change._tag !== "Post" || (quoted ?? link ?? group ?? imports.get(item)) === undefined ? change : {
       ...change,

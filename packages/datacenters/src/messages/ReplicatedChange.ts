@@ -132,6 +132,8 @@ export interface ReplicatedLike {
   readonly post: PostId
   readonly version: number
   readonly active: boolean
+  /** Earlier versions leave it out. */
+  readonly emoji?: string
 }
 
 /**
@@ -145,6 +147,8 @@ export interface ReplicatedPostCounts {
   readonly likes: number
   readonly reposts: number
   readonly replies: number
+  /** The likes with each emoji. Left out if there are none, and by earlier versions. */
+  readonly reactions?: Readonly<Record<string, number>>
 }
 
 /** A poll with its totals. The owner of the post counts all votes. */

@@ -86,7 +86,9 @@ const within = (
     yield* LocalNotifications.create(sql, posted.notifiable, { ...relations, liked }, visibleAgain)
     const notified = yield* LocalNotifications.ofLikes(sql, together)
     const named = new Set(set.Account.map((change) => change.id))
-    const counted = relations.changedLikes.filter(({ step }) => step !== 0).map(({ post }) => post as PostId)
+    const counted = relations.changedLikes.filter(({ hasOtherEmoji, step }) => step !== 0 || hasOtherEmoji).map((
+      { post }
+    ) => post as PostId)
     return {
       unknownOldPosts: posted.unknownOldPosts,
       unknownAccounts: missing.filter((id) => !named.has(id)),

@@ -3,7 +3,8 @@
  * derives the relation of each pair from them.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import { bools, int2s, int8s } from "@rookery/store/internal/db/Statement"
+import { uniqueLookup } from "@rookery/store/internal/db/Lookups"
+import { bools, int2s, int8s, texts } from "@rookery/store/internal/db/Statement"
 import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -75,27 +76,33 @@ export interface ChangedLike {
   readonly post: bigint
   readonly active: boolean
   readonly step: number
+  /** Whether its emoji is another than before, and whether that is all that has changed. */
+  readonly hasOtherEmoji?: boolean
+  readonly isOnlyEmoji?: boolean
 }
 
 /**
  * Withdraws the notifications of likes that ended. A sparse datacenter counts a like itself, unless the liker's
- * datacenter reports its share of the post's counters (ApplyCounts.ts).
+ * datacenter reports its share of the post's counters (ApplyCounts.ts). A known version counts again if its emoji
+ * differs, since a process of an earlier version may have dropped that.
  */
 const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>): Sql<ReadonlyArray<ChangedLike>> => {
   const [accounts, posts] = pairColumns(changes.map((change) => [change.account, change.post]))
   return sql<ChangedLike>`
       WITH changed AS (
-        INSERT INTO remote_likes AS r (account, post_id, version, active, place, counted)
+        INSERT INTO remote_likes AS r (account, post_id, version, active, emoji, place, counted)
         SELECT i.*, CASE WHEN i.active THEN nextval('likes_id_seq') END,
           i.active AND EXISTS (SELECT FROM gossip_datacenters WHERE rows_from IS NOT NULL) AND NOT EXISTS (
             SELECT FROM post_counts_elsewhere e WHERE e.post_id = i.post_id AND e.datacenter = home_of(i.account) OFFSET 0)
-        FROM unnest(${accounts}, ${posts}, ${versionsOf(changes)}, ${
-          activeOf(changes)
-        }) AS i (account, post_id, version, active)
+        FROM unnest(${accounts}, ${posts}, ${versionsOf(changes)}, ${activeOf(changes)}, ${
+          texts(changes.map(({ emoji }) => emoji ?? null))
+        }) AS i (account, post_id, version, active, emoji)
         ORDER BY 1, 2
         ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active,
-          place = excluded.place, counted = excluded.counted
-        WHERE r.version < excluded.version RETURNING r.account, r.post_id, r.active, r.counted
+          emoji = excluded.emoji, counted = excluded.counted,
+          place = CASE WHEN r.active AND excluded.active AND r.emoji IS DISTINCT FROM excluded.emoji THEN r.place ELSE excluded.place END
+        WHERE r.version < excluded.version OR r.version = excluded.version AND r.emoji IS DISTINCT FROM excluded.emoji
+        RETURNING r.account, r.post_id, r.active, r.counted, r.emoji
       ), ${
         withdrawNotifications(
           sql,
@@ -103,9 +110,12 @@ const likes = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedLike>)
         JOIN posts p ON p.id = c.post_id WHERE NOT c.active`
         )
       }
-      SELECT account, post_id AS post, active, counted::int - EXISTS (
-        SELECT FROM remote_likes b WHERE b.account = c.account AND b.post_id = c.post_id AND b.counted OFFSET 0)::int AS step
-      FROM changed c`
+      SELECT c.account, c.post_id AS post, c.active, c.counted::int - (b.counted IS TRUE)::int AS step,
+        c.emoji IS DISTINCT FROM b.emoji AS "hasOtherEmoji",
+        c.emoji IS DISTINCT FROM b.emoji AND b.active IS TRUE AND c.active AS "isOnlyEmoji"
+      FROM changed c LEFT JOIN LATERAL ${
+        sql.literal(uniqueLookup("remote_likes", { account: "c.account", post_id: "c.post_id" }))
+      } b ON true`
 }
 
 const bits = { began: 1, ended: 2, asked: 4, unasked: 8 } as const
@@ -192,7 +202,9 @@ export const edges = (sql: SqlClient.SqlClient, set: ChangeSet): Sql<AppliedRela
     return {
       followed: settled.followed,
       requested: settled.requested,
-      liked: changedLikes.filter(({ active }) => active).map(({ account, post }): Pair => [account, post]),
+      liked: changedLikes.filter(({ active, isOnlyEmoji }) => active && isOnlyEmoji !== true).map((
+        { account, post }
+      ): Pair => [account, post]),
       changedLikes,
       unblocking: changedBlocks.filter((change) => !change.active).map((change) => change.account),
       related: [...new Set(touched)] as Array<AccountId>

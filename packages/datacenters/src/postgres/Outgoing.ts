@@ -3,6 +3,7 @@
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { int8s } from "@rookery/store/internal/db/Statement"
+import * as ReactionSql from "@rookery/store/internal/reactions/ReactionSql"
 import { Array as Arrays, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { createHash } from "node:crypto"
@@ -104,17 +105,19 @@ const postCounts = (sql: SqlClient.SqlClient, own: number, limit: number): Sql<n
     yield* sql`
       WITH own AS MATERIALIZED (
         SELECT c.post_id, c.likes - coalesce(e.likes, 0) AS likes, c.reposts - coalesce(e.reposts, 0) AS reposts,
-          c.replies - coalesce(e.replies, 0) AS replies
+          c.replies - coalesce(e.replies, 0) AS replies,
+          CASE WHEN c.reactions IS NOT NULL THEN ${sql.literal(ReactionSql.ownCounts("c.post_id"))} END AS reactions
         FROM post_counts c LEFT JOIN LATERAL (
           SELECT sum(likes)::int AS likes, sum(reposts)::int AS reposts, sum(replies)::int AS replies
           FROM post_counts_elsewhere WHERE post_id = c.post_id AND datacenter <> ${own}::smallint
         ) e ON true WHERE c.post_id = ANY(${ids})
       ), kept AS (
-        INSERT INTO post_counts_elsewhere AS k (post_id, datacenter, version, likes, reposts, replies)
-        SELECT post_id, ${own}::smallint, nextval('gossip_versions'), likes, reposts, replies FROM own
+        INSERT INTO post_counts_elsewhere AS k (post_id, datacenter, version, likes, reposts, replies, reactions)
+        SELECT post_id, ${own}::smallint, nextval('gossip_versions'), likes, reposts, replies, reactions FROM own
         ON CONFLICT (post_id, datacenter) DO UPDATE SET version = excluded.version, likes = excluded.likes,
-          reposts = excluded.reposts, replies = excluded.replies
-        WHERE (k.likes, k.reposts, k.replies) <> (excluded.likes, excluded.reposts, excluded.replies) RETURNING k
+          reposts = excluded.reposts, replies = excluded.replies, reactions = excluded.reactions
+        WHERE (k.likes, k.reposts, k.replies, k.reactions)
+          IS DISTINCT FROM (excluded.likes, excluded.reposts, excluded.replies, excluded.reactions) RETURNING k
       )
       INSERT INTO gossip_outbox (destination, kind, key, payload)
       SELECT CASE WHEN toward.everybody THEN -1 ELSE home_of((k).post_id) END, 9, (k).post_id, gossip_counts(k)

@@ -102,11 +102,16 @@ const accounts = (
       SELECT id, 0, version, home_of(id) = ${origin}::smallint, gossip_gone(id, version) FROM accounts_gone
       WHERE id >= ${from} AND id < ${to}`
 
+/** Adds a column to a state, to show where a process of an earlier version has dropped reactions. */
+const withReactions = (state: string, column: "emoji" | "reactions"): string =>
+  `(${state}) # coalesce(hashtextextended(${column}::text, 0), 0)`
+
 /** A sparse asker keeps only the reports about its own posts. */
 const postCounts = (
   sql: SqlClient.SqlClient,
   { asker, from, origin, rowsFrom, to }: GossipRange
-) => sql`SELECT post_id AS key, 0::bigint AS other, version AS state, datacenter = ${origin}::smallint
+) => sql`SELECT post_id AS key, 0::bigint AS other, ${sql.literal(withReactions("version", "reactions"))} AS state,
+        datacenter = ${origin}::smallint
         AND (${rowsFrom === undefined} OR home_of(post_id) = ${asker}::smallint) AS asked, r
       FROM post_counts_elsewhere r WHERE post_id >= ${from} AND post_id < ${to}`
 
@@ -188,6 +193,6 @@ export const sources: Readonly<Record<GossipKind, Source>> = {
   likes: {
     kind: "8",
     payload: "gossip_like(r)",
-    rows: pairs("remote_likes", ["account", "post_id"], ["account", "post_id"], active, "true")
+    rows: pairs("remote_likes", ["account", "post_id"], ["account", "post_id"], withReactions(active, "emoji"), "true")
   }
 }

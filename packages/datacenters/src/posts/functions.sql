@@ -77,7 +77,8 @@ CREATE FUNCTION gossip_like(r remote_likes)
  LANGUAGE sql
  STABLE
 AS $function$
-  SELECT jsonb_build_object('account', (r).account::text, 'post', (r).post_id::text, 'version', (r).version, 'active', (r).active)
+  SELECT jsonb_strip_nulls(jsonb_build_object('account', (r).account::text, 'post', (r).post_id::text, 'version', (r).version,
+    'active', (r).active, 'emoji', (r).emoji))
 $function$;
 
 -- Sends likes of remote posts, given or taken back, to the posts' owners.
@@ -87,10 +88,10 @@ CREATE FUNCTION gossip_liked()
 AS $function$
 BEGIN
   WITH changed AS (
-    INSERT INTO remote_likes AS r (account, post_id, version, active)
-    SELECT account, post_id, nextval('gossip_versions'), TG_OP = 'INSERT' FROM rows
+    INSERT INTO remote_likes AS r (account, post_id, version, active, emoji)
+    SELECT account, post_id, nextval('gossip_versions'), TG_OP = 'INSERT', CASE WHEN TG_OP = 'INSERT' THEN emoji END FROM rows
     WHERE is_remote(post_id) AND NOT is_remote(account) ORDER BY account, post_id
-    ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active RETURNING r
+    ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active, emoji = excluded.emoji RETURNING r
   )
   INSERT INTO gossip_outbox (destination, kind, key, payload)
   SELECT home_of((r).post_id), 8, (r).account, gossip_like(r) FROM changed WHERE home_of((r).post_id) IS NOT NULL;
@@ -103,8 +104,8 @@ CREATE FUNCTION gossip_counts(r post_counts_elsewhere)
  LANGUAGE sql
  STABLE
 AS $function$
-  SELECT jsonb_build_object('post', (r).post_id::text, 'version', (r).version, 'likes', (r).likes, 'reposts', (r).reposts,
-    'replies', (r).replies)
+  SELECT jsonb_strip_nulls(jsonb_build_object('post', (r).post_id::text, 'version', (r).version, 'likes', (r).likes,
+    'reposts', (r).reposts, 'replies', (r).replies, 'reactions', (r).reactions))
 $function$;
 
 -- Marks new counters of posts, to be sent later.
@@ -128,7 +129,7 @@ CREATE FUNCTION gossip_counts_changed()
 AS $function$
 BEGIN
   INSERT INTO gossip_marks (kind, key) SELECT 0, n.post_id FROM new_rows n JOIN old_rows o ON o.post_id = n.post_id
-  WHERE (n.likes, n.reposts, n.replies) <> (o.likes, o.reposts, o.replies) AND (
+  WHERE (n.likes, n.reposts, n.replies, n.reactions) IS DISTINCT FROM (o.likes, o.reposts, o.replies, o.reactions) AND (
     (SELECT gossip_sends_counts()) OR is_remote(n.post_id) AND ((n.reposts, n.replies) <> (o.reposts, o.replies) OR EXISTS (
       SELECT FROM post_counts_elsewhere e WHERE e.post_id = n.post_id AND e.datacenter = (SELECT own_datacenter()) OFFSET 0)))
   ORDER BY 2 ON CONFLICT DO NOTHING;

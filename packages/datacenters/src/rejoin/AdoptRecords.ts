@@ -1,9 +1,10 @@
 /**
  * Adopts follows, blocks, likes, counters and polls with the versions that the others know. Replication must be off.
  */
-import { bools, int4s, int8s } from "@rookery/store/internal/db/Statement"
+import { bools, int4s, int8s, texts } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
+import { reactionsOf } from "../postgres/ApplyCounts.ts"
 import { edges } from "../postgres/ApplyEdges.ts"
 import { polls } from "../postgres/ApplyPolls.ts"
 import type { ChangeSet } from "../postgres/ChangeSet.ts"
@@ -13,15 +14,18 @@ const versionsOf = (copies: ReadonlyArray<{ readonly version: number }>) =>
 
 const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) => sql`
     WITH newer AS (
-      INSERT INTO remote_likes AS r (account, post_id, version, active)
+      INSERT INTO remote_likes AS r (account, post_id, version, active, emoji)
       SELECT * FROM unnest(${int8s(copies.map(({ account }) => account))}, ${int8s(copies.map(({ post }) => post))}, ${
         versionsOf(copies)
       },
-        ${bools(copies.map(({ active }) => active))})
-      ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active
-      WHERE r.version < excluded.version RETURNING account, post_id, active
+        ${bools(copies.map(({ active }) => active))}, ${texts(copies.map(({ emoji }) => emoji ?? null))})
+      ON CONFLICT (account, post_id) DO UPDATE SET version = excluded.version, active = excluded.active, emoji = excluded.emoji
+      WHERE r.version < excluded.version RETURNING account, post_id, active, emoji
+    ), reacted AS (
+      UPDATE likes l SET emoji = n.emoji FROM newer n WHERE n.active AND l.account = n.account AND l.post_id = n.post_id
     ), liked AS (
-      INSERT INTO likes (account, post_id) SELECT account, post_id FROM newer WHERE active ON CONFLICT DO NOTHING RETURNING post_id, 1 AS step
+      INSERT INTO likes (account, post_id, emoji) SELECT account, post_id, emoji FROM newer WHERE active
+      ON CONFLICT DO NOTHING RETURNING post_id, 1 AS step
     ), unliked AS (
       DELETE FROM likes l USING newer n WHERE NOT n.active AND l.account = n.account AND l.post_id = n.post_id RETURNING l.post_id, -1 AS step
     ), counted AS (
@@ -36,12 +40,15 @@ const likes = (sql: SqlClient.SqlClient, copies: ChangeSet["Like"]) => sql`
  */
 const postCounts = (sql: SqlClient.SqlClient, own: number, copies: ChangeSet["Counts"]) => sql`
     WITH newer AS (
-      INSERT INTO post_counts_elsewhere AS k (datacenter, post_id, version, likes, reposts, replies)
+      INSERT INTO post_counts_elsewhere AS k (datacenter, post_id, version, likes, reposts, replies, reactions)
       SELECT ${own}::smallint, * FROM unnest(${int8s(copies.map(({ post }) => post))}, ${versionsOf(copies)}, ${
         int4s(copies.map(({ likes }) => likes))
       },
-        ${int4s(copies.map(({ reposts }) => reposts))}, ${int4s(copies.map(({ replies }) => replies))})
-      ON CONFLICT (post_id, datacenter) DO UPDATE SET (version, likes, reposts, replies) = (excluded.version, excluded.likes, excluded.reposts, excluded.replies)
+        ${int4s(copies.map(({ reposts }) => reposts))}, ${int4s(copies.map(({ replies }) => replies))}, ${
+          reactionsOf(copies)
+        }::jsonb[])
+      ON CONFLICT (post_id, datacenter) DO UPDATE SET (version, likes, reposts, replies, reactions) =
+        (excluded.version, excluded.likes, excluded.reposts, excluded.replies, excluded.reactions)
       WHERE k.version < excluded.version RETURNING post_id
     ), made AS (
       INSERT INTO post_counts (post_id) TABLE newer ON CONFLICT DO NOTHING

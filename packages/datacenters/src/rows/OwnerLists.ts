@@ -229,12 +229,12 @@ export const make = Effect.fnUntraced(
       // Only the owner ever gets the likes of all datacenters.
       const isAsked = owner !== undefined && (which === "likedBy" || (yield* retention.current).askedOwners.has(owner))
       if (!isAsked) return { value: local, isPartial: false }
-      const { after = null, before = null, limit, upwards = false } = query
-      const question = { post, which, before, after, upwards, limit }
+      const { after = null, before = null, emoji, limit, upwards = false } = query
+      const question = { post, which, before, after, upwards, limit, ...emoji && { emoji } }
       let answer = yield* ask.people(owner, question)
       if (answer !== undefined && viewer !== undefined && before === null) {
         // The shared answer may be from before the viewer's like, or its end.
-        const isListed = yield* posts.isAmong(which, post, viewer)
+        const isListed = yield* posts.isAmong(which, post, viewer, emoji)
         if (isListed !== answer.people.some(({ id }) => id === viewer)) {
           answer = yield* ask.people(owner, { ...question, awaits: { account: viewer, isListed } })
         }

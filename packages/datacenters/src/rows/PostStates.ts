@@ -4,6 +4,7 @@
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import { Array as Arrays, Effect } from "effect"
 import { ownerOf } from "../Datacenters.ts"
@@ -52,8 +53,9 @@ const changedMillis = 10_000
 /** A state that is older is not used. Deletions are remembered for at least a week. */
 const usableMillis = 86_400_000
 
-export const countsOf = ({ likes, quotes = 0, replies, reposts }: Pick<Post, keyof Counts>): Counts => ({
+export const countsOf = ({ likes, quotes = 0, reactions, replies, reposts }: Pick<Post, keyof Counts>): Counts => ({
   likes,
+  ...reactions && { reactions },
   reposts,
   replies,
   quotes
@@ -62,11 +64,15 @@ export const countsOf = ({ likes, quotes = 0, replies, reposts }: Pick<Post, key
 /** Returns a post that has the counters of this database with those of all datacenters. */
 export const withTotals = (post: Post, { localThen, totals }: State): Post => {
   const local = countsOf(post)
-  const sum = (name: keyof Counts): number => Math.max(0, totals[name] + local[name] - localThen[name])
-  const { quotes: _local, ...rest } = post
+  const sum = (name: Exclude<keyof Counts, "reactions">): number =>
+    Math.max(0, totals[name] + local[name] - localThen[name])
+  const { quotes: _local, reactions: own = [], ...rest } = post
+  const ownThen = (localThen.reactions ?? []).map(([name, count]) => [name, -count] as const)
+  const reactions = Reactions.sum([...totals.reactions ?? [], ...own, ...ownThen])
   return {
     ...rest,
     likes: sum("likes"),
+    ...reactions && { reactions },
     reposts: sum("reposts"),
     replies: sum("replies"),
     ...(sum("quotes") === 0 ? {} : { quotes: sum("quotes") }),
@@ -88,8 +94,9 @@ export const make = (topology: Linked, patiently: Patience, accounts: Pick<Accou
   const isFresh = (post: Wanted): boolean => {
     const state = known.get(post.id)
     if (state === undefined || state.announced.version < post.version) return false
-    const { likes, replies, reposts } = state.localThen
-    const hasChanged = likes !== post.likes || reposts !== post.reposts || replies !== post.replies
+    const { likes, reactions, replies, reposts } = state.localThen
+    const hasChanged = likes !== post.likes || reposts !== post.reposts || replies !== post.replies ||
+      String(reactions) !== String(post.reactions)
     return performance.now() - state.askedAt < (hasChanged ? changedMillis : freshMillis)
   }
 

@@ -3,6 +3,7 @@
  * `GossipStore.postsOf`, which decides what another datacenter may have.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as Waiting from "@rookery/front/internal/datacenters/Waiting"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { boundsOf } from "@rookery/store/internal/db/Paging"
@@ -26,11 +27,16 @@ import { nameOf } from "../Topology.ts"
 
 export type Stores = AccountStore | PostStore | PublicTimelineStore | QuoteStore | SqlClient.SqlClient | TimelineStore
 
+interface TotalsRow extends Omit<ReadRequests.PostTotals, "reactions"> {
+  readonly reactions: Reactions.Stored
+  readonly poll: StoredChange["payload"] | null
+}
+
 const totalsOf = (
   sql: SqlClient.SqlClient,
   ids: ReadonlyArray<PostId>
-) => sql<ReadRequests.PostTotals & { readonly poll: StoredChange["payload"] | null }>`
-    SELECT i.id, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
+) => sql<TotalsRow>`
+    SELECT i.id, c.reactions, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
       coalesce((SELECT quotes FROM quote_counts WHERE post_id = i.id), 0) AS quotes,
       coalesce((SELECT revoked FROM quotes WHERE post_id = i.id), false) AS "isQuoteRevoked",
       CASE WHEN c.polled THEN (SELECT gossip_poll(q) FROM polls q WHERE q.post_id = i.id) END AS poll
@@ -87,7 +93,7 @@ export const start = Effect.fnUntraced(function*(context: GossipContext) {
       const polls = rows.flatMap(({ poll }) => poll === null ? [] : [changeOf({ kind: pollKind, payload: poll })])
       return {
         changes: encodeChanges(nameOf(context, context.datacenters.own), [...live, ...polls]),
-        totals: rows.map(({ poll: _poll, ...totals }) => totals),
+        totals: rows.map(({ poll: _poll, reactions, ...totals }) => ({ ...totals, ...Reactions.fieldOf(reactions) })),
         authors: yield* accountTotals(live.map(({ author }) => author))
       }
     })
@@ -115,7 +121,9 @@ export const start = Effect.fnUntraced(function*(context: GossipContext) {
     ReadRequests.people,
     Effect.fnUntraced(function*({ after, awaits, before, post, which, ...query }) {
       if (awaits !== undefined) {
-        yield* Waiting.until(Effect.map(posts.isAmong(which, post, awaits.account), (is) => is === awaits.isListed))
+        yield* Waiting.until(
+          Effect.map(posts.isAmong(which, post, awaits.account, query.emoji), (is) => is === awaits.isListed)
+        )
       }
       return { people: yield* posts[which](post, { ...query, before: before ?? undefined, after: after ?? undefined }) }
     })

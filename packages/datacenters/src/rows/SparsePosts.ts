@@ -4,6 +4,7 @@
  */
 import type { LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import { unavailable } from "@rookery/front/internal/http/Errors"
 import type { Owners } from "@rookery/front/internal/read/Owners"
 import { int8s, operation } from "@rookery/store/internal/db/Statement"
@@ -27,24 +28,37 @@ interface Local extends PostStates.Wanted {
   readonly bookmarks: number
   /** Whether somebody here has liked the post. */
   readonly isLiked: boolean
+  /** The emoji with which people here have. */
+  readonly ownEmoji: ReadonlyArray<string> | null
   readonly isQuoteRevoked: boolean
 }
+
+interface LocalRow extends Omit<Local, "reactions"> {
+  readonly reactions: Reactions.Stored
+}
+
+const toLocal = ({ reactions, ...row }: LocalRow): Local => ({ ...row, ...Reactions.fieldOf(reactions) })
 
 const keepMillis = 5_000
 
 const localOf = (sql: SqlClient.SqlClient, ids: ReadonlyArray<PostId>) =>
   operation(
     "SparsePosts.local",
-    sql<Local>`
+    Effect.map(
+      sql<LocalRow>`
       SELECT i.id, coalesce(p.version, 0) AS version, p.deleted_at IS NOT NULL AS "isDeleted",
         coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
         coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks,
         coalesce((SELECT quotes FROM quote_counts WHERE post_id = i.id), 0) AS quotes,
         coalesce(c.likes, 0) > 0 AND EXISTS (SELECT FROM likes l WHERE l.post_id = i.id OFFSET 0) AS "isLiked",
+        c.reactions, (SELECT json_agg(name) FROM jsonb_object_keys(c.reactions) name WHERE EXISTS (
+          SELECT FROM likes l WHERE l.post_id = i.id AND l.emoji = name OFFSET 0)) AS "ownEmoji",
         coalesce((SELECT revoked FROM quotes WHERE post_id = i.id), false) AS "isQuoteRevoked"
       FROM unnest(${int8s(ids)}) AS i (id)
       LEFT JOIN LATERAL (SELECT version, deleted_at FROM posts WHERE id = i.id LIMIT 1) p ON true
-      LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = i.id LIMIT 1) c ON true`
+      LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = i.id LIMIT 1) c ON true`,
+      (rows) => rows.map(toLocal)
+    )
   )
 
 const numbersOf = (sql: SqlClient.SqlClient, states: ReadonlyArray<PostStates.State>) =>
@@ -87,12 +101,19 @@ const postOf = ({ announced, poll }: PostStates.State, local: Local, authorNo: L
 })
 
 /**
- * The totals may lack a like or repost of somebody here, and viewer state is read only for posts with counters above 0.
+ * The totals may lack a like, a reaction or a repost of somebody here, and viewer state is read only for posts with counters above 0.
  * `bookmarks` serves just that test.
  */
 const shown = (post: Post, state: PostStates.State, local: Local): Post => {
   const counted = PostStates.withTotals(post, state)
-  return { ...counted, likes: Math.max(counted.likes, Number(local.isLiked)), bookmarks: post.bookmarks + post.reposts }
+  const lacking = (local.ownEmoji ?? []).filter((name) => Reactions.countOf(counted.reactions, name) === 0)
+  const reactions = Reactions.sum([...counted.reactions ?? [], ...lacking.map((name) => [name, 1] as const)])
+  return {
+    ...counted,
+    likes: Math.max(counted.likes, Number(local.isLiked)),
+    ...reactions && { reactions },
+    bookmarks: post.bookmarks + post.reposts
+  }
 }
 
 export const make = Effect.fnUntraced(function*(

@@ -44,6 +44,9 @@ export const parentsOf = ({ replyTo, repostOf }: Pick<PostDraft, "replyTo" | "re
 export const Mention = Schema.Struct({ id: AccountId, username: Schema.String })
 export type Mention = typeof Mention.Type
 
+/** `Counts` of Reactions.ts. */
+export const ReactionCounts = Schema.Array(Schema.Tuple([Schema.String, Schema.Int]))
+
 /** A post row with its counters. Times are in milliseconds since 1970; the id contains the time of creation. */
 export const Post = Schema.Struct({
   id: PostId,
@@ -63,6 +66,8 @@ export const Post = Schema.Struct({
    */
   version: Schema.Int,
   likes: Schema.Int,
+  /** The likes that have an emoji. Missing if there are none. */
+  reactions: Schema.optionalKey(ReactionCounts),
   reposts: Schema.Int,
   replies: Schema.Int,
   /** Bookmarks and private reposts, which only the people who made them see. This number is never shown. */

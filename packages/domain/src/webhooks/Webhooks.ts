@@ -12,6 +12,7 @@ export const events = [
   "follow.created",
   "follow.deleted",
   "favourite.created",
+  "favourite.updated",
   "favourite.deleted",
   "group.created",
   "group.updated",

@@ -278,6 +278,7 @@ export const ar: Texts = {
 
   push: {
     favourite: (name) => `إعجاب بمنشورك من ${name}`,
+    reaction: (name, emoji) => `تفاعل ${emoji} على منشورك من ${name}`,
     reblog: (name) => `إعادة نشر لمنشورك من ${name}`,
     follow: (name) => `متابعة جديدة من ${name}`,
     follow_request: (name) => `طلب متابعة من ${name}`,

@@ -304,6 +304,7 @@ export const de: Texts = {
 
   push: {
     favourite: (name) => `${name} gefällt dein Beitrag`,
+    reaction: (name, emoji) => `${name} hat mit ${emoji} auf deinen Beitrag reagiert`,
     reblog: (name) => `${name} hat deinen Beitrag geteilt`,
     follow: (name) => `${name} folgt dir jetzt`,
     follow_request: (name) => `${name} möchte dir folgen`,

@@ -311,6 +311,7 @@ export const en = {
   /** Titles of push messages, by the kind of notification. */
   push: {
     favourite: (name: string) => `${name} liked your post`,
+    reaction: (name: string, emoji: string) => `${name} reacted to your post with ${emoji}`,
     reblog: (name: string) => `${name} reposted your post`,
     follow: (name: string) => `${name} followed you`,
     follow_request: (name: string) => `${name} requested to follow you`,

@@ -302,6 +302,7 @@ export const es: Texts = {
 
   push: {
     favourite: (name) => `A ${name} le gustó tu publicación`,
+    reaction: (name, emoji) => `${name} reaccionó con ${emoji} a tu publicación`,
     reblog: (name) => `${name} republicó tu publicación`,
     follow: (name) => `${name} empezó a seguirte`,
     follow_request: (name) => `${name} solicitó seguirte`,

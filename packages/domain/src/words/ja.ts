@@ -287,6 +287,7 @@ export const ja: Texts = {
 
   push: {
     favourite: (name) => `${name}さんがあなたの投稿にいいねしました`,
+    reaction: (name, emoji) => `${name}さんがあなたの投稿に${emoji}でリアクションしました`,
     reblog: (name) => `${name}さんがあなたの投稿をリポストしました`,
     follow: (name) => `${name}さんにフォローされました`,
     follow_request: (name) => `${name}さんからフォローリクエストが届きました`,

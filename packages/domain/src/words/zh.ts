@@ -274,6 +274,7 @@ export const zh: Texts = {
 
   push: {
     favourite: (name) => `${name} 赞了你的帖子`,
+    reaction: (name, emoji) => `${name} 用 ${emoji} 回应了你的帖子`,
     reblog: (name) => `${name} 转发了你的帖子`,
     follow: (name) => `${name} 关注了你`,
     follow_request: (name) => `${name} 请求关注你`,

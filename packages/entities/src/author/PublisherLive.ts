@@ -30,7 +30,7 @@ export const PublisherLive = (
     {
       PublishAll: ({ payload }) => open(payload.posts, ({ author }) => author, authors.publish),
       LikeAll: ({ payload }) =>
-        Effect.mapBoth(open(LikeBatch.decodeLikes(payload.likes), ({ postId }) => postId, liking), {
+        Effect.mapBoth(open(LikeBatch.decodeLikes(payload.likes, payload.emoji), ({ postId }) => postId, liking), {
           onSuccess: LikeBatch.encodeOutcomes,
           onFailure: (error) => new Unavailable({ reason: String(error) })
         }),

@@ -1,7 +1,8 @@
 /**
  * Commits the likes that `PostOwner` actors have let through. All that arrive together are one statement, one
  * invalidation and one outbox row, whichever posts they belong to. The statement returns the counters, so a post is
- * read only for a sender who lacks its version, and only if its actor lacks it too.
+ * read only for a sender who lacks its version, and only if its actor lacks it too. A post with reactions is
+ * read once for each batch.
  */
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import type { Like, Liked } from "@rookery/protocol/internal/likes/LikeBatch"
@@ -29,7 +30,7 @@ const statementMax = 256
 const messagesMax = 256
 
 const needsPost = ({ like, owner }: Admitted): boolean =>
-  owner.counters !== undefined && owner.counters.version !== like.version
+  owner.counters !== undefined && (owner.counters.version !== like.version || owner.counters.hasReactions === true)
 
 const outcomeOf = (one: Admitted, state: Liked["state"]): Liked | "gone" => {
   const { copy, counters } = one.owner

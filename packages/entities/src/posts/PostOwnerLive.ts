@@ -213,9 +213,9 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
       const moderate = ({ again, ...act }: AuditInfo & { readonly again?: boolean }) =>
         removeNow(act).pipe(orAsBefore(again))
 
-      const setLike = (account: AccountId, liked: boolean) =>
+      const setLike = (account: AccountId, liked: boolean, emoji: string | undefined) =>
         Effect.flatMap(
-          liking([{ postId: id, account, liked, version: undefined }]),
+          liking([{ postId: id, account, liked, emoji, version: undefined }]),
           ([outcome]) => outcome === "gone" ? Effect.fail(gone) : Effect.succeed(outcome!.post!)
         )
 
@@ -237,7 +237,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
         SetParts: ({ payload }) => alone(StaleVersions.retry(setPartsOnce(payload))),
         Delete: ({ payload }) => alone(remove(payload), true),
         Moderate: ({ payload }) => alone(moderate(payload), true),
-        SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked), asAnswer),
+        SetLike: ({ payload }) => Effect.mapError(setLike(payload.by, payload.liked, payload.emoji), asAnswer),
         Vote: ({ payload }) => Effect.mapError(vote(payload), asAnswer)
       })
     }),

@@ -23,6 +23,8 @@ export interface Known {
   readonly lacksVotes: boolean
   /** For each post, in ascending order: the id's upper and lower word, and the sum of `actions`. */
   readonly words: Uint32Array
+  /** The emoji of their likes, by post. Undefined if they have none. */
+  readonly emoji?: ReadonlyMap<bigint, string> | undefined
 }
 
 export interface Interactions {
@@ -106,7 +108,8 @@ const knownOf = (row: RecentInteractionsRow): Known => {
     if (name === "voted") lacksVotes = true
     else if (ids.getBigInt64(0) > floor) floor = ids.getBigInt64(0)
   }
-  return { floor, lacksVotes, words: merge(lists) }
+  const emoji = row.emoji ? new Map(Object.entries(row.emoji).map(([id, name]) => [BigInt(id), name])) : undefined
+  return { floor, lacksVotes, words: merge(lists), emoji }
 }
 
 export const make = (
@@ -116,7 +119,7 @@ export const make = (
   Effect.map(
     LoadingCache.make<AccountId, Known>({
       bytesMax,
-      sizeOf: ({ words }) => 300 + words.byteLength,
+      sizeOf: ({ emoji, words }) => 300 + words.byteLength + 100 * (emoji?.size ?? 0),
       millis: knownMillis,
       missingMillis: () => 0,
       slots: SlotAllocator.ofIds,

@@ -6,9 +6,8 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import type { InteractingAccount } from "@rookery/store/internal/posts/PostStore"
+import type { InteractingAccount, LikerQuery } from "@rookery/store/internal/posts/PostStore"
 import type { WithShownTo } from "@rookery/store/internal/posts/ShownTo"
-import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { AuthorQuery } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
@@ -67,7 +66,7 @@ export interface Owners {
   readonly people: (
     which: "likedBy" | "repostedBy",
     post: PostId,
-    query: CursorQuery,
+    query: LikerQuery,
     local: ReadonlyArray<InteractingAccount>,
     /** The list shows what this person has just done. */
     viewer?: AccountId

@@ -8,12 +8,13 @@ import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { type Post, visibilities, type Visibility, visibilityNumber } from "@rookery/domain/internal/posts/Post"
 import { quotePolicies, type QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
+import type * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 
 /**
  * The layout is `flags | mentions | authorNo | version | likes | reposts | replies | bookmarks | author | replyTo? |
  * replyToAuthor? | repostOf? | editedAt? | app? | quoteOf? | quotes? | mentions × id | texts`. The texts are username,
- * language, spoiler, text, mentioned names and the blob of the parts if there is one, separated by NUL, which none of
+ * language, spoiler, text, mentioned names, and the reactions and the blob of the parts if there are any, separated by NUL, which none of
  * them contains. `quoteOf` and the quote policy repeat the parts, so that pages need not parse these.
  */
 const bits = {
@@ -33,6 +34,8 @@ const bits = {
 /** The visibility and the quote policy take two bits of the flags each. */
 const visibilityShift = 7
 const quotePolicyShift = 14
+/** The flags are full, so this one is in the number of mentions. */
+const reactionsBit = 0x8000
 const authorNoAt = 4
 const authorAt = 28
 const fixedBytes = 36
@@ -67,6 +70,7 @@ const isPlain = ({ absent, isQuoteRevoked, media, poll }: Post): boolean =>
 const sizeMax = (post: Post, username: string): number => {
   let units = username.length + (post.language?.length ?? 0) + post.spoiler.length + post.text.length + 3
   for (const mention of post.mentions) units += mention.username.length + 1
+  if (post.reactions !== undefined) units += JSON.stringify(post.reactions).length + 1
   if (post.parts !== undefined) units += post.parts.length + 1
   return fixedBytes + (7 + post.mentions.length) * wordBytes + units * 3
 }
@@ -87,7 +91,7 @@ const putNextText = (text: string, at: number): number => {
 
 const putNumbers = (post: Post): void => {
   scratchView.setUint16(0, flagsOf(post), true)
-  scratchView.setUint16(2, post.mentions.length, true)
+  scratchView.setUint16(2, post.mentions.length | (post.reactions === undefined ? 0 : reactionsBit), true)
   scratchView.setUint32(authorNoAt, post.authorNo, true)
   scratchView.setInt32(8, post.version, true)
   scratchView.setInt32(12, post.likes, true)
@@ -113,15 +117,31 @@ export const pack = (post: Post, username: string): Buffer | undefined => {
   at = putNextText(post.spoiler, at)
   at = putNextText(post.text, at)
   for (const mention of post.mentions) at = putNextText(mention.username, at)
+  if (post.reactions !== undefined) at = putNextText(JSON.stringify(post.reactions), at)
   if (post.parts !== undefined) at = putNextText(post.parts, at)
   return scratch.subarray(0, at)
+}
+
+/** Reads the optional texts at the end of a packed post. The others end at `textsEnd`. */
+const lastTextsOf = (bytes: Buffer) => {
+  let textsEnd = bytes.length
+  const takeLast = (): string => {
+    const end = textsEnd
+    textsEnd = bytes.lastIndexOf(separator, end - 1)
+    return bytes.toString("utf8", textsEnd + 1, end)
+  }
+  const parts = (bytes.readUInt16LE(0) & bits.parts) === 0 ? undefined : takeLast() as PartsBlob.PartsBlob
+  const reactions = (bytes.readUInt16LE(2) & reactionsBit) === 0
+    ? undefined
+    : JSON.parse(takeLast()) as Reactions.Counts
+  return { parts, reactions, textsEnd }
 }
 
 /** Reverses {@link pack}. */
 export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readonly username: string } => {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const flags = view.getUint16(0, true)
-  const mentioned = view.getUint16(2, true)
+  const mentioned = view.getUint16(2, true) & ~reactionsBit
   let at = fixedBytes
   const take = (bit: number): bigint | null => {
     if ((flags & bit) === 0) return null
@@ -137,8 +157,7 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
   take(bits.quoteOf)
   const quotes = take(bits.quotes)
   const idsAt = at
-  const hasParts = (flags & bits.parts) !== 0
-  const textsEnd = hasParts ? bytes.lastIndexOf(separator) : bytes.length
+  const { parts, reactions, textsEnd } = lastTextsOf(bytes)
   const texts = bytes.toString("utf8", idsAt + mentioned * wordBytes, textsEnd)
   const languageAt = texts.indexOf("\0") + 1
   const spoilerAt = texts.indexOf("\0", languageAt) + 1
@@ -171,9 +190,9 @@ export const unpack = (id: bigint, bytes: Buffer): { readonly post: Post; readon
       })),
     media: none,
     app,
-    ...(quotes === null ? undefined : { quotes: Number(quotes) })
+    ...(quotes === null ? undefined : { quotes: Number(quotes) }),
+    ...reactions && { reactions }
   }
-  const parts = hasParts ? bytes.toString("utf8", textsEnd + 1) as PartsBlob.PartsBlob : undefined
   return { post: PartsBlob.attach(post, parts), username: texts.slice(0, languageAt - 1) }
 }
 
@@ -236,7 +255,7 @@ export const quoteOfIn = (packed: string): PostId | null => {
 
 /** Ids of the people whom the post mentions. */
 export const mentionedIn = (packed: string): ReadonlyArray<AccountId> => {
-  const count = packed.charCodeAt(2) | (packed.charCodeAt(3) << 8)
+  const count = (packed.charCodeAt(2) | (packed.charCodeAt(3) << 8)) & ~reactionsBit
   if (count === 0) return none
   const flags = flagsIn(packed)
   const from = afterApp(flags) + afterFields(flags, bits.quoteOf, bits.quotes) - fixedBytes

@@ -2,6 +2,7 @@
 import { hasPoll } from "../features/polls/PollVotes.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as QuoteJson from "../features/quotes/QuoteJson.ts"
+import * as ReactionJson from "../features/reactions/ReactionJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
 import type { Hydrated } from "./Hydration.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
@@ -71,6 +72,11 @@ const markSensitive = (out: Buffer, start: number, head: string): void => {
   if (head.startsWith("false", at)) out.set(StatusJson.trueBytes, start + at)
 }
 
+const markReaction = (out: Buffer, start: number, head: string, emoji: string): void => {
+  const at = ReactionJson.meAt(head, emoji)
+  if (at >= 0) out.set(StatusJson.trueBytes, start + at)
+}
+
 /** Writes one status to `out` at `start` and returns where it ends. */
 const copy = (
   out: Buffer,
@@ -84,6 +90,7 @@ const copy = (
   const head = headOf(item, state)
   at += out.write(head, at, "latin1")
   if (item.author.row.sensitized === true) markSensitive(out, start, head)
+  if (state?.emoji !== undefined) markReaction(out, start, head, state.emoji)
   at += out.write(item.author.json, at, "latin1")
   out.set(tail, at)
   if (state?.liked === true) out.set(StatusJson.trueBytes, at + StatusJson.favouritedAt)

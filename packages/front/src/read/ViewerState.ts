@@ -2,6 +2,8 @@
 
 export interface ViewerState {
   readonly liked: boolean
+  /** The emoji of their like. */
+  readonly emoji?: string | undefined
   readonly reposted: boolean
   readonly bookmarked: boolean
   /** Only the author sees this. */
@@ -22,6 +24,13 @@ export interface ViewerState {
   readonly quote?: { readonly json: Buffer; readonly head: string }
 }
 
-export const emptyState: ViewerState = { liked: false, reposted: false, bookmarked: false, pinned: false, muted: false }
+export const emptyState: ViewerState = {
+  liked: false,
+  emoji: undefined,
+  reposted: false,
+  bookmarked: false,
+  pinned: false,
+  muted: false
+}
 
 export type ViewerStateByPost = ReadonlyMap<bigint, ViewerState>

@@ -138,6 +138,7 @@ const addKnown = (
     all.set(id, {
       ...emptyState,
       liked: (sum & actions.liked) !== 0,
+      emoji: known.emoji?.get(id),
       reposted: (sum & actions.reposted) !== 0,
       bookmarked: (sum & actions.bookmarked) !== 0
     })
@@ -183,9 +184,9 @@ const load = (posts: PostStore["Service"], lookups: ReadonlyArray<Lookup>) => {
   const pairs = lookups.flatMap(({ postIds, viewer }) => postIds.map((postId) => ({ viewer, postId })))
   return Effect.map(posts.viewerStates(pairs), (rows) => {
     const byViewer = new Map<AccountId, Map<bigint, ViewerState>>()
-    for (const { bookmarked, liked, muted, postId, reposted, viewer } of rows) {
+    for (const { bookmarked, emoji, liked, muted, postId, reposted, viewer } of rows) {
       const own = byViewer.get(viewer) ?? new Map<bigint, ViewerState>()
-      own.set(postId, { liked, reposted, bookmarked, pinned: false, muted })
+      own.set(postId, { liked, emoji, reposted, bookmarked, pinned: false, muted })
       byViewer.set(viewer, own)
     }
     return lookups.map(({ viewer }) => byViewer.get(viewer) ?? none)

@@ -13,6 +13,7 @@ export interface Like {
   readonly postId: PostId
   readonly account: AccountId
   readonly liked: boolean
+  readonly emoji?: string | undefined
   /** The version of the sender's copy of the post, if the counters can bring it up to date. */
   readonly version: number | undefined
 }
@@ -58,17 +59,22 @@ export const encodeLikes = (likes: ReadonlyArray<Like>): Uint8Array => {
   return bytes
 }
 
-export const decodeLikes = (bytes: Uint8Array): ReadonlyArray<Like> => {
+/** The key of the message with the emoji of its likes, in their order. Most messages need none. */
+export const encodeEmoji = (likes: ReadonlyArray<Like>): { readonly emoji?: ReadonlyArray<string | null> } =>
+  likes.some(({ emoji }) => emoji !== undefined) ? { emoji: likes.map(({ emoji }) => emoji ?? null) } : {}
+
+export const decodeLikes = (bytes: Uint8Array, emoji?: ReadonlyArray<string | null>): ReadonlyArray<Like> => {
   const view = viewOf(bytes)
   return Array.from({ length: bytes.length / likeBytes }, (_, i): Like => {
     const at = i * likeBytes
     const version = view.getInt32(at + 16)
-    return {
+    const like = {
       postId: view.getBigInt64(at) as PostId,
       account: view.getBigInt64(at + 8) as AccountId,
       liked: view.getUint8(at + 20) === 1,
       version: version < 0 ? undefined : version
     }
+    return emoji === undefined ? like : { ...like, emoji: emoji[i] ?? undefined }
   })
 }
 

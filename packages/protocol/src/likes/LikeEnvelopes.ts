@@ -14,6 +14,8 @@ export interface NewLike {
   readonly postId: PostId
   readonly account: AccountId
   readonly liked: boolean
+  /** Without it, a like keeps the emoji that it has. */
+  readonly emoji?: string | undefined
   /** The post as the sender read it before. While its version is current, the answer carries only the counters. */
   readonly copy?: Post
 }
@@ -39,11 +41,14 @@ export const make = (
       millisMax,
       actorOf: ({ postId }) => String(postId),
       send: (runner, likes) =>
-        Effect.map(runner.LikeAll({ likes: LikeBatch.encodeLikes(likes) }), LikeBatch.decodeOutcomes)
+        Effect.map(
+          runner.LikeAll({ likes: LikeBatch.encodeLikes(likes), ...LikeBatch.encodeEmoji(likes) }),
+          LikeBatch.decodeOutcomes
+        )
     }),
-    (send) => ({ account, copy, liked, postId }) => {
+    (send) => ({ account, copy, emoji, liked, postId }) => {
       const version = copy !== undefined && Counters.isCovered(copy) ? copy.version : undefined
-      return Effect.flatMap(send({ postId, account, liked, version }), (outcome) => {
+      return Effect.flatMap(send({ postId, account, liked, emoji, version }), (outcome) => {
         if (outcome === "gone") return Effect.fail(new NotFound({ what: "post" }))
         if (outcome === undefined || outcome === null) return Effect.undefined
         const post = outcome.post ?? (copy && Counters.refreshed(copy, outcome.counters))
@@ -59,10 +64,12 @@ export const make = (
 export const makeSender = Effect.fnUntraced(function*(directory: ShardDirectory, millisMax: number) {
   const [envelopes, postOwner] = [yield* make(directory, millisMax), yield* PostOwner.client]
   let last: Post | undefined
-  return (postId: PostId, account: AccountId, liked: boolean) =>
-    Effect.suspend(() => envelopes({ postId, account, liked, ...last?.id === postId && { copy: last } })).pipe(
+  return (postId: PostId, account: AccountId, liked: boolean, emoji?: string) =>
+    Effect.suspend(() => envelopes({ postId, account, liked, emoji, ...last?.id === postId && { copy: last } })).pipe(
       Effect.flatMap((done) =>
-        done === undefined ? postOwner(String(postId)).SetLike({ by: account, liked }) : Effect.succeed(done.post)
+        done === undefined
+          ? postOwner(String(postId)).SetLike({ by: account, liked, ...emoji && { emoji } })
+          : Effect.succeed(done.post)
       ),
       Effect.map((post) => last = post)
     )

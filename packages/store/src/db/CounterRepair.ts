@@ -3,6 +3,7 @@ import { Effect, Option, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
+import * as ReactionSql from "../reactions/ReactionSql.ts"
 
 const idsPerStep = 1_000
 
@@ -68,7 +69,8 @@ const all: ReadonlyArray<Counters> = [{
     likes: `${countOf("likes l WHERE l.post_id = i.id")} + ${elsewhere("likes")} + ${countOf(unreportedLikes)}`,
     replies: `${countOf(countedReplies)} + ${elsewhere("replies")}`,
     reposts: `${countOf(`${ownReposts} AND NOT r.private`)} + ${elsewhere("reposts")}`,
-    private_reposts: countOf(`${ownReposts} AND r.private`)
+    private_reposts: countOf(`${ownReposts} AND r.private`),
+    reactions: ReactionSql.allCounts("i.id")
   }
 }, {
   kind: "post",
@@ -103,7 +105,7 @@ export interface Step {
 const compare = (sql: SqlClient.SqlClient, { columns, ids, key, table }: Counters, after: bigint) => {
   const differences = Object.entries(columns).map(([name, right]) => {
     const stored = `coalesce(c.${name}::text, '0')`
-    return `'${name} is ' || ${stored} || ', should be ' || nullif((${right})::text, ${stored})`
+    return `'${name} is ' || ${stored} || ', should be ' || nullif(coalesce((${right})::text, '0'), ${stored})`
   })
   return sql.unsafe<Step["wrong"][number]>(
     `

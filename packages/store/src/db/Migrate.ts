@@ -87,6 +87,7 @@ import appMessages from "./migrations/0111_app_messages.ts"
 import replyRules from "./migrations/0112_reply_rules.ts"
 import webhookPauses from "./migrations/0113_webhook_pauses.ts"
 import formattingStaysOff from "./migrations/0114_formatting_stays_off.ts"
+import reactions from "./migrations/0115_reactions.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -175,7 +176,8 @@ const migrations = {
   "0111_app_messages": appMessages,
   "0112_reply_rules": replyRules,
   "0113_webhook_pauses": webhookPauses,
-  "0114_formatting_stays_off": formattingStaysOff
+  "0114_formatting_stays_off": formattingStaysOff,
+  "0115_reactions": reactions
 }
 
 const table = "rookery_migrations"

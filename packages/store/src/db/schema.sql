@@ -895,13 +895,19 @@ ALTER TABLE lease_levels ADD CONSTRAINT lease_levels_pkey PRIMARY KEY (machine);
 CREATE TABLE likes (
   account bigint NOT NULL,
   post_id bigint NOT NULL,
-  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  emoji text
 );
 ALTER TABLE likes ADD CONSTRAINT likes_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX likes_of_account ON likes USING btree (account, id DESC) INCLUDE (post_id);
 CREATE INDEX likes_of_post ON likes USING btree (post_id, id DESC) INCLUDE (account);
+CREATE INDEX reactions_of_account ON likes USING btree (account, post_id) INCLUDE (emoji) WHERE emoji IS NOT NULL;
+CREATE INDEX reactions_of_post ON likes USING btree (post_id, emoji, id DESC) INCLUDE (account) WHERE emoji IS NOT NULL;
 CREATE TRIGGER engagement_liked AFTER INSERT ON likes REFERENCING NEW TABLE AS new_rows FOR EACH STATEMENT EXECUTE FUNCTION engagement_liked();
 CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();
+CREATE TRIGGER reaction_added AFTER INSERT ON likes FOR EACH ROW WHEN (new.emoji IS NOT NULL) EXECUTE FUNCTION count_reaction();
+CREATE TRIGGER reaction_changed AFTER UPDATE ON likes FOR EACH ROW WHEN (old.emoji IS DISTINCT FROM new.emoji) EXECUTE FUNCTION count_reaction();
+CREATE TRIGGER reaction_removed AFTER DELETE ON likes FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_reaction();
 
 CREATE TABLE link_jobs (
   post_id bigint NOT NULL,
@@ -1353,7 +1359,8 @@ CREATE TABLE post_counts (
   bookmarks integer DEFAULT 0 NOT NULL,
   pinned boolean DEFAULT false NOT NULL,
   private_reposts integer DEFAULT 0 NOT NULL,
-  polled boolean DEFAULT false NOT NULL
+  polled boolean DEFAULT false NOT NULL,
+  reactions jsonb
 ) WITH (fillfactor=70);
 ALTER TABLE post_counts ADD CONSTRAINT post_counts_pkey PRIMARY KEY (post_id);
 
@@ -1363,7 +1370,8 @@ CREATE TABLE post_counts_elsewhere (
   version bigint NOT NULL,
   likes integer NOT NULL,
   reposts integer NOT NULL,
-  replies integer NOT NULL
+  replies integer NOT NULL,
+  reactions jsonb
 ) WITH (fillfactor=80);
 ALTER TABLE post_counts_elsewhere ADD CONSTRAINT post_counts_elsewhere_pkey PRIMARY KEY (post_id, datacenter);
 
@@ -1607,11 +1615,16 @@ CREATE TABLE remote_likes (
   active boolean NOT NULL,
   bucket integer GENERATED ALWAYS AS (((hashint8extended(account, post_id) & (65535)::bigint))::integer) STORED,
   place bigint,
-  counted boolean DEFAULT false NOT NULL
+  counted boolean DEFAULT false NOT NULL,
+  emoji text
 );
 ALTER TABLE remote_likes ADD CONSTRAINT remote_likes_pkey PRIMARY KEY (account, post_id);
 CREATE INDEX remote_likes_bucket ON remote_likes USING btree (bucket);
 CREATE INDEX remote_likes_of_post ON remote_likes USING btree (post_id, place DESC) WHERE active AND place IS NOT NULL;
+CREATE INDEX remote_reactions_of_post ON remote_likes USING btree (post_id, emoji, place DESC) WHERE emoji IS NOT NULL;
+CREATE CONSTRAINT TRIGGER remote_reaction_added AFTER INSERT ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
+CREATE CONSTRAINT TRIGGER remote_reaction_changed AFTER UPDATE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL OR new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
+CREATE CONSTRAINT TRIGGER remote_reaction_removed AFTER DELETE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
 CREATE TRIGGER engagement_liked_elsewhere AFTER INSERT OR UPDATE OF active ON remote_likes FOR EACH ROW EXECUTE FUNCTION engagement_liked_elsewhere();
 
 CREATE TABLE replicated_cursors (

@@ -13,6 +13,7 @@ import * as MergedKinds from "./MergedKinds.ts"
 import {
   allowedCondition,
   columnsAbout,
+  emojiColumn,
   kindNumbers,
   matchesFilter,
   notificationOf,
@@ -33,10 +34,12 @@ interface GroupRow {
   readonly pageMinId: bigint
   readonly pageMaxId: bigint
   readonly pageNewestAt: Date
+  readonly emoji: string | null
 }
 
-const groupOf = (row: GroupRow): NotificationGroup => ({
+const groupOf = ({ emoji, ...row }: GroupRow): NotificationGroup => ({
   ...row,
+  ...emoji && { emoji },
   kind: Notification.kinds[row.kind]!,
   object: objectOf(row.object),
   ...subjectOf(row.object),
@@ -72,7 +75,8 @@ const described = (
 ): Statement.Fragment => sql`
     SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", newest.sample,
       greatest(whole.count - hidden.count, 1) AS count,
-      page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt"
+      page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt",
+      ${sql.literal(emojiColumn("reps", "newest.sample[1]"))}
     FROM reps
     CROSS JOIN LATERAL (
       SELECT coalesce(max(n.id), reps.id) AS "newestId", count(*) AS count FROM notifications n

@@ -6,6 +6,7 @@ import { int2s } from "../db/Statement.ts"
 import { hearsGroupOf } from "../groups/GroupSql.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
+import * as ReactionSql from "../reactions/ReactionSql.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import type { NotificationFilter, NotificationRow } from "./NotificationTypes.ts"
 
@@ -18,12 +19,20 @@ export interface StoredNotification {
   readonly object: bigint
   readonly groupKey: string | null
   readonly createdAt: Date
+  readonly emoji?: string | null
 }
+
+/** The emoji of the like that a notification is about, as it is now. */
+export const emojiColumn = (about: string, from: string): string =>
+  `CASE WHEN ${about}.kind = ${Notification.numberOf("favourite")} THEN ${
+    ReactionSql.emojiOf(from, `${about}.object`)
+  } END AS emoji`
 
 /** Columns of `notifications n`, with the kind and the object of the row `about`. */
 export const columnsAbout = (about: string): string => `
   n.id, n.account, ${about}.kind, ${about}.object, n.from_account AS "from", n.group_key AS "groupKey",
-  (SELECT w.no FROM authors w WHERE w.account = n.from_account) AS "fromNo", n.created_at AS "createdAt"`
+  (SELECT w.no FROM authors w WHERE w.account = n.from_account) AS "fromNo", n.created_at AS "createdAt",
+  ${emojiColumn(about, "n.from_account")}`
 
 export const notificationColumns = columnsAbout("n")
 
@@ -40,6 +49,7 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
   fromNo: row.fromNo,
   object: objectOf(row.object),
   ...subjectOf(row.object),
+  ...row.emoji && { emoji: row.emoji },
   groupKey: row.groupKey ?? `ungrouped-${row.id}`,
   createdAt: row.createdAt.getTime()
 })

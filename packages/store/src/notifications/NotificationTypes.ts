@@ -13,6 +13,8 @@ export interface NotificationRow {
   readonly object: PostId | null
   /** The id of the report, warning, new account or event of a group that it is about. */
   readonly subject?: bigint
+  /** The emoji of a like. */
+  readonly emoji?: string
   readonly groupKey: string
   readonly createdAt: number
 }
@@ -35,6 +37,8 @@ export interface NotificationGroup {
   readonly kind: NotificationKind
   readonly object: PostId | null
   readonly subject?: bigint
+  /** The emoji of the like by the first of `sample`. */
+  readonly emoji?: string
   /** Of the whole group, not only of the page. */
   readonly newestId: bigint
   readonly count: number

@@ -4,7 +4,7 @@ import type { LikerState, PostCounters } from "@rookery/domain/internal/posts/Co
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
-import { bools, int8s, type Sql } from "../db/Statement.ts"
+import { bools, int8s, type Sql, texts } from "../db/Statement.ts"
 import {
   announceEach,
   announceTogether,
@@ -12,6 +12,7 @@ import {
   notificationKind
 } from "../notifications/NotificationWrites.ts"
 import { announcedOf, type ManyPayload } from "../outbox/OutboxTask.ts"
+import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CommittedLikes, LikeChange } from "./PostTypes.ts"
 
 /** `place` counts the changes of the statement from 1. */
@@ -35,8 +36,10 @@ const settled = (changes: ReadonlyArray<LikeChange>) => {
   const rows: Array<LikeChange> = []
   const places = new Array<number>(changes.length)
   for (const i of changes.map((_, at) => at).sort((a, b) => order(changes[a]!, changes[b]!))) {
-    if (rows.length > 0 && order(rows.at(-1)!, changes[i]!) === 0) rows.pop()
-    places[i] = rows.push(changes[i]!) - 1
+    const change = changes[i]!
+    const before = rows.length > 0 && order(rows.at(-1)!, change) === 0 ? rows.pop() : undefined
+    const keepsEmoji = before?.liked === true && change.liked && change.emoji === undefined
+    places[i] = rows.push(keepsEmoji ? before : change) - 1
   }
   return { places, rows }
 }
@@ -71,6 +74,19 @@ const unlikes = `
   )`
 const noUnlikes = "unset AS (SELECT * FROM set_now WHERE false)"
 
+/**
+ * Only batches with an emoji get these parts, which follow the CTE `asked`. A reaction for which the post has no room is
+ * refused like one that a block forbids.
+ */
+const reactions = `, surplus AS MATERIALIZED (${ReactionSql.surplusOf("asked")}), input AS MATERIALIZED (
+    SELECT post_id, account, liked, emoji, place, author, known, reposted, bookmarked,
+      blocked OR EXISTS (SELECT FROM surplus s WHERE s.post_id = a.post_id AND s.emoji = a.emoji) AS blocked
+    FROM asked a
+  ), emoji_changed AS (
+    UPDATE likes l SET emoji = (SELECT emoji FROM input WHERE known = l.ctid)
+    WHERE ctid = ANY(ARRAY(SELECT known FROM input WHERE liked AND NOT blocked AND emoji IS NOT NULL AND known IS NOT NULL))
+  )`
+
 const isNew = "liked AND NOT blocked AND known IS NULL"
 const candidates = `SELECT author, ${favourite}, account, post_id, false FROM input WHERE ${isNew}`
 
@@ -83,7 +99,8 @@ const countsAfter = `
   ), counters AS (
     SELECT p.id::text, p.version, coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts,
       coalesce(c.replies, 0) AS replies, coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks,
-      coalesce((SELECT quotes FROM quote_counts WHERE post_id = p.id), 0) AS quotes, coalesce(c.pinned, false) AS pinned
+      coalesce((SELECT quotes FROM quote_counts WHERE post_id = p.id), 0) AS quotes, coalesce(c.pinned, false) AS pinned,
+      c.reactions IS NOT NULL AS "hasReactions"
     FROM post p LEFT JOIN LATERAL (
       SELECT * FROM counted WHERE post_id = p.id UNION ALL SELECT * FROM post_counts WHERE post_id = p.id LIMIT 1
     ) c ON true
@@ -111,22 +128,25 @@ const write = (
   const { places, rows } = settled(changes)
   const postIds = rows.map((row) => row.postId)
   const accounts: ReadonlyArray<AccountId> = rows.map((row) => row.account)
+  const hasEmoji = rows.some(({ emoji }) => emoji !== undefined)
+  const emoji = hasEmoji ? sql`, ${texts(rows.map((row) => row.emoji ?? null))}` : sql.literal("")
+  const columns = sql.literal(hasEmoji ? ", emoji" : "")
   return Effect.map(
     sql<Row>`
       WITH post AS MATERIALIZED (
         SELECT id, author, version FROM posts WHERE id = ANY(${int8s([...new Set(postIds)])}) AND deleted_at IS NULL
-      ), input AS MATERIALIZED (
+      ), ${sql.literal(hasEmoji ? "asked" : "input")} AS MATERIALIZED (
         SELECT i.*, post.author, ${sql.literal(isBlocked)} AS blocked, (SELECT l.place FROM ${
           sql.literal(ownRowIn("likes"))
         } l) AS known,
           EXISTS ${sql.literal(ownRowIn("reposts"))} AS reposted, EXISTS ${
             sql.literal(ownRowIn("bookmarks"))
           } AS bookmarked
-        FROM unnest(${int8s(postIds)}, ${int8s(accounts)}, ${bools(rows.map((row) => row.liked))})
-          WITH ORDINALITY AS i (post_id, account, liked, place)
+        FROM unnest(${int8s(postIds)}, ${int8s(accounts)}, ${bools(rows.map((row) => row.liked))}${emoji})
+          WITH ORDINALITY AS i (post_id, account, liked${columns}, place)
         JOIN post ON post.id = i.post_id
-      ), set_now AS (
-        INSERT INTO likes (account, post_id) SELECT account, post_id FROM input
+      )${sql.literal(hasEmoji ? reactions : "")}, set_now AS (
+        INSERT INTO likes (account, post_id${columns}) SELECT account, post_id${columns} FROM input
         WHERE ${sql.literal(isNew)} ORDER BY place ${sql.literal(onConflict)} RETURNING account, post_id
       ), ${sql.literal(rows.every((row) => row.liked) ? noUnlikes : unlikes)},
       ${createNotifications(sql, sql.literal(candidates))}, ${announce}, ${sql.literal(countsAfter)}
@@ -143,8 +163,14 @@ const committedOf = (
 ): CommittedLikes => {
   const after = rows.map(({ liked }): LikerState => ({ liked, reposted: false, bookmarked: false }))
   for (const [place, liked, reposted, bookmarked] of states ?? []) after[place - 1] = { liked, reposted, bookmarked }
+  const counters = new Map<PostId, PostCounters>(posts?.map((post) => [BigInt(post.id) as PostId, post]))
+  // Triggers count the emoji after the statement has read the counters.
+  for (const { emoji, postId } of rows) {
+    const post = emoji === undefined ? undefined : counters.get(postId)
+    if (post !== undefined) counters.set(postId, { ...post, hasReactions: true })
+  }
   return {
-    posts: new Map(posts?.map((post) => [BigInt(post.id) as PostId, post])),
+    posts: counters,
     states: places.map((place) => after[place]!),
     announced: told === null ? undefined : { outboxId: BigInt(told.id), notifications: announcedOf(told) }
   }

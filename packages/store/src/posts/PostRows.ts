@@ -3,6 +3,7 @@ import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal
 import type { Poll } from "@rookery/domain/internal/polls/Poll"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
@@ -30,6 +31,7 @@ interface PostRow {
   readonly editedAt: Date | null
   readonly version: number
   readonly likes: number
+  readonly reactions: Reactions.Stored
   readonly reposts: number
   readonly replies: number
   readonly bookmarks: number
@@ -60,7 +62,7 @@ const postColumns = `
   p.id, p.author, p.author_no AS "authorNo", p.text, p.spoiler, p.sensitive, p.visibility, p.language,
   p.reply_to AS "replyTo", p.reply_to_author AS "replyToAuthor", p.repost_of AS "repostOf",
   p.edited_at AS "editedAt", p.version,
-  coalesce(c.likes, 0) AS likes, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
+  coalesce(c.likes, 0) AS likes, c.reactions, coalesce(c.reposts, 0) AS reposts, coalesce(c.replies, 0) AS replies,
   coalesce(c.bookmarks + c.private_reposts, 0) AS bookmarks, coalesce(c.pinned, false) AS pinned, p.mentions, p.media, p.app, p.parts, p.content, ${chunkColumn},
   CASE WHEN c.polled THEN (${pollOf}) END AS poll,
   (SELECT nullif(k.quotes, 0) FROM quote_counts k WHERE k.post_id = p.id) AS quotes,
@@ -96,13 +98,15 @@ const wholeOf = (row: PostRow): Post => ({
   app: row.app
 })
 
-const withQuotes = (post: Post, { isQuoteRevoked, quotes }: PostRow): Post => {
-  const counted = quotes === null ? post : { ...post, quotes }
+/** Adds what few posts have. */
+const withRareFields = (post: Post, { isQuoteRevoked, quotes, reactions }: PostRow): Post => {
+  const reacted = reactions === null ? post : { ...post, ...Reactions.fieldOf(reactions) }
+  const counted = quotes === null ? reacted : { ...reacted, quotes }
   return isQuoteRevoked === true ? { ...counted, isQuoteRevoked } : counted
 }
 
 const postOf = (row: PostRow): Post => {
-  const core = withQuotes(row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }, row)
+  const core = withRareFields(row.poll === null ? wholeOf(row) : { ...wholeOf(row), poll: row.poll }, row)
   const post = row.parts === null ? core : PartsBlob.attach(core, PartsBlob.ofJson(row.parts))
   return row.content === textLocations.remote && row.chunk === null ? { ...post, absent: true } : post
 }

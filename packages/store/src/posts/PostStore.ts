@@ -7,12 +7,13 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
 import { Context, Effect } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
 import { history } from "../archive/History.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import type { StoreError } from "../StoreError.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
@@ -23,6 +24,7 @@ import {
   type EditChange,
   type InteractingAccount,
   type LikeChange,
+  type LikerQuery,
   NoMedia,
   type PostEdit,
   type PublishRow,
@@ -42,8 +44,8 @@ const conversationDepthMax = 1_000
 const repostsPerStep = 1_000
 
 /** The likes of this datacenter's people, and those that its posts got from other datacenters. */
-const allLikes = `SELECT post_id, account AS id, id AS cursor FROM likes
-  UNION ALL SELECT post_id, account, place FROM remote_likes WHERE active AND place IS NOT NULL`
+const allLikes = `SELECT post_id, account AS id, id AS cursor, emoji FROM likes
+  UNION ALL SELECT post_id, account, place, emoji FROM remote_likes WHERE active AND place IS NOT NULL`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const idsOf = <A>(rows: ReadonlyArray<{ readonly id: A }>): ReadonlyArray<A> => rows.map((row) => row.id)
@@ -54,8 +56,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    */
   const viewerStates = (
     pairs: ReadonlyArray<{ readonly viewer: AccountId; readonly postId: PostId }>
-  ) => sql<ViewerStateRow>`
-    SELECT * FROM (
+  ) =>
+    Effect.map(
+      sql<ViewerStateRow>`
+    SELECT *, ${sql.literal(ReactionSql.ownEmojiOf("m.viewer", 'm."postId"'))} AS emoji FROM (
       SELECT i.viewer, i."postId",
         EXISTS (SELECT FROM likes l WHERE l.account = i.viewer AND l.post_id = i."postId" OFFSET 0) AS liked,
         EXISTS (SELECT FROM reposts r WHERE r.account = i.viewer AND r.post_id = i."postId" OFFSET 0) AS reposted,
@@ -66,7 +70,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         ) AS muted
       FROM unnest(${int8s(pairs.map((pair) => pair.viewer))}, ${int8s(pairs.map((pair) => pair.postId))})
         AS i (viewer, "postId")
-    ) m WHERE liked OR reposted OR bookmarked OR muted`
+    ) m WHERE liked OR reposted OR bookmarked OR muted`,
+      (rows): ReadonlyArray<ViewerStateRow> => rows.map(({ emoji, ...row }) => emoji ? { ...row, emoji } : row)
+    )
 
   /**
    * Returns the ids of the posts above, from the oldest to the direct parent. At most `limit`. Stops at the first
@@ -112,14 +118,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
    * Reads the people who liked or reposted a post, with cursors for paging. `which` is an SQL condition, such as one
    * without private reposts.
    */
-  const interactingAccounts = (from: string, id: PostId, query: CursorQuery, which = "") =>
+  const interactingAccounts = (from: string, id: PostId, query: CursorQuery, which: Statement.Fragment) =>
     Effect.map(
       sql<InteractingAccount>`
-        SELECT m.id, m.cursor FROM (${sql.literal(`${from} WHERE post_id = `)}${id} ${sql.literal(which)}) m WHERE ${
+        SELECT m.id, m.cursor FROM (${sql.literal(`${from} WHERE post_id = `)}${id} ${which}) m WHERE ${
           pageBy(sql, "m.cursor", query)
         }`,
       (rows) => newestFirst(query, rows)
     )
+
+  const withEmoji = (emoji: string | undefined) => emoji === undefined ? sql`` : sql`AND emoji = ${emoji}`
 
   /**
    * Sets the tombstone, adjusts the related counters and writes the outbox row. Returns undefined if the post was
@@ -205,18 +213,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns ids of replies with their parents, also of deleted and hidden ones. */
       branches: (id: PostId, query: BranchQuery): Sql<Branches> => ReplyBranches.read(sql, id, query),
       /** Whether the account is in one of the next two lists. */
-      isAmong: (which: "likedBy" | "repostedBy", id: PostId, account: AccountId): Sql<boolean> =>
+      isAmong: (which: "likedBy" | "repostedBy", id: PostId, account: AccountId, emoji?: string): Sql<boolean> =>
         Effect.map(
           which === "likedBy"
-            ? sql`SELECT FROM (${sql.literal(allLikes)}) l WHERE post_id = ${id} AND id = ${account}`
+            ? sql`SELECT FROM (${sql.literal(allLikes)}) l WHERE post_id = ${id} AND id = ${account} ${
+              withEmoji(emoji)
+            }`
             : sql`SELECT FROM reposts WHERE post_id = ${id} AND account = ${account} AND NOT private`,
           (rows) => rows.length > 0
         ),
       /** Returns the people who liked the post, latest first. */
-      likedBy: (id: PostId, query: CursorQuery): Sql<ReadonlyArray<InteractingAccount>> =>
-        interactingAccounts(`SELECT id, cursor FROM (${allLikes}) l`, id, query),
+      likedBy: (id: PostId, query: LikerQuery): Sql<ReadonlyArray<InteractingAccount>> =>
+        interactingAccounts(`SELECT id, cursor FROM (${allLikes}) l`, id, query, withEmoji(query.emoji)),
+      /** The emoji with which somebody of this datacenter likes a post. */
+      emojiOf: (account: AccountId, id: PostId): Sql<string | undefined> =>
+        Effect.map(viewerStates([{ viewer: account, postId: id }]), ([row]) => row?.emoji),
       repostedBy: (id: PostId, query: CursorQuery): Sql<ReadonlyArray<InteractingAccount>> =>
-        interactingAccounts("SELECT account AS id, wrapper AS cursor FROM reposts", id, query, "AND NOT private")
+        interactingAccounts("SELECT account AS id, wrapper AS cursor FROM reposts", id, query, sql`AND NOT private`)
     }),
     /**
      * Commits an edit with its history and outbox row. Returns undefined if `version` is no longer the post's version.

@@ -8,6 +8,7 @@ import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Schema } from "effect"
 import type { AuthorRow } from "../author/AuthorStore.ts"
 import type { Announced } from "../outbox/OutboxStore.ts"
+import type { CursorQuery } from "../relations/FollowStore.ts"
 
 /** A post that its Author actor wants to commit. */
 export interface PublishRow {
@@ -72,6 +73,8 @@ export interface LikeChange {
   readonly postId: PostId
   readonly account: AccountId
   readonly liked: boolean
+  /** A name of Reactions.ts. Without it, a like keeps the emoji that it has. */
+  readonly emoji?: string | undefined
 }
 
 export interface CommittedLikes {
@@ -105,6 +108,8 @@ export interface RecentInteractionsRow {
   readonly bookmarked: Uint8Array | null
   /** Includes polls whose votes were reset. If it is full, it has any of the polls, not the newest. */
   readonly voted: Uint8Array | null
+  /** The emoji of the likes in `liked`, by post id. */
+  readonly emoji?: Readonly<Record<string, string>> | null
 }
 
 export interface ViewerStateRow {
@@ -115,6 +120,13 @@ export interface ViewerStateRow {
   readonly bookmarked: boolean
   /** Whether the viewer muted the conversation of the post. */
   readonly muted: boolean
+  /** The emoji of their like. */
+  readonly emoji?: string
+}
+
+/** A page of the people who liked a post: of all, or of those with one emoji. */
+export interface LikerQuery extends CursorQuery {
+  readonly emoji?: string
 }
 
 /** Somebody who liked or reposted a post, with their cursor in the list. */

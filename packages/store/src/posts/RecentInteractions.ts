@@ -10,6 +10,11 @@ const postsIn = (table: string, limit: number, order = "ORDER BY post_id DESC"):
   SELECT string_agg(int8send(post_id), '' ORDER BY post_id)
   FROM (SELECT post_id FROM ${table} WHERE account = i.viewer ${order} LIMIT ${limit}) newest)`
 
+const emojiOf = (limit: number): string => `(
+  SELECT json_object_agg(post_id, emoji) FROM (
+    SELECT post_id, emoji FROM likes WHERE account = i.viewer AND emoji IS NOT NULL ORDER BY post_id DESC LIMIT ${limit}
+  ) newest)`
+
 export const read = (
   sql: SqlClient.SqlClient,
   viewers: ReadonlyArray<AccountId>,
@@ -17,5 +22,5 @@ export const read = (
 ): Effect.Effect<ReadonlyArray<RecentInteractionsRow>, SqlError.SqlError> => sql<RecentInteractionsRow>`
     SELECT i.viewer, ${sql.literal(postsIn("likes", limit))} AS liked,
       ${sql.literal(postsIn("reposts", limit))} AS reposted, ${sql.literal(postsIn("bookmarks", limit))} AS bookmarked,
-      ${sql.literal(postsIn("poll_votes", limit, ""))} AS voted
+      ${sql.literal(postsIn("poll_votes", limit, ""))} AS voted, ${sql.literal(emojiOf(limit))} AS emoji
     FROM unnest(${int8s(viewers)}) AS i (viewer)`

@@ -3,6 +3,7 @@
 export type RecordKind =
   | "notes"
   | "votes"
+  | "reactions"
   | "announcement_reactions"
   | "reports"
   | "follow_requests"

@@ -44,6 +44,8 @@ export interface Oracle {
   readonly lists: Map<bigint, OracleList>
   /** The accounts that like each post. */
   readonly likes: Map<bigint, Set<bigint>>
+  /** The emoji of likes, by post and account. It counts only while the like is in `likes`. */
+  readonly emoji?: Map<bigint, Map<bigint, string>>
   /** The people and groups that the staff has suspended. */
   readonly suspended?: Set<bigint>
 }
@@ -58,7 +60,8 @@ export const make = (): Oracle => ({
   hiddenWords: new Map(),
   tags: new Map(),
   lists: new Map(),
-  likes: new Map()
+  likes: new Map(),
+  emoji: new Map()
 })
 
 export const addAccount = (oracle: Oracle, account: bigint, name?: string): void => {
@@ -75,6 +78,7 @@ export const publish = (oracle: Oracle, post: Omit<OraclePost, "deleted">): void
   const deleted = post.repostOf !== null && oracle.posts.get(post.repostOf)?.deleted === true
   oracle.posts.set(post.id, { ...post, deleted })
   oracle.likes.set(post.id, new Set())
+  oracle.emoji?.set(post.id, new Map())
 }
 
 export const edit = (oracle: Oracle, id: bigint, text: string): void => {
@@ -118,10 +122,19 @@ export const addList = (oracle: Oracle, id: bigint, list: Omit<OracleList, "memb
 export const setListed = (oracle: Oracle, list: bigint, account: bigint, listed: boolean): void =>
   put(oracle.lists.get(list)!.members, account, listed)
 
-export const setLike = (oracle: Oracle, account: bigint, id: bigint, liked: boolean): void => {
+/** Without `emoji`, a like keeps the one that it has. */
+export const setLike = (oracle: Oracle, account: bigint, id: bigint, liked: boolean, emoji?: string): void => {
   const likers = oracle.likes.get(id)!
   if (liked) likers.add(account)
   else likers.delete(account)
+  if (!liked) oracle.emoji?.get(id)?.delete(account)
+  else if (emoji !== undefined) oracle.emoji?.get(id)?.set(account, emoji)
+}
+
+/** The people who have reacted to a post, by emoji. */
+export const reactions = (oracle: Oracle, id: bigint): ReadonlyMap<string, ReadonlyArray<bigint>> => {
+  const emojiOf = (account: bigint) => oracle.emoji?.get(id)?.get(account)
+  return Map.groupBy([...oracle.likes.get(id)!].filter(emojiOf), (account) => emojiOf(account)!)
 }
 
 export const revoke = (oracle: Oracle, id: bigint): void => {

@@ -17,6 +17,7 @@ import * as Integrations from "./Integrations.ts"
 import * as Moderation from "./Moderation.ts"
 import * as People from "./People.ts"
 import * as Posts from "./Posts.ts"
+import * as Reactions from "./Reactions.ts"
 import * as Reading from "./Reading.ts"
 import * as Replies from "./Replies.ts"
 import * as SignUp from "./SignUp.ts"
@@ -34,6 +35,7 @@ export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>
   notifications: Reading.notifications,
   conversations: Reading.conversations,
   streams: Reading.streams,
+  reactions: Reactions.reactions,
   search: Discovery.search,
   graph: Discovery.graph,
   trends: Discovery.trends,

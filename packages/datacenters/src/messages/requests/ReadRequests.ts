@@ -1,4 +1,5 @@
 /** Requests with which a sparse datacenter reads what it has no rows for. The owner of the posts or accounts answers. */
+import { ReactionCounts } from "@rookery/domain/internal/posts/Post"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
 import { Schema } from "effect"
 import { Account, kind, Post } from "../JsonMessage.ts"
@@ -27,6 +28,7 @@ export type AccountTotals = typeof AccountTotals.Type
 const PostTotals = Schema.Struct({
   id: Post,
   likes: Schema.Int,
+  reactions: Schema.optionalKey(ReactionCounts),
   reposts: Schema.Int,
   replies: Schema.Int,
   quotes: Schema.Int,
@@ -99,6 +101,8 @@ export const people = kind(
   {
     post: Post,
     which: Schema.Literals(["likedBy", "repostedBy"]),
+    /** Only the likes with this emoji. */
+    emoji: Schema.optionalKey(Schema.String),
     before: Schema.NullOr(Bound),
     after: Schema.NullOr(Bound),
     upwards: Schema.Boolean,

@@ -6,6 +6,7 @@ import type { ViewerAction } from "@rookery/store/internal/community/Announcemen
 import type { Addresses } from "../../http/Addresses.ts"
 import { namesOf } from "../posts/StatusJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
+import * as ReactionJson from "../reactions/ReactionJson.ts"
 import * as Emoji from "./Emoji.ts"
 
 /** All announcements, as a front has them in memory. */
@@ -24,10 +25,12 @@ const reactionsOf = (id: bigint, { reactions }: Board, own: ReadonlyArray<string
   const counts = new Map(reactions.filter((one) => one.announcement === id).map(({ count, name }) => [name, count]))
   // Another front may have saved the viewer's reaction a moment ago.
   for (const name of own) if (name !== null && !counts.has(name)) counts.set(name, 1)
-  return Array.from(counts, ([name, count]) => {
-    const [custom] = Emoji.of(addresses, name, () => [`:${name}:`])
-    return { name, count, me: own.includes(name), ...(custom && { url: custom.url, static_url: custom.static_url }) }
-  })
+  return Array.from(counts, ([name, count]) => ({
+    name,
+    count,
+    me: own.includes(name),
+    ...ReactionJson.pictureOf(name, addresses)
+  }))
 }
 
 /** The `Announcement` entity. Without `actions`, it is the same for everybody. */

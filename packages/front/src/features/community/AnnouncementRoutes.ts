@@ -1,6 +1,6 @@
 /** Members read announcements, dismiss them and react to them. */
 import { reactionsMax } from "@rookery/domain/internal/community/Announcements"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import type { AnnouncementStore } from "@rookery/store/internal/community/AnnouncementStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -19,23 +19,6 @@ interface Needs extends Pick<Deps, "settings"> {
   readonly community: Community
 }
 
-/** In UTF-16 code units. The longest emoji has 15. */
-const emojiLengthMax = 20
-
-/** One character that has only parts of emoji. Digits are such parts, but need a keycap. */
-const isEmoji = (text: string): boolean =>
-  text.length <= emojiLengthMax && TextLength.cut(text, 1) === text &&
-  !/[^\p{Extended_Pictographic}\p{Emoji_Component}]/u.test(text) &&
-  /\p{Extended_Pictographic}|\p{RI}|\u20e3/u.test(text)
-
-/** Clients send a simple emoji with the selector for colour, or without it. Both count as one. */
-const emojiOf = (text: string): string | undefined => {
-  if (!isEmoji(text)) return undefined
-  const bare = text.replaceAll("\ufe0f", "")
-  if (!/^\p{Extended_Pictographic}$/u.test(bare)) return text
-  return /\p{Emoji_Presentation}/u.test(bare) ? bare : `${bare}\ufe0f`
-}
-
 const reactionPath = "/api/v1/announcements/:id/reactions/:name"
 
 const reactionFields = { name: "An emoji, or the shortcode of a custom one" }
@@ -45,7 +28,7 @@ export const routes = ({ announcements, community, settings }: Needs): ReadonlyA
   const shownIn = (request: Request) =>
     Effect.tap(idIn(request), (id) => found(AnnouncementJson.shownOn(board.current()).find((one) => one.id === id)))
   const nameIn = ({ params: [, name] }: Request) => {
-    const known = community.emoji.current().byShortcode.has(name!) ? name : emojiOf(name!)
+    const known = Reactions.nameOf(name!, (shortcode) => community.emoji.current().byShortcode.has(shortcode))
     return known === undefined ? refuse("Name is not a recognized emoji") : Effect.succeed(known)
   }
   const done = Answer.json({})

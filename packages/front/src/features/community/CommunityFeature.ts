@@ -6,6 +6,7 @@ import { RuleStore } from "@rookery/store/internal/community/RuleStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import * as ReactionJson from "../reactions/ReactionJson.ts"
 import * as AdminAnnouncementRoutes from "./AdminAnnouncementRoutes.ts"
 import * as AnnouncementRoutes from "./AnnouncementRoutes.ts"
 import * as Artwork from "./Artwork.ts"
@@ -40,6 +41,8 @@ export const make = (deps: Deps & { readonly community: Community }): Effect.Eff
       encode: Artwork.makeEncode(deps.settings.limits.picturePixelsMax),
       rules: yield* RuleStore
     }
-    deps.community.onEmojiChange((shortcodes) => deps.hydration.dropContaining(shortcodes.map((one) => `:${one}:`)))
+    deps.community.onEmojiChange((shortcodes) =>
+      deps.hydration.dropContaining([...shortcodes.map((one) => `:${one}:`), ...ReactionJson.marksOf(shortcodes)])
+    )
     return { routes: modules.flatMap((module) => module.routes(needs)) }
   })

@@ -53,6 +53,19 @@ export const DocumentVersion = entity("DocumentVersion", "One version of a docum
   ...ServerText.fields()
 }))
 
+export const Reaction = entity("Reaction", "An emoji, and how many people have reacted with it", () => ({
+  name: about(Text, "The emoji, or the shortcode of a custom one"),
+  count: Count,
+  me: about(Flag, "Whether the caller is among them"),
+  ...each(["url", "static_url"], about(optional(Url), "The picture of a custom emoji"))
+}))
+
+/** The keys of a notification or a webhook about a like. */
+export const emojiOfLike = () => ({
+  emoji: about(optional(Text), "The `name` of the like's reaction, as it is now. In a group, of the newest like"),
+  emoji_url: about(optional(Url), "Its picture, if it is a custom emoji")
+})
+
 export const Announcement = entity("Announcement", "A message of the staff to all members", () => ({
   id: Id,
   content: Html,
@@ -65,7 +78,7 @@ export const Announcement = entity("Announcement", "A message of the staff to al
   ...each(["mentions", "statuses"], about(list(Anything), "Always empty")),
   tags: list(object({ name: Text, url: Url })),
   emojis: list(CustomEmoji),
-  reactions: list(object({ name: Text, count: Count, me: Flag, url: optional(Url), static_url: optional(Url) }))
+  reactions: list(Reaction)
 }))
 
 export const AdminAnnouncement = entity("AdminAnnouncement", "An announcement with its source", () => ({

@@ -1,6 +1,7 @@
 /** Renders the server's description of itself. */
 import * as Limits from "@rookery/domain/internal/Limits"
 import { policies } from "@rookery/domain/internal/posts/Policies"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { WeekActivity } from "@rookery/store/internal/accounts/AccountStore"
 import { hostOf } from "../../http/Addresses.ts"
@@ -50,6 +51,7 @@ const configuration = (settings: FrontSettings) => ({
   statuses: {
     max_characters: settings.postCharactersMax,
     supported_mime_types: FormatInput.announced(settings),
+    max_different_reactions: Reactions.kindsMax,
     max_media_attachments: Limits.mediaPerPostMax,
     reply_policies: policies,
     characters_reserved_per_url: TextLength.charactersPerUrl

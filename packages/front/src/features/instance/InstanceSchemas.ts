@@ -38,7 +38,7 @@ const limits = () => ({
     "max_note_length"
   )),
   statuses: object({
-    ...counts("max_characters", "max_media_attachments", "characters_reserved_per_url"),
+    ...counts("max_characters", "max_different_reactions", "max_media_attachments", "characters_reserved_per_url"),
     supported_mime_types: about(list(Text), "The values of a post's `content_type`"),
     reply_policies: list(Text)
   }),

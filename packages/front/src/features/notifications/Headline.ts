@@ -1,5 +1,6 @@
 /** A notification as one sentence and the page that it leads to: for push, mail, and apps that do not know its kind. */
 import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import type { Words } from "@rookery/domain/internal/words/Words"
 import * as PlainText from "../posts/PlainText.ts"
 
@@ -7,6 +8,7 @@ import * as PlainText from "../posts/PlainText.ts"
 export interface About {
   readonly type: NotificationKind
   readonly account: PlainText.Person
+  readonly emoji?: string
   readonly status?: { readonly id: string; readonly account: PlainText.Person } | null
   readonly report?: { readonly id: string }
   readonly group?: PlainText.Person
@@ -18,11 +20,13 @@ const isDirectionMark = (character: string): boolean =>
   (character >= "\u202a" && character <= "\u202e") || (character >= "\u2066" && character <= "\u2069")
 
 /** The sentence, with the place for the sender's name left open. */
-export const titleOf = (words: Words, { group, type }: Pick<About, "group" | "type">) => (name: string): string => {
-  const title = words.push[type]
-  const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
-  return typeof title === "string" ? title : title(name, groupName)
-}
+export const titleOf =
+  (words: Words, { emoji, group, type }: Pick<About, "emoji" | "group" | "type">) => (name: string): string => {
+    if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))
+    const title = words.push[type]
+    const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
+    return typeof title === "string" ? title : title(name, groupName)
+  }
 
 export const textOf = (words: Words, about: About): string =>
   titleOf(words, about)(about.app_message?.app_name ?? PlainText.nameOf(about.account))

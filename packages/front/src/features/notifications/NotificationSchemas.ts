@@ -20,6 +20,7 @@ import {
   Url
 } from "../../http/Output.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import * as ModerationSchemas from "../moderation/ModerationSchemas.ts"
 import * as ReportSchemas from "../moderation/reports/ReportSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -35,6 +36,7 @@ export const AppMessage = entity("AppMessage", "What an app has told one of its 
 const shared = () => ({
   type: oneOf(kinds),
   group_key: Text,
+  ...CommunitySchemas.emojiOfLike(),
   report: optional(ReportSchemas.Report),
   moderation_warning: optional(ModerationSchemas.AccountWarning),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),

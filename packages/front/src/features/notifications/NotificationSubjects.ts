@@ -2,6 +2,8 @@
 import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import type { Addresses } from "../../http/Addresses.ts"
+import * as ReactionJson from "../reactions/ReactionJson.ts"
 
 /** The key of the entity in a notification, for each kind that has one. */
 const keys = {
@@ -25,17 +27,20 @@ export interface NotificationSubjects {
   /** Call it while the front starts. */
   readonly provide: (kind: Kind, load: Load) => void
   readonly loaders: ReadonlyMap<Kind, Load>
+  /** For the emoji of likes. */
+  readonly addresses?: Addresses | undefined
 }
 
-export const make = (): NotificationSubjects => {
+export const make = (addresses?: Addresses): NotificationSubjects => {
   const loaders = new Map<Kind, Load>()
-  return { provide: (kind, load) => void loaders.set(kind, load), loaders }
+  return { provide: (kind, load) => void loaders.set(kind, load), loaders, addresses }
 }
 
 /** A notification or a group. */
 interface About {
   readonly kind: NotificationKind
   readonly subject?: bigint
+  readonly emoji?: string
 }
 
 /** The fields that the subject adds to a notification. Undefined if it is missing, so that nothing can be shown. */
@@ -53,8 +58,10 @@ export const load = (
       const ids = rows.flatMap((row) => row.kind === kind ? row.subject ?? [] : [])
       if (ids.length > 0) found.set(kind, yield* loader(ids))
     }
-    return ({ kind, subject = 0n }: About) => {
-      if (!hasEntity(kind)) return {}
+    return ({ emoji, kind, subject = 0n }: About) => {
+      if (!hasEntity(kind)) {
+        return subjects.addresses === undefined ? {} : ReactionJson.ofLike(emoji, subjects.addresses)
+      }
       const entity = found.get(kind)?.get(subject)
       return entity && { [keys[kind]]: entity }
     }

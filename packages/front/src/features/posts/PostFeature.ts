@@ -3,6 +3,7 @@ import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import { ScheduledPostStore } from "@rookery/store/internal/posts/ScheduledPostStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -18,7 +19,7 @@ import * as StatusDetailRoutes from "./StatusDetailRoutes.ts"
 import * as StatusRoutes from "./StatusRoutes.ts"
 import * as Views from "./Views.ts"
 
-type Stores = AttachmentStore | PostStore | SavedPostStore | ScheduledPostStore
+type Stores = AttachmentStore | FeatureLevelStore | PostStore | SavedPostStore | ScheduledPostStore
 
 export const make = (
   deps: Deps & ListFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
@@ -28,6 +29,7 @@ export const make = (
     const needs = {
       ...deps,
       attachments: yield* AttachmentStore,
+      featureLevels: yield* FeatureLevelStore,
       posts: yield* PostStore,
       savedPosts,
       scheduledPosts: yield* ScheduledPostStore,

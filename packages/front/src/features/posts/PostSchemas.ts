@@ -110,6 +110,10 @@ export const Status: Entity = entity("Status", "A post or a repost, as the calle
   ...ReplySchemas.ofStatus(),
   ...each(["replies_count", "reblogs_count", "favourites_count", "quotes_count"], Count),
   ...each(["favourited", "reblogged", "bookmarked", "pinned", "muted"], Flag),
+  reactions: about(
+    optional(list(CommunitySchemas.Reaction)),
+    "Likes with an emoji, most frequent first, if it has any"
+  ),
   filtered: list(FilterSchemas.FilterResult),
   application: about(orNull(object({ name: Text, website: orNull(Text) })), "Only its author sees it")
 }))

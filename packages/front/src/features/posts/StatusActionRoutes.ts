@@ -1,16 +1,18 @@
-/** Likes and reposts. On a repost, they act on the reposted post. */
+/** Likes, reactions and reposts. On a repost, they act on the reposted post. */
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden } from "../../http/Errors.ts"
+import { forbidden, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
 import { emptyState } from "../../read/ViewerState.ts"
 import type { Account } from "../auth/Identity.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"
+import * as ReactionInput from "../reactions/ReactionInput.ts"
 import { statusAnswer, targetOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as PopularPosts from "./PopularPosts.ts"
@@ -19,8 +21,13 @@ import * as PostSchemas from "./PostSchemas.ts"
 import * as RequestKeys from "./RequestKeys.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
-interface Needs extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader"> {
+interface Needs
+  extends
+    PostChanges.Needs,
+    Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader" | "remotePosts" | "settings">
+{
   readonly authorPages: AuthorPages
+  readonly featureLevels: FeatureLevelStore["Service"]
   readonly listFeeds: ListFeeds
   readonly posts: PostStore["Service"]
 }
@@ -30,15 +37,19 @@ const decodeReblog = Input.decoder(Schema.Struct({
 }))
 
 /** Likes the post or takes the like back, and answers with it as it is now. */
-const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean) =>
-  Effect.flatMap(deps.calls.like(before.rendered.post, me.id, liked), ({ post, state }) => {
+const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean, emoji?: string) =>
+  Effect.flatMap(deps.calls.like(before.rendered.post, me.id, liked, emoji), ({ post, state }) => {
     PostChanges.interacted(deps, me, post.id)
-    const committed = state && new Map([[post.id, { ...emptyState, ...state }]])
-    return deps.hydration.fromPost(post, before).pipe(
-      Effect.flatMap((item) => PopularPosts.ifVisible(deps, me, item)),
-      Effect.flatMap((item) => deps.reader.presentOne(me, item, committed)),
-      Effect.map((bytes) => Answer.bytes(bytes))
-    )
+    // The committed state lacks the emoji.
+    const committed = state && !post.reactions ? new Map([[post.id, { ...emptyState, ...state }]]) : undefined
+    const rendered = deps.hydration.fromPost(post, before)
+    return (emoji === undefined
+      ? rendered
+      : Effect.andThen(ReactionInput.checkRoom(post, emoji, deps.settings), rendered)).pipe(
+        Effect.flatMap((item) => PopularPosts.ifVisible(deps, me, item)),
+        Effect.flatMap((item) => deps.reader.presentOne(me, item, committed)),
+        Effect.map((bytes) => Answer.bytes(bytes))
+      )
   })
 
 const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
@@ -49,8 +60,25 @@ const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
     (request, me) => Effect.flatMap(popularPosts.toReactTo(request, me), (before) => setLike(deps, me, before, true))
   )
 
-const unfavourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
-  personal("POST", "/api/v1/statuses/:id/unfavourite", "write:favourites", (request, me) =>
+const reactionPath = "/api/x/statuses/:id/reaction"
+
+const notYet = invalid("Reactions need Rookery 0.5 or later on every process and datacenter of this server")
+
+const react = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
+  personal("PUT", reactionPath, "write:favourites", (request, me) =>
+    Effect.gen(function*() {
+      const before = yield* popularPosts.toReactTo(request, me)
+      const emoji = yield* ReactionInput.nameIn(request.fields, deps.settings)
+      if (!(yield* deps.featureLevels.allEverywhere("reactions"))) return yield* Effect.fail(notYet)
+      // The commit refuses what has no room, but of a remote post it may know only the reactions of people here.
+      const { id } = before.rendered
+      const [remote] = deps.remotePosts.isRemote(id) ? yield* deps.hydration.posts([id]) : []
+      if (remote !== undefined) yield* ReactionInput.checkRoom(remote.rendered.post, emoji, deps.settings)
+      return yield* setLike(deps, me, before, true, emoji)
+    }))
+
+const unlike = (deps: Needs, popularPosts: PopularPosts.PopularPosts, method: "DELETE" | "POST", path: string) =>
+  personal(method, path, "write:favourites", (request, me) =>
     Effect.gen(function*() {
       const target = yield* undoTargetOf(deps, request, me, "liked", popularPosts.targetOf(request, me))
       if (target.item !== undefined) return yield* setLike(deps, me, target.item, false)
@@ -106,7 +134,21 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const popularPosts = PopularPosts.make(deps)
   return [
     documented(favourite(deps, popularPosts), { summary: "Like a post", answer: PostSchemas.Status }),
-    documented(unfavourite(deps, popularPosts), { summary: "Take back a like", answer: PostSchemas.Status }),
+    documented(unlike(deps, popularPosts, "POST", "/api/v1/statuses/:id/unfavourite"), {
+      summary: "Take back a like",
+      answer: PostSchemas.Status
+    }),
+    documented(react(deps, popularPosts), {
+      summary: "Like a post with an emoji, or change the emoji of a like",
+      input: ReactionInput.decode,
+      fields: ReactionInput.sentences,
+      answer: PostSchemas.Status,
+      errors: { 422: "This is no emoji, or the post has too many different ones" }
+    }),
+    documented(unlike(deps, popularPosts, "DELETE", reactionPath), {
+      summary: "Take back a reaction, and so the like",
+      answer: PostSchemas.Status
+    }),
     documented(withRateClass("post", reblog(deps)), {
       summary: "Repost a post. The answer is the repost",
       input: decodeReblog,

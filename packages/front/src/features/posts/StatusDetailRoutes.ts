@@ -20,6 +20,7 @@ import * as Emoji from "../community/Emoji.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaJson from "../media/MediaJson.ts"
+import * as ReactionInput from "../reactions/ReactionInput.ts"
 import { within } from "../replies/Threads.ts"
 import { accountList, addressOf, targetOf, viewerOf } from "../RouteSteps.ts"
 import * as PartsJson from "./PartsJson.ts"
@@ -36,6 +37,8 @@ const peopleDefault = 40
 const peopleMax = 80
 
 const decodePage = Input.decoder(Schema.Struct(Input.Paging))
+
+const decodeReacted = Input.decoder(Schema.Struct({ ...Input.Paging, ...ReactionInput.fields }))
 
 const decodeThread = Input.decoder(Schema.Struct({
   cursor: Input.maybe(Input.shortText(40)),
@@ -137,13 +140,16 @@ const source = (deps: Needs) =>
       )
   )
 
-const people = (deps: Needs, name: string, which: "likedBy" | "repostedBy") =>
-  route("GET", `/api/v1/statuses/:id/${name}`, optional("read:statuses"), (request) =>
+const people = (deps: Needs, path: string, which: "likedBy" | "repostedBy", hasEmoji = false) =>
+  route("GET", path, optional("read:statuses"), (request) =>
     Effect.gen(function*() {
       const item = yield* targetOf(deps, request)
       const { post } = item.rendered
       const viewer = viewerOf(request)
-      const query = Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax)
+      const query = {
+        ...Input.cursorQuery(yield* decodePage(request.fields), peopleDefault, peopleMax),
+        ...hasEmoji && { emoji: yield* ReactionInput.nameIn(request.fields, deps.settings) }
+      }
       const local = yield* deps.posts[which](post.id, query)
       const { isPartial, value: markers } = yield* deps.reader.owners.people(which, post.id, query, local, viewer?.id)
       const list = yield* accountList(
@@ -183,12 +189,18 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     summary: "The texts of a post as they were typed, for editing",
     answer: Output.object({ id: Output.Id, ...PostSchemas.source(), spoiler_text: Output.Text })
   }),
-  documented(people(deps, "favourited_by", "likedBy"), {
+  documented(people(deps, "/api/v1/statuses/:id/favourited_by", "likedBy"), {
     summary: "Who likes a post",
     input: decodePage,
     answer: Output.partial(Output.paged(AccountSchemas.Account))
   }),
-  documented(people(deps, "reblogged_by", "repostedBy"), {
+  documented(people(deps, "/api/x/statuses/:id/reacted_by", "likedBy", true), {
+    summary: "Who has reacted to a post with an emoji",
+    input: decodeReacted,
+    fields: ReactionInput.sentences,
+    answer: Output.partial(Output.paged(AccountSchemas.Account))
+  }),
+  documented(people(deps, "/api/v1/statuses/:id/reblogged_by", "repostedBy"), {
     summary: "Who has reposted a post",
     input: decodePage,
     answer: Output.partial(Output.paged(AccountSchemas.Account))

@@ -24,6 +24,7 @@ import * as CardJson from "../links/CardJson.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
 import * as QuoteJson from "../quotes/QuoteJson.ts"
+import * as ReactionJson from "../reactions/ReactionJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
@@ -219,6 +220,7 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   writeFacts(id, post)
   writeAddresses(id, username, originOf(publicUrl))
   writeCounts(post)
+  if (post.reactions !== undefined) JsonBytes.json(ReactionJson.ofStatus(post.reactions, addresses))
   JsonBytes.bytes(pieces.content)
   JsonBytes.string(html)
   JsonBytes.bytes(pieces.mentions)

@@ -77,7 +77,7 @@ export const undoTargetOf = (
 
 /** What a person gets of a post that they may not see, but must be able to act on. */
 export const withoutContent = (post: Post): Post => {
-  const { absent: _absent, parts: _parts, poll: _poll, ...rest } = post
+  const { absent: _absent, parts: _parts, poll: _poll, reactions: _reactions, ...rest } = post
   return { ...rest, text: "", spoiler: "", language: null, mentions: [], media: [] }
 }
 

@@ -13,10 +13,11 @@ const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Struct({
   stream: Schema.String,
   tag: Schema.optionalKey(Schema.NullOr(Schema.String)),
   list: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.String, Schema.Int]))),
-  group: Schema.optionalKey(Schema.NullOr(Schema.String))
+  group: Schema.optionalKey(Schema.NullOr(Schema.String)),
+  posts: Schema.optionalKey(Schema.String)
 })))
 
-/** A subscription to a list or a group counts as this many more messages, since it costs a query. */
+/** A subscription to a list, a group or reactions counts as this many more messages, since it costs a query. */
 const listWeight = 9
 
 const covers = (client: Client, key: string): boolean =>
@@ -35,11 +36,19 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   const bufferMax = clients.limits.socketBufferMax
   const message = decode(data)
   if (!Exit.isSuccess(message)) return answer(client, Frames.error("The message is invalid"), bufferMax)
-  const { group, list, stream, tag, type } = message.value
-  const key = StreamNames.parse(stream, { tag: tag ?? undefined, list: list?.toString(), group: group ?? undefined })
+  const { group, list, posts, stream, tag, type } = message.value
+  const key = StreamNames.parse(stream, {
+    tag: tag ?? undefined,
+    list: list?.toString(),
+    group: group ?? undefined,
+    posts
+  })
   if (key === undefined) return answer(client, Frames.error("Unknown stream type"), bufferMax)
   if (type === "unsubscribe") return Subscriptions.remove(clients.subscriptions, client, key)
-  if ((StreamNames.listOf(key) ?? StreamNames.groupOf(key)) !== undefined && !countMessage(client, listWeight)) return
+  if (
+    (StreamNames.listOf(key) ?? StreamNames.groupOf(key) ?? StreamNames.postsOf(key)) !== undefined &&
+    !countMessage(client, listWeight)
+  ) return
   const wrong = start(clients, client, key)
   if (wrong !== undefined) answer(client, Frames.error(wrong), bufferMax)
 }

@@ -10,6 +10,7 @@ import * as StreamNames from "./StreamNames.ts"
 export type EventName =
   | "update"
   | "status.update"
+  | "status.reactions"
   | "delete"
   | "notification"
   | "conversation"

@@ -3,9 +3,12 @@ import type { Listener } from "../../cache/Invalidations.ts"
 import type { StreamingServer } from "./StreamingServer.ts"
 
 export const listener = (
-  { check, lists, sendFiltersChanged }: Pick<StreamingServer, "check" | "lists" | "sendFiltersChanged">
+  { check, lists, reactions, sendFiltersChanged }:
+    & Pick<StreamingServer, "check" | "lists" | "sendFiltersChanged">
+    & Partial<Pick<StreamingServer, "reactions">>
 ): Listener => ({
   PostChanged: ({ event, postIds }) => {
+    reactions?.changed(postIds)
     if (event !== undefined) lists.changed(event.kind, BigInt(event.accountId), BigInt(postIds[0]!))
   },
   AuthorsPosted: ({ accountIds, postIds }) =>
@@ -18,6 +21,7 @@ export const listener = (
   TokenRevoked: ({ tokenHash }) => check.ofToken(tokenHash),
   clear: () => {
     lists.reload()
+    reactions?.changed()
     check.all()
   }
 })

@@ -1,9 +1,11 @@
 /**
  * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the
- * tag: `hashtag:#cats`. Those of list streams and group streams have an id: `list:12`.
+ * tag: `hashtag:#cats`. Those of list streams and group streams have an id: `list:12`. Those of reactions have the ids
+ * of their posts: `reactions:12,34`.
  */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 
@@ -25,7 +27,8 @@ const shared: ReadonlyMap<string, string> = new Map([
   ["hashtag", "read:statuses"],
   ["hashtag:local", "read:statuses"],
   ["list", "read:statuses"],
-  ["group", "read:statuses"]
+  ["group", "read:statuses"],
+  ["reactions", "read:statuses"]
 ])
 
 /** Shared streams that need a tag. */
@@ -39,10 +42,18 @@ export interface Parameters {
   readonly tag: string | undefined
   readonly list: string | undefined
   readonly group?: string | undefined
+  /** Ids, separated by commas. */
+  readonly posts?: string | undefined
 }
 
 const listPrefix = "list:"
 const groupPrefix = "group:"
+const reactionsPrefix = "reactions:"
+
+const areIds = (text: string): boolean => {
+  const ids = text === "" ? [] : text.split(",", Reactions.watchedMax + 1)
+  return ids.length <= Reactions.watchedMax && ids.every((id) => Snowflake.parse(id) !== undefined)
+}
 
 export const all: ReadonlyArray<string> = [...personal.keys(), ...shared.keys()]
 
@@ -50,7 +61,8 @@ export const all: ReadonlyArray<string> = [...personal.keys(), ...shared.keys()]
 export const isKnown = (name: string): boolean => personal.has(name) || shared.has(name)
 
 /** Returns the key of a stream; undefined if the name is unknown, or its parameter is missing or invalid. */
-export const parse = (name: string, { group, list, tag }: Parameters): string | undefined => {
+export const parse = (name: string, { group, list, posts = "", tag }: Parameters): string | undefined => {
+  if (name === "reactions") return areIds(posts) ? reactionsPrefix + posts : undefined
   if (name === "list" || name === "group") {
     const id = Snowflake.parse((name === "list" ? list : group) ?? "")
     return id === undefined ? undefined : `${name}:${id}`
@@ -71,7 +83,14 @@ export const ofGroup = (group: bigint): string => `${groupPrefix}${group}`
 export const groupOf = (key: string): AccountId | undefined =>
   key.startsWith(groupPrefix) ? AccountId.make(BigInt(key.slice(groupPrefix.length))) : undefined
 
+/** Returns the posts of a stream of reactions; undefined for other streams. */
+export const postsOf = (key: string): ReadonlyArray<bigint> | undefined =>
+  key.startsWith(reactionsPrefix)
+    ? key.slice(reactionsPrefix.length).split(",").flatMap((id) => Snowflake.parse(id) ?? [])
+    : undefined
+
 const nameOf = (key: string): string => {
+  if (key.startsWith(reactionsPrefix)) return "reactions"
   if (key.startsWith(groupPrefix)) return "group"
   if (key.startsWith(listPrefix)) return "list"
   for (const name of tagged) if (key.startsWith(`${name}:#`)) return name

@@ -1,4 +1,5 @@
 /** Describes the streams of the client API, which have no routes. */
+import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
 import * as Output from "../../http/Output.ts"
 import { type Access, open, type Operation, person, type RouteDoc } from "../../http/Route.ts"
 import * as StreamNames from "./StreamNames.ts"
@@ -23,12 +24,15 @@ const sentences = {
   only_media: "`true` for only those public posts that have attachments",
   list: "The id of the list",
   group: "The id of the group",
+  posts:
+    `At most ${watchedMax} ids, separated by commas. \`status.reactions\` has the \`status_id\`, \`favourites_count\` and \`reactions\` of one`,
   tag: "The hashtag, without `#`"
 }
 
 /** Returns the parameter that a stream takes besides its name. */
 const parameterOf = (name: string): keyof typeof sentences | undefined => {
   if (StreamNames.withOnlyMedia(name) !== name) return "only_media"
+  if (name === "reactions") return "posts"
   if (name.startsWith("hashtag")) return "tag"
   return name === "list" || name === "group" ? name : undefined
 }
@@ -40,7 +44,10 @@ const ofStream = (name: string): Operation => {
     input: readQuery,
     ignored: Object.keys(sentences).filter((other) => other !== parameter),
     ...(parameter &&
-      { fields: { [parameter]: sentences[parameter] }, required: parameter === "only_media" ? [] : [parameter] }),
+      {
+        fields: { [parameter]: sentences[parameter] },
+        required: parameter === "only_media" || parameter === "posts" ? [] : [parameter]
+      }),
     answer
   })
 }

@@ -1,5 +1,6 @@
 /** Checks requests that open a stream, as a WebSocket or as server-sent events: path, token and stream name. */
 import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
+import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
@@ -76,7 +77,7 @@ export const identify = (
   )
 }
 
-export const readQuery = Input.tokens("stream", "only_media", "list", "group", "tag")
+export const readQuery = Input.tokens("stream", "only_media", "list", "group", "posts", "tag")
 
 const unlessEmpty = (text: string): string | undefined => text === "" ? undefined : text
 
@@ -102,11 +103,12 @@ export const admit = (
     const address = addressOf(request)
     if (address.path !== root && !address.path.startsWith(`${root}/`)) return Effect.fail(notFound("Not found"))
     const name = namedIn(address)
-    const { group, list, tag } = readQuery(address.fields)
+    const { group, list, posts, tag } = readQuery(address.fields)
     const stream = name === undefined
       ? undefined
-      : StreamNames.parse(name, { tag: unlessEmpty(tag), list: unlessEmpty(list), group })
+      : StreamNames.parse(name, { tag: unlessEmpty(tag), list: unlessEmpty(list), group, posts })
     if (name !== undefined && stream === undefined) {
+      if (name === "reactions") return Effect.fail(badRequest(`posts must be at most ${watchedMax} ids with commas`))
       if (StreamNames.isKnown(name)) {
         return Effect.fail(badRequest(`Missing ${name === "list" || name === "group" ? `${name} id` : "tag name"}`))
       }

@@ -21,6 +21,7 @@ import type { ListFeeds } from "../lists/ListFeeds.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as QuoteStates from "../quotes/QuoteStates.ts"
+import * as ReactionStreams from "../reactions/ReactionStreams.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
@@ -77,6 +78,7 @@ export interface StreamingServer {
   /** Sends an event to the `user` streams of everybody at this front. */
   readonly sendToAll: (frame: Frame) => void
   readonly lists: ListStreams.ListStreams
+  readonly reactions: ReactionStreams.ReactionStreams
 }
 
 /** How long clients have to answer a close, in milliseconds. */
@@ -105,19 +107,27 @@ const makeClients = (deps: Needs, viewerStates: ViewerStates.ViewerStates) =>
     const check = TokenRecheck.make(open, people, deps.tokens, run)
     const subscriptions = Subscriptions.make()
     const forAccounts = { ...deps, subscriptions, viewerStates, bufferMax: limits.socketBufferMax, run }
+    const lists = GroupStreams.addTo(ListStreams.make(forAccounts), forAccounts)
+    const reactions = yield* ReactionStreams.make(forAccounts)
     const clients: Streams.Streams = {
       open,
       entering: 0,
       isClosed: false,
       people,
       subscriptions,
-      lists: GroupStreams.addTo(ListStreams.make(forAccounts), forAccounts),
+      lists: {
+        ...lists,
+        start: (client, stream) => {
+          lists.start(client, stream)
+          reactions.start(client, stream)
+        }
+      },
       limits,
       events,
       run,
       recheck: check.one
     }
-    return { clients, check }
+    return { clients, check, reactions }
   })
 
 /**
@@ -182,7 +192,7 @@ export const make = (
     const withCards = yield* CardStates.addTo(yield* ViewerStates.make(deps, deps.blocksAndMutes), deps)
     const withRules = ReplyStates.addTo(GroupMedia.addTo(withCards, deps.settings), deps.reader.threads, deps)
     const viewerStates = QuoteStates.addTo(withRules, deps.hydration, deps)
-    const { check, clients } = yield* makeClients(deps, viewerStates)
+    const { check, clients, reactions } = yield* makeClients(deps, viewerStates)
     const run = Effect.runCallbackWith(yield* Effect.context<never>())
     yield* PublicTimelineStreams.listen(deps.bus, {
       people: clients.people,
@@ -221,6 +231,7 @@ export const make = (
       attach: attach(clients, WebSockets.onUpgrade({ clients, authorize, forwarder, isDoctorKey, run })),
       check,
       lists: clients.lists,
+      reactions,
       sendToAll: (frame) => {
         for (const client of clients.open) {
           if (client.wake === undefined && Subscriptions.listens(client, "user")) {

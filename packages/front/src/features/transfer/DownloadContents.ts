@@ -58,6 +58,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     ["featured_accounts.json", "people featured on your profile", DownloadDocuments.featuredAccounts(sources)],
     ["bookmarks.csv", "addresses of posts you bookmarked", DownloadTables.savedPosts(sources, "/api/v1/bookmarks")],
     ["likes.csv", "addresses of posts you liked", DownloadTables.savedPosts(sources, "/api/v1/favourites")],
+    records("reactions", "the emoji with which you liked posts"),
     records("votes", "your votes in polls"),
     ["filters.json", "your filters", DownloadDocuments.answer(sources, "/api/v2/filters")],
     records("reports", "reports you sent to the moderators"),

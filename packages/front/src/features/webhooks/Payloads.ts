@@ -4,9 +4,10 @@
  */
 import * as FollowVisibility from "@rookery/domain/internal/graph/FollowVisibility"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
+import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { Delivery, Hook } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Data, Effect } from "effect"
@@ -15,8 +16,9 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import * as GroupJson from "../groups/GroupJson.ts"
 import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
 import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
+import * as ReactionJson from "../reactions/ReactionJson.ts"
 
-export type Needs = AdminReportJson.Needs & GroupJson.Needs
+export type Needs = AdminReportJson.Needs & GroupJson.Needs & { readonly posts: PostStore["Service"] }
 
 /** Nothing is sent. Only `isTemporary` is worth another attempt. */
 export class Withheld extends Data.TaggedError("Withheld")<{ readonly reason: string; readonly isTemporary?: true }> {}
@@ -86,9 +88,11 @@ const follow: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }
   return `{"account":${profileOf(deps, follower)},"target_account":${profileOf(deps, followee)}}`
 })
 
-const favourite: Render = Effect.fnUntraced(function*(deps, hook, { actor, object }) {
+const favourite: Render = Effect.fnUntraced(function*(deps, hook, { actor, event, object }) {
   const liker = yield* participant(deps, hook, actor!)
-  return `{"account":${profileOf(deps, liker)},"status":${yield* statusOf(deps, hook, object!)}}`
+  const emoji = event === "favourite.deleted" ? undefined : yield* deps.posts.emojiOf(liker.id, PostId.make(object!))
+  const more = JSON.stringify(ReactionJson.ofLike(emoji, deps.settings)).slice(1, -1)
+  return `{"account":${profileOf(deps, liker)},"status":${yield* statusOf(deps, hook, object!)}${more && `,${more}`}}`
 })
 
 const groupOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, id: bigint) {
@@ -125,6 +129,7 @@ const renderers: Readonly<Record<Webhooks.EventOrPing, Render>> = {
   "follow.created": follow,
   "follow.deleted": follow,
   "favourite.created": favourite,
+  "favourite.updated": favourite,
   "favourite.deleted": favourite,
   "group.created": group,
   "group.updated": group,

@@ -1,6 +1,7 @@
 /** Webhooks: the owner's routes, and the delivery of events. */
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -19,7 +20,7 @@ const limits: GuardedClient.Limits = {
   perHostPerMinute: Infinity
 }
 
-type Stores = ModerationStore | StaffStore | WebhookStore
+type Stores = ModerationStore | PostStore | StaffStore | WebhookStore
 
 export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
@@ -27,6 +28,7 @@ export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | St
       ...deps,
       client: GuardedClient.make(OwnersHosts.outgoingOf(deps.settings), limits),
       moderation: yield* ModerationStore,
+      posts: yield* PostStore,
       staff: yield* StaffStore,
       webhooks: yield* WebhookStore
     }

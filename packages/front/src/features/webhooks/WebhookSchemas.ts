@@ -18,6 +18,7 @@ import {
   Url
 } from "../../http/Output.ts"
 import { Account } from "../accounts/AccountSchemas.ts"
+import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import { Group } from "../groups/GroupSchemas.ts"
 import { AdminAccount } from "../moderation/ModerationSchemas.ts"
 import { AdminReport } from "../moderation/reports/ReportSchemas.ts"
@@ -70,7 +71,10 @@ export const WebhookEvent: Shape = Schema.suspend(() =>
     eventOf(["status.created", "status.updated"], Status),
     eventOf(["status.deleted"], object({ id: Id, account_id: Id })),
     eventOf(["follow.created", "follow.deleted"], object({ account: Account, target_account: Account })),
-    eventOf(["favourite.created", "favourite.deleted"], object({ account: Account, status: Status })),
+    eventOf(
+      ["favourite.created", "favourite.updated", "favourite.deleted"],
+      object({ account: Account, status: Status, ...CommunitySchemas.emojiOfLike() })
+    ),
     eventOf(["group.created", "group.updated"], Group),
     eventOf(["group.joined", "group.left"], object({ account: Account, group: Group })),
     eventOf(["report.created", "report.updated"], AdminReport)

@@ -95,6 +95,7 @@ export const make = (client: Client) =>
       yield* act(friend, `accounts/${mona.id}/follow`)
       yield* act(friend, `accounts/${hera.id}/follow`)
       for (const verb of ["favourite", "reblog"]) yield* act(friend, `statuses/${post}/${verb}`)
+      yield* client.ok("PUT", `/api/x/statuses/${post}/reaction`, { token: friend.token, json: { emoji: "🎉" } })
       yield* client.post(friend, "@mona shall we walk?", { visibility: "direct" })
       yield* client.post(friend, "@hera shall we walk?", { quoted_status_id: post })
       for (const verb of ["mute", "block"]) yield* act(sam, `accounts/${friend.id}/${verb}`)
@@ -153,6 +154,9 @@ export const make = (client: Client) =>
       "GET /api/x/admin/accounts": monas("/api/x/admin/accounts"),
       "GET /api/x/admin/accounts/:id/sanctions": monas(`/api/x/admin/accounts/${sam.id}/sanctions`),
       "GET /api/x/admin/appeals": monas("/api/x/admin/appeals"),
+      "GET /api/x/statuses/:id/reacted_by": monas(
+        `/api/x/statuses/${post}/reacted_by?emoji=${encodeURIComponent("🎉")}`
+      ),
       "GET /api/x/sanctions": sams("/api/x/sanctions"),
       "GET /api/x/conversations/statuses": monas(`/api/x/conversations/statuses?account_ids[]=${friends[0]!.id}`),
       "GET /api/x/admin/reports": monas("/api/x/admin/reports"),

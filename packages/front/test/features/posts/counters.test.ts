@@ -49,6 +49,7 @@ const step = (fixture: Fixture) => {
     reblog: 6,
     unreblog: 2,
     favourite: 8,
+    react: 6,
     unfavourite: 3,
     bookmark: 3,
     remove: 6,
@@ -72,6 +73,8 @@ const step = (fixture: Fixture) => {
         in_reply_to_id: id,
         visibility: random.pick(["public", "private", "direct"])
       })
+    case "react":
+      return attempt(fixture, me.token, "PUT", `/api/x/statuses/${id}/reaction`, { emoji: random.pick(["🎉", "👍"]) })
     case "remove":
       return send("DELETE", `statuses/${id}`)
     case "moderate":

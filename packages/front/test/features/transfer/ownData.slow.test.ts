@@ -36,6 +36,7 @@ describe("the download of a person's data", () => {
         })
         const theirs = yield* client.post(bob, "tea?", { poll })
         yield* call("POST", `v1/polls/${theirs.id}/votes`, { choices: [1] })
+        yield* call("PUT", `x/statuses/${theirs.id}/reaction`, { emoji: "🎉" })
         yield* as(client, cat)("PATCH", "v1/accounts/update_credentials", { locked: true })
         for (const path of [
           `accounts/${bob.id}/follow`,
@@ -99,6 +100,7 @@ describe("the download of a person's data", () => {
           reports: { ...bobs, comment: "too much tea", category: "spam", post_ids: [theirs.id] },
           notification_senders: { account: "stranger@rookery.example", accepted: true },
           dismissed_suggestions: cats,
+          reactions: { post_id: theirs.id, emoji: "🎉" },
           announcement_reactions: { announcement_id: news.id, emoji: ["🎉"] },
           logins: { app: { name: "test", website: null } }
         }

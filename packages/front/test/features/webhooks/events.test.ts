@@ -73,9 +73,16 @@ it.live("every event arrives, signed and with its subject", () =>
       assert.deepStrictEqual(posted, yield* client.ok("GET", `/api/v1/statuses/${id}`))
       const [edited] = yield* step(by(ann, "PUT", `statuses/${id}`, { status: "edited" }), "status.updated")
       assert.strictEqual(edited.content, "<p>edited</p>")
-      for (const [verb, type] of [["favourite", "favourite.created"], ["unfavourite", "favourite.deleted"]]) {
-        const [like] = yield* step(by(ben, "POST", `statuses/${id}/${verb}`), type)
-        assert.deepStrictEqual([like.account.id, like.status.id], [ben.id, id])
+      const react = (emoji) => client.ok("PUT", `/api/x/statuses/${id}/reaction`, { token: ben.token, json: { emoji } })
+      for (const [act, type, emoji] of [
+        [by(ben, "POST", `statuses/${id}/favourite`), "favourite.created"],
+        [react("🎉"), "favourite.updated", "🎉"],
+        [by(ben, "POST", `statuses/${id}/unfavourite`), "favourite.deleted"],
+        [react("👍"), "favourite.created", "👍"],
+        [by(ben, "POST", `statuses/${id}/unfavourite`), "favourite.deleted"]
+      ]) {
+        const [like] = yield* step(act, type)
+        assert.deepStrictEqual([like.account.id, like.status.id, like.emoji], [ben.id, id, emoji])
       }
       for (const [verb, type] of [["follow", "follow.created"], ["unfollow", "follow.deleted"]]) {
         const [follow] = yield* step(by(ben, "POST", `accounts/${ann.id}/${verb}`), type)

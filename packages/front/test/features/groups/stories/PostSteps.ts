@@ -273,8 +273,10 @@ const onPost =
 
 const like = onPost(Effect.fnUntraced(function*(story, by, target) {
   const isAllowed = Groups.mayActOn(story.model, by.id, target)
-  if (yield* send(story, by, isAllowed, `POST ${statuses}/${target.id}/favourite`)) {
-    Oracle.setLike(story.model, by.id, target.id, true)
+  const emoji = story.random.pick(["🎉", "👍", undefined])
+  const request = emoji ? `PUT /api/x/statuses/${target.id}/reaction` : `POST ${statuses}/${target.id}/favourite`
+  if (yield* send(story, by, isAllowed, request, emoji ? { emoji } : undefined)) {
+    Oracle.setLike(story.model, by.id, target.id, true, emoji)
   }
 }))
 

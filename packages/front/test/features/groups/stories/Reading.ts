@@ -117,11 +117,14 @@ const byId = Effect.fnUntraced(function*(reader: Reader) {
     same({
       words: [...wordsIn(content)],
       hasQuote: Boolean(quote?.quoted_status),
+      reactions: (body[i].reactions ?? []).map((one) => `${one.name} ${one.count} ${one.me}`).sort(),
       counts: [favourites_count, reblogs_count, replies_count, quotes_count, poll?.votes_count]
     }, {
       words: [...wordsIn(post.text)],
       hasQuote: quoted !== undefined &&
         (quoted.group === post.group ? Groups.mayOpen : Oracle.maySee)(model, me, quoted),
+      reactions: Array.from(Oracle.reactions(model, post.id), ([name, by]) => `${name} ${by.length} ${by.includes(me)}`)
+        .sort(),
       counts: [likes, reposts, replies, Oracle.quoteCount(model, post.id), votes]
     }, `${post.id} in ${label}`)
   }
@@ -294,6 +297,8 @@ const details = (post: Post) =>
     const { get, listed, me, model, shown } = reader
     const path = `/api/v1/statuses/${post.id}`
     const [thread, likes] = [yield* get("threads", `${path}/context`), yield* get("likes", `${path}/favourited_by`)]
+    const reacted = yield* get("reactions", `/api/x/statuses/${post.id}/reacted_by?emoji=🎉`)
+    same(reacted.status, thread.status, reacted.label)
     for (const name of ["history", "source", "quotes"]) yield* get(name, `${path}/${name}`)
     same(thread.status, Groups.mayOpen(model, me, post) ? 200 : 404, thread.label)
     if (thread.status !== 200) return
@@ -308,6 +313,7 @@ const details = (post: Post) =>
     for (const status of [...ancestors, ...whole.body.descendants]) sameRules(reader, status, whole.label)
     const seesAll = Groups.moderates(Groups.groupOf(model, post), me)
     sameSet(idsOf(likes.body), listed(model.likes.get(post.id)!, seesAll), likes.label)
+    sameSet(idsOf(reacted.body), listed(Oracle.reactions(model, post.id).get("🎉") ?? [], seesAll), reacted.label)
   })
 
 const checkStream = (story: Story, viewer: Viewer): void => {

@@ -1,0 +1,26 @@
+/** Reads the emoji of a request, and decides whether a post takes it. */
+import type { Post } from "@rookery/domain/internal/posts/Post"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import { Effect, Schema } from "effect"
+import type { Addresses } from "../../http/Addresses.ts"
+import type { ApiError } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
+import type { Fields } from "../../http/input/Fields.ts"
+import * as Input from "../../http/input/Input.ts"
+import * as ReactionJson from "./ReactionJson.ts"
+
+export const fields = { emoji: Input.shortText(100) }
+export const sentences = { emoji: "An emoji, or the shortcode of a custom one" }
+export const decode = Input.decoder(Schema.Struct(fields))
+
+export const nameIn = (input: Fields, { customEmoji }: Addresses): Effect.Effect<string, ApiError> =>
+  Effect.flatMap(decode(input), ({ emoji }) => {
+    const name = Reactions.nameOf(emoji.trim(), (shortcode) => customEmoji?.().has(shortcode) === true)
+    return name === undefined ? refuse("emoji is neither one emoji nor one of this server's own") : Effect.succeed(name)
+  })
+
+/** Fails if the post has no room for a new kind of reaction. */
+export const checkRoom = ({ reactions }: Post, name: string, addresses: Addresses): Effect.Effect<void, ApiError> =>
+  Reactions.countOf(reactions, name) > 0 || ReactionJson.entities(reactions, addresses).length < Reactions.kindsMax
+    ? Effect.void
+    : refuse(`A post can have at most ${Reactions.kindsMax} different reactions. Choose one of those that it has`)

@@ -1,0 +1,70 @@
+-- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
+-- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+
+-- Subtracts and adds counts of reactions, which are objects of names and numbers. Null stands for none.
+CREATE FUNCTION change_reactions(counts jsonb, minus jsonb, plus jsonb)
+ RETURNS jsonb
+ LANGUAGE plpgsql
+ IMMUTABLE
+AS $function$
+BEGIN
+  RETURN (SELECT jsonb_object_agg(key, total) FROM (
+    SELECT key, sum(value::int * sign) AS total
+    FROM (VALUES (counts, 1), (minus, -1), (plus, 1)) part (entries, sign), jsonb_each(entries) GROUP BY key
+  ) sums WHERE total <> 0);
+END $function$;
+
+-- Moves one like of a post from one emoji to another. Null stands for no emoji, or no like.
+CREATE FUNCTION move_reaction(post bigint, old_emoji text, new_emoji text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  minus jsonb := CASE WHEN old_emoji IS NOT NULL THEN jsonb_build_object(old_emoji, 1) END;
+  plus jsonb := CASE WHEN new_emoji IS NOT NULL THEN jsonb_build_object(new_emoji, 1) END;
+BEGIN
+  IF old_emoji IS NOT DISTINCT FROM new_emoji THEN RETURN; END IF;
+  IF new_emoji IS NULL THEN
+    UPDATE post_counts SET reactions = change_reactions(reactions, minus, NULL) WHERE post_id = post;
+  ELSE
+    INSERT INTO post_counts AS c (post_id, reactions) VALUES (post, plus)
+    ON CONFLICT (post_id) DO UPDATE SET reactions = change_reactions(c.reactions, minus, plus);
+  END IF;
+END $function$;
+
+-- Counts the emoji of a like. If only that has changed, it tells the post's datacenter and the webhooks.
+CREATE FUNCTION count_reaction()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM move_reaction(coalesce(NEW.post_id, OLD.post_id), OLD.emoji, NEW.emoji);
+  IF TG_OP = 'UPDATE' AND current_setting('rookery.quiet', true) IS DISTINCT FROM 'on' THEN
+    WITH changed AS (
+      UPDATE remote_likes r SET version = nextval('gossip_versions'), emoji = NEW.emoji
+      WHERE is_remote(NEW.post_id) AND account = NEW.account AND post_id = NEW.post_id RETURNING r
+    )
+    INSERT INTO gossip_outbox (destination, kind, key, payload)
+    SELECT home_of(NEW.post_id), 8, NEW.account, gossip_like(r) FROM changed WHERE home_of(NEW.post_id) IS NOT NULL;
+    PERFORM queue_webhooks('favourite.updated', false, NEW.account, NEW.post_id)
+    WHERE current_setting('rookery.importing', true) IS DISTINCT FROM 'on';
+  END IF;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER reaction_added AFTER INSERT ON likes FOR EACH ROW WHEN (new.emoji IS NOT NULL) EXECUTE FUNCTION count_reaction();
+CREATE TRIGGER reaction_changed AFTER UPDATE ON likes FOR EACH ROW WHEN (old.emoji IS DISTINCT FROM new.emoji) EXECUTE FUNCTION count_reaction();
+CREATE TRIGGER reaction_removed AFTER DELETE ON likes FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_reaction();
+
+-- Counts the emoji of a like that a post has from another datacenter. Rows without a place are likes of people here.
+CREATE FUNCTION count_remote_reaction()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM move_reaction(coalesce(NEW.post_id, OLD.post_id), CASE WHEN OLD.active AND OLD.place IS NOT NULL THEN OLD.emoji END,
+    CASE WHEN NEW.active AND NEW.place IS NOT NULL THEN NEW.emoji END);
+  RETURN NULL;
+END $function$;
+CREATE CONSTRAINT TRIGGER remote_reaction_added AFTER INSERT ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
+CREATE CONSTRAINT TRIGGER remote_reaction_changed AFTER UPDATE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL OR new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
+CREATE CONSTRAINT TRIGGER remote_reaction_removed AFTER DELETE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
