@@ -4,12 +4,12 @@ import { Effect } from "effect"
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { ask, commandOn, homeAt, makeToken, startOne } from "./One.ts"
-import { typeAt, upload } from "./Pictures.ts"
+import { sendFile, typeAt, upload } from "./Pictures.ts"
 import * as Program from "./Program.ts"
 
 describe("a backup of the running server", () => {
   it.live(
-    "brings back posts, pictures and tokens; a restore that is refused or fails changes nothing",
+    "brings back posts, pictures, files and tokens; a restore that is refused or fails changes nothing",
     () =>
       Effect.scoped(Effect.gen(function*() {
         const folder = yield* Program.folder
@@ -33,6 +33,7 @@ describe("a backup of the running server", () => {
         }
         yield* Effect.promise(() => fetch(setupLink, { method: "POST", body: new URLSearchParams(setup) }))
         const picture = yield* upload(url, token)
+        const document = (yield* sendFile(`${url}/api/v2/media`, token, Buffer.from("%PDF-1.7"))).body
         yield* ask(`${url}/api/v1/statuses`, token, { "status": "saved", "media_ids[]": picture.id })
         const staff = yield* Program.run("rookery", ["accounts", "token", "ada"], { DATA_DIR: dataDir })
         const isTicked = Effect.map(
@@ -40,9 +41,9 @@ describe("a backup of the running server", () => {
           ({ body }) => body.done.backup
         )
         assert.isFalse(yield* isTicked)
-        yield* rookery(["backup", file], 0, /wrote and checked .* 2 files of pictures/)
+        yield* rookery(["backup", file], 0, /wrote and checked .* 5 files of pictures/)
         assert.isTrue(yield* isTicked)
-        yield* rookery(["backup", file], 1, /lacks 2 files of pictures that were not found/, {
+        yield* rookery(["backup", file], 1, /lacks 5 files of pictures that were not found/, {
           MEDIA_FOLDER: join(dataDir, "wrong")
         })
         assert.sameMembers(readdirSync(folder), ["backup", "backup.incomplete", "data"])
@@ -70,6 +71,8 @@ describe("a backup of the running server", () => {
         assert.deepStrictEqual(yield* homeAt(again.url, token), ["<p>new</p>", "<p>saved</p>"])
         assert.deepInclude((yield* ask(`${again.url}/api/v1/instance`, token)).body, { title: "Saved", email: "a@b" })
         assert.strictEqual(yield* typeAt(again.url + path), "200 image/webp")
+        const { pathname, search } = new URL(document.url)
+        assert.strictEqual(yield* typeAt(again.url + pathname + search), "200 application/pdf")
       })),
     240_000
   )

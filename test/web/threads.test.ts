@@ -1,4 +1,4 @@
-/** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, and video. */
+/** Tests conversations in the web app: threads, replies, emoji, private posts, the order of pictures, video and files. */
 import { assert, describe, it } from "@effect/vitest"
 import type { Clips } from "@rookery/testkit/internal/Clips"
 import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
@@ -9,6 +9,7 @@ import sharp from "sharp"
 import { sendFile } from "../cluster/Pictures.ts"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
+import { describeFiles } from "./Files.ts"
 import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 let clips: Clips
@@ -264,7 +265,7 @@ describe("pictures", () => {
     const { close, page } = await visitAs(site(), "lena", "/write")
     const input = page.locator("input[type=file]")
     await input.setInputFiles(
-      { name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture") }
+      { name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture\0") }
     )
     await page.getByRole("alert").getByText(/notes\.heic couldn’t be uploaded\. \w/).waitFor()
     await button(page, "Cancel: notes.heic").click()
@@ -356,3 +357,5 @@ describe("video and audio", () => {
     180_000
   )
 })
+
+describeFiles(site)

@@ -78,8 +78,7 @@ const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onSt
   const openAndCount = Effect.fnUntraced(function*(key: string) {
     const bytes = yield* openObject(key)
     if (bytes !== undefined) counts.pictures++
-    // An upload is deleted after its conversion.
-    else if (!Media.isUnconverted(key) && (yield* dump.isPictureStored(Media.idOf(key)))) {
+    else if (yield* dump.isObjectStored(Media.idOf(key), key)) {
       counts.missing++
       counts.missingKey ??= key
     } else counts.deleted++

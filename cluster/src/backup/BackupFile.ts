@@ -5,7 +5,7 @@
  *     rookery-backup  1       the header as JSON
  *     rows            TABLE   a batch of rows as JSON
  *     picture         KEY     the object in base64
- *     piece           KEY     a part of a video or audio file in base64; the last one is empty
+ *     piece           KEY     a part of any other file in base64; the last one is empty
  *     end             sha256  the hash of all lines before
  *
  * A file with pieces has the format 2, so that earlier versions do not call it damaged.

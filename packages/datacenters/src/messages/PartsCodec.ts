@@ -1,13 +1,13 @@
 /**
  * Sends the parts of posts as extensions (Extensions.ts) of contents and histories. Only for a process that asks for
- * them, since the releases refuse an answer with extensions. Such a process also gets the clips (ClipCodec.ts).
+ * them, since the releases refuse an answer with extensions. Such a process also gets clips and files (AttachmentCodec.ts).
  */
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import * as AttachmentCodec from "./AttachmentCodec.ts"
 import type * as ByteCodec from "./ByteCodec.ts"
-import * as ClipCodec from "./ClipCodec.ts"
 import * as Extensions from "./Extensions.ts"
 
-interface Item extends ClipCodec.Item {
+interface Item extends AttachmentCodec.Item {
   readonly parts?: PartsBlob.PartsBlob
 }
 
@@ -16,10 +16,10 @@ const field = 1
 
 /** An upper bound of what `putAll` writes for an item, in bytes. */
 export const sizeOf = (item: Item): number =>
-  ClipCodec.sizeOf(item) + (item.parts === undefined ? 0 : Buffer.byteLength(item.parts) + 8)
+  AttachmentCodec.sizeOf(item) + (item.parts === undefined ? 0 : Buffer.byteLength(item.parts) + 8)
 
 export const putAll = (out: ByteCodec.ByteWriter, items: ReadonlyArray<Item>): void => {
-  ClipCodec.putAll(out, items)
+  AttachmentCodec.putAll(out, items)
   items.forEach(({ parts }, i) => {
     if (parts !== undefined) Extensions.put(out, { field, item: i + 1, value: Buffer.from(parts) })
   })
@@ -27,7 +27,7 @@ export const putAll = (out: ByteCodec.ByteWriter, items: ReadonlyArray<Item>): v
 
 /** Reads the rest of an answer, and returns the items with their parts. An item stays without unreadable ones. */
 export const takeAll = <A extends Item>(from: ByteCodec.ByteReader, plain: ReadonlyArray<A>): ReadonlyArray<A> => {
-  const items = ClipCodec.takeAll(from, plain)
+  const items = AttachmentCodec.takeAll(from, plain)
   const values = Extensions.take(from, field)
   return values.size === 0 ? items : items.map((item, i) => {
     const value = values.get(i + 1)

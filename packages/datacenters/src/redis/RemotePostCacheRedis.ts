@@ -3,6 +3,7 @@
  * If Redis evicts a copy by itself, the cache treats it as missing. Its entry in the set is removed when its turn
  * comes.
  */
+import * as Placeholder from "@rookery/domain/internal/files/Placeholder"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Media } from "@rookery/domain/internal/media/Media"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
@@ -95,8 +96,10 @@ const make = (redis: Redis, settings: Settings): RemotePostCache["Service"] => {
     const counting = redis.pipeline()
     ids.forEach((id, i) => {
       const [version, stored] = replies[i] as [string | null, string | null]
-      if (version !== null && stored !== null) {
-        found.set(id, contentOf(id, Number(version), stored))
+      const content = version === null || stored === null ? undefined : contentOf(id, Number(version), stored)
+      // A copy from before an upgrade may lack its files. Then the post is fetched again.
+      if (content !== undefined && !content.media.some(Placeholder.lacksFile)) {
+        found.set(id, content)
         counting.zincrby(allKey, readMillis, String(id))
       } else if (missing[i] !== null) found.set(id, "missing")
     })

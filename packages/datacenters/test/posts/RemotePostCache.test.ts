@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Placeholder from "@rookery/domain/internal/files/Placeholder"
 import type { AccountId, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { acquire } from "@rookery/store/internal/redis/Connection"
@@ -47,6 +48,19 @@ const kinds: ReadonlyArray<
   ["in memory", inMemory],
   ["in Redis", inRedis]
 ]
+
+it.live("a copy in Redis that an earlier release has stored without its file is fetched again", () =>
+  Effect.gen(function*() {
+    const copies = yield* RemotePostCache
+    const [picture] = content(1).media
+    const placeholder = { ...picture, ...Placeholder.pictureAt(picture.stem) }
+    yield* copies.put([{ ...content(1), media: [placeholder] }])
+    assert.isEmpty(yield* copies.get([idOf(1)]))
+    const file = { key: `${picture.stem}-original.bin`, name: "报告.pdf", format: "pdf", size: 9 }
+    const whole = { ...content(1), media: [{ ...placeholder, file }] }
+    yield* copies.put([whole])
+    assert.deepStrictEqual((yield* copies.get([idOf(1)])).get(idOf(1)), whole)
+  }).pipe(Effect.provide(inRedis())))
 
 describe.each(kinds)("copies %s", (_, layerOf) => {
   const withCopies = <A, E>(

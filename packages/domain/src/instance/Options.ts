@@ -1,4 +1,5 @@
 /** What the owner can switch while the server runs. The keys are the names in the API and in the database. */
+import * as FileFormats from "../files/FileFormats.ts"
 import * as Groups from "../groups/Groups.ts"
 import { digests } from "../mail/MailChoices.ts"
 import * as SignUp from "../signUp/SignUp.ts"
@@ -45,6 +46,19 @@ const wholeNumber = (fallback: number, max: number, doc: string): Option<number>
   }
 })
 
+/** All are chosen by default. A form sends an empty list as an empty text, and a command a list with commas. */
+const someOf = <A extends string>(values: ReadonlyArray<A>, doc: string): Option<ReadonlyArray<A>> => ({
+  doc: `${doc}: any of ${values.join(", ")}`,
+  allowed: `a list with any of ${values.join(", ")}`,
+  fallback: values,
+  read: (value) => {
+    const sent: Array<unknown> = (typeof value === "string" ? value.split(",") : [value].flat()).filter((one) =>
+      one !== ""
+    )
+    return sent.every((one) => values.includes(one as A)) ? values.filter((one) => sent.includes(one)) : undefined
+  }
+})
+
 export const suggestedAccountsMax = 20
 
 const isId = (value: unknown): value is string =>
@@ -81,6 +95,8 @@ export const definitions = {
     10_000,
     "The length of posts, unless `POST_TEXT_MAX` is set. 0 restores the default"
   ),
+  file_kinds: someOf(FileFormats.kinds, "The kinds of files that posts can have besides pictures, video and audio"),
+  file_megabytes: wholeNumber(25, 1_024, "The size limit of such a file, up to `MEDIA_MAX_BYTES`"),
   members_only: flag(false, "Whether nothing is readable without logging in"),
   suggested_accounts: accountIds(suggestedAccountsMax, "Ids of the accounts that are suggested first, in this order"),
   owner_checklist: flag(true, "Whether the owner's Home shows the steps that a new server needs")

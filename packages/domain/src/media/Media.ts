@@ -1,4 +1,4 @@
-/** Pictures, videos and audio files of posts and profiles, and the keys under which they are stored. */
+/** Pictures, videos, audio and other files of posts and profiles, and the keys under which they are stored. */
 import { Schema } from "effect"
 import { MediaId } from "../ids/Ids.ts"
 
@@ -24,6 +24,17 @@ export const Clip = Schema.Struct({
 })
 export type Clip = typeof Clip.Type
 
+/** A document, a text or an archive. It is stored as it was uploaded. */
+export const File = Schema.Struct({
+  key: Schema.String,
+  name: Schema.String,
+  /** A name in FileFormats.ts, or one of a later version. */
+  format: Schema.String,
+  /** In bytes. */
+  size: Schema.Int
+})
+export type File = typeof File.Type
+
 /** The stored files of a picture. {@link keyOf} gives their keys. */
 export const Picture = Schema.Struct({
   /** The first part of the keys, without form and extension. It is random, so nobody can guess a key. */
@@ -36,15 +47,16 @@ export const Picture = Schema.Struct({
 export type Picture = typeof Picture.Type
 
 /**
- * An attachment of a post. If it has a clip, the picture is the clip's preview. So versions that do not know clips show
- * the preview.
+ * An attachment of a post. If it has a clip, the picture is the clip's preview, and if it has a file, a placeholder. So
+ * versions that know neither show a picture.
  */
 export const Media = Schema.Struct({
   id: MediaId,
   ...Picture.fields,
   description: Schema.NullOr(Schema.String),
   focus: Schema.NullOr(Focus),
-  clip: Schema.optionalKey(Clip)
+  clip: Schema.optionalKey(Clip),
+  file: Schema.optionalKey(File)
 })
 export type Media = typeof Media.Type
 
@@ -76,7 +88,7 @@ export const isUnchanged = (media: ReadonlyArray<Media>, edits: ReadonlyArray<Me
  */
 export type Form = "original" | "small" | "avatar" | "header"
 
-/** Content types by extension. `bin` is a clip as it was uploaded, until it is converted. */
+/** Content types by extension. `bin` is an upload as it came ({@link isAsUploaded}). */
 const types = {
   jpg: "image/jpeg",
   webp: "image/webp",
@@ -118,8 +130,14 @@ export const typeOf = (name: string): string => types[name.slice(name.lastIndexO
 /** Whether a valid key or its name belongs to a picture. Other objects are too large to be held in memory. */
 export const isPicture = (name: string): boolean => typeOf(name).startsWith("image/")
 
-/** Whether the object is an upload that waits for its conversion. It may have location data, so it is never served. */
-export const isUnconverted = (name: string): boolean => name.endsWith(".bin")
+/**
+ * Whether the object is an attached file, or a clip that waits for its conversion. Only its row tells which. The clip
+ * may have location data, so it is never served. Releases 0.3 and 0.4 serve neither, but back up and delete both.
+ */
+export const isAsUploaded = (name: string): boolean => name.endsWith(".bin")
+
+/** @public */
+export const isUnconverted = (name: string): boolean => isAsUploaded(name)
 
 /** Clients may cache pictures for ever, since a stored file never changes. */
 export const cacheControl = "public, max-age=31536000, immutable"

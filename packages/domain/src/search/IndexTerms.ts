@@ -13,7 +13,8 @@ export const link = ":link"
 export const media = ":media"
 export const video = ":video"
 export const audio = ":audio"
-/** All attachments are clips. Pictures have no term of their own, since rows from before clips would lack it. */
+export const file = ":file"
+/** All attachments are clips or files. Pictures have no term of their own, since rows from before clips would lack it. */
 export const onlyClips = ":clips"
 export const reply = ":reply"
 export const sensitive = ":sensitive"

@@ -53,6 +53,7 @@ const flags: Readonly<Record<string, string>> = {
   "has:media": IndexTerms.media,
   "has:video": IndexTerms.video,
   "has:audio": IndexTerms.audio,
+  "has:file": IndexTerms.file,
   "is:reply": IndexTerms.reply,
   "is:sensitive": IndexTerms.sensitive
 }

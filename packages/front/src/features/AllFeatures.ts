@@ -14,6 +14,7 @@ import type { Community } from "./community/Community.ts"
 import * as CommunityFeature from "./community/CommunityFeature.ts"
 import * as ConversationFeature from "./conversations/ConversationFeature.ts"
 import type { ApiReaders, Feature } from "./Feature.ts"
+import * as FileFeature from "./files/FileFeature.ts"
 import * as FilterFeature from "./filters/FilterFeature.ts"
 import * as ForYouFeature from "./forYou/ForYouFeature.ts"
 import * as GraphFeature from "./graph/GraphFeature.ts"
@@ -85,7 +86,8 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
     const server = yield* InstanceFeature.make({ ...deps, ...auth.shared, instance }, hasWebApp)
     const signUp = yield* SignUpFeature.make({ ...deps, ...auth.shared }, hasWebApp)
     const video = yield* VideoFeature.make(deps)
-    const media = yield* MediaFeature.make({ ...deps, ...video.shared })
+    const files = yield* FileFeature.make(deps)
+    const media = yield* MediaFeature.make({ ...deps, ...files.shared, ...video.shared })
     const search = yield* SearchFeature.make(deps)
     const lists = yield* ListFeature.make(deps)
     const timelines = yield* TimelineFeature.make({ ...deps, ...search.shared })
@@ -98,6 +100,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       server,
       signUp,
       video,
+      files,
       media,
       search,
       lists,

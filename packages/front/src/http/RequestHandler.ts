@@ -81,7 +81,7 @@ const degradedHeader = "x-rookery-degraded"
 
 type Files = Omit<Upload.Uploaded, "fields">
 
-const noFiles: Files = { files: new Map(), spooled: undefined }
+const noFiles: Files = { files: new Map(), fileNames: undefined, spooled: undefined }
 
 /** A request with its route. */
 interface RoutedRequest {
@@ -111,7 +111,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     body: Buffer | undefined
   ) => {
     const query = Fields.ofQuery(rawQuery)
-    const handleAs = (identity: Identity | undefined, fields: Fields.Fields, { files, spooled }: Files) => {
+    const handleAs = (identity: Identity | undefined, fields: Fields.Fields, { fileNames, files, spooled }: Files) => {
       const isExempt = !entry.peer.isLimited || identity?.isLimited === false
       const call = () => route.handle({
         method: request.method!,
@@ -124,6 +124,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         isGone: () => request.socket.destroyed,
         fields,
         files,
+        fileNames,
         spooled,
         identity,
         isExempt

@@ -34,6 +34,8 @@ export interface Request {
   readonly fields: Fields
   /** Uploaded files by field name. Files that the route does not take are missing. */
   readonly files: ReadonlyMap<string, Buffer>
+  /** What the client calls each of `files`. */
+  readonly fileNames?: ReadonlyMap<string, string> | undefined
   /** The file that the route's `spool` has taken. */
   readonly spooled?: SpooledFile | undefined
   readonly identity: Identity | undefined

@@ -21,7 +21,7 @@ export interface Dump {
   /** From the statistics of Postgres. */
   readonly estimatedRows: number
   readonly pictureCount: number
-  /** Whether some of `pictures` are video or audio. */
+  /** Whether some of `pictures` are video, audio or other files. */
   readonly hasClips: boolean
   readonly rows: Stream.Stream<Rows & { readonly count: number }, SqlError.SqlError>
   /** Keys of the objects that the rows refer to. */
@@ -68,7 +68,21 @@ const reportedObjects = `
   SELECT copy FROM kept_files
   UNION ALL SELECT key FROM media, unnest(objects) key WHERE state = ${states.expired} AND key IN (SELECT key FROM report_files)`
 
-/** Whether the database still expects the objects of this picture to exist. */
+/** Whether the database still expects the object to exist. An uploaded clip is deleted after its conversion. */
+export const isObjectStored = (id: bigint, key: string) =>
+  Effect.flatMap(
+    SqlClient.SqlClient,
+    (sql) =>
+      Effect.map(
+        sql`SELECT 1 FROM (${sql.literal(storedObjects)}) o WHERE id = ${id} AND value = ${key}`,
+        (rows) => rows.length > 0
+      )
+  )
+
+/**
+ * Whether the database still expects the objects of this picture to exist.
+ * @public
+ */
 export const isPictureStored = (id: bigint) =>
   Effect.flatMap(
     SqlClient.SqlClient,
@@ -115,7 +129,7 @@ const openOn = (
     const [sizes] = yield* sql<Pick<Dump, "estimatedRows" | "hasClips" | "pictureCount">>`
       SELECT sum(greatest(reltuples, pg_stat_get_live_tuples(oid)))::float8 AS "estimatedRows",
         (SELECT count(*) FROM (${sql.literal(objects)}) o)::float8 AS "pictureCount",
-        EXISTS (SELECT FROM media WHERE shown->'clip' IS NOT NULL) AS "hasClips"
+        EXISTS (SELECT FROM media WHERE shown->'clip' IS NOT NULL OR shown->'file' IS NOT NULL) AS "hasClips"
       FROM pg_class WHERE ${sql.literal(isOurs("oid", "relnamespace"))} AND relkind = 'r'`
     const rows = Stream.flatMap(Stream.fromIterable(layout.tables), (table) => rowsOf(sql, table))
     return {

@@ -88,6 +88,7 @@ import replyRules from "./migrations/0112_reply_rules.ts"
 import webhookPauses from "./migrations/0113_webhook_pauses.ts"
 import formattingStaysOff from "./migrations/0114_formatting_stays_off.ts"
 import reactions from "./migrations/0115_reactions.ts"
+import filesStayOff from "./migrations/0116_files_stay_off.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -177,7 +178,8 @@ const migrations = {
   "0112_reply_rules": replyRules,
   "0113_webhook_pauses": webhookPauses,
   "0114_formatting_stays_off": formattingStaysOff,
-  "0115_reactions": reactions
+  "0115_reactions": reactions,
+  "0116_files_stay_off": filesStayOff
 }
 
 const table = "rookery_migrations"

@@ -4,12 +4,12 @@
  * PostChanges.ts).
  */
 import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { Media, MediaEdit } from "@rookery/domain/internal/media/Media"
+import type { File, Media, MediaEdit } from "@rookery/domain/internal/media/Media"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
-import { groupOf, isInPrivateGroup } from "../posts/AudienceSql.ts"
+import { groupOf, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
 import {
   changeText,
   type ExpiredMedia,
@@ -68,6 +68,12 @@ export interface Access {
   readonly group: AccountId | null
   /** It is in no post, and may get into one at any moment. */
   readonly isUnused: boolean
+}
+
+export interface AttachedFile {
+  readonly file: File
+  /** Whether it is in a post that everybody may read. */
+  readonly isOpen: boolean
 }
 
 interface OwnRow {
@@ -148,6 +154,16 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (rows) => new Map(rows.map(({ id, ...rest }) => [id, rest]))
     )
 
+  /** Returns the file of an attachment, if it has one. `access` says whether it may still be served. */
+  const findFile = (id: MediaId): Sql<AttachedFile | undefined> =>
+    Effect.map(
+      sql<AttachedFile>`
+        SELECT m.shown->'file' AS file,
+          EXISTS (SELECT FROM posts p WHERE p.id = m.post_id AND ${sql.literal(isOpen("p"))}) AS "isOpen"
+        FROM media m WHERE m.id = ${id} AND m.shown->'file' IS NOT NULL`,
+      ([row]) => row
+    )
+
   /** Expires unused pictures at once. Returns how many. */
   const discardUnused = (account: AccountId, ids: ReadonlyArray<MediaId>): Sql<number> =>
     Effect.map(
@@ -204,6 +220,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
        */
       markStored: (id: MediaId): Sql<boolean> => Effect.map(markStored(id), found),
       findOwned,
+      findFile,
       access,
       /** Returns the local number of each picture's owner, for the pictures that `access` returns. */
       owners: (ids: ReadonlyArray<MediaId>): Sql<ReadonlyMap<MediaId, LocalNo>> =>

@@ -27,7 +27,7 @@ const read = async (path: string, wanted: ByteRange | Suffix | undefined): Promi
   const range: ByteRange | undefined = wanted && "last" in wanted ? { start: Math.max(0, total - wanted.last) } : wanted
   const start = range === undefined || range.start >= total ? 0 : range.start
   const end = Math.min(total - 1, start === range?.start ? range.end ?? total - 1 : total - 1)
-  return { total, start, end, bytes: file.createReadStream({ start, end }) }
+  return { total, start, end, bytes: file.createReadStream({ start, end: Math.max(0, end) }) }
 }
 
 /** Writes to a temporary file first. The object appears under its name only when it is complete and on disk. */

@@ -2,6 +2,7 @@
  * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
  * `search_progress`.
  */
+import * as FileName from "@rookery/domain/internal/files/FileName"
 import type * as Formats from "@rookery/domain/internal/formatting/Formats"
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { Effect } from "effect"
@@ -88,7 +89,11 @@ export const rowsOf = (
  */
 const searched = (row: Row) => ({
   ...row,
-  otherTexts: [...(row.pollOptions ?? []), ...(row.media ?? []).map(({ description }) => description ?? "")],
+  otherTexts: [
+    ...(row.pollOptions ?? []),
+    ...(row.media ?? []).map(({ description }) => description ?? ""),
+    ...(row.media ?? []).flatMap(({ file }) => file ? FileName.wordsOf(file.name) : [])
+  ],
   storedTags: row.storedTags ?? null,
   tags: row.isGone ? [] : row.announcedTags ?? PostText.tagsOf(row),
   mentioned: (row.mentions ?? []).map(({ username }) => username)

@@ -17,13 +17,13 @@ export interface SearchedPost extends PostText.Source {
   readonly id: bigint
   readonly author: bigint
   readonly spoiler: string
-  /** Options of the poll, and descriptions of the pictures. */
+  /** Options of the poll, descriptions of the pictures, and names of the files. */
   readonly otherTexts: ReadonlyArray<string>
   readonly sensitive: boolean
   readonly language: string | null
   readonly isReply: boolean
   readonly hasMedia: boolean
-  readonly media?: ReadonlyArray<Pick<Media, "clip">> | null
+  readonly media?: ReadonlyArray<Pick<Media, "clip" | "file">> | null
   readonly mentioned: ReadonlyArray<string>
   /** Normalised. */
   readonly tags: ReadonlyArray<string>
@@ -49,8 +49,10 @@ const quoted = (word: string): string => `'${storable(word).replaceAll("\\", "\\
 /** Returns the language, and also the language without its region. */
 const languagesOf = (code: string | null): ReadonlyArray<string> => code === null ? [] : [code, code.split("-", 1)[0]!]
 
-const clipTermsOf = (media: ReadonlyArray<Pick<Media, "clip">>): ReadonlyArray<string> => {
-  const kinds = media.flatMap(({ clip }) => clip ? [clip.type === "audio" ? IndexTerms.audio : IndexTerms.video] : [])
+const kindTermsOf = (media: ReadonlyArray<Pick<Media, "clip" | "file">>): ReadonlyArray<string> => {
+  const kinds = media.flatMap(({ clip, file }) =>
+    clip ? [clip.type === "audio" ? IndexTerms.audio : IndexTerms.video] : file ? [IndexTerms.file] : []
+  )
   return kinds.length > 0 && kinds.length === media.length ? [...kinds, IndexTerms.onlyClips] : kinds
 }
 
@@ -63,7 +65,7 @@ const termsOf = (post: SearchedPost): ReadonlyArray<string> => [
   ...languagesOf(post.language).map(IndexTerms.language),
   ...(PostText.read(post).tokens.some((part) => part.kind === "link") ? [IndexTerms.link] : []),
   ...(post.hasMedia ? [IndexTerms.media] : []),
-  ...clipTermsOf(post.media ?? []),
+  ...kindTermsOf(post.media ?? []),
   ...(post.isReply ? [IndexTerms.reply] : []),
   ...(post.sensitive ? [IndexTerms.sensitive] : [])
 ]

@@ -16,8 +16,14 @@ export type RecordKind =
 export interface OwnRecord {
   /** The next page continues above this. */
   readonly cursor: bigint
-  /** JSON values, named as in the download. `account` is a username, and `file` the key of a picture. */
-  readonly values: { readonly account?: string; readonly file?: string }
+  /** JSON values, named as in the download. `account` is a username, and `file` the key of an object. */
+  readonly values: {
+    readonly account?: string
+    readonly file?: string
+    /** Of an attached file. */
+    readonly name?: string | null
+    readonly format?: string | null
+  }
 }
 
 export interface RecordQuery {

@@ -54,8 +54,9 @@ const selections: Readonly<Record<RecordKind, string>> = {
     WHERE r.account = $1 AND (r.accepted OR r.dismissed)`,
   unposted_pictures: `
     SELECT id AS cursor,
-      coalesce(shown->'clip'->>'key', (shown->>'stem') || '-original.' || (shown->>'extension')) AS file,
-      shown->>'description' AS description
+      coalesce(shown->'clip'->>'key', shown->'file'->>'key',
+        (shown->>'stem') || '-original.' || (shown->>'extension')) AS file,
+      shown->>'description' AS description, shown->'file'->>'name' AS name, shown->'file'->>'format' AS format
     FROM media WHERE account = $1 AND purpose = ${purposes.post} AND state = ${states.stored}
       AND post_id IS NULL AND expires_at > now()`
 }

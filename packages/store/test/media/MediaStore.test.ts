@@ -55,6 +55,17 @@ for (const [name, layer] of [["a folder", folderLayer], ["a bucket", s3Layer]] a
         assert.sameDeepMembers(yield* Stream.runCollect(store.list), objects)
       }).pipe(Effect.provide(layer)))
 
+    it.live("can be empty, as an attached file can", () =>
+      Effect.gen(function*() {
+        const [store, path] = [yield* MediaStore, join(yield* tempFolder, "empty")]
+        yield* Effect.promise(() => writeFile(path, ""))
+        yield* store.put(keyOf(1n), Buffer.alloc(0))
+        yield* store.putFile(keyOf(2n), path)
+        for (const found of [yield* store.get(keyOf(1n)), yield* store.get(keyOf(2n), { start: 0 })]) {
+          assert.deepStrictEqual([found!.total, found!.end, yield* bytesOf(found!.bytes)], [0, -1, Buffer.alloc(0)])
+        }
+      }).pipe(Effect.scoped, Effect.provide(layer)))
+
     it.live("can be read completely or in part, until they are removed", () =>
       Effect.gen(function*() {
         const store = yield* MediaStore

@@ -1,4 +1,4 @@
-/** Tests the options that keep the behaviour of a release: no confirmation of addresses, a fixed "For you", no formatting. */
+/** Tests the options that keep the behaviour of a release, such as no confirmation of addresses and no files. */
 import { assert, it } from "@effect/vitest"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
@@ -12,6 +12,7 @@ const empty = runAll(["DROP SCHEMA public CASCADE", "CREATE SCHEMA public"])
 
 /** The version 0 loses against every choice of an owner, in any datacenter. */
 const off = (name: string) => ({ name, value: "false", version: 0n })
+const noFiles = { name: "file_kinds", value: "[]", version: 0n }
 const tied = { name: "related_posts_tied", value: "true", version: 0n }
 
 const options = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
@@ -21,9 +22,9 @@ const options = Effect.flatMap(SqlClient.SqlClient, (sql) => sql`
 
 it.live.each(
   [
-    [["0053_account_moves"], [off("confirm_emails"), off("formatting"), tied]],
-    [["0068_for_you"], [off("for_you_learning"), off("formatting"), tied]],
-    [["0068_for_you", "0097_webhooks"], [off("for_you_learning"), off("formatting")]]
+    [["0053_account_moves"], [off("confirm_emails"), noFiles, off("formatting"), tied]],
+    [["0068_for_you"], [noFiles, off("for_you_learning"), off("formatting"), tied]],
+    [["0068_for_you", "0097_webhooks"], [noFiles, off("for_you_learning"), off("formatting")]]
   ] as const
 )(
   "a database and a backup of %s keep their behaviour",

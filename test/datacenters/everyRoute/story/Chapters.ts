@@ -12,6 +12,7 @@ import * as Access from "./Access.ts"
 import type { Cast } from "./Cast.ts"
 import * as Community from "./Community.ts"
 import * as Discovery from "./Discovery.ts"
+import * as Files from "./Files.ts"
 import * as Groups from "./Groups.ts"
 import * as Integrations from "./Integrations.ts"
 import * as Moderation from "./Moderation.ts"
@@ -29,6 +30,7 @@ export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>
   posts: Posts.posts,
   threads: Posts.threads,
   attachments: Posts.attachments,
+  files: Files.files,
   timelines: Reading.timelines,
   lists: Reading.lists,
   filters: Reading.filters,

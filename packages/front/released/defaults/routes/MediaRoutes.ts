@@ -5,4 +5,4 @@ import { supply } from "../Defaults.ts"
 export * from "../../../src/features/media/MediaRoutes.ts"
 
 /** @public */
-export const routes = supply(Live.routes, { clipUpload: undefined })
+export const routes = supply(Live.routes, { clipUpload: undefined, fileUpload: undefined })

@@ -6,6 +6,7 @@
  * `filtered` and expect this of `irreversible` filters. An edit is sent even if the post now matches: the client may
  * show the old text, and `filtered` tells it to hide the post.
  */
+import * as FileName from "@rookery/domain/internal/files/FileName"
 import * as Filters from "@rookery/domain/internal/filters/Filters"
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Limits from "@rookery/domain/internal/Limits"
@@ -45,6 +46,7 @@ export const textOfPost = ({ media, parts, poll, spoiler, text }: Post, more: Re
     PostText.wordsOf({ text, parts }),
     ...(poll?.options ?? []),
     ...media.map(({ description }) => shortened(description ?? "")),
+    ...media.flatMap(({ file }) => file ? [file.name, FileName.wordsOf(file.name)] : []),
     ...more
   ])
 

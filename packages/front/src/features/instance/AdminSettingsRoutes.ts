@@ -10,6 +10,7 @@ import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
+import { megabyte } from "../files/AcceptedFiles.ts"
 import type { Detail } from "../logIn/passwords/NewPassword.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import { modeOf } from "../signUp/Joining.ts"
@@ -70,6 +71,14 @@ const unknownAmong = ({ accounts, settings }: Needs, ids: ReadonlyArray<string>)
   )
 }
 
+/** A value that stays as it is does not keep the other settings from being saved. */
+const fileSizeProblems = ({ settings }: Needs, megabytes: number | undefined) => {
+  const max = Math.ceil(settings.limits.uploadBytesMax / megabyte)
+  if (megabytes === undefined || megabytes <= max || megabytes === optionsOf(settings).file_megabytes) return []
+  const description = `must be at most ${max}, unless the environment variable MEDIA_MAX_BYTES is raised`
+  return [["file_megabytes", [{ error: "ERR_INVALID", description }]] as const]
+}
+
 const update = (deps: Needs) =>
   forRole("owner")(deps, "PATCH", "settings", "admin:write", {
     summary: "Change the server's settings. Fields that are left out stay as they are",
@@ -100,6 +109,7 @@ const update = (deps: Needs) =>
         ...unknown.slice(0, 1).map((id) => ["suggested_accounts", [noAccount(id)]] as const),
         ...isLengthFixed ? [["post_characters_max", [fixed("POST_TEXT_MAX")]] as const] : [],
         ...isTooEarly ? [["formatting", [tooEarly]] as const] : [],
+        ...fileSizeProblems(deps, options.change.file_megabytes),
         ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),
         ...options.problems.map(({ detail, name }) => [name, [detail]] as const)

@@ -78,6 +78,7 @@ export const start = (
       options: options.current,
       mediaQuery: (key) => options.current().members_only ? mediaLinks.queryFor(key) : undefined,
       mediaLinks,
+      fileLinks: mediaLinks,
       vapidKey: () => ServerKeys.announced(pushKeys()[0]!.publicKey),
       get registrationsOpen() {
         return SignUp.admitsStrangers(SignUp.modeOf(options.current().sign_up, configured.registrationsOpen))

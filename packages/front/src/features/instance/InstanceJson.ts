@@ -10,6 +10,7 @@ import { headerPath } from "../accounts/AccountJson.ts"
 import * as Documents from "../community/Documents.ts"
 import * as Rules from "../community/Rules.ts"
 import * as Theme from "../community/Theme.ts"
+import * as AcceptedFiles from "../files/AcceptedFiles.ts"
 import * as FormatInput from "../formatting/FormatInput.ts"
 import { mimeTypes } from "../media/pictures/Picture.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
@@ -57,10 +58,15 @@ const configuration = (settings: FrontSettings) => ({
     characters_reserved_per_url: TextLength.charactersPerUrl
   },
   media_attachments: {
-    supported_mime_types: [...mimeTypes, ...Formats.announced(settings).mimeTypes],
+    supported_mime_types: [
+      ...mimeTypes,
+      ...Formats.announced(settings).mimeTypes,
+      ...AcceptedFiles.announced(settings).mimeTypes
+    ],
     image_size_limit: settings.limits.uploadBytesMax,
     image_matrix_limit: settings.limits.picturePixelsMax,
     ...Formats.announced(settings).limits,
+    ...AcceptedFiles.announced(settings).limits,
     description_limit: Limits.mediaDescriptionMax
   },
   polls: {

@@ -45,7 +45,9 @@ const limits = () => ({
   media_attachments: object({
     supported_mime_types: list(Text),
     ...counts("image_size_limit", "image_matrix_limit", "description_limit"),
-    ...counts("video_size_limit", "video_frame_rate_limit", "video_matrix_limit")
+    ...counts("video_size_limit", "video_frame_rate_limit", "video_matrix_limit"),
+    file_kinds: about(list(Text), "The kinds of other files that posts can have: `pdf`, `office`, `text`, `zip`"),
+    file_size_limit: about(Count, "In bytes; 0 if the server takes no such files")
   }),
   polls: object(counts("max_options", "max_characters_per_option", "min_expiration", "max_expiration"))
 })

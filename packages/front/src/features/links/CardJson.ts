@@ -59,7 +59,8 @@ const avatarOf = ({ avatar, avatarDescription: description }: AccountRow): Card[
     ? undefined
     : { key: Media.stillKeyOf(avatar, "avatar"), width: 400, height: 400, blurhash: "", description }
 
-const pictureOf = ({ media: [first], sensitive, spoiler }: Post, author: AccountRow): Card["picture"] => {
+const pictureOf = ({ media, sensitive, spoiler }: Post, author: AccountRow): Card["picture"] => {
+  const first = media.find(({ file }) => file === undefined)
   if (first === undefined || sensitive || spoiler !== "" || author.sensitized === true) return avatarOf(author)
   const { blurhash, description, extension, small, stem } = first
   return { key: Media.keyOf(stem, "small", extension), ...small, blurhash, description: description ?? "" }

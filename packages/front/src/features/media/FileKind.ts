@@ -77,6 +77,8 @@ const textKindOf = (head: Buffer): string | undefined => {
   return text.includes("<svg") ? "an SVG drawing" : "text"
 }
 
+export const isPageOrDrawing = (file: Buffer): boolean => (textKindOf(file.subarray(0, 1_024)) ?? "text") !== "text"
+
 /** A transport stream has no header, but each of its packets begins with `G`. */
 const streamKindOf = (head: Buffer): string | undefined =>
   [0, 188, 376].every((at) => head[at] === 0x47) ? "an MPEG video" : undefined

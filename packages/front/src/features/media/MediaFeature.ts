@@ -5,6 +5,7 @@ import { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import type * as FileFeature from "../files/FileFeature.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
 import type * as VideoFeature from "../video/VideoFeature.ts"
 import * as MediaAccess from "./MediaAccess.ts"
@@ -20,13 +21,19 @@ export interface Shared {
 type Stores = AttachmentStore | IdSource | MediaStore
 
 export const make = (
-  deps: Deps & VideoFeature.Shared
+  deps: Deps & FileFeature.Shared & VideoFeature.Shared
 ): Effect.Effect<Feature & { readonly shared: Shared }, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects: yield* MediaStore }
     const mediaUpload = MediaUpload.make(stores, deps.settings.limits)
     const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
     const shared = { mediaUpload, clipUpload: deps.makeClipUpload(mediaUpload) }
-    const needs = { ...deps, ...stores, ...shared, mediaAccess }
-    return { routes: [...MediaRoutes.routes(needs), ...MediaFileRoutes.routes(needs)], shared }
+    const needs = { ...deps, ...stores, ...shared, mediaAccess, fileUpload: deps.makeFileUpload(mediaUpload) }
+    return {
+      routes: [
+        ...MediaRoutes.routes(needs),
+        ...MediaFileRoutes.routes({ ...needs, findFile: stores.attachments.findFile })
+      ],
+      shared
+    }
   })

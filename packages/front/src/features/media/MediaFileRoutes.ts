@@ -1,15 +1,19 @@
 /**
  * Serves pictures and clips to browsers and to a CDN in front of this server. URLs cannot be guessed, so anybody who
  * knows one may load the picture. Pictures of suspended accounts and deleted posts are not served. Those of
- * private groups need a ticket (GroupMedia.ts).
+ * private groups need a ticket (GroupMedia.ts). Attached files are downloads, and need a signature unless their post
+ * is open.
  */
+import type { MediaId } from "@rookery/domain/internal/ids/Ids"
 import * as Media from "@rookery/domain/internal/media/Media"
 import type { ByteRange, MediaObject, MediaStore, Suffix } from "@rookery/store/internal/media/MediaStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
-import { notFound, unavailable } from "../../http/Errors.ts"
+import { type ApiError, notFound, unavailable } from "../../http/Errors.ts"
 import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import * as FileDownload from "../files/FileDownload.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
 import type { MediaAccess } from "./MediaAccess.ts"
 import { path } from "./MediaJson.ts"
@@ -18,6 +22,13 @@ import * as MediaSchemas from "./MediaSchemas.ts"
 interface Needs extends Pick<Deps, "groups" | "settings"> {
   readonly mediaAccess: MediaAccess
   readonly objects: Pick<MediaStore["Service"], "get">
+  /** Without it, no attached files are served. */
+  readonly findFile?: (id: MediaId, request: Request) => Effect.Effect<FoundFile | undefined, ApiError | StoreError>
+}
+
+interface FoundFile {
+  readonly file: FileDownload.Named & { readonly key: string }
+  readonly isOpen: boolean
 }
 
 /** Parses a single range. For other ranges the answer is the whole file, as HTTP allows. */
@@ -34,32 +45,45 @@ const tagOf = (name: string): string => `"${name}"`
 const isUnchanged = (request: Request, tag: string): boolean =>
   (request.headers["if-none-match"] ?? "").split(",").some((one) => one.trim().replace(/^W\//, "") === tag)
 
-const headersOf = (name: string): ReadonlyArray<string> => [
+const headersOf = (name: string, file?: FileDownload.Named): ReadonlyArray<string> => [
   "etag",
   tagOf(name),
   "accept-ranges",
   "bytes",
   "content-disposition",
-  `inline; filename="${name}"`,
+  file ? FileDownload.dispositionOf(file) : `inline; filename="${name}"`,
   "cross-origin-resource-policy",
   "cross-origin"
 ]
 
-const answerOf = (name: string, { bytes, end, start, total }: MediaObject, wanted?: ByteRange | Suffix): Answer => {
+const answerOf = (
+  name: string,
+  file: FileDownload.Named | undefined,
+  { bytes, end, start, total }: MediaObject,
+  wanted?: ByteRange | Suffix
+): Answer => {
   const size = end - start + 1
   // Players ask for `bytes=0-` first, and learn from a 206 that they can seek.
-  const isRangeOfClip = !Media.isPicture(name) && wanted !== undefined && ("last" in wanted || wanted.start < total)
+  const isRangeOfClip = !Media.isPicture(name) && wanted !== undefined && ("last" in wanted ? 0 : wanted.start) < total
   const isWhole = size === total && !isRangeOfClip
   const range = isWhole ? [] : ["content-range", `bytes ${start}-${end}/${total}`]
   return {
     status: isWhole ? 200 : 206,
     body: "",
     stream: { size, bytes },
-    type: Media.typeOf(name),
+    type: file ? FileDownload.typeOf(file) : Media.typeOf(name),
     cache: Media.cacheControl,
-    headers: [...headersOf(name), ...range]
+    headers: [...headersOf(name, file), ...range]
   }
 }
+
+/** Returns the attached file with this key, if the request may load it. A group's ticket stands for a signature. */
+const fileOf = Effect.fnUntraced(function*(deps: Needs, request: Request, key: string, hasTicket: boolean) {
+  const found = deps.findFile && (yield* deps.findFile(Media.idOf(key), request))
+  const isAllowed = found?.file.key === key &&
+    (found.isOpen || hasTicket || (deps.settings.fileLinks?.secondsLeft(key, request.fields) ?? 0) > 0)
+  return isAllowed ? found.file : yield* Effect.fail(notFound())
+})
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => {
   const streamsMax = deps.settings.limits.pictureStreamsMax
@@ -74,16 +98,17 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
           Effect.gen(function*() {
             const [folder, name] = request.params
             const key = `${folder}/${name}`
-            if (!Media.isKey(key) || Media.isUnconverted(key)) return yield* Effect.fail(notFound())
+            if (!Media.isKey(key)) return yield* Effect.fail(notFound())
             const readers = yield* (deps.mediaAccess.readersOf ?? deps.mediaAccess.isAllowed)(Media.idOf(key))
             const isAllowed = typeof readers === "boolean"
               ? readers
               : yield* GroupMedia.opens(deps, readers, request.fields)
             if (!isAllowed) return yield* Effect.fail(notFound())
-            // A member's device asks again each time, since they may have left.
-            const cache = readers === true ? Media.cacheControl : "private, no-cache"
+            const file = Media.isAsUploaded(key) ? yield* fileOf(deps, request, key, readers !== true) : undefined
+            // A member's device asks again each time, since they may have left. No proxy keeps a deleted document.
+            const cache = readers === true && file === undefined ? Media.cacheControl : "private, no-cache"
             if (isUnchanged(request, tagOf(name!))) {
-              return { status: 304, body: "", cache, headers: headersOf(name!) }
+              return { status: 304, body: "", cache, headers: headersOf(name!, file) }
             }
             const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request)]
             if (kind.streams >= streamsMax) return yield* Effect.fail(unavailable())
@@ -91,10 +116,13 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             if (found === undefined) return yield* Effect.fail(notFound())
             kind.streams++
             found.bytes.once("close", () => void kind.streams--)
-            return { ...answerOf(name!, found, range), cache }
+            return { ...answerOf(name!, file, found, range), cache }
           }))
       )),
-      { summary: "A picture or a clip. Its URL is in the entity that shows it", answer: MediaSchemas.storedFile }
+      {
+        summary: "A picture, a clip or a file. Its URL is in the entity that shows it",
+        answer: MediaSchemas.storedFile
+      }
     )
   ]
 }

@@ -1,4 +1,5 @@
-/** Renders pictures and clips as JSON entities of the client API. */
+/** Renders pictures, clips and files as JSON entities of the client API. */
+import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
 import * as Media from "@rookery/domain/internal/media/Media"
 import type { Addresses } from "../../http/Addresses.ts"
 
@@ -26,6 +27,15 @@ export const withTicket = (addresses: Addresses, ticket: string): Addresses => (
   mediaQuery: (key) => [addresses.mediaQuery?.(key) ?? [], `ticket=${ticket}`].flat().join("&")
 })
 
+/** The URLs in a post that everybody may read. Its files need no signature. */
+export const ofOpenPost = (addresses: Addresses): Addresses => ({ ...addresses, fileLinks: undefined })
+
+/** Always this server's own: a CDN would neither check the signature nor give the file its name. */
+const fileUrlOf = (key: string, { fileLinks, mediaQuery, publicUrl }: Addresses): string => {
+  const query = mediaQuery?.(key) ?? fileLinks?.queryFor(key)
+  return `${publicUrl}/media/${key}${query === undefined ? "" : `?${query}`}`
+}
+
 /** As `1:02:03.45`. */
 const lengthOf = (seconds: number): string =>
   `${Math.floor(seconds / 3_600)}${new Date(seconds * 1_000).toISOString().slice(13, 22)}`
@@ -45,11 +55,13 @@ const metaOf = ({ bitrate, frames, seconds: duration }: Media.Clip) => ({
 
 /** The `MediaAttachment` entity. Animations are of type `image` too, because they are not stored as video. */
 export const entity = (media: Media.Media, addresses: Addresses) => {
-  const { blurhash, clip, description, extension, focus, id, original, small, stem } = media
+  const { blurhash, clip, description, extension, file, focus, id, original, small, stem } = media
   return {
     id: String(id),
-    type: clip?.type ?? "image",
-    url: urlOf(clip?.key ?? Media.keyOf(stem, "original", extension), addresses),
+    type: clip?.type ?? (file ? "unknown" : "image"),
+    url: file
+      ? fileUrlOf(file.key, addresses)
+      : urlOf(clip?.key ?? Media.keyOf(stem, "original", extension), addresses),
     preview_url: urlOf(Media.keyOf(stem, "small", extension), addresses),
     remote_url: null,
     preview_remote_url: null,
@@ -59,7 +71,10 @@ export const entity = (media: Media.Media, addresses: Addresses) => {
       small: detail(small),
       ...(focus === null ? {} : { focus })
     },
-    description,
-    blurhash
+    // Mastodon's apps show nothing else about a file.
+    description: description ?? file?.name ?? null,
+    blurhash,
+    ...file &&
+      { file: { name: file.name, size: file.size, format: file.format, mime_type: FileFormats.typeOf(file.format) } }
   }
 }

@@ -1,4 +1,4 @@
-/** Uploads, reads, describes and deletes pictures and clips before they are posted. */
+/** Uploads, reads, describes and deletes pictures, clips and files before they are posted. */
 import { MediaId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { AttachmentStore, OwnMedia } from "@rookery/store/internal/media/AttachmentStore"
@@ -19,6 +19,7 @@ import {
   withRateClass
 } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
+import type { FileUpload } from "../files/FileUpload.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
 import { About, aboutOf } from "./MediaInput.ts"
 import * as MediaJson from "./MediaJson.ts"
@@ -28,8 +29,9 @@ import type { MediaUpload } from "./MediaUpload.ts"
 interface Needs extends Pick<Deps, "settings"> {
   readonly attachments: AttachmentStore["Service"]
   readonly mediaUpload: MediaUpload
-  /** Without it, only pictures are accepted. */
+  /** Without these, only pictures are accepted. */
   readonly clipUpload: ClipUpload | undefined
+  readonly fileUpload: FileUpload | undefined
 }
 
 const decodeAbout = Input.decoder(Schema.Struct(About))
@@ -68,7 +70,7 @@ const fileOf = (request: Request, name: string): Buffer | undefined => {
 
 /** Pictures are ready within a second or two. Clients of the first version expect that of clips too. */
 const add = (deps: Needs, version: 1 | 2): Route => {
-  const { clipUpload } = deps
+  const { clipUpload, fileUpload } = deps
   const route = personal("POST", `/api/v${version}/media`, "write:media", (request, me) =>
     Effect.gen(function*() {
       // masto.js uploads a missing description as the word "undefined".
@@ -84,9 +86,13 @@ const add = (deps: Needs, version: 1 | 2): Route => {
         })
         return answerOf(deps, own, 202)
       }
+      const [sent, name = ""] = [request.files.get("file"), request.fileNames?.get("file")]
+      const attached = sent && fileUpload && (yield* fileUpload.add(me.id, sent, name, about.description))
+      if (attached !== undefined) return Answer.json(MediaJson.entity(attached, deps.settings))
       const file = fileOf(request, "file")
       if (file === undefined) return yield* Effect.fail(invalid("Validation failed: File can't be blank"))
-      const media = yield* deps.mediaUpload.add(me.id, file, about, clipUpload?.accepted)
+      const accepted = clipUpload && clipUpload.accepted + (fileUpload?.accepted() ?? "")
+      const media = yield* deps.mediaUpload.add(me.id, file, about, accepted)
       return Answer.json(MediaJson.entity(media, deps.settings))
     }))
   const spool = clipUpload?.spool

@@ -26,10 +26,13 @@ const size = (shape = (one: Shape) => one) => ({
   aspect: shape(Decimal)
 })
 
-export const MediaAttachment = entity("MediaAttachment", "A picture, a video or an audio file", () => ({
+export const MediaAttachment = entity("MediaAttachment", "A picture, a video, an audio file or another file", () => ({
   id: Id,
-  type: about(oneOf(["image", "gifv", "video", "audio"]), "`gifv` is a video without sound"),
-  url: about(orNull(Url), "Null until a clip is converted"),
+  type: about(
+    oneOf(["image", "gifv", "video", "audio", "unknown"]),
+    "`gifv` is a video without sound, and `unknown` has `file`"
+  ),
+  url: about(orNull(Url), "Null until a clip is converted. That of a file expires, unless everybody may read its post"),
   preview_url: Url,
   ...each(["remote_url", "preview_remote_url", "text_url"], Null),
   meta: object({
@@ -46,8 +49,14 @@ export const MediaAttachment = entity("MediaAttachment", "A picture, a video or 
     duration: about(optional(Decimal), "Seconds"),
     fps: optional(Count)
   }),
-  description: orNull(Text),
-  blurhash: Text
+  description: about(orNull(Text), "A file without one has its name here"),
+  blurhash: Text,
+  file: optional(object({
+    name: Text,
+    size: about(Count, "In bytes"),
+    format: about(Text, "The usual ending for its content, such as `pdf`"),
+    mime_type: Text
+  }))
 }))
 
 export const storedFile: Answers = [

@@ -1,6 +1,6 @@
 /**
- * Signs the URLs of media for a members-only server. Apps load pictures and videos without their token, so the URL
- * itself must prove that a member got it.
+ * Signs the URLs of media for a members-only server, and of the files of posts that are not open. Apps load them without
+ * their token, so the URL itself must prove that a reader got it.
  */
 import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { Effect } from "effect"

@@ -129,6 +129,13 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
   acct: username
 })
 
+/** A private group's post gets empty tickets, which GroupMedia.ts fills for each viewer. */
+const addressesIn = (post: Post, addresses: Addresses): Addresses => {
+  const audience = Audience.of(post)
+  if (Audience.isPrivateGroup(audience)) return MediaJson.withTicket(addresses, "")
+  return Audience.isOpen(audience) && post.media.some(({ file }) => file) ? MediaJson.ofOpenPost(addresses) : addresses
+}
+
 /** Parsed links, mentions and hashtags of a text. */
 interface Named {
   readonly reading: Reading
@@ -337,7 +344,7 @@ export const render = (
       post,
       username,
       { reading, tags, optional },
-      Audience.isPrivateGroup(Audience.of(post)) ? MediaJson.withTicket(addresses, "") : addresses
+      addressesIn(post, addresses)
     ),
     tail: emojis === undefined
       ? tailOf(repostOf !== null, hasParts, quotePolicy)

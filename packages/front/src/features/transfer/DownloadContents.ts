@@ -33,7 +33,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
       DownloadDocuments.posts(sources, pictures)
     ],
     ["scheduled_posts.json", "posts that you scheduled", DownloadDocuments.scheduledPosts(sources, pictures)],
-    records("unposted_pictures", "pictures that you uploaded and have not posted yet"),
+    records("unposted_pictures", "pictures and files that you uploaded and have not posted yet"),
     ["following_accounts.csv", "people you follow", DownloadTables.following(sources)],
     records("follow_requests", "people you asked to follow"),
     records("groups", "your groups, with your role and your choices in each"),
@@ -77,6 +77,7 @@ const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
   return `Your data on ${title}, ${new Date().toISOString().slice(0, 10)}\n\n` +
     entries.map(([name, about]) => line(name, about)).join("") +
     line("pictures/", `your pictures (the newest ${limit} at most); each "url" or "file" ends with one's name`) +
+    line("files/", 'your other files, each in a folder with the "id" of its attachment') +
     "\nMastodon and Rookery can import the lists of people you follow, block and mute.\n" +
     "Rookery also imports the other CSV files, followed_hashtags.json, notes.json and filters.json.\n" +
     "In CSV files, a text that a spreadsheet would run as a formula starts with an extra apostrophe.\n"
@@ -84,12 +85,13 @@ const readme = ({ title }: Sources, entries: ReadonlyArray<Entry>): string => {
 
 /** Returns all files in order. Each is read only when its turn comes. */
 export const contentsOf = async function*(sources: Sources): AsyncGenerator<ZipEntry> {
-  const pictures = new Set(sources.profilePictures)
+  const pictures: DownloadDocuments.Pictures = new Map()
+  for (const key of sources.profilePictures) DownloadDocuments.addKey(pictures, key)
   const entries = entriesOf(sources, pictures)
   yield { name: "README.txt", content: Readable.from([readme(sources, entries)]) }
   for (const [name, , content] of entries) yield { name, content }
-  for (const key of pictures) {
+  for (const [key, name] of pictures) {
     const content = await sources.picture(key)
-    if (content !== undefined) yield { name: `pictures/${key.split("/")[1]}`, content, isCompressed: true }
+    if (content !== undefined) yield { name, content, isCompressed: true }
   }
 }

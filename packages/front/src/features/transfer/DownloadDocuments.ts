@@ -1,5 +1,8 @@
 /** The JSON files of the download. Those that show pictures add their keys to `pictures`. */
+import * as FileName from "@rookery/domain/internal/files/FileName"
+import * as Media from "@rookery/domain/internal/media/Media"
 import type { RecordKind } from "@rookery/store/internal/transfer/OwnRecords"
+import type { Named } from "../files/FileDownload.ts"
 import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesOf, valueOf } from "./DownloadSources.ts"
 
 /**
@@ -8,20 +11,29 @@ import { addressOf, pagesOf, type Person, relatedPages, type Sources, textPagesO
  */
 export const picturesMax = 20_000
 
-export type Pictures = Set<string>
+/** The path in the download, by key. */
+export type Pictures = Map<string, string>
 
 interface WithPictures {
-  readonly media_attachments: ReadonlyArray<{ readonly url: string }>
+  readonly media_attachments: ReadonlyArray<{ readonly url: string; readonly file?: Named }>
 }
 
-const addKey = (pictures: Pictures, key: string): void => {
-  if (pictures.size < picturesMax) pictures.add(key)
+/** Windows cannot unpack a name with these. */
+const reserved = /["*:<>?|]/g
+
+/** Attached files may have the same name, so each gets a folder. */
+export const addKey = (pictures: Pictures, key: string, file?: Named): void => {
+  if (pictures.size >= picturesMax) return
+  const path = file === undefined
+    ? `pictures/${key.split("/")[1]}`
+    : `files/${Media.idOf(key)}/${FileName.saved(file).replaceAll(reserved, "_")}`
+  pictures.set(key, path)
 }
 
 /** The key is the end of a picture's address. */
 const addPictures = (pictures: Pictures, posts: ReadonlyArray<WithPictures>): void => {
-  for (const { url } of posts.flatMap((post) => post.media_attachments)) {
-    addKey(pictures, new URL(url).pathname.split("/").slice(-2).join("/"))
+  for (const { file, url } of posts.flatMap((post) => post.media_attachments)) {
+    addKey(pictures, new URL(url).pathname.split("/").slice(-2).join("/"), file)
   }
 }
 
@@ -112,7 +124,9 @@ export const records = listing(async function*(sources: Sources, kind: RecordKin
   for (let after = 0n;;) {
     const page = await sources.records(kind, after)
     if (page.length === 0) return
-    for (const { values } of page) if (values.file !== undefined) addKey(pictures, values.file)
+    for (const { values: { file, format, name } } of page) {
+      if (file !== undefined) addKey(pictures, file, format && name ? { format, name } : undefined)
+    }
     yield itemsOf(
       page.map(({ values }) => ({ ...values, account: values.account && addressOf(sources, values.account) }))
     )

@@ -34,7 +34,8 @@ export const formatOf = (head: Buffer): Format | undefined => {
   // Frames begin with bits that are all set. Two later bits tell AAC from MP3.
   const frame = head.readUInt16BE(0)
   if ((frame & 0xfff6) === 0xfff0) return "aac"
-  return first.startsWith("ID3") || (frame & 0xffe6) === 0xffe2 ? "mp3" : undefined
+  // The version of a tag tells it from a text that begins with "ID3".
+  return (first.startsWith("ID3") && head[3]! < 0x09) || (frame & 0xffe6) === 0xffe2 ? "mp3" : undefined
 }
 
 /** Returns the length of the ID3 tag at the start of a file. Such a tag may also stand before AAC and FLAC. */

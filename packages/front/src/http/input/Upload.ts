@@ -19,6 +19,8 @@ export type FileNames = ReadonlyArray<string>
 export interface Uploaded {
   readonly fields: Fields.Fields
   readonly files: ReadonlyMap<string, Buffer>
+  /** What the client calls each of `files`. */
+  readonly fileNames?: ReadonlyMap<string, string> | undefined
   readonly spooled?: Spool.SpooledFile | undefined
 }
 
@@ -56,7 +58,7 @@ const perSenderMax = 6
 const retryAfter = 5
 
 const megabytes = (bytes: number): string => `${Number((bytes / 1024 / 1024).toFixed(2))} MB`
-const exceeds = (what: string, bytesMax: number): ApiError =>
+export const exceeds = (what: string, bytesMax: number): ApiError =>
   new ApiError({ status: 413, error: `${what} too large (maximum is ${megabytes(bytesMax)})`, close: true })
 const full = new ApiError({
   status: 503,
@@ -82,6 +84,7 @@ interface Share {
 interface Parts {
   readonly entries: Array<readonly [string, string]>
   readonly files: Map<string, Buffer>
+  readonly fileNames: Map<string, string>
 }
 
 /** Other errors than `ApiError` come from the disk. */
@@ -158,11 +161,13 @@ export const make = (limits: UploadLimits): Uploads => {
 
   /** Collects the files that the route takes. If two have the same name, the first counts. */
   const collect = (parser: BusboyInstance, names: FileNames, share: Share, parts: Parts, fail: Fail): void => {
-    parser.on("file", (name, stream) => {
+    parser.on("file", (name, stream, fileName: string | undefined) => {
       // When the parser stops, each of its file streams fails too.
       stream.on("error", () => fail(malformed))
       if (!names.includes(name) || parts.files.has(name)) return void stream.resume()
       parts.files.set(name, Buffer.alloc(0))
+      // Browsers send a quotation mark like this, and leave percent signs as they are.
+      parts.fileNames.set(name, fileName?.replaceAll("%22", '"') ?? "")
       const spool = name === share.spool?.name ? share.spool : undefined
       readFile(stream, spool, share, { done: (file) => parts.files.set(name, file), fail })
     })
@@ -182,7 +187,7 @@ export const make = (limits: UploadLimits): Uploads => {
       }
       const parser = parserOf(request, limits)
       if (parser === undefined) return resume(Effect.fail(malformed))
-      const parts: Parts = { entries: [], files: new Map() }
+      const parts: Parts = { entries: [], files: new Map(), fileNames: new Map() }
       let size = 0
       const stop = () => void request.unpipe(parser)
       const fail = (error: Error): void => {
@@ -199,7 +204,8 @@ export const make = (limits: UploadLimits): Uploads => {
       parser.on("error", () => fail(malformed))
       parser.on("finish", () => {
         const { writing } = share
-        const uploaded = { fields: StructuredParts.fieldsOf(parts.entries), files: parts.files, spooled: writing?.file }
+        const { entries, fileNames, files } = parts
+        const uploaded = { fields: StructuredParts.fieldsOf(entries), files, fileNames, spooled: writing?.file }
         if (writing === undefined) resume(Effect.succeed(uploaded))
         else void writing.ended.then((error) => error ?? resume(Effect.succeed(uploaded)))
       })

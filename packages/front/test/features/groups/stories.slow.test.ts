@@ -114,7 +114,7 @@ it.live(
         [...tally.keys()],
         [
           ...secretPlaces.map((place) => `private texts in ${place}`),
-          ...["public", "profiles", "the stream user", "the stream group"].map((place) => `texts in ${place}`),
+          ...["public", "files", "profiles", "the stream user", "the stream group"].map((place) => `texts in ${place}`),
           "refused"
         ],
         "the reads found what they may"

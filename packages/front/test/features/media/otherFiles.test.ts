@@ -40,7 +40,7 @@ it.live("says so if video and audio are turned off", () =>
         [post.status, post.body.error],
         [
           422,
-          `Validation failed: File: The file is WAV audio. This server accepts pictures ${pictures}, and no video or audio`
+          `Validation failed: File: The file is WAV audio. This server accepts pictures ${pictures}, and no video or audio. As files, it accepts PDF documents, office documents, text and ZIP archives`
         ]
       )
       const path = "/api/v1/accounts/update_credentials"

@@ -150,7 +150,11 @@ describe("a server with ffmpeg", () => {
             [half(indexFirst), 422, /its end is missing/],
             [half(yield* clips.made("variable.webm")), 422, /its end is missing/],
             [yield* clips.made("huge.mp4"), 422, /36,080,000 pixels \(maximum is 35,389,440\)/],
-            [Buffer.from(playlist), 422, /is text\. This server accepts pictures \(JPEG.*, video \(MP4.*WebM.* audio/],
+            [
+              Buffer.from(`${playlist}\0`),
+              422,
+              /unknown kind\. This server accepts pictures \(JPEG.*, video \(MP4.*WebM.* audio/
+            ],
             [Buffer.concat([Buffer.from("49443304000000000000", "hex"), Buffer.from(playlist)]), 422, /damaged/],
             [padded(plain, 2 ** 20 + 1), 413, /maximum is 1 MB/],
             [padded(yield* Effect.promise(green), 2 ** 16 + 1), 413, /maximum is 0.06 MB/]
@@ -192,8 +196,8 @@ describe("a server without ffmpeg", () => {
             [indexFirst.subarray(0, indexFirst.length * 0.6), /incomplete/],
             [indexFirst.subarray(0, -1), /its end is missing/],
             [
-              Buffer.from("%PDF-1.7"),
-              /is a PDF document\. This server accepts pictures .*, video \(H.264 in MP4 or MOV/
+              Buffer.from("Rar!\x1a\x07\0"),
+              /is a RAR archive\. This server accepts pictures .*, video \(H.264 in MP4 or MOV/
             ]
           ] as const
           for (const [bytes, reason] of refused) assert.match((yield* upload(client, ann, bytes)).body.error, reason)

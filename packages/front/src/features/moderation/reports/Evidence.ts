@@ -42,10 +42,10 @@ const attachmentFields = ["url", "preview_url"]
 type Entity = Record<string, unknown>
 
 /** Replaces the URLs of the files that a profile, a status or one of its versions shows. */
-const changeFiles = (entity: Entity, change: (url: string) => string, fields = fileFields): void => {
+const changeFiles = (entity: Entity, change: (url: string, entity: Entity) => string, fields = fileFields): void => {
   for (const field of fields) {
     const url = entity[field]
-    if (typeof url === "string") entity[field] = change(url)
+    if (typeof url === "string") entity[field] = change(url, entity)
   }
   const listed = (field: string): ReadonlyArray<Entity> => [entity[field] ?? []].flat() as Array<Entity>
   for (const attachment of listed("media_attachments")) changeFiles(attachment, change, attachmentFields)
@@ -130,10 +130,14 @@ export interface Shown {
 export const show = (addresses: Addresses, report: bigint, { items, secrets }: KeptEvidence): Shown | undefined => {
   const read = (json: string) => {
     const entity = JSON.parse(json)
-    changeFiles(
-      entity,
-      (key) => Media.isKey(key) ? EvidenceLinks.urlOf(addresses, report, key, secrets.get(key) ?? "") : key
-    )
+    changeFiles(entity, (key, { file }) => {
+      if (!Media.isKey(key)) return key
+      const url = EvidenceLinks.urlOf(addresses, report, key, secrets.get(key) ?? "")
+      if (!Media.isAsUploaded(key)) return url
+      // The attachment's row, which has these, goes with its post.
+      const { format, name } = file as Media.File
+      return `${url}&${new URLSearchParams({ format, name }).toString()}`
+    })
     return entity
   }
   const stored = items.get(profileItem)

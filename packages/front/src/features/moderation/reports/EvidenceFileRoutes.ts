@@ -1,18 +1,31 @@
 /** Serves the files of reported posts and profiles, also after their deletion. */
+import * as FileFormats from "@rookery/domain/internal/files/FileFormats"
+import * as FileName from "@rookery/domain/internal/files/FileName"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Media from "@rookery/domain/internal/media/Media"
 import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import type { ReportStore } from "@rookery/store/internal/moderation/reports/ReportStore"
-import { Effect } from "effect"
+import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import { notFound } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
-import { core, documented, open, type Route, route, withRateClass } from "../../../http/Route.ts"
+import { core, documented, open, type Request, type Route, route, withRateClass } from "../../../http/Route.ts"
 import * as MediaFileRoutes from "../../media/MediaFileRoutes.ts"
 import * as MediaSchemas from "../../media/MediaSchemas.ts"
 import * as EvidenceLinks from "./EvidenceLinks.ts"
 
 const readLink = Input.tokens("report", "until", "signature")
+
+const decodeFile = Input.decoder(
+  Schema.Struct({ format: Schema.optionalKey(Input.Text), name: Schema.optionalKey(Input.Text) })
+)
+
+/** An attached file has its name in the URL. Whatever that says, the download gets an ending that nothing runs. */
+const fileOf = (request: Request) =>
+  Effect.map(decodeFile(request.fields), (sent) => {
+    const format = FileFormats.all.find((one) => one === sent.format) ?? "bin"
+    return { file: { key: request.params.join("/"), format, name: FileName.of(sent.name ?? "", format) }, isOpen: true }
+  })
 
 interface Needs extends Pick<Deps, "groups" | "settings"> {
   readonly moderation: ReportStore
@@ -21,7 +34,7 @@ interface Needs extends Pick<Deps, "groups" | "settings"> {
 
 const doc = {
   summary: "A file of a reported post or profile. Reports contain these URLs, which are valid for 30 to 60 minutes",
-  input: readLink,
+  input: [readLink, decodeFile],
   answer: MediaSchemas.storedFile
 }
 
@@ -31,7 +44,8 @@ export const routes = ({ groups, moderation, objects, settings }: Needs): Readon
     groups,
     settings,
     objects,
-    mediaAccess: { isAllowed: () => Effect.succeed(true) }
+    mediaAccess: { isAllowed: () => Effect.succeed(true) },
+    findFile: (_, request) => fileOf(request)
   })
   const read = route("GET", EvidenceLinks.path, open, (request) =>
     Effect.gen(function*() {

@@ -7,6 +7,7 @@ import * as Writing from "@rookery/testkit/internal/oracle/Writing"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { eventually } from "../../../fixtures/FrontFixture.ts"
+import { upload } from "../../../fixtures/Pictures.ts"
 import {
   activePeople,
   filteredWord,
@@ -160,9 +161,13 @@ const publish = Effect.fnUntraced(function*(story: Story, by: Viewer, text: Text
   if (fields.reply_policy) Threads.rulesOf(model, model.posts.get(BigInt(status.id))!).policy = fields.reply_policy
 })
 
-const post = (story: Story, by: Viewer) => {
+/** The name and the content of the file have the text's word, so whoever finds one of them has found the text. */
+const attach = ({ client }: Story, by: Viewer, { word }: Text) =>
+  Effect.map(upload(client, by, Buffer.from(word), {}, { filename: `${word}.txt` }), ({ body }) => body.id)
+
+const post = Effect.fnUntraced(function*(story: Story, by: Viewer) {
   const text = someText(story, by)
-  const more = story.random.pick([
+  const more = story.random.chance(0.2) ? { media_ids: [yield* attach(story, by, text)] } : story.random.pick([
     {},
     {},
     { spoiler_text: text.word },
@@ -170,8 +175,8 @@ const post = (story: Story, by: Viewer) => {
   ])
   const isLimited = story.random.chance(text.replyTo === null ? 0.2 : 0.03)
   const reply_policy = isLimited ? story.random.pick(["followers", "mentioned", "nobody"]) : undefined
-  return publish(story, by, text, { ...fieldsOf(story, text), ...more, reply_policy })
-}
+  yield* publish(story, by, text, { ...fieldsOf(story, text), ...more, reply_policy })
+})
 
 /** An app that knows no groups sends again what it got, with a correction. Its author means the same people. */
 const sendAgain = (story: Story, by: Viewer, old: Text, placed: Writing.Placed, given) => {

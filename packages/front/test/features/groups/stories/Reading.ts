@@ -130,6 +130,19 @@ const byId = Effect.fnUntraced(function*(reader: Reader) {
   }
 })
 
+/** Readers get the files of posts. Without its query, an address opens only those that a visitor may read. */
+const files = Effect.fnUntraced(function*({ get, leak, model, posts }: Reader) {
+  const asked = posts.filter(({ repostOf }) => repostOf === null).slice(0, 128)
+  const { body } = yield* get("posts by id", `/api/x/posts?ids=${asked.map(({ id }) => id).join()}`)
+  for (const { id, media_attachments: [attachment] } of body.filter((one) => one.media_attachments.length > 0)) {
+    const { pathname, search } = new URL(attachment.url)
+    const { label, text } = yield* get("files", pathname + search)
+    same(`${text}.txt`, attachment.file.name, label)
+    const isOpen = ["public", "unlisted"].includes(model.posts.get(BigInt(id))!.visibility)
+    if (!isOpen && (yield* get("files", pathname)).status !== 404) throw leak(pathname, "a file without a signature")
+  }
+})
+
 const notifications = Effect.fnUntraced(function*(reader: Reader) {
   const { get, me, model } = reader
   const { body, label } = yield* get("notifications", "/api/v1/notifications?limit=80")
@@ -343,6 +356,7 @@ export const checksOf = (story: Story, viewer: Viewer, share: number) => {
     ...viewer.id === Groups.visitor
       ? []
       : [...personal, notifications, groupedNotifications, notificationRequests],
+    files,
     publicTimeline,
     hashtag,
     profile(person.id),

@@ -18,25 +18,32 @@ const picture: Media.Media = {
 }
 const key = Media.keyOf(stem, "original", "mp4")
 const clip: Media.Clip = { type: "gifv", key, seconds: 2.5, bitrate: 9, frames: { ...size, rate: 29.97 } }
+const file: Media.File = { key: Media.keyOf(stem, "original", "bin"), name: "报告.pdf", format: "pdf", size: 0 }
 const common = { text: "t", spoiler: "", parts: PartsBlob.parse('{"a":1}')! }
 const answerOf = (...media: Array<Media.Media>) => ({
   contents: [{ ...common, id: PostId.make(5n), version: 1, language: null, mentions: [], media }],
   later: []
 })
 
-describe("clips between datacenters", () => {
-  const answer = answerOf(picture, { ...picture, clip })
+describe("clips and files between datacenters", () => {
+  const answer = answerOf(picture, { ...picture, clip }, { ...picture, file })
 
   it("arrive in contents and histories, beside the parts", () => {
     assert.deepStrictEqual(PostContentCodec.decodeAnswer(PostContentCodec.encodeAnswer(answer, true, true)), answer)
-    const versions = [{ ...common, at: 1, sensitive: false, poll: null, media: [{ ...picture, clip }] }]
+    const versions = [{
+      ...common,
+      at: 1,
+      sensitive: false,
+      poll: null,
+      media: [{ ...picture, file }, { ...picture, clip }]
+    }]
     assert.deepStrictEqual(PostHistoryCodec.decodeAnswer(PostHistoryCodec.encodeAnswer(versions, true)), versions)
   })
 
   it("are exactly the bytes of their previews for an earlier release", () => {
     assert.deepStrictEqual(
       PostContentCodec.encodeAnswer(answer),
-      PostContentCodec.encodeAnswer(answerOf(picture, picture))
+      PostContentCodec.encodeAnswer(answerOf(picture, picture, picture))
     )
   })
 
@@ -45,5 +52,7 @@ describe("clips between datacenters", () => {
       const bytes = PostContentCodec.encodeAnswer(answerOf({ ...picture, clip: { ...clip, ...change } }), true, true)
       assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), answerOf(picture))
     }
+    const bytes = PostContentCodec.encodeAnswer(answerOf({ ...picture, file: { ...file, key: "../x" } }), true, true)
+    assert.deepStrictEqual(PostContentCodec.decodeAnswer(bytes), answerOf(picture))
   })
 })
