@@ -9,7 +9,6 @@ import { EmojiButton } from "../emoji/EmojiButton.tsx"
 import { PictureList } from "../media/PictureList.tsx"
 import { usePictures } from "../media/usePictures.ts"
 import { navigate } from "../navigation/History.ts"
-import { Icon } from "../parts/Icon.tsx"
 import { useNow } from "../parts/Time.tsx"
 import { directionOfField } from "../posts/Direction.ts"
 import { useTexts } from "../words/Areas.ts"
@@ -18,7 +17,8 @@ import { useWords } from "../words/Words.ts"
 import { type Draft, empty } from "../write/drafts/Draft.ts"
 import * as Drafts from "../write/drafts/StoredDrafts.ts"
 import { useDraft } from "../write/drafts/useDraft.ts"
-import { acceptedFiles, charactersLeft, isReady, limitsOf } from "../write/Limits.ts"
+import { WriteIcon } from "../write/Icons.tsx"
+import { acceptedFiles, charactersLeft, isReady, limitsOf, takesFiles } from "../write/Limits.ts"
 import { useForm } from "../write/useForm.ts"
 import { addressed, keyOf, pathOfChat } from "./Chats.ts"
 import { ConfirmRecipients } from "./ConfirmRecipients.tsx"
@@ -104,7 +104,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
           type="file"
           hidden
           multiple
-          accept={acceptedFiles(limits)}
+          accept={takesFiles(limits) ? undefined : acceptedFiles(limits)}
           onChange={({ target }) => {
             pictures.add([...target.files ?? []])
             target.value = ""
@@ -113,10 +113,10 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
         <button
           type="button"
           className="button-icon tool"
-          aria-label={limits.clipBytes > 0 ? texts.add : words.write.addPictures}
+          aria-label={takesFiles(limits) ? texts.files.add : limits.clipBytes > 0 ? texts.add : words.write.addPictures}
           onClick={() => files.current!.click()}
         >
-          <Icon name="picture" />
+          <WriteIcon name={takesFiles(limits) ? "paperclip" : "picture"} />
         </button>
         <EmojiButton field={field} />
         <textarea

@@ -1,9 +1,10 @@
 /** The pictures of a draft, and those that are on their way to the server. */
 import { type ReactNode, useRef, useState } from "react"
+import { factsOf } from "../files/Attached.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
-import { useWords } from "../words/Words.ts"
+import { useLocale, useWords } from "../words/Words.ts"
 import type { DraftPicture } from "../write/drafts/Draft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { PictureDetails } from "./PictureDetails.tsx"
@@ -32,41 +33,57 @@ interface TileProps {
 }
 
 const Tile = ({ isFirst, isLast, number, onMove, onOpen, onRemove, picture }: TileProps): ReactNode => {
-  const { write: words } = useWords()
+  const { code, words: { write: words } } = useLocale()
+  const { files: texts } = useTexts("video", video)
+  const { file } = picture
   return (
     <li className="draft-picture">
-      <img src={picture.url} alt={picture.description} />
+      {file
+        ? (
+          <span className="upload-name">
+            <bdi className="file-name">{file.name}</bdi> <div className="quiet">{factsOf(file, code)}</div>
+          </span>
+        )
+        : <img src={picture.url} alt={picture.description} />}
       <div className="tile-top">
         {!isFirst && (
           <button
             type="button"
             className="tile-button"
-            aria-label={words.moveEarlier(number)}
+            aria-label={file ? texts.moveEarlier(file.name) : words.moveEarlier(number)}
             onClick={() => onMove(-1)}
           >
             <WriteIcon name="arrowLeft" />
           </button>
         )}
         {!isLast && (
-          <button type="button" className="tile-button" aria-label={words.moveLater(number)} onClick={() => onMove(1)}>
+          <button
+            type="button"
+            className="tile-button"
+            aria-label={file ? texts.moveLater(file.name) : words.moveLater(number)}
+            onClick={() => onMove(1)}
+          >
             <WriteIcon name="arrowRight" />
           </button>
         )}
         <button
           type="button"
           className="tile-button tile-remove"
-          aria-label={words.removePicture(number)}
+          aria-label={file ? texts.remove(file.name) : words.removePicture(number)}
+          data-describes={file && picture.id}
           onClick={onRemove}
         >
           <Icon name="x" />
         </button>
       </div>
-      <button type="button" className="tile-button tile-bar" data-describes={picture.id} onClick={onOpen}>
-        <span>
-          {picture.description === "" ? words.describe : `✓ ${words.described}`}
-          <span className="hidden"> {words.pictureNumber(number)}</span>
-        </span>
-      </button>
+      {!file && (
+        <button type="button" className="tile-button tile-bar" data-describes={picture.id} onClick={onOpen}>
+          <span>
+            {picture.description === "" ? words.describe : `✓ ${words.described}`}
+            <span className="hidden"> {words.pictureNumber(number)}</span>
+          </span>
+        </button>
+      )}
     </li>
   )
 }
@@ -81,7 +98,7 @@ const UploadTile = (
   const words = useWords()
   const texts = useTexts("video", video)
   const { hasFailed, isConverting = false, name, progress, url } = upload
-  // Most browsers cannot show HEIC, and a clip is no picture.
+  // Most browsers cannot show HEIC, and a clip or a file is no picture.
   const [hasPreview, setPreview] = useState(true)
   return (
     <li className={hasFailed ? "draft-picture draft-upload failed" : "draft-picture draft-upload"}>

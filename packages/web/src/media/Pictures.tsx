@@ -1,7 +1,9 @@
-/** The pictures and clips of a post, in a grid. Each has its proportions before it loads, so that nothing moves. */
+/** The pictures and clips of a post, in a grid, and its files. Each has its size before it loads, so that nothing moves. */
 import { type CSSProperties, lazy, type ReactNode, useState } from "react"
 import type { Picture, Post } from "../api/Api.ts"
 import { wantsStillPictures } from "../Appearance.ts"
+import { isFile } from "../files/Attached.ts"
+import { FileRows } from "../files/FileRows.tsx"
 import { Late } from "../parts/Late.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
@@ -83,23 +85,26 @@ const PictureLink = ({ isAlone, onOpen, picture }: PictureLinkProps): ReactNode 
 
 export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const { filtered = [], mediaAttachments: pictures, sensitive, spoilerText } = post
+  const { filtered = [], mediaAttachments, sensitive, spoilerText } = post
+  const pictures = mediaAttachments.filter((one) => !isFile(one))
   const [open, setOpen] = useState<number>()
   const close = (): void => setOpen(undefined)
   const [isShown, setShown] = useState(
     (!sensitive || spoilerText !== "") && !filtered?.some(({ filter }) => filter.filterAction === "blur")
   )
-  if (pictures.length === 0) return null
+  if (mediaAttachments.length === 0) return null
   if (!isShown) {
+    const { sensitiveClip, sensitiveFile } = words.viewer
     return (
       <button type="button" className="picture-cover" onClick={() => setShown(true)}>
-        {pictures.some(isClip) ? words.viewer.sensitiveClip : words.sensitive} · {words.showAnyway}
+        {pictures.length === 0 ? sensitiveFile : pictures.some(isClip) ? sensitiveClip : words.sensitive} ·{" "}
+        {words.showAnyway}
       </button>
     )
   }
   const isAlone = pictures.length === 1
   const stills = pictures.filter((picture) => !isClip(picture))
-  return (
+  const grid = (
     <div className={`pictures pictures-${pictures.length}`}>
       {pictures.map((one) =>
         isClip(one)
@@ -112,5 +117,11 @@ export const Pictures = ({ post }: { readonly post: Post }): ReactNode => {
         </Late>
       )}
     </div>
+  )
+  return (
+    <>
+      {pictures.length > 0 && grid}
+      <FileRows attachments={mediaAttachments} />
+    </>
   )
 }

@@ -6,7 +6,7 @@ import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
 import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
 import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
-import { acceptedFormats, bytesMaxOf, isClipType, type Limits, mayBePicture } from "../write/Limits.ts"
+import { acceptedFormats, bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
 import { isMissing } from "../write/Send.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
 import { type Upload, useUploads } from "./useUploads.ts"
@@ -51,7 +51,8 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
   useEffect(() => findGone(), [])
 
   const refusalOf = (file: File): string | undefined => {
-    if (!mayBePicture(file.type, limits)) {
+    // Browsers guess the type from the name. Only the server can tell a document by its content.
+    if (!takesFiles(limits) && !mayBePicture(file.type, limits)) {
       return texts.wrongType(file.name, new Intl.ListFormat(code).format(acceptedFormats(limits)))
     }
     const bytesMax = bytesMaxOf(file.type, limits)
@@ -68,8 +69,10 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     const all = [...uploadsOf(part).map(({ file }) => file), ...good]
     const hasClip = part.pictures.some(({ isAlone }) => isAlone) || all.some(({ type }) => isClipType(type))
     if (hasClip && good.length > 0 && part.pictures.length + all.length > 1) return setNotice(texts.onlyOne)
+    const hasFile = part.pictures.some(({ file }) => file) || !all.every(({ type }) => type.startsWith("image/"))
+    const tooMany = takesFiles(limits) && hasFile ? texts.files.tooMany : words.picturesMax
     setNotice(
-      good.length > room ? words.picturesMax(limits.pictures) : refusals.find((refusal) => refusal !== undefined)
+      good.length > room ? tooMany(limits.pictures) : refusals.find((refusal) => refusal !== undefined)
     )
     for (const file of good.slice(0, Math.max(0, room))) upload(file, part.id)
   }

@@ -4,6 +4,8 @@ import { diffWordsWithSpace } from "diff"
 import type { mastodon } from "masto"
 import type { ReactNode } from "react"
 import { useApi } from "../api/ApiContext.ts"
+import { isFile } from "../files/Attached.ts"
+import { FileRows } from "../files/FileRows.tsx"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
 import { PageHeader } from "../parts/PageHeader.tsx"
@@ -57,13 +59,14 @@ export default function EditsPage({ params }: PageProps): ReactNode {
             <p className="post-text" dir={directionOf(textOf(edit))}>
               {i === 0 ? textOf(edit) : <Changes before={textOf(data[i - 1]!)} after={textOf(edit)} />}
             </p>
-            {edit.mediaAttachments.length > 0 && (
+            {!edit.mediaAttachments.every(isFile) && (
               <p className="draft-row-pictures">
-                {edit.mediaAttachments.map(({ description, id, previewUrl }) => (
+                {edit.mediaAttachments.filter((one) => !isFile(one)).map(({ description, id, previewUrl }) => (
                   <img key={id} src={previewUrl ?? ""} alt={description ?? ""} title={description ?? ""} />
                 ))}
               </p>
             )}
+            <FileRows attachments={edit.mediaAttachments} />
           </li>
         )).toReversed()}
       </ol>

@@ -54,7 +54,7 @@ const moved = (location: string, status = 301): Prepared => ({
 })
 
 const pictureOf = (post: Post): NonNullable<Head["image"]> => {
-  const picture = shownPictures(post).find(({ type }) => type !== "audio")
+  const picture = shownPictures(post).find(({ type }) => type !== "audio" && type !== "unknown")
   const url = picture?.previewUrl ?? picture?.url
   if (picture === undefined || !url) return { url: post.account.avatarStatic, alt: "" }
   const small = (picture.meta as { readonly small?: { readonly width: number; readonly height: number } } | null)?.small

@@ -1,6 +1,7 @@
 /** Writes RSS 2.0. Titles are plain text. The description of an item is HTML, so its texts are escaped twice. */
 import * as Media from "@rookery/domain/internal/media/Media"
 import type { Picture, Post } from "../api/Api.ts"
+import { factsOf, fileOf, isFile } from "../files/Attached.ts"
 import { isClip } from "../media/Kind.ts"
 import { quotedIn, withoutQuoteLink } from "../quotes/Quoted.ts"
 import { escape } from "./Escape.ts"
@@ -38,6 +39,11 @@ const clipHtml = ({ description, previewUrl, type, url }: Picture): string => {
 const pictureHtml = ({ description, url }: Picture): string =>
   `<p><img src="${escape(url ?? "")}" alt="${escape(description ?? "")}"></p>`
 
+const fileHtml = (attachment: Picture): string => {
+  const file = fileOf(attachment)!
+  return linkTo(attachment.url ?? "", `${file.name} (${factsOf(file, "en")})`)
+}
+
 /** For podcast players. An item has one at most, and a length of 0 says that it is unknown. */
 const enclosureOf = (post: Post): string => {
   const clip = shownPictures(post).find(isClip)
@@ -47,7 +53,8 @@ const enclosureOf = (post: Post): string => {
 
 const picturesHtml = (post: Post): string => {
   if (post.sensitive && post.mediaAttachments.length > 0) return linkTo(post.url ?? "", picturesLabel(post))
-  return shownPictures(post).map((one) => isClip(one) ? clipHtml(one) : pictureHtml(one)).join("")
+  return shownPictures(post).map((one) => isClip(one) ? clipHtml(one) : isFile(one) ? fileHtml(one) : pictureHtml(one))
+    .join("")
 }
 
 const pollHtml = ({ poll, url }: Post): string =>

@@ -4,6 +4,7 @@
  */
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { Account, Post } from "../api/Api.ts"
+import { isFile } from "../files/Attached.ts"
 import { isClip } from "../media/Kind.ts"
 import { nameOf } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
@@ -34,9 +35,9 @@ export const shownPictures = (post: Post): Post["mediaAttachments"] =>
 /** Such as "Video" or "2 sensitive pictures". The post must have some. */
 export const picturesLabel = ({ mediaAttachments, sensitive }: Post): string => {
   const { 0: first, length } = mediaAttachments
-  const kind = !isClip(first!) ? "Picture" : first!.type === "audio" ? "Audio" : "Video"
+  const kind = isFile(first!) ? "File" : !isClip(first!) ? "Picture" : first!.type === "audio" ? "Audio" : "Video"
   if (length === 1) return sensitive ? `Sensitive ${kind.toLowerCase()}` : kind
-  return `${length} ${sensitive ? "sensitive " : ""}pictures`
+  return `${length} ${sensitive ? "sensitive " : ""}${mediaAttachments.some(isFile) ? "attachments" : "pictures"}`
 }
 
 /** What a post is about: its content warning, its text, or its pictures. Never empty. */

@@ -9,12 +9,14 @@ export interface Limits {
   readonly characters: number
   readonly pictures: number
   readonly pictureBytes: number
-  /** Also those of video and audio. */
+  /** Also those of video, audio and files. */
   readonly pictureTypes: ReadonlyArray<string>
   /** 0 if the server takes no video and audio. */
   readonly clipBytes: number
   /** Whether the server has ffmpeg. Only then it takes WebM, and makes previews. */
   readonly convertsClips: boolean
+  /** The limit for documents, text and archives. Missing or 0 if the server takes none. */
+  readonly fileBytes?: number
   readonly descriptionCharacters: number
   readonly options: number
   readonly optionCharacters: number
@@ -43,7 +45,8 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
     pictureTypes: media.supportedMimeTypes,
     clipBytes: media.videoSizeLimit,
     convertsClips: media.supportedMimeTypes.includes("video/webm"),
-    // The types of the client do not have it yet.
+    // The types of the client have neither of these.
+    fileBytes: (media as { readonly fileSizeLimit?: number }).fileSizeLimit ?? 0,
     descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ??
       usual.descriptionCharacters,
     options: polls.maxOptions,
@@ -72,9 +75,15 @@ export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
 
 export const isClipType = (type: string): boolean => type.startsWith("video/") || type.startsWith("audio/")
 
-/** A file without a type may be of either kind. */
-export const bytesMaxOf = (type: string, { clipBytes, pictureBytes }: Limits): number =>
-  isClipType(type) ? clipBytes : type.startsWith("image/") ? pictureBytes : Math.max(clipBytes, pictureBytes)
+const isMediaType = (type: string): boolean => isClipType(type) || type.startsWith("image/")
+
+export const takesFiles = ({ fileBytes = 0 }: Limits): boolean => fileBytes > 0
+
+/** A file without a type may be of any kind. */
+export const bytesMaxOf = (type: string, { clipBytes, fileBytes = 0, pictureBytes, pictureTypes }: Limits): number => {
+  if (isMediaType(type)) return isClipType(type) ? clipBytes : pictureBytes
+  return fileBytes > 0 && pictureTypes.includes(type) ? fileBytes : Math.max(clipBytes, pictureBytes)
+}
 
 /**
  * Many systems do not know HEIC, so their browsers give such files no type. The server then decides, by the content.
@@ -82,9 +91,10 @@ export const bytesMaxOf = (type: string, { clipBytes, pictureBytes }: Limits): n
 export const mayBePicture = (type: string, { pictureTypes }: Limits): boolean =>
   type === "" || type === "application/octet-stream" || pictureTypes.length === 0 || pictureTypes.includes(type)
 
-/** What the dialog for choosing files offers. It needs the endings of HEIC files where it does not know their type. */
+/** What the dialog for choosing pictures offers. It needs the endings of HEIC files where it does not know their type. */
 export const acceptedFiles = ({ pictureTypes }: Limits): string =>
-  [...pictureTypes, ...(pictureTypes.includes("image/heic") ? [".heic", ".heif", ".hif"] : [])].join(",")
+  [...pictureTypes.filter(isMediaType), ...(pictureTypes.includes("image/heic") ? [".heic", ".heif", ".hif"] : [])]
+    .join(",")
 
 /** The names of the best-known formats, by one of their types. */
 const formatNames = {

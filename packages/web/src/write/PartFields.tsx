@@ -5,6 +5,8 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { PollFields } from "../polls/PollFields.tsx"
 import { directionOfField } from "../posts/Direction.ts"
+import { useTexts } from "../words/Areas.ts"
+import { video } from "../words/en/video.ts"
 import { useWords } from "../words/Words.ts"
 import type { Part } from "./drafts/Draft.ts"
 import { charactersLeft, type Limits } from "./Limits.ts"
@@ -36,6 +38,7 @@ interface PartFieldsProps {
 export const PartFields = (props: PartFieldsProps): ReactNode => {
   const { children, isPublished, limits, me, number, onChange, onFocus, onRemove, part, ...box } = props
   const { threads, write: words } = useWords()
+  const texts = useTexts("video", video)
   const { isSensitive = false, pictures, poll, text, warning } = part
   const left = charactersLeft(part, limits)
   return (
@@ -61,7 +64,7 @@ export const PartFields = (props: PartFieldsProps): ReactNode => {
               checked={isSensitive}
               onChange={({ target }) => onChange({ isSensitive: target.checked })}
             />
-            {words.sensitivePictures}
+            {pictures.some(({ file }) => file) ? texts.files.sensitive : words.sensitivePictures}
           </label>
         )}
         {poll !== undefined && (

@@ -8,7 +8,7 @@ import { type Draft, newPoll, type Part } from "./drafts/Draft.ts"
 import { firstChoice } from "./drafts/Schedule.ts"
 import { partsMax, partsOf } from "./drafts/ThreadParts.ts"
 import { WriteIcon } from "./Icons.tsx"
-import { acceptedFiles, charactersLeft, type Limits } from "./Limits.ts"
+import { acceptedFiles, charactersLeft, type Limits, takesFiles } from "./Limits.ts"
 
 interface ToolbarProps {
   readonly draft: Draft
@@ -72,6 +72,11 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
   const isScheduled = draft.scheduledAt !== undefined
   const parts = partsOf(draft).length
   const hasPictures = pictures.length > 0 || isUploading
+  const isFull = poll !== undefined || pictures.length >= limits.pictures
+  const choose = (types: string): void => {
+    files.current!.accept = types
+    files.current!.click()
+  }
   return (
     <div className="toolbar">
       <input
@@ -88,9 +93,12 @@ export const Toolbar = (props: ToolbarProps): ReactNode => {
       <Tool
         icon="picture"
         label={limits.clipBytes > 0 ? texts.add : words.addPictures}
-        isDisabled={poll !== undefined || pictures.length >= limits.pictures}
-        onPress={() => files.current!.click()}
+        isDisabled={isFull}
+        onPress={() => choose(acceptedFiles(limits))}
       />
+      {takesFiles(limits) && (
+        <Tool icon="paperclip" label={texts.files.add} isDisabled={isFull} onPress={() => choose("")} />
+      )}
       <EmojiButton field={field} />
       {props.formatButton}
       <Tool

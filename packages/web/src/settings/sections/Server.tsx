@@ -6,6 +6,7 @@ import { Panel } from "../../admin/Panel.tsx"
 import { type ServerSetting, type ServerSettings, serverSettingsQuery, useAdmin } from "../../api/Admin.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { FilesPanel } from "../../files/FilesPanel.tsx"
 import { WritingPanel } from "../../formatting/WritingPanel.tsx"
 import { Loaded } from "../../parts/Loaded.tsx"
 import { say } from "../../parts/Messages.tsx"
@@ -121,6 +122,7 @@ export default function ServerSection(): ReactNode {
             />
           </Panel>
           <WritingPanel settings={settings} />
+          <FilesPanel settings={settings} />
           <Panel title={checklist.title}>
             <Switch
               label={checklist.show}

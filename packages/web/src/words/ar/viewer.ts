@@ -7,5 +7,8 @@ export const viewer = {
   video: "فيديو",
   audio: "مقطع صوتي",
   sensitiveClip: "تسجيل حساس",
+  file: "ملف",
+  download: "تنزيل",
+  sensitiveFile: "ملف حساس",
   position: (at: number, count: number): string => `${at} من ${count}`
 }

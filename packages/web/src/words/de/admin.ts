@@ -1,10 +1,12 @@
 /** Texts of the administration area. */
 import { readers } from "@rookery/domain/internal/words/de"
 import { apps } from "./admin/apps.ts"
+import { files } from "./admin/files.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  files,
   webhooks,
   overview: "Übersicht",
   overviewHint: "Was auf dich wartet und was passiert ist",

@@ -7,5 +7,8 @@ export const viewer = {
   video: "Video",
   audio: "Audio",
   sensitiveClip: "Sensible Aufnahme",
+  file: "Datei",
+  download: "Herunterladen",
+  sensitiveFile: "Sensible Datei",
   position: (at: number, count: number): string => `${at} von ${count}`
 }

@@ -1,10 +1,12 @@
 /** Texts of the administration area. */
 import { readers } from "@rookery/domain/internal/words/en"
 import { apps } from "./admin/apps.ts"
+import { files } from "./admin/files.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  files,
   webhooks,
   overview: "Overview",
   overviewHint: "What waits for you, and what has happened",

@@ -5,6 +5,14 @@ export const video = {
   drop: "or drop or paste here",
   notAPicture: (file: string) => `${file} is not a PNG, JPEG, GIF, WebP or AVIF picture.`,
   add: "Add pictures, video or audio",
+  files: {
+    add: "Attach files",
+    remove: (name: string): string => `Remove ${name}`,
+    moveEarlier: (name: string): string => `Move ${name} earlier`,
+    moveLater: (name: string): string => `Move ${name} later`,
+    tooMany: (count: number): string => `A post can have up to ${count} pictures and files.`,
+    sensitive: "Mark attachments as sensitive"
+  },
   converting: "Converting…",
   onlyOne: "A video or an audio file must be the only attachment of its post.",
   wrongType: (name: string, accepted: string): string =>

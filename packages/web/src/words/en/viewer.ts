@@ -7,5 +7,8 @@ export const viewer = {
   video: "Video",
   audio: "Audio",
   sensitiveClip: "Sensitive recording",
+  file: "File",
+  download: "Download",
+  sensitiveFile: "Sensitive file",
   position: (at: number, count: number): string => `${at} of ${count}`
 }

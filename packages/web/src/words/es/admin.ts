@@ -1,10 +1,12 @@
 /** Texts of the administration area. */
 import { readers } from "@rookery/domain/internal/words/es"
 import { apps } from "./admin/apps.ts"
+import { files } from "./admin/files.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  files,
   webhooks,
   overview: "Resumen",
   overviewHint: "Lo que te espera y lo que ha pasado",

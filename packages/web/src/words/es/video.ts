@@ -5,6 +5,14 @@ export const video = {
   drop: "o arrastra o pega aquí",
   notAPicture: (file: string) => `${file} no es una imagen PNG, JPEG, GIF, WebP ni AVIF.`,
   add: "Añadir imágenes, vídeo o audio",
+  files: {
+    add: "Adjuntar archivos",
+    remove: (name: string): string => `Quitar ${name}`,
+    moveEarlier: (name: string): string => `Mover ${name} antes`,
+    moveLater: (name: string): string => `Mover ${name} después`,
+    tooMany: (count: number): string => `Una publicación puede tener hasta ${count} imágenes y archivos.`,
+    sensitive: "Cubrir los adjuntos hasta que alguien quiera verlos"
+  },
   converting: "Convirtiendo…",
   onlyOne: "Un vídeo o un audio debe ser el único adjunto de la publicación.",
   wrongType: (name: string, accepted: string): string =>

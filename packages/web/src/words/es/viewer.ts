@@ -7,5 +7,8 @@ export const viewer = {
   video: "Vídeo",
   audio: "Audio",
   sensitiveClip: "Grabación sensible",
+  file: "Archivo",
+  download: "Descargar",
+  sensitiveFile: "Archivo sensible",
   position: (at: number, count: number): string => `${at} de ${count}`
 }

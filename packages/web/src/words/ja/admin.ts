@@ -1,10 +1,12 @@
 /** Texts of the administration area. */
 import { readers } from "@rookery/domain/internal/words/ja"
 import { apps } from "./admin/apps.ts"
+import { files } from "./admin/files.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  files,
   webhooks,
   overview: "概要",
   overviewHint: "対応待ちの項目と最近の動き",

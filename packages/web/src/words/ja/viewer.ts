@@ -7,5 +7,8 @@ export const viewer = {
   video: "動画",
   audio: "音声",
   sensitiveClip: "閲覧注意の動画・音声",
+  file: "ファイル",
+  download: "ダウンロード",
+  sensitiveFile: "閲覧注意のファイル",
   position: (at: number, count: number): string => `${at} / ${count}`
 }

@@ -1,10 +1,12 @@
 /** Texts of the administration area. */
 import { readers } from "@rookery/domain/internal/words/zh"
 import { apps } from "./admin/apps.ts"
+import { files } from "./admin/files.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
+  files,
   webhooks,
   overview: "概览",
   overviewHint: "待处理的事项和最近的动态",

@@ -2,6 +2,7 @@
 import * as Formats from "@rookery/domain/internal/formatting/Formats"
 import type { mastodon } from "masto"
 import type { Post } from "../../api/Api.ts"
+import { type AttachedFile, fileOf } from "../../files/Attached.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
 
@@ -17,6 +18,8 @@ export interface DraftPicture {
   readonly isChanged?: boolean
   /** Whether it is a clip with sound, which must be the only attachment. `url` is then that of its preview. */
   readonly isAlone?: true
+  /** If it is a file, `url` is that of a placeholder. */
+  readonly file?: AttachedFile
 }
 
 export interface DraftPoll {
@@ -107,6 +110,8 @@ export const pictureOf = (attachment: mastodon.v1.MediaAttachment): DraftPicture
   const { description, id, meta, previewUrl, type, url } = attachment
   const focus = (meta as { readonly focus?: DraftPicture["focus"] } | null)?.focus
   const picture = { id, url: previewUrl ?? url ?? "", description: description ?? "", focus: focus ?? { x: 0, y: 0 } }
+  const file = fileOf(attachment)
+  if (file !== undefined) return { ...picture, file }
   return type === "video" || type === "audio" ? { ...picture, isAlone: true } : picture
 }
 

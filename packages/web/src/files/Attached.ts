@@ -1,0 +1,22 @@
+/** Attachments that are files: documents, text and archives. */
+import type { Picture } from "../api/Api.ts"
+
+export interface AttachedFile {
+  readonly name: string
+  /** In bytes. */
+  readonly size: number
+  /** The usual ending for its content. */
+  readonly format: string
+}
+
+/** The types of the client do not have it. */
+export const fileOf = (attachment: Picture): AttachedFile | undefined =>
+  (attachment as { readonly file?: AttachedFile }).file
+
+export const isFile = (attachment: Picture): boolean => fileOf(attachment) !== undefined
+
+/** Such as "PDF · 1.2 MB". */
+export const factsOf = ({ format, size }: AttachedFile, locale: string): string => {
+  const [unit, amount] = size < 999_950 ? ["kilobyte", Math.ceil(size / 100) / 10] : ["megabyte", size / 1e6]
+  return `${format.toUpperCase()} · ${amount.toLocaleString(locale, { style: "unit", unit, maximumFractionDigits: 1 })}`
+}

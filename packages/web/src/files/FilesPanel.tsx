@@ -1,0 +1,58 @@
+/** Lets the owner choose which files members can attach. */
+import { kinds } from "@rookery/domain/internal/files/FileFormats"
+import type { Options } from "@rookery/domain/internal/instance/Options"
+import { useQueryClient } from "@tanstack/react-query"
+import type { ReactNode, SubmitEvent } from "react"
+import { Panel } from "../admin/Panel.tsx"
+import type { ServerSettings } from "../api/Admin.ts"
+import { useApi } from "../api/ApiContext.ts"
+import { instanceQuery } from "../api/Queries.ts"
+import { useOptions } from "../settings/useOptions.ts"
+import { useTexts } from "../words/Areas.ts"
+import { admin } from "../words/en/admin.ts"
+import { useWords } from "../words/Words.ts"
+
+export const FilesPanel = ({ settings }: { readonly settings: ServerSettings }): ReactNode => {
+  const [words, texts] = [useWords(), useTexts("admin", admin).files]
+  const [api, queries, { save }] = [useApi(), useQueryClient(), useOptions()]
+  const submit = (event: SubmitEvent<HTMLFormElement>): void => {
+    event.preventDefault()
+    const form = new FormData(event.currentTarget)
+    const change: Partial<Options> = {
+      file_kinds: kinds.filter((kind) => form.has(kind)),
+      file_megabytes: Number(form.get("megabytes"))
+    }
+    // The composer takes its limits from the description of the server.
+    void save(change).then(() => queries.invalidateQueries({ queryKey: instanceQuery(api).queryKey }))
+  }
+  return (
+    <Panel title={texts.title} hint={texts.hint}>
+      <form className="form" onSubmit={submit}>
+        <fieldset className="field">
+          <legend>{texts.kinds}</legend>
+          {kinds.map((kind) => (
+            <label key={kind} className="choice">
+              <input type="checkbox" name={kind} defaultChecked={settings.fileKinds.includes(kind)} />
+              {texts[kind]}
+            </label>
+          ))}
+        </fieldset>
+        <div className="field">
+          <label htmlFor="file-megabytes">{texts.megabytes}</label>
+          <input
+            id="file-megabytes"
+            className="input"
+            name="megabytes"
+            type="number"
+            min={0}
+            required
+            defaultValue={settings.fileMegabytes}
+          />
+        </div>
+        <p className="form-actions">
+          <button className="button" aria-label={`${words.save}: ${texts.title}`}>{words.save}</button>
+        </p>
+      </form>
+    </Panel>
+  )
+}
