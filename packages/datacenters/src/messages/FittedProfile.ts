@@ -14,9 +14,9 @@ const bytesMax = 62 * 1024
 const textBytesMax = 8 * 1024
 
 /** Returns the largest size to which the texts must be limited, so that they fit. Undefined if they do. */
-const limitOf = (texts: ReadonlyArray<string>): number | undefined => {
+const limitOf = (texts: ReadonlyArray<string>, room: number): number | undefined => {
   const sizes = texts.map((text) => Buffer.byteLength(text)).toSorted((a, b) => a - b)
-  let left = bytesMax
+  let left = room
   for (const [i, size] of sizes.entries()) {
     const share = Math.min(textBytesMax, Math.floor(left / (sizes.length - i)))
     if (size > share) return share
@@ -26,9 +26,11 @@ const limitOf = (texts: ReadonlyArray<string>): number | undefined => {
 }
 
 export const fitted = (account: ReplicatedAccount): ReplicatedAccount => {
-  const { displayName, fields, note, settings } = account
+  const { custom = "", displayName, fields, note, settings } = account
   const descriptions = settings === undefined ? [] : [settings.avatarDescription, settings.headerDescription]
-  const max = limitOf([displayName, note, ...fields.flatMap(({ name, value }) => [name, value]), ...descriptions])
+  const texts = [displayName, note, ...fields.flatMap(({ name, value }) => [name, value]), ...descriptions]
+  // Custom fields cannot be shortened.
+  const max = limitOf(texts, bytesMax - Buffer.byteLength(custom))
   if (max === undefined) return account
   const cut = (text: string): string => shortened(text, max)
   return {

@@ -1,15 +1,17 @@
 /**
  * Encodes the quoted post, the link and the group of replicated posts, and whether they were imported, as extensions
- * after a message's last change. The reactions of likes and counters go there too.
+ * after a message's last change. The reactions of likes and counters, and the custom fields of profiles, go there too.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import { mentionsMax } from "@rookery/domain/internal/text/TextTokens"
+import { Result } from "effect"
 import * as ByteCodec from "./ByteCodec.ts"
 import * as Extensions from "./Extensions.ts"
 import * as ReactionCodec from "./ReactionCodec.ts"
 import type { ReplicatedChange, ReplicatedPost } from "./ReplicatedChange.ts"
 
-const fields = { quoted: 1, link: 2, group: 3, imported: 4, reactions: 5 } as const
+const fields = { quoted: 1, link: 2, group: 3, imported: 4, reactions: 5, custom: 6 } as const
 
 /** A name in the DNS has at most 253. */
 const hostBytesMax = 2_048
@@ -32,6 +34,9 @@ const groupValueOf = (ids: ReadonlyArray<AccountId>): Uint8Array => {
 export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: number): void => {
   const reactions = ReactionCodec.valueOf(change)
   if (reactions !== undefined) Extensions.put(out, { field: fields.reactions, item, value: reactions })
+  if (change._tag === "Account" && change.custom !== undefined) {
+    Extensions.put(out, { field: fields.custom, item, value: Buffer.from(change.custom) })
+  }
   if (change._tag !== "Post") return
   const { group, groupMentions = [], imported, link, quoted } = change
   if (imported) Extensions.put(out, { field: fields.imported, item, value: new Uint8Array() })
@@ -43,12 +48,14 @@ export const put = (out: ByteCodec.ByteWriter, change: ReplicatedChange, item: n
   Extensions.put(out, { field: fields.link, item, value: link ? valueOf(link.id, link.host) : new Uint8Array() })
 }
 
+const hasAny = (change: ReplicatedChange): boolean =>
+  change._tag === "Post"
+    ? (change.quoted ?? change.group ?? change.imported) !== undefined || change.link !== undefined
+    : (change._tag === "Account" ? change.custom : ReactionCodec.valueOf(change)) !== undefined
+
 /** The bytes that `put` writes, at most. */
 export const bytesOf = (change: ReplicatedChange, itemsMax: number): number => {
-  const hasNone = change._tag === "Post"
-    ? (change.quoted ?? change.group ?? change.imported) === undefined && change.link === undefined
-    : ReactionCodec.valueOf(change) === undefined
-  if (hasNone) return 0
+  if (!hasAny(change)) return 0
   const out = ByteCodec.writer(64)
   put(out, change, itemsMax)
   return out.length
@@ -57,6 +64,11 @@ export const bytesOf = (change: ReplicatedChange, itemsMax: number): number => {
 const linkOf = (value: Uint8Array): Exclude<ReplicatedPost["link"], undefined> => {
   const from = ByteCodec.reader(value)
   return value.length === 0 ? null : { id: ByteCodec.takeId(from), host: ByteCodec.takeText(from, hostBytesMax) }
+}
+
+const customOf = (value: Uint8Array): string => {
+  const text = CustomFields.textOf(Buffer.from(value).toString())
+  return Result.getOrThrowWith(text, (reason) => new RangeError(reason))
 }
 
 const groupOf = (value: Uint8Array): Pick<ReplicatedPost, "group" | "groupMentions"> => {
@@ -69,12 +81,14 @@ const groupOf = (value: Uint8Array): Pick<ReplicatedPost, "group" | "groupMentio
 
 /** Reads the rest of a message. Returns a function that completes the change in a place. */
 export const take = (from: ByteCodec.ByteReader): (change: ReplicatedChange, item: number) => ReplicatedChange => {
+  const customs = Extensions.take({ ...from }, fields.custom)
   const groups = Extensions.take({ ...from }, fields.group)
   const reactions = Extensions.take({ ...from }, fields.reactions)
   const imports = Extensions.take({ ...from }, fields.imported)
   const [quotes, links] = [Extensions.take({ ...from }, fields.quoted), Extensions.take(from, fields.link)]
   return (change, item) => {
     if (reactions.has(item)) return ReactionCodec.complete(change, reactions.get(item)!)
+    if (change._tag === "Account" && customs.has(item)) return { ...change, custom: customOf(customs.get(item)!) }
     const [quoted, link, group] = [quotes.get(item), links.get(item), groups.get(item)]
     return change._tag !== "Post" || (quoted ?? link ?? group ?? imports.get(item)) === undefined ? change : {
       ...change,

@@ -27,6 +27,8 @@ export interface ReplicatedAccount {
   readonly gone: boolean
   /** Left out if the account has the default settings. */
   readonly settings?: ProfileSettings
+  /** An app's custom fields, as the text of a JSON object. */
+  readonly custom?: string
 }
 
 /** The counters of an account. `lastStatusAt` is in milliseconds since 1970, or 0 for never. */

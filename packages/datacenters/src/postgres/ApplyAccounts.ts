@@ -90,8 +90,9 @@ const fill = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedAccount
             bools(changes.map((change) => change.gone))
           },
           ${texts(changes.map((change) => change.avatar))}, ${texts(changes.map((change) => change.header))},
-          ${texts(changes.map((change) => storable(JSON.stringify(change.settings ?? usualSettings))))})
-        AS i (id, version, key, username, display_name, note, fields, locked, bot, discoverable, disabled, gone, avatar, header, settings)
+          ${texts(changes.map((change) => storable(JSON.stringify(change.settings ?? usualSettings))))},
+          ${texts(changes.map((change) => change.custom ?? null))})
+        AS i (id, version, key, username, display_name, note, fields, locked, bot, discoverable, disabled, gone, avatar, header, settings, custom)
       ), before AS MATERIALIZED (
         SELECT i.*, a.disabled_at FROM accounts a JOIN input i ON i.id = a.id
         WHERE a.remote AND a.gossip_version < i.version ORDER BY a.id FOR UPDATE OF a
@@ -102,7 +103,8 @@ const fill = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedAccount
           hide_collections = (b.settings::jsonb->'hideCollections')::boolean, show_media = (b.settings::jsonb->'showMedia')::boolean,
           show_media_replies = (b.settings::jsonb->'showMediaReplies')::boolean, show_featured = (b.settings::jsonb->'showFeatured')::boolean,
           avatar_description = b.settings::jsonb->>'avatarDescription', header_description = b.settings::jsonb->>'headerDescription',
-          disabled_at = CASE WHEN b.disabled THEN coalesce(a.disabled_at, now()) END, gossip_version = b.version
+          disabled_at = CASE WHEN b.disabled THEN coalesce(a.disabled_at, now()) END, gossip_version = b.version,
+          custom = b.custom
         FROM before b WHERE a.id = b.id
         RETURNING a.id, a.disabled_at, b.disabled_at AS disabled_before
       ), author AS (

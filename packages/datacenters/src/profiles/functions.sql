@@ -10,6 +10,7 @@ AS $function$
   SELECT jsonb_build_object('id', (a).id::text, 'version', (a).gossip_version, 'username', (a).username,
     'displayName', (a).display_name, 'note', (a).note, 'locked', (a).locked, 'bot', (a).bot, 'discoverable', (a).discoverable,
     'fields', (a).fields, 'avatar', (a).avatar, 'header', (a).header, 'suspended', (a).disabled_at IS NOT NULL, 'gone', false)
+    || jsonb_strip_nulls(jsonb_build_object('custom', (a).custom))
     || CASE WHEN (a).indexable AND NOT (a).hide_collections AND (a).show_media AND (a).show_media_replies AND (a).show_featured
       AND (a).avatar_description = '' AND (a).header_description = '' THEN '{}' ELSE jsonb_build_object('settings', jsonb_build_object(
       'indexable', (a).indexable, 'hideCollections', (a).hide_collections, 'showMedia', (a).show_media,

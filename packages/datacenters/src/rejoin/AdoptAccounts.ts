@@ -53,6 +53,8 @@ const adoptProfile = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, copy:
   const { bot, discoverable, displayName, fields, id, locked, note, settings = usualSettings } = copy
   if (isNew) yield* sql`DELETE FROM account_removals WHERE account = ${id}`
   yield* takeName(sql, copy)
+  // A copy without custom fields may come from an earlier version, which does not store them.
+  if (copy.custom !== undefined) yield* sql`UPDATE accounts SET custom = ${copy.custom} WHERE id = ${id}`
   yield* (yield* AccountStore).update(id, { bot, discoverable, displayName, fields, locked, note, ...settings })
   yield* (yield* ModerationStore).setSuspended(id, copy.suspended, recovered)
   yield* dropReplacedPicture(sql, copy, "avatar")

@@ -44,13 +44,15 @@ describe("texts of the longest emoji", () => {
   it("reach other datacenters in a profile, shortened only if they do not fit", () => {
     assert.deepStrictEqual(received(profile), profile)
     const settings = { ...usualSettings, avatarDescription: emoji(1_500), headerDescription: emoji(1_500) }
-    const { displayName, note } = received({
+    const largest = JSON.stringify({ a: "é".repeat(2_044) })
+    const { custom, displayName, note } = received({
       ...profile,
+      custom: largest,
       note: emoji(500),
       fields: Array.from({ length: 4 }, () => profile.fields[0]!),
       settings
     })
-    assert.strictEqual(displayName, profile.displayName)
+    assert.deepStrictEqual([displayName, custom], [profile.displayName, largest])
     assert.strictEqual(note.replaceAll(longestEmoji, ""), "…")
   })
 

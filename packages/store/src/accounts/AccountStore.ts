@@ -21,7 +21,8 @@ import { allFollowers } from "./FollowerSql.ts"
 
 export * from "./AccountTypes.ts"
 
-interface Row extends Omit<AccountRow, "disabledAt" | "lastStatusAt"> {
+interface Row extends Omit<AccountRow, "custom" | "disabledAt" | "lastStatusAt"> {
+  readonly custom: string | null
   readonly disabledAt: Date | null
   readonly lastStatusAt: Date | null
 }
@@ -46,7 +47,7 @@ const columns = `
   coalesce(o.role IN ('admin', 'owner'), false) AS admin, CASE WHEN o.role IN ('moderator', 'owner') THEN o.role END AS role,
   x.sensitized IS TRUE AS sensitized, x.limited IS TRUE AS limited, x.frozen IS TRUE AS frozen,
   a.disabled_at IS NOT NULL AND (SELECT u.pending FROM sign_ups u WHERE u.account = a.id) IS TRUE AS pending,
-  a.discoverable, a.fields, a.default_privacy AS "defaultPrivacy", a.default_sensitive AS "defaultSensitive",
+  a.discoverable, a.fields, a.custom, a.default_privacy AS "defaultPrivacy", a.default_sensitive AS "defaultSensitive",
   coalesce(a.default_quote_policy, 'public') AS "defaultQuotePolicy",
   a.default_language AS "defaultLanguage", a.avatar, a.header, coalesce(a.disabled_at, x.suspended_at) AS "disabledAt",
   a.indexable, a.hide_collections AS "hideCollections", a.show_media AS "showMedia", a.show_media_replies AS "showMediaReplies",
@@ -62,8 +63,9 @@ const columns = `
 const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id
   LEFT JOIN account_roles o ON o.account = a.id LEFT JOIN restrictions x ON x.account = a.id`
 
-const accountOf = (row: Row): AccountRow => ({
+const accountOf = ({ custom, ...row }: Row): AccountRow => ({
   ...row,
+  ...custom !== null && { custom },
   disabledAt: row.disabledAt?.getTime() ?? null,
   lastStatusAt: row.lastStatusAt?.getTime() ?? null
 })
@@ -116,12 +118,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     return sql`
       WITH made AS (
         INSERT INTO accounts (id, shard, username, username_key, email, password_hash, admin, locked, disabled_at,
-          display_name)
+          display_name, custom)
         VALUES (${account.id}, ${account.shard}, ${storable(account.username)}, ${usernameKey(account.username)},
           ${
             email === null ? null : EmailSpellings.storedFormOf(storable(email))
           }, ${account.passwordHash}, ${account.admin}, ${account.locked === true},
-          CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")})
+          CASE WHEN ${isPending} THEN now() END, ${storable(account.displayName ?? "")}, ${account.custom ?? null})
         RETURNING id, no, username, email
       ), author AS (INSERT INTO authors (account, no, disabled) SELECT id, no, ${isPending} FROM made)${signedUp}${linked}
       INSERT INTO readers (account) SELECT id FROM made`

@@ -52,6 +52,8 @@ export interface AccountRow extends ProfileSettings, Restricted, Roles.Stored {
   /** Whether the account may appear in suggestions and directories. */
   readonly discoverable: boolean
   readonly fields: ReadonlyArray<ProfileField>
+  /** An app's custom fields, as the text of a JSON object (domain/posts/CustomFields.ts). */
+  readonly custom?: string
   /** Usernames in the description and the fields that belong to accounts. They are shown as links. */
   readonly named: ReadonlyArray<string>
   /** Websites that may name the account as the author of their articles. */
@@ -96,6 +98,7 @@ export interface NewAccount {
   /** The app that makes the account, and its id for it. If that id is in use, the username counts as taken. */
   readonly ofApp?: { readonly app: bigint; readonly externalId: string }
   readonly displayName?: string
+  readonly custom?: string | undefined
   /** Makes the account a group. Only for an account of this datacenter. */
   readonly group?: NewGroup
 }

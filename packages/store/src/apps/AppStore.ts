@@ -5,6 +5,7 @@ import { SqlClient } from "effect/sql"
 import { inTurn } from "../community/Writes.ts"
 import { operations, type Sql, storable, type Stored } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
+import * as AccountFields from "./AccountFields.ts"
 import * as AppAccounts from "./AppAccounts.ts"
 import * as AppMessageRows from "./AppMessageRows.ts"
 import * as AppPosts from "./AppPosts.ts"
@@ -124,6 +125,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           sql`SELECT 1 FROM app_keys k JOIN apps a ON a.id = k.app WHERE k.id = ${id}`,
           (rows) => rows.length > 0
         ),
+      ...AccountFields.make(sql),
       ...AppAccounts.make(sql),
       ...AppMessageRows.make(sql),
       ...AppPosts.make(sql)

@@ -27,6 +27,7 @@ END $function$;
 CREATE TRIGGER added_or_removed AFTER INSERT OR DELETE ON apps FOR EACH ROW EXECUTE FUNCTION app_added_or_removed();
 
 -- Keeps only the hash of a deleted account's id, so that a signed token does not create the account again.
+-- The name of its trigger makes it run after the one for webhooks.
 CREATE FUNCTION app_account_erased()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -35,4 +36,4 @@ BEGIN
   UPDATE app_accounts SET external_id = NULL, account = NULL WHERE account = OLD.id;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER app_account_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
+CREATE TRIGGER withdrawn_from_app AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();

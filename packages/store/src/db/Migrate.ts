@@ -89,6 +89,7 @@ import webhookPauses from "./migrations/0113_webhook_pauses.ts"
 import formattingStaysOff from "./migrations/0114_formatting_stays_off.ts"
 import reactions from "./migrations/0115_reactions.ts"
 import filesStayOff from "./migrations/0116_files_stay_off.ts"
+import appFields from "./migrations/0117_app_fields.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -179,7 +180,8 @@ const migrations = {
   "0113_webhook_pauses": webhookPauses,
   "0114_formatting_stays_off": formattingStaysOff,
   "0115_reactions": reactions,
-  "0116_files_stay_off": filesStayOff
+  "0116_files_stay_off": filesStayOff,
+  "0117_app_fields": appFields
 }
 
 const table = "rookery_migrations"

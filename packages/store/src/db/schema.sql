@@ -93,7 +93,8 @@ CREATE TABLE accounts (
   header_description text DEFAULT ''::text NOT NULL,
   attribution_domains text[] DEFAULT '{}'::text[] NOT NULL,
   role text,
-  default_quote_policy text
+  default_quote_policy text,
+  custom text
 );
 ALTER TABLE accounts ADD CONSTRAINT accounts_email_taken UNIQUE (email);
 ALTER TABLE accounts ADD CONSTRAINT accounts_no_key UNIQUE (no);
@@ -108,7 +109,6 @@ CREATE INDEX accounts_suspended ON accounts USING btree (id DESC) WHERE disabled
 CREATE INDEX accounts_unnamed ON accounts USING btree (id) WHERE remote AND NOT gone AND "left"(username_key, 1) = '#'::text;
 CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH ROW WHEN (old.disabled_at IS NOT NULL AND new.disabled_at IS NULL AND NOT new.remote) EXECUTE FUNCTION account_enabled();
 CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
-CREATE TRIGGER app_account_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
@@ -120,9 +120,11 @@ CREATE TRIGGER stays_hidden BEFORE UPDATE OF disabled_at ON accounts FOR EACH RO
 CREATE TRIGGER username_retired AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION username_retired();
 CREATE TRIGGER username_taken AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote) EXECUTE FUNCTION username_taken();
 CREATE TRIGGER webhook_account_created AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_account('group.created');
+CREATE TRIGGER webhook_account_custom AFTER UPDATE OF custom ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND old.custom IS DISTINCT FROM new.custom) EXECUTE FUNCTION webhook_account('group.updated');
 CREATE TRIGGER webhook_account_deleted AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION webhook_account('group.deleted');
 CREATE TRIGGER webhook_account_updated AFTER UPDATE OF username, email, display_name, note, locked, bot, discoverable, indexable, hide_collections, fields, avatar, avatar_description, header, header_description, admin, role, disabled_at ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.username IS DISTINCT FROM new.username OR old.email IS DISTINCT FROM new.email OR old.display_name IS DISTINCT FROM new.display_name OR old.note IS DISTINCT FROM new.note OR old.locked IS DISTINCT FROM new.locked OR old.bot IS DISTINCT FROM new.bot OR old.discoverable IS DISTINCT FROM new.discoverable OR old.indexable IS DISTINCT FROM new.indexable OR old.hide_collections IS DISTINCT FROM new.hide_collections OR old.fields IS DISTINCT FROM new.fields OR old.avatar IS DISTINCT FROM new.avatar OR old.avatar_description IS DISTINCT FROM new.avatar_description OR old.header IS DISTINCT FROM new.header OR old.header_description IS DISTINCT FROM new.header_description OR old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role OR old.disabled_at IS DISTINCT FROM new.disabled_at)) EXECUTE FUNCTION webhook_account('group.updated');
 CREATE TRIGGER withdrawn AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION sign_up_withdrawn();
+CREATE TRIGGER withdrawn_from_app AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION app_account_erased();
 
 CREATE TABLE accounts_gone (
   id bigint NOT NULL,
@@ -1979,11 +1981,13 @@ CREATE TABLE webhook_deliveries (
   attempts integer DEFAULT 0 NOT NULL,
   attempted_at timestamp with time zone,
   status smallint,
-  reason text
+  reason text,
+  app_ids jsonb
 ) WITH (autovacuum_vacuum_scale_factor=0.02, autovacuum_vacuum_threshold=5000);
 ALTER TABLE webhook_deliveries ADD CONSTRAINT webhook_deliveries_pkey PRIMARY KEY (id);
 CREATE INDEX webhook_deliveries_due ON webhook_deliveries USING btree (hook, due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX webhook_deliveries_of_hook ON webhook_deliveries USING btree (hook, state, id);
+CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids();
 
 CREATE TABLE webhook_pauses (
   hook bigint NOT NULL,

@@ -16,6 +16,8 @@ export interface Delivery {
   readonly actor: AccountId | null
   /** The post, the report, the group, or the followed account. */
   readonly object: bigint | null
+  /** For a deletion: an app's ids of the post and, only for a private hook, of the account. */
+  readonly appIds?: { readonly post?: string; readonly account?: string; readonly app?: string } | null
   readonly happenedAt: Date
   readonly state: Webhooks.State
   /** Since it was queued or repeated. */
@@ -51,7 +53,8 @@ export interface Backlog {
   readonly failed: number
 }
 
-const columnList = `id, hook, event, actor, object, happened_at AS "happenedAt", state, attempts,
+const columnList = `id, hook, event, actor, object, app_ids AS "appIds",
+  happened_at AS "happenedAt", state, attempts,
   extract(epoch FROM now() - queued_at)::float8 AS "ageSeconds", attempted_at AS "attemptedAt", status, reason,
   CASE WHEN due_at IS NOT NULL THEN greatest(due_at, (
     SELECT ends_at FROM (SELECT hook AS paused, ends_at FROM webhook_pauses) p WHERE paused = hook)) END AS "dueAt"`

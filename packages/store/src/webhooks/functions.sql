@@ -11,6 +11,20 @@ BEGIN
   SELECT id, happened, who, what FROM webhooks WHERE enabled AND happened = ANY (events) AND (private OR NOT is_private);
 END $function$;
 
+-- Keeps an app's ids with the event of a deletion, since they may be erased before it is sent.
+CREATE FUNCTION webhook_keep_app_ids()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  NEW.app_ids := nullif(jsonb_strip_nulls(
+    jsonb_build_object('post', (SELECT parts -> 'externalId' FROM posts WHERE id = NEW.object)) || coalesce((
+      SELECT jsonb_build_object('app', m.app::text, 'account', m.external_id)
+      FROM app_accounts m JOIN webhooks h ON h.id = NEW.hook AND h.private WHERE m.account = NEW.actor), '{}')), '{}');
+  RETURN NEW;
+END $function$;
+CREATE TRIGGER keep_app_ids BEFORE INSERT ON webhook_deliveries FOR EACH ROW WHEN (new.event = 'status.deleted'::text OR new.event = 'account.deleted'::text) EXECUTE FUNCTION webhook_keep_app_ids();
+
 -- Creates the triggers on new posts and on likes while a hook needs them, so that other servers do not pay for them.
 CREATE FUNCTION adjust_webhook_triggers(may_drop boolean)
  RETURNS void
@@ -76,6 +90,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER webhook_account_created AFTER INSERT ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION webhook_account('group.created');
+CREATE TRIGGER webhook_account_custom AFTER UPDATE OF custom ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND old.custom IS DISTINCT FROM new.custom) EXECUTE FUNCTION webhook_account('group.updated');
 CREATE TRIGGER webhook_account_deleted AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION webhook_account('group.deleted');
 CREATE TRIGGER webhook_account_updated AFTER UPDATE OF username, email, display_name, note, locked, bot, discoverable, indexable, hide_collections, fields, avatar, avatar_description, header, header_description, admin, role, disabled_at ON accounts FOR EACH ROW WHEN (NOT new.remote AND current_setting('rookery.importing'::text, true) IS DISTINCT FROM 'on'::text AND (old.username IS DISTINCT FROM new.username OR old.email IS DISTINCT FROM new.email OR old.display_name IS DISTINCT FROM new.display_name OR old.note IS DISTINCT FROM new.note OR old.locked IS DISTINCT FROM new.locked OR old.bot IS DISTINCT FROM new.bot OR old.discoverable IS DISTINCT FROM new.discoverable OR old.indexable IS DISTINCT FROM new.indexable OR old.hide_collections IS DISTINCT FROM new.hide_collections OR old.fields IS DISTINCT FROM new.fields OR old.avatar IS DISTINCT FROM new.avatar OR old.avatar_description IS DISTINCT FROM new.avatar_description OR old.header IS DISTINCT FROM new.header OR old.header_description IS DISTINCT FROM new.header_description OR old.admin IS DISTINCT FROM new.admin OR old.role IS DISTINCT FROM new.role OR old.disabled_at IS DISTINCT FROM new.disabled_at)) EXECUTE FUNCTION webhook_account('group.updated');
 

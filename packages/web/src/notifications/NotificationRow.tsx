@@ -14,6 +14,7 @@ import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { directionOf } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { PostView } from "../posts/PostView.tsx"
+import { textlessLabel } from "../posts/Textless.ts"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
@@ -59,7 +60,7 @@ const Who = ({ group }: { readonly group: Group }): ReactNode => {
 /** The beginning of a post. */
 const Excerpt = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
-  const text = post.spoilerText || excerpt(post.content, excerptMax) || words.picture
+  const text = post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words)
   const lang = post.language ?? undefined
   return <a className="notification-post" href={pathOfPost(post)} dir={directionOf(text)} lang={lang}>{text}</a>
 }

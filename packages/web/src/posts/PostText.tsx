@@ -6,6 +6,7 @@ import { isServer } from "../Platform.ts"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 import { useWords } from "../words/Words.ts"
 import { directionOfHtml, withDirections } from "./Direction.ts"
+import { isBareActivity, textlessLabel } from "./Textless.ts"
 
 const linesMax = 12
 const charactersPerLine = 60
@@ -24,6 +25,7 @@ export const PostText = ({ isWhole = false, post }: { readonly post: Post; reado
   const html = withoutQuoteLink(post.content)
   const isLong = !isOpen && linesOf(html) > linesMax + 2
   const language = post.language ?? undefined
+  if (isBareActivity(post)) return <p className="post-activity">{textlessLabel(post, words)}</p>
   if (html === "") return null
   return (
     <>

@@ -8,6 +8,7 @@ import { isFile } from "../files/Attached.ts"
 import { isClip } from "../media/Kind.ts"
 import { nameOf } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
+import { activityLabel, isBareActivity } from "../posts/Textless.ts"
 
 /** Characters that show nothing. A control of the direction would also reverse what follows, such as a username. */
 const controls = /[\p{Cc}\p{Noncharacter_Code_Point}\u202A-\u202E\u2066-\u2069]/gu
@@ -45,7 +46,7 @@ export const headlineOf = (post: Post, max: number): string => {
   if (hasWarning(post)) return shorten(post.spoilerText, max) || "Content warning"
   const text = shorten(plainText(post.content), max)
   if (text !== "") return text
-  if (post.mediaAttachments.length === 0) return "Post"
+  if (post.mediaAttachments.length === 0) return isBareActivity(post) ? activityLabel(post, "Activity") : "Post"
   const description = shorten(shownPictures(post).find((picture) => picture.description)?.description ?? "", max)
   return description === "" ? picturesLabel(post) : `${picturesLabel(post)}: ${description}`
 }

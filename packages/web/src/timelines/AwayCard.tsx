@@ -7,6 +7,7 @@ import { Avatar } from "../parts/Avatar.tsx"
 import { pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { directionOfHtml } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
+import { textlessLabel } from "../posts/Textless.ts"
 import { useWords } from "../words/Words.ts"
 import { authorsOf, awayKey, type Missed, mostAnswered } from "./Away.ts"
 import { useShowWaiting } from "./NewPosts.tsx"
@@ -49,7 +50,7 @@ export const AwayCard = (): ReactNode => {
               <Name account={post.account} />
             </bdi>{" "}
             <bdi dir={directionOfHtml(post.spoilerText || post.content)}>
-              {post.spoilerText || excerpt(post.content, 90) || words.picture}
+              {post.spoilerText || excerpt(post.content, 90) || textlessLabel(post, words)}
             </bdi>
           </span>
           <span className="quiet">

@@ -144,6 +144,7 @@ export const ar: Required<Words> = {
   sensitive: "صورة حساسة",
   filteredBy: (title) => `مخفي بالمرشّح: ${isolated(title)}`,
   picture: "صورة",
+  activity: "نشاط",
   visibility: {
     public: "الجميع",
     unlisted: "الجميع، دون الظهور في الخطوط الزمنية العامة",

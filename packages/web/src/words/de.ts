@@ -109,6 +109,7 @@ export const de: Required<Words> = {
   sensitive: "Sensibles Bild",
   filteredBy: (title: string) => `Gefiltert: ${title}`,
   picture: "Bild",
+  activity: "Aktivität",
   visibility: {
     public: "Alle",
     unlisted: "Alle, aber nicht in öffentlichen Timelines",

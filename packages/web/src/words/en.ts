@@ -102,6 +102,7 @@ export const en = {
   sensitive: "Sensitive picture",
   filteredBy: (title: string) => `Filtered: ${title}`,
   picture: "Picture",
+  activity: "Activity",
   visibility: { public: "Public", unlisted: "Unlisted", private: "Followers", direct: "Only people mentioned" },
   replies: "Replies",
   likedBy: counted("en", { one: "# like", other: "# likes" }),

@@ -110,6 +110,7 @@ export const es: Required<Words> = {
   sensitive: "Imagen sensible",
   filteredBy: (title: string) => `Filtrado: ${title}`,
   picture: "Imagen",
+  activity: "Actividad",
   visibility: {
     public: "Todo el mundo",
     unlisted: "Todo el mundo, pero no en cronologías públicas",

@@ -103,6 +103,7 @@ export const ja: Required<Words> = {
   sensitive: "閲覧注意の画像",
   filteredBy: (title) => `フィルター: ${title}`,
   picture: "画像",
+  activity: "アクティビティ",
   visibility: {
     public: "全員",
     unlisted: "全員（公開タイムラインには表示しない）",

@@ -103,6 +103,7 @@ export const zh: Required<Words> = {
   sensitive: "敏感图片",
   filteredBy: (title) => `已过滤：${title}`,
   picture: "图片",
+  activity: "动态",
   visibility: { public: "公开", unlisted: "公开，但不进入公共时间线", private: "仅粉丝", direct: "仅提及的人" },
   replies: "回复",
   likedBy: counted("zh", { other: "# 个赞" }),

@@ -4,6 +4,7 @@ import type { Actor } from "../Stage.ts"
 export const ownIds = async (server: Actor, baker: Actor) => {
   await baker("POST v1/statuses/ext:42:soup/favourite")
   await baker("PATCH x/statuses/ext::bread/custom", { custom: { hours: 3 } })
+  await server("PATCH x/app/accounts/43/custom", { custom: { oven: "stone" } })
   const statuses = [{ author: "42", external_id: "soup" }, { author: "43", external_id: "bread" }]
   await server("PUT x/app/statuses", { statuses: statuses.map((one) => ({ ...one, activity_type: "cook" })) })
   await server("PATCH x/app/statuses/custom", { statuses: statuses.map((one) => ({ ...one, custom: { stars: 5 } })) })

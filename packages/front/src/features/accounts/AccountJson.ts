@@ -3,6 +3,7 @@ import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import { stillKeyOf } from "@rookery/domain/internal/media/Media"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as Emoji from "../community/Emoji.ts"
@@ -30,7 +31,7 @@ const picturesOf = ({ avatar, header }: AccountRow, addresses: Addresses) => ({
 })
 
 /** Hides everything about a suspended account except its name. */
-const blank = (row: AccountRow): AccountRow => ({
+const blank = ({ custom: _custom, ...row }: AccountRow): AccountRow => ({
   ...row,
   displayName: "",
   note: "",
@@ -144,7 +145,9 @@ export const whole = (row: AccountRow, addresses: Addresses) => {
     ...(row.limited === true ? { limited: true } : {}),
     roles: badgesOf(row),
     emojis: Emoji.of(addresses, row, textsOf),
-    fields: row.fields.map(({ name, value }) => ({ name, value: TextHtml.linkify(value, names), verified_at: null }))
+    fields: row.fields.map(({ name, value }) => ({ name, value: TextHtml.linkify(value, names), verified_at: null })),
+    // Last, since `withStatuses` looks for the first place of its keys.
+    ...row.custom !== undefined && { custom: CustomFields.valueOf(row.custom) }
   }
 }
 

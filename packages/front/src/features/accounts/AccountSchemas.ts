@@ -3,6 +3,7 @@ import { visibilities } from "@rookery/domain/internal/posts/Post"
 import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
 import {
   about,
+  Anything,
   Count,
   Day,
   Digits,
@@ -12,6 +13,7 @@ import {
   Html,
   Id,
   list,
+  map,
   Null,
   object,
   oneOf,
@@ -42,6 +44,12 @@ const settings = () => ({
 
 const pictures = ["avatar", "avatar_static", "header", "header_static"]
 
+/** For an account that an app has created. */
+export const appIds = () => ({
+  external_id: about(optional(Text), "Only in private webhooks: the app's own id for the account"),
+  app_id: about(optional(Id), "Only in private webhooks: the app that has created the account")
+})
+
 export const Account = entity("Account", "A person, a bot or a group, as others see them", () => ({
   id: Id,
   username: Text,
@@ -62,7 +70,9 @@ export const Account = entity("Account", "A person, a bot or a group, as others 
   suspended: about(optional(Flag), "True if it is suspended. Its profile is then empty"),
   roles: list(object(badge())),
   emojis: list(CommunitySchemas.CustomEmoji),
-  fields: list(Field)
+  fields: list(Field),
+  custom: about(optional(map(Anything)), "The custom fields that its app has set"),
+  ...appIds()
 }))
 
 export const CredentialAccount = entity("CredentialAccount", "The caller's own account", () => ({

@@ -1,8 +1,8 @@
 /** Changes the custom fields of a post without an edit. */
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
-import { Effect, Schema } from "effect"
+import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
-import { notFound, unavailable } from "../../http/Errors.ts"
+import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Route } from "../../http/Route.ts"
 import type { Feature } from "../Feature.ts"
@@ -13,19 +13,15 @@ import * as CustomInput from "./CustomInput.ts"
 
 type Needs = Pick<Deps, "calls" | "hydration" | "reader">
 
-const decode = Input.decoder(Schema.Struct({ custom: CustomInput.Custom }))
-
-const duringUpgrade = unavailable("Custom fields can be merged once every process runs 0.5 or later", 60)
-
 const merge = (deps: Needs, levels: FeatureLevelStore["Service"]): Route =>
   personal("PATCH", "/api/x/statuses/:id/custom", "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const id = yield* Input.postId(request.params[0]!)
-      const mergeCustom = yield* CustomInput.textOf((yield* decode(request.fields)).custom)
+      const mergeCustom = yield* CustomInput.textOf((yield* CustomInput.decodeMerge(request.fields)).custom)
       const item = yield* deps.reader.one(me, id)
       if (item.rendered.authorNo !== me.no) return yield* Effect.fail(notFound())
       yield* deps.reader.checkAct(me, item)
-      if (!(yield* levels.allHere("customFields"))) return yield* Effect.fail(duringUpgrade)
+      if (!(yield* levels.allHere("customFields"))) return yield* Effect.fail(CustomInput.duringUpgrade)
       const post = yield* deps.calls.setParts(id, { by: me.id, parts: {}, mergeCustom })
       PostChanges.edited(deps, id)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
@@ -35,7 +31,7 @@ export const make = (deps: Needs): Effect.Effect<Feature, never, FeatureLevelSto
   Effect.map(FeatureLevelStore, (levels) => ({
     routes: [documented(merge(deps, levels), {
       summary: "Merge into the custom fields of my post. It is no edit and notifies nobody, but reaches open streams",
-      input: decode,
+      input: CustomInput.decodeMerge,
       fields: { custom: CustomInput.aboutMerge },
       answer: PostSchemas.Status
     })]

@@ -2,9 +2,11 @@
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import * as Apps from "@rookery/domain/internal/apps/Apps"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { App } from "@rookery/store/internal/apps/AppStore"
 import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
@@ -15,6 +17,7 @@ import { documented, type Handler, type Request, type Route, route, type RouteDo
 import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
+import * as CustomInput from "../activities/CustomInput.ts"
 import { anyAccount, found } from "../RouteSteps.ts"
 import { accountsPath, byServerKey } from "./AppAccess.ts"
 import { notForStaff } from "./AppTokens.ts"
@@ -116,12 +119,45 @@ const byAccountIds = (deps: Needs): Route =>
 const decode = Input.decoder(Schema.Struct({
   external_id: Input.orDigits(Schema.String),
   username: Input.maybe(Input.orDigits(Input.Text)),
-  display_name: Input.maybe(Input.orDigits(Input.Text))
+  display_name: Input.maybe(Input.orDigits(Input.Text)),
+  custom: Input.maybe(CustomInput.Custom)
 }))
 
 export const idField = { external_id: `The app's own id for the person. It ${Apps.externalIdRule}` }
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => {
+interface CustomNeeds extends Needs {
+  readonly levels: FeatureLevelStore["Service"]
+}
+
+/** A datacenter of an earlier version would store the profile without the fields, and never get them. */
+const customOf = ({ levels }: CustomNeeds, given: typeof CustomInput.Custom.Type) =>
+  Effect.tap(
+    CustomInput.textOf(given),
+    () => Effect.filterOrFail(levels.allEverywhere("customFields"), (all) => all, () => CustomInput.duringUpgrade)
+  )
+
+const mergeCustom = (deps: CustomNeeds): Route =>
+  forServer(
+    "PATCH",
+    "/:external_id/custom",
+    {
+      summary: "Merge into the custom fields of an account of the app. Whoever sees the profile can read them",
+      input: CustomInput.decodeMerge,
+      fields: { ...idField, custom: CustomInput.aboutMerge },
+      answer: AppAccount
+    },
+    Effect.fnUntraced(function*(request, app) {
+      const patch = yield* customOf(deps, (yield* CustomInput.decodeMerge(request.fields)).custom)
+      const row = yield* accountIn(deps, request, app)
+      if (Roles.of(row) !== "none") return yield* Effect.fail(notForStaff)
+      const problem = yield* deps.apps.mergeCustom(row.id, patch)
+      if (problem !== undefined) return yield* Effect.fail(CustomInput.refusal(problem))
+      yield* AccountChanges.profile(deps, row)
+      return answer(deps, request.params[0]!, yield* anyAccount(deps, row.id))
+    })
+  )
+
+export const routes = (deps: CustomNeeds): ReadonlyArray<Route> => {
   const newAccounts = NewAccounts.make(deps)
   return [
     forServer(
@@ -130,14 +166,22 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       {
         summary: "Create an account under the app's own id. If the id has one, it is returned unchanged",
         input: decode,
-        fields: { ...idField, username: "Letters, digits and underscores. Default: `user_` and random characters" },
+        fields: {
+          ...idField,
+          custom: `A JSON object of at most ${CustomFields.bytesMax} bytes, which is part of the profile`,
+          username: "Letters, digits and underscores. Default: `user_` and random characters"
+        },
         answer: AppAccount,
         errors: { 409: "The id's deleted account is still being erased" }
       },
       Effect.fnUntraced(function*(request, app) {
-        const { display_name: displayName, external_id: externalId, username } = yield* decode(request.fields)
+        const { custom: given, display_name: displayName, external_id: externalId, username } = yield* decode(
+          request.fields
+        )
+        const custom = given ? yield* customOf(deps, given) : undefined
         const id = (yield* lastingIdOf(deps, app, externalId)) ??
           (yield* newAccounts.exactly(app, externalId, {
+            custom: CustomFields.hasAny(custom) ? custom : undefined,
             displayName: displayName ?? undefined,
             username: username ?? undefined
           }))
@@ -145,6 +189,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       })
     ),
     byAccountIds(deps),
+    mergeCustom(deps),
     forServer(
       "GET",
       "/:external_id",

@@ -20,7 +20,7 @@ export const make = (
     return {
       routes: [
         ...KeyRoutes.routes({ ...needs, levels }),
-        ...AppAccountRoutes.routes(needs),
+        ...AppAccountRoutes.routes({ ...needs, levels }),
         ...MessageRoutes.routes(needs)
       ]
     }

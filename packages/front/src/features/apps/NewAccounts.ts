@@ -19,7 +19,9 @@ export interface Needs extends Pick<Deps, "accounts" | "directory" | "registry" 
   readonly ids: IdSource["Service"]
 }
 
-type Create = (app: App, externalId: string, names: Names) => Effect.Effect<AccountId, ApiError | StoreError>
+type Profile = Names & { readonly custom?: string | undefined }
+
+type Create = (app: App, externalId: string, profile: Profile) => Effect.Effect<AccountId, ApiError | StoreError>
 
 /** With an underscore and ten random digits, a name stays within the limit of 30 characters. */
 const stemMax = 19
@@ -56,39 +58,42 @@ export const make = (deps: Needs): { readonly exactly: Create; readonly withAnyN
   const isReserved = Usernames.makeIsReserved(deps.settings.reservedUsernames ?? Usernames.reservedByDefault)
 
   /** Returns undefined if somebody else has the name. */
-  const attempt = Effect.fnUntraced(function*(app: App, externalId: string, username: string, displayName: string) {
-    const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
-    const created = yield* makeAccount(deps, {
-      id,
-      shard: deps.directory.shardOf(String(id)),
-      username,
-      displayName,
-      email: null,
-      passwordHash: null,
-      admin: false,
-      ofApp: { app: app.id, externalId }
-    })
-    if (typeof created !== "string") return id
-    for (let waits = 0;; waits++) {
-      const holder = yield* deps.accounts.byUsername(username)
-      const made = (yield* deps.apps.accountsOf(app.id, [externalId])).get(externalId) ?? undefined
-      if (made !== undefined || holder !== undefined || waits === reservationWait.times) return made
-      yield* Effect.sleep(reservationWait.millis)
+  const attempt = Effect.fnUntraced(
+    function*(app: App, externalId: string, username: string, displayName: string, custom?: string) {
+      const id = AccountId.make(yield* Effect.mapError(deps.ids.mint, () => unavailable()))
+      const created = yield* makeAccount(deps, {
+        id,
+        shard: deps.directory.shardOf(String(id)),
+        username,
+        displayName,
+        custom,
+        email: null,
+        passwordHash: null,
+        admin: false,
+        ofApp: { app: app.id, externalId }
+      })
+      if (typeof created !== "string") return id
+      for (let waits = 0;; waits++) {
+        const holder = yield* deps.accounts.byUsername(username)
+        const made = (yield* deps.apps.accountsOf(app.id, [externalId])).get(externalId) ?? undefined
+        if (made !== undefined || holder !== undefined || waits === reservationWait.times) return made
+        yield* Effect.sleep(reservationWait.millis)
+      }
     }
-  })
+  )
 
   const guarded = makeGuard(deps)
   return {
     /** Fails with 422 for a name that cannot be used. */
     exactly: guarded(
-      Effect.fnUntraced(function*(app, externalId, { displayName = "", username = withRandomEnd("user") }) {
+      Effect.fnUntraced(function*(app, externalId, { custom, displayName = "", username = withRandomEnd("user") }) {
         const problem = usernameProblem(username, isReserved)
         if (problem !== undefined) return yield* refuse("Username", problem.description)
         if (!TextLength.fits(displayName, displayNameMax)) {
           return yield* refuse("Display name", `is too long (maximum is ${displayNameMax} characters)`)
         }
         yield* deps.apps.freeExternalId(app.id, externalId)
-        return (yield* attempt(app, externalId, username, displayName)) ??
+        return (yield* attempt(app, externalId, username, displayName, custom)) ??
           (yield* refuse("Username", "has already been taken"))
       })
     ),

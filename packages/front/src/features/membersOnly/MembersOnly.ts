@@ -42,6 +42,7 @@ const forVisitors: ReadonlySet<string> = new Set([
   // For the server key of an app, which sees only its own accounts and posts there
   "/api/x/app/accounts",
   "/api/x/app/accounts/:external_id",
+  "/api/x/app/accounts/:external_id/custom",
   "/api/x/app/accounts/:external_id/notifications",
   "/api/x/app/statuses",
   "/api/x/app/statuses/custom",

@@ -31,7 +31,8 @@ export const AdminAccount = entity("AdminAccount", "An account in Mastodon's adm
   role: AccountSchemas.Role,
   ...each(["confirmed", "approved", "disabled", "silenced", "suspended", "sensitized"], Flag),
   account: AccountSchemas.Account,
-  invited_by_account_id: optional(Id)
+  invited_by_account_id: optional(Id),
+  ...AccountSchemas.appIds()
 }))
 
 export const ModeratedAccount = entity("ModeratedAccount", "An account, for moderators", () => ({

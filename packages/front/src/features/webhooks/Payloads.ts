@@ -17,8 +17,9 @@ import * as GroupJson from "../groups/GroupJson.ts"
 import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
 import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
 import * as ReactionJson from "../reactions/ReactionJson.ts"
+import * as AppIds from "./AppIds.ts"
 
-export type Needs = AdminReportJson.Needs & GroupJson.Needs & { readonly posts: PostStore["Service"] }
+export type Needs = AppIds.Needs & AdminReportJson.Needs & GroupJson.Needs & { readonly posts: PostStore["Service"] }
 
 /** Nothing is sent. Only `isTemporary` is worth another attempt. */
 export class Withheld extends Data.TaggedError("Withheld")<{ readonly reason: string; readonly isTemporary?: true }> {}
@@ -122,10 +123,14 @@ const renderers: Readonly<Record<Webhooks.EventOrPing, Render>> = {
   "account.created": account,
   "account.approved": account,
   "account.updated": account,
-  "account.deleted": fixed(({ actor }) => ({ id: String(actor) })),
+  "account.deleted": fixed((one) => ({ id: String(one.actor), ...AppIds.ofDeletedAccount(one) })),
   "status.created": status,
   "status.updated": editedStatus,
-  "status.deleted": fixed(({ actor, object }) => ({ id: String(object), account_id: String(actor) })),
+  "status.deleted": fixed((one) => ({
+    id: String(one.object),
+    account_id: String(one.actor),
+    ...AppIds.ofDeletedPost(one)
+  })),
   "follow.created": follow,
   "follow.deleted": follow,
   "favourite.created": favourite,
@@ -147,6 +152,6 @@ export const bodyOf = Effect.fnUntraced(function*(deps: Needs, hook: Hook, deliv
     return yield* new Withheld({ reason: "only a newer version of Rookery knows this event", isTemporary: true })
   }
   if (event !== "ping" && !hook.isPrivate && optionsOf(deps.settings).members_only) return yield* membersOnly
-  const data = yield* renderers[event](deps, hook, delivery)
+  const data = yield* AppIds.addTo(deps, hook, yield* renderers[event](deps, hook, delivery))
   return Buffer.from(`{"type":"${event}","timestamp":"${happenedAt.toISOString()}","data":${data}}`)
 })

@@ -1,4 +1,5 @@
 /** Webhooks: the owner's routes, and the delivery of events. */
+import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -20,12 +21,13 @@ const limits: GuardedClient.Limits = {
   perHostPerMinute: Infinity
 }
 
-type Stores = ModerationStore | PostStore | StaffStore | WebhookStore
+type Stores = AppStore | ModerationStore | PostStore | StaffStore | WebhookStore
 
 export const make = (deps: Deps): Effect.Effect<Feature, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
+      apps: yield* AppStore,
       client: GuardedClient.make(OwnersHosts.outgoingOf(deps.settings), limits),
       moderation: yield* ModerationStore,
       posts: yield* PostStore,

@@ -11,13 +11,14 @@ import {
   list,
   object,
   oneOf,
+  optional,
   orNull,
   type Shape,
   Text,
   Time,
   Url
 } from "../../http/Output.ts"
-import { Account } from "../accounts/AccountSchemas.ts"
+import { Account, appIds } from "../accounts/AccountSchemas.ts"
 import * as CommunitySchemas from "../community/CommunitySchemas.ts"
 import { Group } from "../groups/GroupSchemas.ts"
 import { AdminAccount } from "../moderation/ModerationSchemas.ts"
@@ -67,9 +68,19 @@ export const WebhookEvent: Shape = Schema.suspend(() =>
       ["account.created", "account.approved", "account.updated"],
       either(AdminAccount, object({ id: Id, username: Text, created_at: Time, account: Account }))
     ),
-    eventOf(["account.deleted", "group.deleted"], object({ id: Id })),
+    eventOf(["account.deleted"], object({ id: Id, ...appIds() })),
+    eventOf(["group.deleted"], object({ id: Id })),
     eventOf(["status.created", "status.updated"], Status),
-    eventOf(["status.deleted"], object({ id: Id, account_id: Id })),
+    eventOf(
+      ["status.deleted"],
+      object({
+        id: Id,
+        account_id: Id,
+        external_id: about(optional(Text), "The app's own id for the post"),
+        account_external_id: appIds().external_id,
+        app_id: appIds().app_id
+      })
+    ),
     eventOf(["follow.created", "follow.deleted"], object({ account: Account, target_account: Account })),
     eventOf(
       ["favourite.created", "favourite.updated", "favourite.deleted"],

@@ -159,3 +159,30 @@ it.live("timelines are filtered by activity type, and paging visits each post on
     assert.deepStrictEqual(yield* idsOf(`${profile}?pinned=true&activity_type=run`), [wanted[1]])
     assert.strictEqual((yield* client.call("GET", "/api/v1/timelines/home?activity_type=a+b", bob)).status, 422)
   })))
+
+it.live("only its app sets an account's custom fields, and whoever sees the profile reads them", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const { app, bob, owner, post, server } = yield* setUp(client)
+    const custom = { team: "Red\0", statuses_count: 7 }
+    const cleo = yield* app.person("3", { custom })
+    const fields_attributes = [{ name: "Town", value: "Ely" }]
+    yield* client.ok("PATCH", "/api/v1/accounts/update_credentials", {
+      ...cleo,
+      json: { fields_attributes, custom: {} }
+    })
+    const { account, id } = yield* post(cleo, { status: "Hello" })
+    assert.deepInclude(account, { custom, statuses_count: 1 })
+    yield* client.ok("POST", "/api/v1/reports", { ...bob, json: { account_id: cleo.id } })
+
+    const merge = (custom: unknown, who = server) =>
+      client.call("PATCH", `${Apps.accountsPath}/3/custom`, { ...who, json: { custom } })
+    yield* Effect.all([merge({ a: 1 }), merge({ b: 2 }), merge({ team: null })], { concurrency: 3 })
+    const shown = (yield* client.ok("GET", pathOf(id))).account
+    assert.deepStrictEqual([shown.custom, shown.fields[0].value], [{ statuses_count: 7, a: 1, b: 2 }, "Ely"])
+    assert.include((yield* merge({ long: "a".repeat(4_080) })).body.error, "may have 4096")
+    assert.strictEqual((yield* merge({ a: 2 }, { token: yield* Apps.sign(app.signing, "3") })).status, 403)
+    assert.notProperty((yield* merge({ a: null, b: null, statuses_count: null })).body.account, "custom")
+    yield* merge({ a: 1 })
+    assert.strictEqual(yield* owner.act(cleo, "action", { type: "suspend" }), 200)
+    assert.notProperty(yield* client.ok("GET", `/api/v1/accounts/${cleo.id}`), "custom")
+  })))

@@ -6,6 +6,7 @@ import { withoutWebhooks } from "@rookery/store/internal/webhooks/Silence"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { WebhookEvent } from "../../../src/features/webhooks/WebhookSchemas.ts"
+import * as Apps from "../../fixtures/Apps.ts"
 import { answerProblem } from "../../fixtures/Described.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
@@ -163,6 +164,46 @@ it.live("what visitors cannot see goes only to a private hook", () =>
       yield* choose({ members_only: true })
       yield* eventually(client.call("GET", "/api/v1/timelines/public"), ({ status }) => status === 401)
       yield* secretly(client.post(ann, "for members"), "status.created")
+    }),
+    options
+  ))
+
+it.live("events carry an app's ids, also after an erasure, and those of accounts only to a private hook", () =>
+  withFront(
+    Effect.fnUntraced(function*(client) {
+      const { by, during, owner, sql } = yield* setUp(client)
+      const app = yield* Apps.add(client, owner, "Runs")
+      const idsOf = (external_id) => ({ external_id, app_id: app.path.split("/").at(-1) })
+      const step = Effect.fnUntraced(function*(action) {
+        const all = yield* during(action)
+        assert.notMatch(JSON.stringify(all.toOpen), /user-|app_id/)
+        return all
+      })
+      const { result: cleo, toAll: made } = yield* step(app.person("user-1"))
+      assert.deepInclude(made["account.created"], idsOf("user-1"))
+      const dan = yield* app.person("user-2")
+      const custom = { id: cleo.id, username: "not an account" }
+      const merge = { token: app.server.secret, json: { custom } }
+      const updated = yield* step(client.ok("PATCH", `${Apps.accountsPath}/user-1/custom`, merge))
+      for (const got of [updated.toAll, updated.toOpen]) assert.deepEqual(got["account.updated"].account.custom, custom)
+      const followed = yield* step(by(dan, "POST", `accounts/${cleo.id}/follow`))
+      assert.deepInclude(followed.toAll["follow.created"].target_account, idsOf("user-1"))
+
+      const run = yield* by(cleo, "POST", "statuses", { status: "Ran", external_id: "run" })
+      const json = { status: "Fast", in_reply_to_id: run.id, external_id: "praise" }
+      const { result: reply, toAll, toOpen } = yield* step(by(dan, "POST", "statuses", json))
+      assert.deepInclude(toOpen["status.created"], { external_id: "praise", in_reply_to_external_id: "run" })
+      assert.deepNestedInclude(toAll["status.created"], {
+        "in_reply_to_account_external_id": "user-1",
+        "account.external_id": "user-2"
+      })
+
+      // One transaction, so that nothing is sent before all is erased.
+      const erased = yield* step(sql.withTransaction(removeAccount(sql, BigInt(dan.id))))
+      const post = { id: reply.id, account_id: dan.id, external_id: "praise" }
+      assert.deepStrictEqual(erased.toOpen["status.deleted"], post)
+      assert.deepStrictEqual(erased.toAll["status.deleted"], { ...idsOf(""), ...post, account_external_id: "user-2" })
+      assert.deepStrictEqual(erased.toAll["account.deleted"], { id: dan.id, ...idsOf("user-2") })
     }),
     options
   ))

@@ -14,6 +14,7 @@ import { Time } from "../../parts/Time.tsx"
 import { nameOf } from "../../posts/Addresses.ts"
 import { directionOfHtml } from "../../posts/Direction.ts"
 import { excerpt } from "../../posts/PlainText.ts"
+import { textlessLabel } from "../../posts/Textless.ts"
 import type { PersonDialogProps } from "../../relations/BlockDialog.tsx"
 import { useChangeRelation } from "../../relations/useRelation.ts"
 import { useTexts } from "../../words/Areas.ts"
@@ -39,7 +40,7 @@ const PostChoice = (
     <label className="choice">
       <input type="checkbox" checked={isChosen} onChange={onChange} />
       <span dir={directionOfHtml(post.spoilerText || post.content)}>
-        {post.spoilerText || excerpt(post.content, excerptMax) || words.picture}
+        {post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words)}
         <span className="field-hint">
           <Time at={post.createdAt} />
         </span>
