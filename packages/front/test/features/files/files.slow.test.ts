@@ -1,7 +1,7 @@
 /** Tests attached files over HTTP: who gets them, in which form, and where they meet other features. */
 import { assert, it } from "@effect/vitest"
 import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
-import { awkwardName, openDocument, pdf, zip } from "@rookery/testkit/internal/Documents"
+import { awkwardName, openDocument, pdf, zip } from "@rookery/testkit/internal/files/Documents"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
