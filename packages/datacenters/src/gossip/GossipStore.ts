@@ -160,7 +160,7 @@ const make = (settings: Settings) =>
             () => Effect.andThen(removeRepostsOfDeleted(sql, changes), removeVotesOfGone(sql, changes))
           ),
         retention: Retention.read(sql),
-        localInterests: (owner: number, author: bigint, tag: string) => LocalInterests.page(sql, owner, author, tag),
+        localNeeds: (owner: number, author: bigint, tag: string) => LocalInterests.page(sql, owner, author, tag),
         withoutRow: (ids: ReadonlyArray<PostId>) => LocalInterests.withoutRow(sql, ids),
         /** Whether no process of an earlier version runs here or in this datacenter, as `TableReplication` last heard. */
         readsReferences: (datacenter: number) =>

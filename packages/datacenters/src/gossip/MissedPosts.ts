@@ -37,7 +37,7 @@ export const fetch = Effect.fnUntraced(function*(pass: Pass, oldest: bigint, to:
   const from = oldest > rowsFrom ? oldest : rowsFrom
   if (!askedOwners.has(origin) || from >= to) return
   for (let author = 0n, tag = "";;) {
-    const followed = yield* gossip.localInterests(origin, author, tag)
+    const followed = yield* gossip.localNeeds(origin, author, tag)
     if (followed.authors.length + followed.tags.length === 0) return
     yield* fetchOf(pass, followed, from, to)
     author = followed.authors.at(-1) ?? author

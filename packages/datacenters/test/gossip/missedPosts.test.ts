@@ -35,7 +35,7 @@ it.effect("repair fetches the lost post of a followed hashtag, although the link
       digest,
       placeholders: () => Effect.succeed([]),
       retention: Effect.succeed({ askedOwners: new Set([0]), rowsFrom: 0n, isSparse: true }),
-      localInterests: (_owner, _author, tag) => Effect.succeed({ authors: [], tags: tag === "" ? ["rooks"] : [] }),
+      localNeeds: (_owner, _author, tag) => Effect.succeed({ authors: [], tags: tag === "" ? ["rooks"] : [] }),
       withoutRow: (ids) => Effect.succeed(ids.filter((id) => !applied.includes(id))),
       apply: (_origin, changes) => {
         applied.push(...changes.map(({ id }) => id))
