@@ -10,6 +10,7 @@ import { sendFile } from "../cluster/Pictures.ts"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
+import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
 import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
 let clips: Clips
@@ -220,6 +221,16 @@ describe("a quote", () => {
     assert.deepStrictEqual(problems, [])
     await close()
   })
+})
+
+describe("the rules of a thread", () => {
+  it("are chosen in the composer and the menu, say why a reply is refused, and hide one", async () => {
+    assert.deepStrictEqual(await limitsReplies(site()), [])
+  }, 180_000)
+
+  it("are set by a group's moderators too", async () => {
+    assert.deepStrictEqual(await locksThread(site()), [])
+  }, 180_000)
 })
 
 describe("a private post", () => {

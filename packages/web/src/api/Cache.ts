@@ -156,13 +156,14 @@ export const addNewest = (queries: QueryClient, name: TimelineName, post: Post):
 /** Adds a reply to all loaded threads that show the post which it answers. */
 export const addReply = (queries: QueryClient, reply: Post): void => {
   if (!reply.inReplyToId) return
-  for (const [[, , id], thread] of queries.getQueriesData<Thread>({ queryKey: ["posts", "thread"] })) {
+  for (const [key, thread] of queries.getQueriesData<Thread>({ queryKey: ["posts", "thread"] })) {
     if (thread === undefined) continue
+    const id = key[2]
     const later = { queryKey: ["posts", "later-replies", id] }
     const pages = queries.getQueriesData<Timeline>(later).flatMap(([, data]) => data?.pages ?? [])
     const shown = new Set([id, ...[thread.descendants, ...pages.map(({ items }) => items)].flat().map((one) => one.id)])
     if (shown.has(reply.id) || !shown.has(reply.inReplyToId)) continue
-    queries.setQueryData<Thread>(["posts", "thread", id], { ...thread, descendants: [...thread.descendants, reply] })
+    queries.setQueryData<Thread>(key, { ...thread, descendants: [...thread.descendants, reply] })
     // In a long thread, the first page will not have it when it loads again.
     queries.setQueriesData<Timeline>(later, (data) =>
       data && {

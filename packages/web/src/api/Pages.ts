@@ -32,7 +32,7 @@ export interface Page<T> extends MayBePartial {
 }
 
 /** A link repeats the filters of the request too. The caller knows those better: a cursor cannot hold lists. */
-const cursorNames: ReadonlySet<string> = new Set(["max_id", "min_id", "since_id", "offset", "cursor"])
+const cursorNames: ReadonlySet<string> = new Set(["max_id", "min_id", "since_id", "offset", "cursor", "with_hidden"])
 
 /** Returns the cursor in a `Link` header. */
 export const nextOf = (link: string | null): Cursor | undefined => {

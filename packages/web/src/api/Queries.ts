@@ -85,19 +85,28 @@ export const postQuery = (api: Api, id: string) =>
 /** Replies in one page. All that are loaded are in the document. */
 const repliesPageSize = 200
 
+/** Which replies a page of a thread lacks. */
+interface Gaps {
+  readonly truncated?: true
+  readonly hasHiddenReplies?: true
+}
+
 const readThread = async (api: Api, id: string, cursor?: Cursor) => {
   const answer = await api.v1.statuses.$select(id).context.fetch.$raw({ pageSize: repliesPageSize, ...cursor } as never)
-  const thread: Thread & MayBePartial & { readonly truncated?: true } = await readObject(Promise.resolve(answer))
+  const thread: Thread & MayBePartial & Gaps = await readObject(Promise.resolve(answer))
   return { ...thread, next: nextOf(answer.headers.get("link")) }
 }
 
 /** The posts above a post, and the first page of its replies. */
-export const threadQuery = (api: Api, id: string) =>
-  queryOptions({ queryKey: ["posts", "thread", id], queryFn: () => readThread(api, id) })
+export const threadQuery = (api: Api, id: string, withHidden = false) =>
+  queryOptions({
+    queryKey: ["posts", "thread", id, ...withHidden ? ["with hidden"] : []],
+    queryFn: () => readThread(api, id, withHidden ? { with_hidden: "true" } : undefined)
+  })
 
 /** The replies from `next` on. The first page needs no request. It has only those that the viewer writes meanwhile. */
 export const laterRepliesQuery = (api: Api, id: string, next: Cursor | undefined) => {
-  const first: Page<Post> & { readonly truncated?: true } = { items: [], next }
+  const first: Page<Post> & Gaps = { items: [], next }
   return infiniteQueryOptions({
     queryKey: ["posts", "later-replies", id, next],
     queryFn: async ({ pageParam }): Promise<typeof first> => {

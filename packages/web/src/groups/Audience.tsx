@@ -10,11 +10,12 @@ import { isMissing } from "../navigation/MissingPage.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { useQuoted } from "../quotes/DraftQuote.tsx"
+import { rulesOf } from "../replies/Rules.ts"
 import { useWords } from "../words/Words.ts"
 import { type Draft, formatSent, type Part, type Visibility } from "../write/drafts/Draft.ts"
 import { isBlank, partsOf } from "../write/drafts/ThreadParts.ts"
 import { WriteIcon } from "../write/Icons.tsx"
-import { type Group, groupOf, isMember } from "./Group.ts"
+import { type Group, groupOf, isMember, mayStartThreads } from "./Group.ts"
 import { JoinButton } from "./JoinButton.tsx"
 import { placeOf, visibilityIn } from "./Place.ts"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
@@ -76,7 +77,12 @@ export const useAudience = (draft: Draft, parent: Post | undefined, published: D
     const isNarrow = group === undefined ? draft.visibility === "direct" : group.visibility === "private"
     const doubted = isNarrow ? undefined : addressed.find((one) => one.doubted !== undefined)?.doubted
     if (doubted !== undefined) return texts.unclear(`@${doubted.acct}`)
-    if (isPublished || group === undefined || isMember(group)) return undefined
+    const refusal = parent && rulesOf(parent).replyRefusal
+    if (refusal !== undefined) return words.replyRules[refusal]
+    if (isPublished || group === undefined) return undefined
+    if (isMember(group)) {
+      return parent !== undefined || mayStartThreads(group) ? undefined : words.replyRules.onlyModerators
+    }
     return group.membership?.state === "banned" ? texts.states.banned : texts.joinFirst(nameOf(group))
   }
   // A group that is not known may be private.

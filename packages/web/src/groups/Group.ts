@@ -1,5 +1,5 @@
 /** Groups as the API has them, and their addresses in the app. */
-import type { GroupRole, GroupVisibility, Joining } from "@rookery/domain/internal/groups/Groups"
+import type { GroupRole, GroupVisibility, Joining, Posting } from "@rookery/domain/internal/groups/Groups"
 import type { mastodon } from "masto"
 
 export interface Membership {
@@ -14,6 +14,7 @@ export interface Membership {
 export interface Group extends mastodon.v1.Account {
   readonly visibility: GroupVisibility
   readonly joining: Joining
+  readonly posting?: Posting
   readonly rules: string
   readonly noteSource: string
   /** Null for visitors. */
@@ -42,6 +43,8 @@ export const pathOfGroup = ({ acct }: Pick<Group, "acct">): string => `/groups/@
 export const isMember = ({ membership }: Group): boolean => membership?.state === "member"
 
 export const mayRead = (group: Group): boolean => group.visibility === "public" || isMember(group)
+
+export const mayStartThreads = (group: Group): boolean => group.posting !== "moderators" || moderates(group)
 
 export const moderates = ({ membership }: Group): boolean =>
   membership?.role === "moderator" || membership?.role === "owner"

@@ -13,6 +13,7 @@ import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
 import { Switch } from "../parts/Switch.tsx"
+import { useReplyTexts } from "../replies/Texts.ts"
 import { useWords } from "../words/Words.ts"
 import type { Group } from "./Group.ts"
 import { useGroupTexts } from "./Texts.ts"
@@ -100,11 +101,19 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
   const joining = chosenJoining ?? (visibility === "private" ? "invitation" : "open")
   const [isListed, setListed] = useState(group && group.discoverable === true)
   const discoverable = isListed ?? joining !== "invitation"
+  const [posting, setPosting] = useState(group?.posting ?? "members")
+  const replyTexts = useReplyTexts()
   const [isSaving, setSaving] = useState(false)
   const [problem, setProblem] = useState<string>()
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    const fields = { ...Object.fromEntries(new FormData(event.currentTarget)), visibility, joining, discoverable }
+    const fields = {
+      ...Object.fromEntries(new FormData(event.currentTarget)),
+      visibility,
+      joining,
+      discoverable,
+      posting
+    }
     setSaving(true)
     setProblem(undefined)
     const sent = group ? call("PATCH", `${groupsRoute}/${group.id}`, fields) : call("POST", groupsRoute, fields)
@@ -137,6 +146,11 @@ export const GroupForm = ({ group, onSaved }: GroupFormProps): ReactNode => {
         ))}
       </fieldset>
       <Switch label={texts.discoverable} isOn={discoverable} onChange={setListed} />
+      <Switch
+        label={replyTexts.posting}
+        isOn={posting === "moderators"}
+        onChange={(isOn) => setPosting(isOn ? "moderators" : "members")}
+      />
       {problem !== undefined && <p className="field-error" role="alert">{problem}</p>}
       <p className="form-actions">
         <button className="button button-main" disabled={isSaving}>{group ? words.save : texts.createNow}</button>

@@ -16,7 +16,8 @@ import { KindContext } from "../timelines/Kind.ts"
 import { useShowWaiting } from "../timelines/NewPosts.tsx"
 import { Timeline, useTimeline } from "../timelines/Timeline.tsx"
 import { addWaiting } from "../timelines/Waiting.ts"
-import { type Group, isMember, moderates, pathOfGroup } from "./Group.ts"
+import { useWords } from "../words/Words.ts"
+import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from "./Group.ts"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { groupsRoute } from "./useChange.ts"
@@ -54,6 +55,7 @@ const useMarkRead = (group: Group, newest: string | undefined): void => {
 export const GroupPosts = ({ group }: { readonly group: Group }): ReactNode => {
   const texts = useGroupTexts()
   const me = useMe()
+  const { onlyModerators } = useWords().replyRules
   const { name, posts } = useTimeline({ kind: "group", id: group.id })
   const show = useShowWaiting(name)
   useLivePosts(group.id, name)
@@ -67,7 +69,8 @@ export const GroupPosts = ({ group }: { readonly group: Group }): ReactNode => {
   )
   return (
     <>
-      {me !== undefined && isMember(group) && (
+      {isMember(group) && !mayStartThreads(group) && <p className="thread-gap">{onlyModerators}</p>}
+      {me !== undefined && isMember(group) && mayStartThreads(group) && (
         <div className="home-box">
           <Guard failed={null}>
             <Suspense>

@@ -5,6 +5,8 @@ import { useMe } from "../auth/Accounts.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
+import { say } from "../parts/Messages.tsx"
+import { rulesOf } from "../replies/Rules.ts"
 import { compactNumber } from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
 import { logInPath, pathOfPost } from "./Addresses.ts"
@@ -21,6 +23,8 @@ interface ActionProps {
   readonly isOn?: boolean
   readonly kind: string
   readonly href?: string
+  /** Why the viewer cannot do it. The button stays in reach of the keyboard, and says this when it is pressed. */
+  readonly refusal?: string | undefined
   readonly onPress?: () => void
 }
 
@@ -31,7 +35,7 @@ const Count = ({ count }: { readonly count: number }): ReactNode => {
 
 const withCount = (label: string, count: number): string => count > 0 ? `${label}, ${count}` : label
 
-const Action = ({ count = 0, href, icon, isOn, kind, label, onPress }: ActionProps): ReactNode => {
+const Action = ({ count = 0, href, icon, isOn, kind, label, onPress, refusal }: ActionProps): ReactNode => {
   const content = (
     <>
       <Icon name={icon} />
@@ -40,6 +44,20 @@ const Action = ({ count = 0, href, icon, isOn, kind, label, onPress }: ActionPro
   )
   const name = withCount(label, count)
   const className = `action action-${kind}`
+  if (refusal !== undefined) {
+    return (
+      <button
+        type="button"
+        className={className}
+        aria-label={name}
+        aria-disabled
+        title={refusal}
+        onClick={() => say(refusal)}
+      >
+        {content}
+      </button>
+    )
+  }
   return href === undefined
     ? (
       <button type="button" className={className} aria-label={name} aria-pressed={isOn} title={label} onClick={onPress}>
@@ -90,11 +108,19 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
       </div>
     )
   }
+  const { replyRefusal } = rulesOf(post)
   const mayRepost = visibility === "public" || visibility === "unlisted" ||
     (visibility === "private" && post.account.id === me.id && !isInPrivateGroup(post))
   return (
     <div className="post-actions">
-      <Action kind="reply" icon="chat" label={words.reply} count={repliesCount} href={`/write?reply=${post.id}`} />
+      <Action
+        kind="reply"
+        icon="chat"
+        label={words.reply}
+        count={repliesCount}
+        href={`/write?reply=${post.id}`}
+        refusal={replyRefusal && words.replyRules[replyRefusal]}
+      />
       {mayRepost
         ? <Repost post={post} onToggle={() => toggle("reblogged")} />
         : <span />}

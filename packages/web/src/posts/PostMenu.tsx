@@ -8,6 +8,7 @@ import { useOwnRole } from "../moderation/sanctions/useOwnRole.ts"
 import Menu from "../parts/Menu.tsx"
 import type { MenuFrame } from "../parts/MenuItem.ts"
 import { useQuoteItems } from "../quotes/QuoteItems.tsx"
+import { useLockItems, useReplyItems } from "../replies/ReplyItems.tsx"
 import { usePostItems } from "./PostItems.ts"
 
 interface PostMenuProps extends MenuFrame {
@@ -17,12 +18,13 @@ interface PostMenuProps extends MenuFrame {
 }
 
 export default function PostMenu({ entry, post, ...frame }: PostMenuProps): ReactNode {
-  const [me, role, ofGroup] = [useMe(), useOwnRole(), useGroupItems(post)]
+  const [me, role, ofGroup] = [useMe(), useOwnRole(), [...useGroupItems(post), ...useLockItems(post)]]
   // The staff finds the tools of the group among its own.
   const isFolded = role !== "none" && post.account.id !== me?.id
   // Those about the author come late, and stand below, so that nothing moves under the finger.
   const items = [
     ...useQuoteItems(post),
+    ...useReplyItems(post),
     ...usePostItems(post, entry),
     ...isFolded ? [] : ofGroup,
     ...useAuthorItems(post, ofGroup)

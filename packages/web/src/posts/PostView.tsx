@@ -12,6 +12,7 @@ import { Icon } from "../parts/Icon.tsx"
 import { FullTime, Time } from "../parts/Time.tsx"
 import { PollView } from "../polls/PollView.tsx"
 import { QuoteView } from "../quotes/QuoteView.tsx"
+import { rulesOf } from "../replies/Rules.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "./Addresses.ts"
@@ -116,6 +117,18 @@ const ReplyNote = ({ post }: { readonly post: Post }): ReactNode => {
   )
 }
 
+/** Marks a hidden reply, and a locked thread at its first post and at the opened one. */
+const RulesNote = ({ isMain, post }: { readonly post: Post; readonly isMain: boolean }): ReactNode => {
+  const words = useWords().replyRules
+  const { replyHidden = false, threadLocked = false } = rulesOf(post)
+  return (replyHidden || (threadLocked && (isMain || !post.inReplyToId))) && (
+    <p className="post-reason">
+      <Icon name={replyHidden ? "minus" : "lock"} />
+      {replyHidden ? words.isHidden : words.isLocked}
+    </p>
+  )
+}
+
 /** Links to the people who liked and reposted the post, and to its quotes. */
 const ReactionLinks = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
@@ -153,6 +166,7 @@ export const PostView = memo((
       )}
       {group && !isOnGroupPage && (!isAnswer || isMain) && <GroupNote group={group} />}
       {!isAnswer && <ReplyNote post={post} />}
+      <RulesNote post={post} isMain={isMain} />
       <a className="post-avatar" href={pathOfAccount(account)} tabIndex={-1} aria-hidden="true">
         <Avatar account={account} />
       </a>

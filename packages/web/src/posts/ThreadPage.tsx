@@ -1,7 +1,7 @@
 /** One post with everything before it and all replies, the author's own thread first. */
 import { ancestorsMax } from "@rookery/domain/internal/posts/Replies"
-import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
-import { lazy, type ReactNode, Suspense, useEffect, useRef } from "react"
+import { keepPreviousData, useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query"
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { findPost } from "../api/Cache.ts"
@@ -75,7 +75,11 @@ const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: 
 const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   const words = useWords()
   const api = useApi()
-  const { data, isError, refetch } = useQuery(threadQuery(api, post.id))
+  const [withHidden, setWithHidden] = useState(false)
+  const { data, isError, refetch } = useQuery({
+    ...threadQuery(api, post.id, withHidden),
+    placeholderData: keepPreviousData
+  })
   const later = useInfiniteQuery(laterRepliesQuery(api, post.id, data?.next))
   // A reply waits for the posts above it, which would push it down.
   if (data === undefined && !isError && post.inReplyToId) return <Loading />
@@ -84,6 +88,7 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
   const replies = itemsOf({ pages })
   // A page without scripts cannot load more.
   const lacksReplies = later.hasNextPage ? isServer : pages.some(({ truncated }) => truncated)
+  const hasHidden = pages.some(({ hasHiddenReplies }) => hasHiddenReplies)
   const lacksEarlier = data !== undefined &&
     [...ancestors, post].some(({ inReplyToId }, i) => inReplyToId && inReplyToId !== ancestors[i - 1]?.id)
   const earlierNote = ancestors.length >= ancestorsMax ? words.beginsEarlier : words.earlierMissing
@@ -101,9 +106,15 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
       {data === undefined && (isError ? <Failed onRetry={() => void refetch()} /> : <Loading />)}
       {later.hasNextPage && <ListEnd query={later} />}
       {lacksReplies && <p className="thread-gap">{words.repliesMissing}</p>}
-      {data !== undefined && replies.length === 0 && !data.isPartial && !later.hasNextPage && !lacksReplies && (
-        <Empty title={words.noReplies} />
+      {hasHidden && !isServer && (
+        <p className="thread-gap">
+          <button type="button" className="button" onClick={() => setWithHidden(true)}>
+            {words.replyRules.showHidden}
+          </button>
+        </p>
       )}
+      {data !== undefined && replies.length === 0 && !hasHidden && !data.isPartial && !later.hasNextPage &&
+        !lacksReplies && <Empty title={words.noReplies} />}
     </>
   )
 }

@@ -11,6 +11,7 @@ import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
 import { receiveAnnouncement } from "../community/Queries.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
+import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
 import { catchUp } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
@@ -33,6 +34,7 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     addReply(queries, event.payload)
   } else if (event.event === "status.update") {
     const post = event.payload
+    showRules(queries, post)
     changePost(queries, post.id, (before) => ({
       ...before,
       ...post,

@@ -3,6 +3,7 @@ import { admin } from "./ar/admin.ts"
 import { community } from "./ar/community.ts"
 import { formatting } from "./ar/community/formatting.ts"
 import { groups } from "./ar/community/groups.ts"
+import { replies } from "./ar/community/replies.ts"
 import { conversations } from "./ar/conversations.ts"
 import { forYou } from "./ar/forYou.ts"
 import { insights } from "./ar/insights.ts"
@@ -186,6 +187,16 @@ export const ar: Required<Words> = {
   earlierMissing: "حُذف منشور سابق، أو لا يمكنك رؤيته.",
   beginsEarlier: "بدأت هذه المحادثة قبل ذلك. افتح المنشور الأول لقراءة ما سبقه.",
   repliesMissing: "تعرض هذه الصفحة بعض الردود فقط. افتح ردًا لقراءة الردود عليه.",
+  replyRules: {
+    locked: "أغلق مشرفو المجموعة هذه المحادثة.",
+    followers: "لا يرد في هذه المحادثة إلا متابِعو صاحبها ومن أشار إليهم.",
+    mentioned: "لا يرد في هذه المحادثة إلا من أشار إليهم صاحبها.",
+    nobody: "أوقف صاحب هذه المحادثة الردود عليها.",
+    onlyModerators: "لا يبدأ المحادثات في هذه المجموعة إلا المشرفون.",
+    isLocked: "أغلقها المشرفون",
+    isHidden: "أخفاه صاحب المحادثة",
+    showHidden: "عرض الردود المخفية"
+  },
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 
   // Polls
@@ -520,6 +531,7 @@ export const ar: Required<Words> = {
     mail,
     push,
     quotes,
+    replies,
     reports,
     sanctions,
     secondFactor,

@@ -6,6 +6,7 @@ import { admin } from "./de/admin.ts"
 import { community } from "./de/community.ts"
 import { formatting } from "./de/community/formatting.ts"
 import { groups } from "./de/community/groups.ts"
+import { replies } from "./de/community/replies.ts"
 import { conversations } from "./de/conversations.ts"
 import { forYou } from "./de/forYou.ts"
 import { insights } from "./de/insights.ts"
@@ -130,6 +131,16 @@ export const de: Required<Words> = {
   earlierMissing: "Ein früherer Beitrag wurde gelöscht oder ist für dich nicht sichtbar.",
   beginsEarlier: "Diese Unterhaltung beginnt früher. Öffne den ersten Beitrag, um zu lesen, was davor kam.",
   repliesMissing: "Diese Seite zeigt nur einen Teil der Antworten. Öffne eine Antwort, um zu lesen, was darauf folgt.",
+  replyRules: {
+    locked: "Die Moderatoren der Gruppe haben diesen Thread geschlossen.",
+    followers: "In diesem Thread dürfen nur Follower der Person, die ihn begonnen hat, und von ihr Erwähnte antworten.",
+    mentioned: "In diesem Thread dürfen nur Personen antworten, die der erste Beitrag erwähnt.",
+    nobody: "Antworten sind in diesem Thread ausgeschaltet.",
+    onlyModerators: "In dieser Gruppe dürfen nur Moderatoren Threads beginnen.",
+    isLocked: "Von den Moderatoren geschlossen",
+    isHidden: "Von der Person ausgeblendet, die den Thread begonnen hat",
+    showHidden: "Ausgeblendete Antworten anzeigen"
+  },
   replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),
 
   // Polls
@@ -426,6 +437,7 @@ export const de: Required<Words> = {
     mail,
     push,
     quotes,
+    replies,
     reports,
     sanctions,
     secondFactor,

@@ -3,6 +3,7 @@ import type { admin } from "./en/admin.ts"
 import type { community } from "./en/community.ts"
 import type { formatting } from "./en/community/formatting.ts"
 import type { groups } from "./en/community/groups.ts"
+import type { replies } from "./en/community/replies.ts"
 import { conversations } from "./en/conversations.ts"
 import type { forYou } from "./en/forYou.ts"
 import type { insights } from "./en/insights.ts"
@@ -118,6 +119,16 @@ export const en = {
   earlierMissing: "An earlier post was deleted or isn’t visible to you.",
   beginsEarlier: "This conversation begins earlier. Open the first post to read what came before.",
   repliesMissing: "This page shows only some of the replies. Open a reply to read the answers to it.",
+  replyRules: {
+    locked: "The group’s moderators have locked this thread.",
+    followers: "Only the author’s followers and people they mentioned can reply in this thread.",
+    mentioned: "Only people the author mentioned can reply in this thread.",
+    nobody: "The author has turned off replies in this thread.",
+    onlyModerators: "Only moderators can start threads in this group.",
+    isLocked: "Locked by the moderators",
+    isHidden: "Hidden by the author of the thread",
+    showHidden: "Show hidden replies"
+  },
   replyCount: counted("en", { one: "# reply", other: "# replies" }),
 
   // Polls
@@ -415,6 +426,7 @@ export type AreaTexts = WordsOf<{
   mail: typeof mail
   push: typeof push
   quotes: typeof quotes
+  replies: typeof replies
   reports: typeof reports
   sanctions: typeof sanctions
   secondFactor: typeof secondFactor

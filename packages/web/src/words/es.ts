@@ -8,6 +8,7 @@ import { admin } from "./es/admin.ts"
 import { community } from "./es/community.ts"
 import { formatting } from "./es/community/formatting.ts"
 import { groups } from "./es/community/groups.ts"
+import { replies } from "./es/community/replies.ts"
 import { conversations } from "./es/conversations.ts"
 import { forYou } from "./es/forYou.ts"
 import { insights } from "./es/insights.ts"
@@ -131,6 +132,16 @@ export const es: Required<Words> = {
   earlierMissing: "Una publicación anterior se eliminó o no puedes verla.",
   beginsEarlier: "Esta conversación empieza antes. Abre la primera publicación para leer lo anterior.",
   repliesMissing: "Esta página muestra solo una parte de las respuestas. Abre una para leer lo que le contestaron.",
+  replyRules: {
+    locked: "Los moderadores del grupo han cerrado este hilo.",
+    followers: "En este hilo solo pueden responder los seguidores de quien lo inició y las personas que mencionó.",
+    mentioned: "En este hilo solo pueden responder las personas mencionadas en la primera publicación.",
+    nobody: "Quien inició este hilo ha desactivado las respuestas.",
+    onlyModerators: "En este grupo solo los moderadores pueden iniciar hilos.",
+    isLocked: "Cerrado por los moderadores",
+    isHidden: "Ocultada por quien inició el hilo",
+    showHidden: "Mostrar respuestas ocultas"
+  },
   replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),
 
   // Polls
@@ -426,6 +437,7 @@ export const es: Required<Words> = {
     mail,
     push,
     quotes,
+    replies,
     reports,
     sanctions,
     secondFactor,

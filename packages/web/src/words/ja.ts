@@ -5,6 +5,7 @@ import { admin } from "./ja/admin.ts"
 import { community } from "./ja/community.ts"
 import { formatting } from "./ja/community/formatting.ts"
 import { groups } from "./ja/community/groups.ts"
+import { replies } from "./ja/community/replies.ts"
 import { conversations } from "./ja/conversations.ts"
 import { forYou } from "./ja/forYou.ts"
 import { insights } from "./ja/insights.ts"
@@ -124,6 +125,16 @@ export const ja: Required<Words> = {
   earlierMissing: "前の投稿は削除されたか、表示できません。",
   beginsEarlier: "この会話はもっと前から続いています。最初の投稿を開くと、その前を読めます。",
   repliesMissing: "このページには返信の一部だけが表示されています。返信を開くと、その続きを読めます。",
+  replyRules: {
+    locked: "グループのモデレーターがこのスレッドをロックしました。",
+    followers: "このスレッドに返信できるのは、投稿者のフォロワーとメンションされた人だけです。",
+    mentioned: "このスレッドに返信できるのは、投稿者がメンションした人だけです。",
+    nobody: "投稿者がこのスレッドへの返信をオフにしています。",
+    onlyModerators: "このグループでスレッドを始められるのはモデレーターだけです。",
+    isLocked: "モデレーターがロックしました",
+    isHidden: "スレッドの投稿者が非表示にしました",
+    showHidden: "非表示の返信を表示"
+  },
   replyCount: counted("ja", { other: "#件の返信" }),
 
   // Polls
@@ -417,6 +428,7 @@ export const ja: Required<Words> = {
     mail,
     push,
     quotes,
+    replies,
     reports,
     sanctions,
     secondFactor,

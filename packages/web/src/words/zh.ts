@@ -5,6 +5,7 @@ import { admin } from "./zh/admin.ts"
 import { community } from "./zh/community.ts"
 import { formatting } from "./zh/community/formatting.ts"
 import { groups } from "./zh/community/groups.ts"
+import { replies } from "./zh/community/replies.ts"
 import { conversations } from "./zh/conversations.ts"
 import { forYou } from "./zh/forYou.ts"
 import { insights } from "./zh/insights.ts"
@@ -119,6 +120,16 @@ export const zh: Required<Words> = {
   earlierMissing: "之前的帖子已被删除，或对你不可见。",
   beginsEarlier: "这段对话从更早开始。打开第一条帖子可查看之前的内容。",
   repliesMissing: "本页只显示了部分回复。打开某条回复可查看它的后续回复。",
+  replyRules: {
+    locked: "群组的版主已锁定这段对话。",
+    followers: "只有发起人的粉丝和被提及的人可以在这段对话中回复。",
+    mentioned: "只有被发起人提及的人可以在这段对话中回复。",
+    nobody: "发起人已关闭这段对话的回复。",
+    onlyModerators: "在这个群组中，只有版主可以发起对话。",
+    isLocked: "已被版主锁定",
+    isHidden: "已被对话发起人隐藏",
+    showHidden: "显示隐藏的回复"
+  },
   replyCount: counted("zh", { other: "# 条回复" }),
 
   // Polls
@@ -412,6 +423,7 @@ export const zh: Required<Words> = {
     mail,
     push,
     quotes,
+    replies,
     reports,
     sanctions,
     secondFactor,

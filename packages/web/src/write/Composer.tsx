@@ -16,6 +16,7 @@ import { useNow } from "../parts/Time.tsx"
 import { nameOf } from "../posts/Addresses.ts"
 import { DraftQuote, PolicyChoice, useQuoteVisibility } from "../quotes/DraftQuote.tsx"
 import { randomKey } from "../RandomKey.ts"
+import { ReplyChoice } from "../replies/ReplyChoice.tsx"
 import { useWords, type Words } from "../words/Words.ts"
 import { LanguageChoice, TimeField, VisibilityChoice } from "./Choices.tsx"
 import { useDefaults, withDefaults } from "./drafts/Defaults.ts"
@@ -204,6 +205,9 @@ export const Composer = (
           <VisibilityChoice draft={whole} audience={audience} isFixed={isPublished} onChange={change} />
           <LanguageChoice value={whole.language!} onChange={(language) => change({ language })} />
           {isInline ? button : <PolicyChoice draft={whole} onChange={change} />}
+          {!isInline && !isPublished && parent === undefined && !audience.isGone && (
+            <ReplyChoice draft={whole} onChange={change} />
+          )}
         </div>
         {formatTools.panel}
         <Toolbar

@@ -94,6 +94,7 @@ interface ScheduledParams {
   readonly groupId?: string
   readonly quotedStatusId: string | null
   readonly quoteApprovalPolicy: Draft["quotePolicy"]
+  readonly replyPolicy?: Draft["replyPolicy"]
   readonly poll: {
     readonly options: ReadonlyArray<string>
     readonly expiresIn: number
@@ -121,6 +122,7 @@ export const rescheduledQuery = (api: Api, id: string) =>
         group: groupId,
         quote: quotedStatusId ?? undefined,
         quotePolicy: quoteApprovalPolicy,
+        replyPolicy: (params as unknown as ScheduledParams).replyPolicy,
         poll: poll === null
           ? undefined
           : { options: poll.options, seconds: poll.expiresIn, isMultiple: poll.multiple, hidesTotals: poll.hideTotals },

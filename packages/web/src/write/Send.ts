@@ -3,7 +3,8 @@
  * sending instead, a post that it had confirmed would be lost with the tab.
  */
 import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
-import { isRefusal } from "@rookery/domain/internal/groups/Refusals"
+import { isRefusal, texts as groupRefusals } from "@rookery/domain/internal/groups/Refusals"
+import * as ReplyRefusals from "@rookery/domain/internal/replies/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
 import type { Api, Post } from "../api/Api.ts"
@@ -63,8 +64,10 @@ export const create = async (
 ): Promise<Post | { readonly scheduledAt: string }> => {
   await describe(api, draft.pictures)
   const at = draft.scheduledAt === undefined ? {} : { scheduledAt: new Date(draft.scheduledAt).toISOString() }
+  const { replyPolicy, visibility } = draft
+  const policy = replyPolicy === undefined || visibility === "direct" ? {} : { replyPolicy }
   const sent = await api.v1.statuses.create(
-    { ...parametersOf(draft), ...at, ...(replyTo === undefined ? {} : { inReplyToId: replyTo }) },
+    { ...parametersOf(draft), ...at, ...(replyTo === undefined ? policy : { inReplyToId: replyTo }) },
     { requestInit: { headers: { "Idempotency-Key": key } } }
   )
   // Only now, so that there is always one of them. If this fails, the next attempt gets the same new post, and removes
@@ -118,11 +121,19 @@ export const remove = async (api: Api, queries: QueryClient, post: Post): Promis
   showQuoted(queries, deleted)
 }
 
+const ruleTexts = { ...ReplyRefusals.texts, onlyModerators: groupRefusals.onlyModerators }
+
+/** Which rule of a thread or a group has refused a post. */
+export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =>
+  error instanceof MastoHttpError
+    ? (Object.keys(ruleTexts) as Array<keyof typeof ruleTexts>).find((name) => ruleTexts[name] === error.message)
+    : undefined
+
 /** Says what went wrong, and what to do. */
 export const problemOf = (error: unknown, words: Words["write"]): string => {
   if (!navigator.onLine) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
-  if (isRefusal(error.message)) return words.refused(error.message)
+  if (isRefusal(error.message) || brokenRule(error) !== undefined) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
   if (error.statusCode === 429) return words.tooMany
   if (error.statusCode === 404) return words.parentMissing

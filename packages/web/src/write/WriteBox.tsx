@@ -8,6 +8,7 @@ import { useEntry } from "../navigation/History.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { directionOf } from "../posts/Direction.ts"
+import { rulesOf } from "../replies/Rules.ts"
 import { useWords } from "../words/Words.ts"
 import { Composer } from "./Composer.tsx"
 import { empty, replyTo } from "./drafts/Draft.ts"
@@ -24,7 +25,7 @@ interface WriteBoxProps {
 }
 
 const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
-  const words = useWords().write
+  const { replyRules, write: words } = useWords()
   const texts = useGroupTexts()
   const hasSettings = useHasSettings()
   const isBanned = useIsBanned(post)
@@ -49,11 +50,13 @@ const Box = ({ group, me, onSent, post }: WriteBoxProps): ReactNode => {
       />
     )
   }
-  if (isBanned) {
+  const refusal = post && rulesOf(post).replyRefusal
+  const reason = isBanned ? texts.states.banned : refusal && replyRules[refusal]
+  if (reason !== undefined) {
     return (
       <p className="audience">
         <Icon name="info" />
-        {texts.states.banned}
+        {reason}
       </p>
     )
   }

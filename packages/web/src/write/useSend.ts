@@ -16,7 +16,17 @@ import type { Draft } from "./drafts/Draft.ts"
 import { isSending, keep, setSending, watchSending } from "./drafts/OpenDrafts.ts"
 import * as Drafts from "./drafts/StoredDrafts.ts"
 import { publishAll, PublishedEarlier, ThreadGone } from "./Publish.ts"
-import { attemptFor, create, edit, problemOf, remove, showPublished, type Target, unlessMissing } from "./Send.ts"
+import {
+  attemptFor,
+  brokenRule,
+  create,
+  edit,
+  problemOf,
+  remove,
+  showPublished,
+  type Target,
+  unlessMissing
+} from "./Send.ts"
 
 interface Sending {
   readonly api: Api
@@ -81,6 +91,8 @@ const deliver = (sending: Sending, draft: Draft): Promise<void> => {
 
 const explain = (error: unknown, words: Words): string => {
   if (error instanceof PublishedEarlier) return words.threads.postedEarlier
+  const rule = brokenRule(error)
+  if (rule !== undefined) return words.replyRules[rule]
   return error instanceof ThreadGone ? words.write.targetGone : problemOf(error, words.write)
 }
 

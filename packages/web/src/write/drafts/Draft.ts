@@ -1,10 +1,12 @@
 /** What somebody is writing, and how it is sent to the API. */
 import * as Formats from "@rookery/domain/internal/formatting/Formats"
+import type { Policy } from "@rookery/domain/internal/posts/Policies"
 import type { mastodon } from "masto"
 import type { Post } from "../../api/Api.ts"
 import { type AttachedFile, fileOf } from "../../files/Attached.ts"
 import { groupOf } from "../../groups/Group.ts"
 import { policyOf, quotedIdIn, type QuotePolicy } from "../../quotes/Quoted.ts"
+import { rulesOf } from "../../replies/Rules.ts"
 
 export type Visibility = mastodon.v1.StatusVisibility
 
@@ -59,6 +61,8 @@ export interface Draft extends Part {
   /** Undefined until the author chooses one. Until then it is Markdown, if the server formats posts. */
   readonly format?: Formats.Format | undefined
   readonly quotePolicy?: QuotePolicy | undefined
+  /** Sent only with a post that begins a thread. */
+  readonly replyPolicy?: Policy | undefined
   /** The id of the post that the first post quotes. */
   readonly quote?: string | undefined
   /** The id of its group. A text that begins with a group's name needs none (`groups/Place.ts`). */
@@ -153,6 +157,7 @@ export const draftOf = (post: Post, text: string): Draft => ({
   group: groupOf(post)?.id,
   quote: quotedIdIn(post),
   quotePolicy: policyOf(post),
+  replyPolicy: rulesOf(post).replyPolicy,
   poll: post.poll ? pollOf(post.poll) : undefined
 })
 
