@@ -160,6 +160,11 @@ export const publicUrlOf = ({ host, port, publicUrl }: Pick<Configuration, "host
 const bodyLimit = ({ bodyBytesMax, postTextMax }: Configuration): number =>
   PostLength.bodyBytesMax(bodyBytesMax, postTextMax)
 
+export const postLength = ({ given, postTextMax }: Configuration) => ({
+  postCharactersMax: postTextMax,
+  isPostLengthFixed: given.has("postTextMax")
+})
+
 const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
   const { instanceTitle, smtpFrom: from, smtpUrl } = configuration
   if (smtpUrl === undefined) return undefined
@@ -202,8 +207,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   webhookNetworks: configuration.webhookAllowedNetworks,
   linkPreviews: configuration.linkPreviews,
   pushTokenSecret: configuration.pushTokenSecret && Effect.succeed(configuration.pushTokenSecret),
-  postCharactersMax: configuration.postTextMax,
-  isPostLengthFixed: configuration.given.has("postTextMax"),
+  ...postLength(configuration),
   video: {
     ffmpegPath: configuration.ffmpegPath,
     atOnce: configuration.videoConversions,

@@ -1,7 +1,10 @@
 /** `rookery import FILE --app NAME` */
 import { load } from "@rookery/config/internal/Load"
+import * as Options from "@rookery/domain/internal/instance/Options"
+import * as PostLength from "@rookery/front/internal/features/formatting/PostLength"
 import { hostOf } from "@rookery/front/internal/http/Addresses"
 import { tooManyFollows } from "@rookery/store/internal/imports/ImportWrites"
+import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
 import { Console, Effect, Option, Result } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
@@ -49,12 +52,15 @@ export const command = Command.make(
       ...given,
       file: Option.isSome(encoding) && !file.encoding.startsWith("utf") ? { ...file, encoding: encoding.value } : file,
       dates: Option.getOrUndefined(dates),
-      postCharactersMax: configuration.postTextMax,
       host: hostOf(Derive.publicUrlOf(configuration)),
       threshold: Derive.entities(configuration).threshold
     }
     const done = yield* OtherDatacenters.forImport.pipe(
-      Effect.flatMap(({ importAccounts, siteFor }) => ImportData.importData(options, importAccounts, siteFor)),
+      Effect.flatMap(Effect.fnUntraced(function*({ importAccounts, siteFor }) {
+        const saved = Options.ofStored(yield* (yield* InstanceStore).options)
+        const postCharactersMax = PostLength.inForce(Derive.postLength(configuration), saved)
+        return yield* ImportData.importData({ ...options, postCharactersMax }, importAccounts, siteFor)
+      })),
       Effect.scoped,
       AdminLayer.withIds
     )

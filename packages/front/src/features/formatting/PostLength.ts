@@ -2,8 +2,10 @@
 import type { Options } from "@rookery/domain/internal/instance/Options"
 import { defaultLimits, type FrontLimits, type FrontSettings } from "../../Settings.ts"
 
-export const inForce = (configured: FrontSettings, { post_characters_max: saved }: Options): number =>
-  configured.isPostLengthFixed === true || saved === 0 ? configured.postCharactersMax : saved
+export const inForce = (
+  configured: Pick<FrontSettings, "isPostLengthFixed" | "postCharactersMax">,
+  { post_characters_max: saved }: Options
+): number => configured.isPostLengthFixed === true || saved === 0 ? configured.postCharactersMax : saved
 
 /** The default grows with the length of posts: in a url-encoded form, the longest emoji takes 105 bytes. */
 export const bodyBytesMax = (configured: number, postCharactersMax: number): number =>
