@@ -18,7 +18,7 @@ import { childrenOf, commandsIn, makeOperator } from "./Operator.ts"
 const restarts = Number(process.env["ROOKERY_RESTARTS"] ?? 2)
 
 const plainStart = commandsIn("install.md", "The package").at(-1)!
-const [startFronts] = commandsIn("scaling.md", "More cores")
+const [startFronts] = commandsIn("cluster.md", "More cores")
 const [growB, startB, listCells, growC, startC] = commandsIn("cells.md", "Add a cell")
 const [backUp, restore] = commandsIn("backup.md", "A site of cells")
   .map((line) => `npx ${line.split(" $BACKUPS")[0]} site.backup`)

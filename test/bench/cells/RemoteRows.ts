@@ -10,7 +10,7 @@ import { SqlClient } from "effect/sql"
 import * as Embedded from "../Embedded.ts"
 import type { Table } from "../harness/Table.ts"
 
-/** The cell that docs/operations/scale.md plans. */
+/** The cell that docs/operations/capacity.md plans. */
 const keptMillis = 7 * 86_400_000
 const rowsPerAuthor = 31
 const peakFactor = 3
