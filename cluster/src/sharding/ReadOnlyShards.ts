@@ -1,6 +1,6 @@
 /**
  * Lets a runner keep its shards while Postgres is unavailable, so that it can still answer reads from memory (decision
- * 155).
+ * 153).
  *
  * Effect's cluster drops all shards as soon as it cannot refresh their locks. This layer reports their loss only when
  * Postgres is back.

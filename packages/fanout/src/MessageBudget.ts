@@ -1,5 +1,5 @@
 /**
- * Limits the rate of a runner's fan-out messages with a token bucket (decision 190). In a large cluster a post has only
+ * Limits the rate of a runner's fan-out messages with a token bucket (decision 10). In a large cluster a post has only
  * a few followers on each runner, and a message costs far more than their deliveries. Messages that must wait carry
  * more posts. A runner with few messages never waits.
  */

@@ -105,7 +105,7 @@ export const Online = Rpc.make("Online", {
  * another runner; then the front subscribes again. The first chunk is empty. After it, the front must call
  * `Session.Connect` for all its people, also for those who were connected before.
  *
- * All streams to one runner with the same `sharedBy` send their events through one of them (decision 174). Runners of
+ * All streams to one runner with the same `sharedBy` send their events through one of them (decision 173). Runners of
  * earlier versions ignore it.
  */
 export const Events = Rpc.make("Events", {

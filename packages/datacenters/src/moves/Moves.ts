@@ -1,5 +1,5 @@
 /**
- * Moves an account to another datacenter (decision 178). An id tells its owner, so the person gets a new account there:
+ * Moves an account to another datacenter (decision 177). An id tells its owner, so the person gets a new account there:
  * the successor. It takes over name, password, settings and relations. The former account keeps the posts, under
  * another name.
  */

@@ -1,5 +1,5 @@
 /**
- * The live events of all shards of a runner for one front, in one stream (decision 174). The cluster has streams only
+ * The live events of all shards of a runner for one front, in one stream (decision 173). The cluster has streams only
  * to actors, so the feed of one shard, the carrier, transports them. When it ends, the feed of another shard takes over.
  *
  * There is no timer. A chunk has all events that came until the front had acknowledged the chunk before.

@@ -1,6 +1,6 @@
 /**
  * Caches which of the newest posts each viewer has liked, reposted, bookmarked and voted in, so that pages need no
- * query for viewer state (docs/decisions/0191).
+ * query for viewer state (docs/decisions/0021).
  */
 import * as Barrier from "@rookery/bus/internal/Barrier"
 import type { Bus } from "@rookery/bus/internal/Bus"

@@ -1,4 +1,4 @@
-/** What a front does to answer reads from memory while Postgres is unavailable (decision 155). */
+/** What a front does to answer reads from memory while Postgres is unavailable (decision 153). */
 import * as Outages from "@rookery/observe/internal/Outages"
 import { Effect } from "effect"
 

@@ -1,6 +1,6 @@
 /**
  * Finds out whether live events were lost when the feed of one shard took over from another as the carrier of a
- * runner's events (decision 174).
+ * runner's events (decision 173).
  */
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 
