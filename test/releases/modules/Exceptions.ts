@@ -86,6 +86,11 @@ const harmless: ReadonlyArray<Exception> = [
     lines: /\/ImportData importData\(\)<2>: new case Exclude<R, Scope>$/,
     why: "`R` is what the new, optional argument needs, and `never` without it"
   },
+  {
+    lines:
+      /^front\/routes\/pollInput PollInput\S+\.options\S+: changed decodeTo<String, String, never, never> to Union</,
+    why: "The schema now takes whole numbers too, and still decodes to texts"
+  },
   { lines: /\.weights: required related_posts$/, why: "`Tuning.apply` adds the weights that settings lack" },
   { lines: /\(input\)\.quoted_status_id: dropped unknown$/, why: "The input comes from the module's own decoder" },
   { lines: /\.takeBytes\(entry\): required onSweep$/, why: "The same object has made the entry" },
