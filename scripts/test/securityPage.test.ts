@@ -1,4 +1,4 @@
-/** docs/operations/security.md lists a test for each defence. */
+/** docs/development/asvs.md lists a test for each defence. */
 import { assert, it } from "@effect/vitest"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { basename } from "node:path"
@@ -10,8 +10,8 @@ const lastCells = (page: string): ReadonlyArray<string> =>
   page.split("\n").filter((line) => line.startsWith("|")).map((line) => line.split("|").at(-2) ?? "")
 
 it("names tests that exist", () => {
-  const page = readFileSync(new URL("docs/operations/security.md", root), "utf8")
-  const [, tables = ""] = page.split("## OWASP ASVS")
+  const page = readFileSync(new URL("docs/development/asvs.md", root), "utf8")
+  const [, tables = ""] = page.split("# OWASP ASVS")
   const [met = ""] = tables.split("## Does not hold yet")
   const names = lastCells(met).flatMap((cell) => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name!))
   assert.isAbove(names.length, 50)
