@@ -178,6 +178,38 @@ describe("reading", () => {
     await close()
   })
 
+  it("reacts with the keyboard, shows the reactions of others live, and says who reacted", async () => {
+    const id = await write("lena", "Worth a party")
+    const { close, page, problems } = await visitAs(site(), "sam", `/@lena/${id}`)
+    const post = page.locator(".post-main")
+    const chips = () => post.locator(".reactions button").allInnerTexts()
+    const shows = (...expected: Array<string>) => soon(async () => assert.deepStrictEqual(await chips(), expected))
+    await post.getByRole("button", { name: "React" }).waitFor()
+    await post.focus()
+    await page.keyboard.press("e")
+    await page.getByRole("dialog").getByRole("searchbox").fill("party popper")
+    await page.getByRole("dialog").getByRole("button", { name: "party popper" }).click()
+    await shows("🎉 1")
+    await post.getByRole("button", { name: "Unlike, 1" }).waitFor()
+
+    await callAs(site(), "marta", "PUT", `../x/statuses/${id}/reaction?emoji=👀`)
+    await shows("🎉 1", "👀 1")
+    await page.setViewportSize({ width: 320, height: 640 })
+    assert.isAtMost(await page.evaluate("document.documentElement.scrollWidth"), 320)
+    await post.getByRole("button", { name: "👀 1" }).click()
+    await shows("👀 2")
+    await post.getByRole("button", { name: "👀 2", pressed: true }).click()
+    await shows("👀 1")
+    await post.getByRole("button", { name: "Like, 1" }).click()
+    await post.getByRole("link", { name: "2 likes" }).click()
+    await page.getByRole("navigation", { name: "Reactions" }).getByRole("link", { name: "👀 1" }).click()
+    await soon(async () =>
+      assert.deepStrictEqual(await page.locator("main .person .handle:visible").allInnerTexts(), ["@marta"])
+    )
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+
   it("takes no letters as shortcuts while the search still loads", async () => {
     const { close, page } = await visit(site(), "/public")
     await page.locator("time", { hasText: /^(?:now|\d+[smhd])$/ }).first().waitFor()

@@ -51,6 +51,12 @@ interface GroupRoutes extends GroupSearch {
 /** Rookery's additions under `/api/x`. masto calls them like all others, but has no types for them. */
 interface Additions {
   readonly groups: GroupRoutes
+  readonly statuses: {
+    readonly $select: (id: string) => {
+      readonly reaction: { readonly update: (params: { readonly emoji: string }) => Promise<Post> }
+      readonly reactedBy: Paged<Account>
+    }
+  }
   readonly admin: { readonly groups: GroupSearch }
   readonly conversations: { readonly statuses: { readonly list: { readonly $raw: ReadHistory } } }
   readonly timelines: {

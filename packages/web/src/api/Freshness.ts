@@ -5,6 +5,7 @@
 import { onlineManager, type QueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { quotedIn } from "../quotes/Quoted.ts"
+import { withFresh } from "../reactions/Likes.ts"
 import type { Account, Post } from "./Api.ts"
 import { changePost } from "./Cache.ts"
 
@@ -42,7 +43,7 @@ const showAccount = (queries: QueryClient, { avatar, avatarStatic, displayName, 
 
 /** Filters apply to some lists only, and only profiles know of pins. */
 const showPost = (queries: QueryClient, { filtered: _filtered, pinned: _pinned, ...post }: Post): void => {
-  changePost(queries, post.id, (before) => ({ ...before, ...post }))
+  changePost(queries, post.id, (before) => withFresh(before, post))
   showAccount(queries, post.account)
 }
 
@@ -80,7 +81,7 @@ export const showQuoted = (queries: QueryClient, post: Post): void => {
   if (quoted === undefined) return
   // Its own quote is shallow here.
   const { filtered: _filtered, pinned: _pinned, quote: _quote, ...fresh } = quoted
-  changePost(queries, quoted.id, (before) => ({ ...before, ...fresh }))
+  changePost(queries, quoted.id, (before) => withFresh(before, fresh))
 }
 
 /** Renews what a notification makes stale: the counts of a post, or who follows the viewer. */

@@ -19,11 +19,12 @@ const insert = (field: Field, text: string): void => {
 
 interface EmojiChooserProps {
   readonly label: string
+  readonly className?: string
   /** Gets an emoji, or the shortcode of a custom one between colons. */
   readonly onChoose: (emoji: string) => void
 }
 
-export const EmojiChooser = ({ label, onChoose }: EmojiChooserProps): ReactNode => {
+export const EmojiChooser = ({ className = "button-icon tool", label, onChoose }: EmojiChooserProps): ReactNode => {
   const trigger = useRef<HTMLButtonElement>(null)
   const [isOpen, setOpen] = useState(false)
   const close = (): void => setOpen(false)
@@ -36,7 +37,7 @@ export const EmojiChooser = ({ label, onChoose }: EmojiChooserProps): ReactNode 
       <button
         ref={trigger}
         type="button"
-        className="button-icon tool"
+        className={className}
         aria-label={label}
         title={label}
         aria-haspopup="dialog"

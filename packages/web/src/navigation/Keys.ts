@@ -45,6 +45,7 @@ const actions: Readonly<Record<string, () => void>> = {
   o: open,
   l: () => press(".action-like"),
   f: () => press(".action-like"),
+  e: () => press(".action-react"),
   b: () => press(".repost-now, a.action-repost"),
   r: () => press(".action-reply"),
   n: () => navigate(writePath(location.pathname)),

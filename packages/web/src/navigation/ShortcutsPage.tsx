@@ -16,6 +16,7 @@ export default function ShortcutsPage(): ReactNode {
     r: words.reply,
     b: words.repost,
     l: words.like,
+    e: words.threads.react,
     ".": words.showNew,
     n: words.write.title,
     "Ctrl + Enter": words.write.post,

@@ -41,6 +41,9 @@ export interface Group<K = NotificationKind> {
   /** The group of people that it is about. */
   readonly place?: Account
   readonly appMessage?: AppMessage
+  /** The emoji of the newest like, and its picture if it is a custom one. */
+  readonly emoji?: string
+  readonly emojiUrl?: string
   readonly newestId: string
   readonly at: string
 }
@@ -53,9 +56,11 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
     if (kind === undefined) return []
-    const { appMessage, group: place, report } = group as Pick<Group, "appMessage" | "report"> & {
-      readonly group?: Account
-    }
+    const { appMessage, emoji, emojiUrl, group: place, report } = group as
+      Pick<Group, "appMessage" | "emoji" | "emojiUrl" | "report"> &
+      {
+        readonly group?: Account
+      }
     const people = [...group.sampleAccountIds].flatMap((id) => byId.get(id) ?? [])
     return people.length === 0 ? [] : [{
       id: group.groupKey,
@@ -65,6 +70,8 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
       postId: "statusId" in group ? group.statusId ?? undefined : undefined,
       ...(report && { report }),
       ...(place && { place }),
+      ...(emoji && { emoji }),
+      ...(emojiUrl && { emojiUrl }),
       ...(appMessage && { appMessage }),
       newestId: group.pageMaxId!,
       at: group.latestPageNotificationAt!

@@ -1,4 +1,5 @@
 /** One entry of the notifications: who did what, and the post that it is about. */
+import { textOf } from "@rookery/domain/internal/reactions/Reactions"
 import { useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
@@ -15,6 +16,7 @@ import { directionOf } from "../posts/Direction.ts"
 import { excerpt } from "../posts/PlainText.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { textlessLabel } from "../posts/Textless.ts"
+import { ReactionEmoji } from "../reactions/ReactionChips.tsx"
 import { RequestButtons } from "../relations/RequestButtons.tsx"
 import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
@@ -76,6 +78,11 @@ const usePost = (group: Group): Post | undefined =>
 const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const words = useWords()
   const post = usePost(group)
+  const { count, emoji, kind } = group
+  const sentence = (who: string): string =>
+    emoji !== undefined && count === 1
+      ? words.notified.reacted(who, textOf(emoji))
+      : words.notified.what[kind](who, count)
   return (
     <div className="notification-body">
       <div className="faces">
@@ -89,7 +96,7 @@ const Summary = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
         </span>
       </div>
       <p>
-        <Sentence text={(who) => words.notified.what[group.kind](who, group.count)}>
+        <Sentence text={sentence}>
           <Who group={group} />
         </Sentence>
       </p>
@@ -155,7 +162,16 @@ export const NotificationRow = ({ group, isUnread }: NotificationRowProps): Reac
   return (
     <article className={`notification notification-${group.kind}`}>
       {mark}
-      <Icon name={icons[group.kind]} />
+      {group.emoji === undefined ?
+        <Icon name={icons[group.kind]} /> :
+        (
+          <span className="notification-emoji" aria-hidden="true">
+            <ReactionEmoji
+              name={group.emoji}
+              {...group.emojiUrl && { url: group.emojiUrl, staticUrl: group.emojiUrl }}
+            />
+          </span>
+        )}
       <Summary group={group} />
     </article>
   )

@@ -2,10 +2,12 @@
 import { lazy, type ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { EmojiChooser } from "../emoji/EmojiButton.tsx"
 import { isInPrivateGroup } from "../groups/Group.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
 import { MenuButton } from "../parts/MenuButton.tsx"
 import { say } from "../parts/Messages.tsx"
+import { useLike } from "../reactions/useLike.ts"
 import { rulesOf } from "../replies/Rules.ts"
 import { compactNumber } from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
@@ -96,6 +98,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
   const me = useMe()
   const { words } = useLocale()
   const toggle = useToggle(post)
+  const setLike = useLike(post)
   const { bookmarked, favourited, favouritesCount, reblogsCount, repliesCount, visibility } = post
   const path = pathOfPost(post)
   if (me === undefined) {
@@ -131,6 +134,11 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
         count={favouritesCount}
         isOn={favourited === true}
         onPress={() => toggle("favourited")}
+      />
+      <EmojiChooser
+        className="action action-react"
+        label={words.threads.react}
+        onChoose={(emoji) => setLike({ name: emoji.replaceAll(":", "") })}
       />
       <Action
         kind="bookmark"

@@ -1,5 +1,5 @@
 /** One post, as in all lists and threads. */
-import { memo, type ReactNode, useContext } from "react"
+import { memo, type ReactNode, useCallback, useContext } from "react"
 import type { Post } from "../api/Api.ts"
 import { Name, WithEmoji } from "../community/CustomEmoji.tsx"
 import { groupOf, isInPrivateGroup } from "../groups/Group.ts"
@@ -12,6 +12,8 @@ import { Icon } from "../parts/Icon.tsx"
 import { FullTime, Time } from "../parts/Time.tsx"
 import { PollView } from "../polls/PollView.tsx"
 import { QuoteView } from "../quotes/QuoteView.tsx"
+import { track } from "../reactions/OnScreen.ts"
+import { ReactionChips } from "../reactions/ReactionChips.tsx"
 import { rulesOf } from "../replies/Rules.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useWords } from "../words/Words.ts"
@@ -151,8 +153,10 @@ export const PostView = memo((
   const { account } = post
   const group = groupOf(post)
   const isOnGroupPage = useContext(KindContext) === "group"
+  const trackPost = useCallback((element: HTMLElement) => track(element, post.id), [post.id])
   return (
     <article
+      ref={trackPost}
       className={`post${isMain ? " post-main" : ""}${isJoined ? " post-joined" : ""}`}
       tabIndex={-1}
       data-href={isMain ? undefined : pathOfPost(post)}
@@ -178,6 +182,7 @@ export const PostView = memo((
             <FullTime at={post.createdAt} />
           </p>
         )}
+        <ReactionChips post={post} />
         <PostActions post={post} entry={entry} />
         {isMain && <ReactionLinks post={post} />}
       </div>

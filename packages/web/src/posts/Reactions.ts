@@ -1,7 +1,8 @@
 /** The people who liked a post, or reposted it. */
 import { infiniteQueryOptions } from "@tanstack/react-query"
-import type { Account, Api } from "../api/Api.ts"
+import type { Account, Api, Post } from "../api/Api.ts"
 import { type Cursor, readPage } from "../api/Pages.ts"
+import { reactionsOf } from "../reactions/Likes.ts"
 
 /** Also the end of the list's path. */
 export type Reaction = "likes" | "reposts"
@@ -10,12 +11,19 @@ type ReadPeople = Parameters<typeof readPage<Account>>[0]
 
 const pageSize = 40
 
-export const reactionsQuery = (api: Api, id: string, kind: Reaction) => {
+/** The emoji that the address of the list of likes names, if the post has it. */
+export const emojiIn = (query: URLSearchParams, post: Post, kind: string): string | undefined =>
+  kind === "likes" ? reactionsOf(post).find(({ name }) => name === query.get("emoji"))?.name : undefined
+
+/** With `emoji`, the likes are only those with it. */
+export const reactionsQuery = (api: Api, id: string, kind: Reaction, emoji?: string) => {
   const post = api.v1.statuses.$select(id)
   // The types of the client lack the parameters for pages.
-  const list = (kind === "likes" ? post.favouritedBy : post.rebloggedBy).list.$raw as unknown as ReadPeople
+  const list: ReadPeople = emoji === undefined
+    ? (kind === "likes" ? post.favouritedBy : post.rebloggedBy).list.$raw as unknown as ReadPeople
+    : (params) => api.x.statuses.$select(id).reactedBy.list.$raw({ ...params, ...{ emoji } })
   return infiniteQueryOptions({
-    queryKey: ["people", { kind, id }],
+    queryKey: ["people", { kind, id, ...emoji && { emoji } }],
     queryFn: ({ pageParam }) => readPage(list, pageParam, pageSize),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,

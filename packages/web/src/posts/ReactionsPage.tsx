@@ -12,13 +12,38 @@ import { PagedList } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading } from "../parts/States.tsx"
 import { QuoteList } from "../quotes/QuoteList.tsx"
+import { reactionsOf } from "../reactions/Likes.ts"
+import { Counted, pathOfReaction } from "../reactions/ReactionChips.tsx"
 import { useWords } from "../words/Words.ts"
 import { nameOf, pathOfPost } from "./Addresses.ts"
-import { type Reaction, reactionsQuery } from "./Reactions.ts"
+import { emojiIn, type Reaction, reactionsQuery } from "./Reactions.ts"
 
-const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }): ReactNode => {
+interface EmojiProps {
+  readonly post: Post
+  readonly emoji: string | undefined
+}
+
+/** Narrows the likes to those with one emoji. */
+const EmojiLinks = ({ emoji, post }: EmojiProps): ReactNode => {
+  const words = useWords()
+  const current = (name?: string) => name === emoji ? "page" as const : undefined
+  return reactionsOf(post).length > 0 && (
+    <nav className="reactions reactions-choice" aria-label={words.threads.reactions}>
+      <a href={`${pathOfPost(post)}/likes`} aria-current={current()}>
+        <span className="reaction">{words.notified.show.all}</span>
+      </a>
+      {reactionsOf(post).map((one) => (
+        <a key={one.name} href={pathOfReaction(post, one)} aria-current={current(one.name)}>
+          <Counted reaction={one} />
+        </a>
+      ))}
+    </nav>
+  )
+}
+
+const List = ({ emoji, kind, post }: EmojiProps & { readonly kind: Reaction }): ReactNode => {
   const { openPostPage, threads: words } = useWords()
-  const query = useInfiniteQuery(reactionsQuery(useApi(), post.id, kind))
+  const query = useInfiniteQuery(reactionsQuery(useApi(), post.id, kind, emoji))
   // The counters include people whom the reader has blocked or muted.
   const [count, nobody] = kind === "likes"
     ? [post.favouritesCount, words.noLikes]
@@ -40,13 +65,14 @@ const List = ({ kind, post }: { readonly post: Post; readonly kind: Reaction }):
 type Tab = Reaction | "quotes"
 
 const makePage = (kind: Tab) =>
-  function ReactionsPage({ params }: PageProps): ReactNode {
+  function ReactionsPage({ params, query }: PageProps): ReactNode {
     const words = useWords()
     const me = useMe()
     const { data, error, refetch } = useQuery({ ...postQuery(useApi(), params["id"]!), staleTime: 0 })
     if (isMissing(error)) return <Missing />
     if (data === undefined) return error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />
     const post = data.reblog ?? data
+    const emoji = emojiIn(query, post, kind)
     const tab = (name: Tab, label: string): ReactNode => (
       <a href={`${pathOfPost(post)}/${name}`} aria-current={name === kind ? "page" : undefined}>{label}</a>
     )
@@ -59,7 +85,8 @@ const makePage = (kind: Tab) =>
           {tab("reposts", words.repostedBy(post.reblogsCount))}
           {me !== undefined && tab("quotes", words.quote.count(post.quotesCount))}
         </nav>
-        {kind === "quotes" ? <QuoteList post={post} /> : <List post={post} kind={kind} />}
+        {kind === "likes" && <EmojiLinks post={post} emoji={emoji} />}
+        {kind === "quotes" ? <QuoteList post={post} /> : <List post={post} kind={kind} emoji={emoji} />}
       </>
     )
   }

@@ -6,11 +6,12 @@ import { changePost } from "../api/Cache.ts"
 import { saveInOrder } from "../api/Saving.ts"
 import { say } from "../parts/Messages.tsx"
 import { prohibitionOf } from "../parts/ReasonOf.ts"
+import { useLike } from "../reactions/useLike.ts"
 import { useWords } from "../words/Words.ts"
 
-type Mark = "favourited" | "reblogged" | "bookmarked"
+type Mark = "reblogged" | "bookmarked"
 
-const counts = { favourited: "favouritesCount", reblogged: "reblogsCount", bookmarked: undefined } as const
+const counts = { reblogged: "reblogsCount", bookmarked: undefined } as const
 
 /** Lists load at different times, so some copies of a post may have the wanted value already. */
 const withMark = (post: Post, mark: Mark, isSet: boolean): Post => {
@@ -25,17 +26,18 @@ const withMark = (post: Post, mark: Mark, isSet: boolean): Post => {
 
 const send = (api: Api, { id, ...post }: Post, mark: Mark): Promise<unknown> => {
   const target = api.v1.statuses.$select(id)
-  if (mark === "favourited") return post.favourited === true ? target.unfavourite() : target.favourite()
   if (mark === "reblogged") return post.reblogged === true ? target.unreblog() : target.reblog()
   return post.bookmarked === true ? target.unbookmark() : target.bookmark()
 }
 
 /** Returns a function that sets a mark of the post, or removes it. */
-export const useToggle = (post: Post): (mark: Mark) => void => {
+export const useToggle = (post: Post): (mark: Mark | "favourited") => void => {
   const api = useApi()
   const queries = useQueryClient()
   const words = useWords()
+  const setLike = useLike(post)
   return (mark) => {
+    if (mark === "favourited") return setLike(post.favourited !== true)
     const wasSet = post[mark] === true
     const show = (isSet: boolean) => changePost(queries, post.id, (current) => withMark(current, mark, isSet), true)
     show(!wasSet)

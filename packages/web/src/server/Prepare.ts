@@ -22,7 +22,7 @@ import { isForVisitors, isMembersOnly } from "../logIn/MembersOnly.ts"
 import type { Match } from "../navigation/Page.ts"
 import { nameOf, pathOfAccount, pathOfPost } from "../posts/Addresses.ts"
 import { plainText } from "../posts/PlainText.ts"
-import { type Reaction, reactionsQuery } from "../posts/Reactions.ts"
+import { emojiIn, type Reaction, reactionsQuery } from "../posts/Reactions.ts"
 import { editsQuery } from "../write/Queries.ts"
 import type { Head } from "./Document.ts"
 import type { ServerFacts } from "./Renderer.ts"
@@ -88,11 +88,13 @@ const prepareEdits = async ({ api, params, queries, server }: Context): Promise<
   return found({ title: server.title, description: "", canonical: "", isHidden: true })
 }
 
-const prepareReactions = (kind: Reaction) => async ({ api, params, queries, server }: Context): Promise<Prepared> => {
-  const post = await queries.fetchQuery(postQuery(api, params["id"]!))
-  await queries.prefetchInfiniteQuery(reactionsQuery(api, (post.reblog ?? post).id, kind))
-  return found({ title: server.title, description: "", canonical: "", isHidden: true })
-}
+const prepareReactions =
+  (kind: Reaction) => async ({ api, params, queries, query, server }: Context): Promise<Prepared> => {
+    const post = await queries.fetchQuery(postQuery(api, params["id"]!))
+    const shown = post.reblog ?? post
+    await queries.prefetchInfiniteQuery(reactionsQuery(api, shown.id, kind, emojiIn(query, shown, kind)))
+    return found({ title: server.title, description: "", canonical: "", isHidden: true })
+  }
 
 const describeAccount = (account: Account, server: ServerFacts): Head => ({
   kind: "profile",

@@ -59,6 +59,21 @@ export const watchGroup = (next: Watcher): () => void => {
   }
 }
 
+/** Ids with commas. */
+let watchedPosts = ""
+
+const tellPosts = (): void => {
+  if (current?.readyState !== WebSocket.OPEN) return
+  current.send(JSON.stringify({ type: "subscribe", stream: "reactions", posts: watchedPosts }))
+}
+
+/** Asks for the reactions of these posts, in place of the ones before. */
+export const watchPosts = (ids: ReadonlyArray<string>): void => {
+  if (ids.join() === watchedPosts) return
+  watchedPosts = ids.join()
+  tellPosts()
+}
+
 /**
  * Listens until the returned function is called. `onOpen` loads what was missed before each connection, and returns
  * whether that worked. If not, the stream connects again later.
@@ -91,6 +106,7 @@ export const listen = (
       // Messages also come without a notification: from muted conversations, and from the person's other devices.
       socket.send(JSON.stringify({ type: "subscribe", stream: "direct" }))
       tellWatched("subscribe")
+      if (watchedPosts !== "") tellPosts()
       void begin()
     }, { signal })
     socket.addEventListener("message", ({ data }) => receive(eventOf(String(data))), { signal })

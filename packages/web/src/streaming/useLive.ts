@@ -1,5 +1,5 @@
 /**
- * Receives new posts, edits, deletions, messages and notifications while the page is visible. All of them use one
+ * Receives new posts, edits, deletions, reactions, messages and notifications while the page is visible. All of them use one
  * connection.
  */
 import { type QueryClient, type QueryFilters, useQueryClient } from "@tanstack/react-query"
@@ -11,6 +11,7 @@ import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
 import { receiveAnnouncement } from "../community/Queries.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
+import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
 import { catchUp } from "../timelines/CatchUp.ts"
@@ -27,6 +28,12 @@ const reloadNotifications = (queries: QueryClient): void => {
   void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
 }
 
+interface ChangedReactions {
+  readonly statusId: string
+  readonly favouritesCount: number
+  readonly reactions: ReadonlyArray<Reaction>
+}
+
 const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
   if (event.stream.includes("direct")) void reloadMessages(queries)
   if (event.event === "update") {
@@ -38,11 +45,15 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     changePost(queries, post.id, (before) => ({
       ...before,
       ...post,
+      reactions: reactionsOf(withCounts(before, reactionsOf(post))),
       favourited: before.favourited ?? null,
       reblogged: before.reblogged ?? null,
       bookmarked: before.bookmarked ?? null
     }))
     removeIfHidden(queries, post)
+  } else if (event.event as string === "status.reactions") {
+    const { favouritesCount, reactions, statusId } = event.payload as unknown as ChangedReactions
+    changePost(queries, statusId, (post) => withCounts({ ...post, favouritesCount }, reactions))
   } else if (event.event === "delete") {
     removePost(queries, event.payload)
   } else if (event.event === "notification") {

@@ -33,6 +33,7 @@ export const notified: Words["notified"] = {
     quoted_update: (who) => `تعديل من ${who} على منشور اقتبسته`,
     poll: () => "انتهى استطلاع"
   },
+  reacted: (who: string, emoji: string) => `تفاعل ${emoji} على منشورك من ${who}`,
   fromApp: (name: string) => `إشعار من ${name}`,
   show: { all: "الكل", mentions: "إشارات", likes: "إعجابات", reposts: "إعادات نشر", follows: "متابعات" },
   fresh: "إشعارات جديدة",

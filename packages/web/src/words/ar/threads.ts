@@ -13,6 +13,8 @@ export const threads: Words["threads"] = {
   }),
   postedEarlier: "تبيّن أن نسختك السابقة قد نُشرت. تعديلاتك ما زالت هنا: انشرها أيضًا أو أزلها.",
   postBy: (name: string) => `منشور ${isolated(name)}`,
+  react: "تفاعل",
+  reactions: "التفاعلات",
   noLikes: "لا إعجابات بعد",
   noReposts: "لا إعادات نشر بعد",
   hiddenPeople: "هؤلاء الأشخاص غير ظاهرين لك",

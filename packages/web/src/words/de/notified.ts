@@ -19,6 +19,7 @@ export const notified = {
     quoted_update: (who: string) => `${who} hat einen Beitrag bearbeitet, den du zitiert hast`,
     poll: () => "Eine Umfrage ist beendet"
   },
+  reacted: (who: string, emoji: string) => `${who} hat mit ${emoji} auf deinen Beitrag reagiert`,
   fromApp: (name: string) => `Mitteilung von ${name}`,
   show: { all: "Alle", mentions: "Erwähnt", likes: "Gefällt mir", reposts: "Geteilt", follows: "Follower" },
   fresh: "Neue Mitteilungen",

@@ -15,6 +15,8 @@ export const threads: Words["threads"] = {
   postedEarlier:
     "Deine frühere Fassung wurde doch veröffentlicht. Deine Änderungen sind noch hier: Poste sie zusätzlich oder entferne sie.",
   postBy: (name: string) => `Beitrag von ${name}`,
+  react: "Reagieren",
+  reactions: "Reaktionen",
   noLikes: "Das gefällt noch niemandem",
   noReposts: "Noch nicht geteilt",
   hiddenPeople: "Diese Personen sind für dich nicht sichtbar",

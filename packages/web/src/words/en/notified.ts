@@ -24,6 +24,7 @@ export const notified = {
   /** Who did something, such as `Ada and 3 others`. */
   whoAndOthers: (name: string, count: number) => `${name} and ${others(count)}`,
   what,
+  reacted: (who: string, emoji: string) => `${who} reacted to your post with ${emoji}`,
   fromApp: (name: string) => `Message from ${name}`,
   show: { all: "All", mentions: "Mentions", likes: "Likes", reposts: "Reposts", follows: "Follows" },
   /** The button above the list. */

@@ -14,6 +14,8 @@ export const threads = {
   postedEarlier:
     "Your earlier version was published after all. Your changes are still here: post them as well, or remove them.",
   postBy: (name: string) => `Post by ${name}`,
+  react: "React",
+  reactions: "Reactions",
   noLikes: "No likes yet",
   noReposts: "No reposts yet",
   hiddenPeople: "These people aren’t visible to you",

@@ -19,6 +19,7 @@ export const notified = {
     quoted_update: (who: string) => `${who} editó una publicación que citaste`,
     poll: () => "Terminó una encuesta"
   },
+  reacted: (who: string, emoji: string) => `${who} reaccionó con ${emoji} a tu publicación`,
   fromApp: (name: string) => `Aviso de ${name}`,
   show: { all: "Todo", mentions: "Menciones", likes: "Me gusta", reposts: "Republicado", follows: "Seguidores" },
   fresh: "Nuevas notificaciones",

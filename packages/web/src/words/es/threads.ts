@@ -14,6 +14,8 @@ export const threads: Words["threads"] = {
   }),
   postedEarlier: "Tu versión anterior sí se publicó. Tus cambios siguen aquí: publícalos también o quítalos.",
   postBy: (name: string) => `Publicación de ${name}`,
+  react: "Reaccionar",
+  reactions: "Reacciones",
   noLikes: "Aún no le gusta a nadie",
   noReposts: "Aún no se ha republicado",
   hiddenPeople: "No puedes ver a estas personas",

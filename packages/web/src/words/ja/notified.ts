@@ -20,6 +20,7 @@ export const notified: Words["notified"] = {
     quoted_update: (who) => `${who}があなたの引用した投稿を編集しました`,
     poll: () => "アンケートが終了しました"
   },
+  reacted: (who: string, emoji: string) => `${who}があなたの投稿に${emoji}でリアクションしました`,
   fromApp: (name: string) => `${name}からのお知らせ`,
   show: { all: "すべて", mentions: "メンション", likes: "いいね", reposts: "リポスト", follows: "フォロー" },
   fresh: "新しい通知",

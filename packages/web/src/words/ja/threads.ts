@@ -14,6 +14,8 @@ export const threads: Words["threads"] = {
   postedEarlier:
     "変更前の内容はすでに投稿されていました。変更後の内容はここに残っています。追加で投稿するか、削除してください。",
   postBy: (name: string) => `${name}さんの投稿`,
+  react: "リアクションする",
+  reactions: "リアクション",
   noLikes: "いいねはまだありません",
   noReposts: "リポストはまだありません",
   hiddenPeople: "これらのユーザーは表示できません",

@@ -19,6 +19,7 @@ export const notified: Words["notified"] = {
     quoted_update: (who) => `${who} 编辑了你引用过的帖子`,
     poll: () => "投票已结束"
   },
+  reacted: (who: string, emoji: string) => `${who} 用 ${emoji} 回应了你的帖子`,
   fromApp: (name: string) => `来自 ${name} 的通知`,
   show: { all: "全部", mentions: "提及", likes: "赞", reposts: "转发", follows: "关注" },
   fresh: "新通知",

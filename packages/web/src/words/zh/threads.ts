@@ -13,6 +13,8 @@ export const threads: Words["threads"] = {
   }),
   postedEarlier: "修改前的版本其实已经发布。修改后的内容还在这里，你可以再发布一条，或将其移除。",
   postBy: (name: string) => `${name} 的帖子`,
+  react: "用表情回应",
+  reactions: "回应",
   noLikes: "还没有人点赞",
   noReposts: "还没有人转发",
   hiddenPeople: "这些用户对你不可见",

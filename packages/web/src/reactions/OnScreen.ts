@@ -1,0 +1,37 @@
+/** Keeps track of the posts on the screen, so that the stream reports their reactions. */
+import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
+import { watchPosts } from "../streaming/Stream.ts"
+
+/** Scrolling causes one message in this time, in milliseconds. The server ends a stream that gets many more. */
+const pauseMillis = 1_500
+
+const ids = new WeakMap<Element, string>()
+const shown = new Set<Element>()
+let observer: IntersectionObserver | undefined
+let timer: ReturnType<typeof setTimeout> | undefined
+
+const reportSoon = (): void => {
+  timer ??= setTimeout(() => {
+    timer = undefined
+    watchPosts([...new Set(Array.from(shown, (element) => ids.get(element)!))].slice(0, watchedMax).sort())
+  }, pauseMillis)
+}
+
+const note = (entries: ReadonlyArray<IntersectionObserverEntry>): void => {
+  for (const { isIntersecting, target } of entries) {
+    if (isIntersecting && target.isConnected) shown.add(target)
+    else shown.delete(target)
+  }
+  reportSoon()
+}
+
+/** Tracks the element of a post until the returned function is called. */
+export const track = (element: Element, id: string): () => void => {
+  observer ??= new IntersectionObserver(note, { rootMargin: "50%" })
+  ids.set(element, id)
+  observer.observe(element)
+  return () => {
+    observer?.unobserve(element)
+    if (shown.delete(element)) reportSoon()
+  }
+}
