@@ -15,6 +15,7 @@ import { failover } from "./failover/Failover.ts"
 import { fanout } from "./fanout/Fanout.ts"
 import { runners } from "./fanout/Runners.ts"
 import { feed } from "./feed/Feed.ts"
+import { reactions } from "./feed/Reactions.ts"
 import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { graphJobs } from "./graphJobs/GraphJobs.ts"
@@ -56,6 +57,7 @@ const benches: ReadonlyArray<Bench> = [
   redis,
   lists,
   groups,
+  reactions,
   forYou,
   graphJobs,
   notify,
