@@ -39,7 +39,7 @@ export const make = (
       routes: [
         ...StatusRoutes.routes(needs),
         ...ScheduledStatusRoutes.routes(needs),
-        ...StatusActionRoutes.routes(needs),
+        ...StatusActionRoutes.routes(needs, needs),
         ...StatusDetailRoutes.routes(needs),
         ...SavedPostRoutes.routes(needs),
         ...PostRoutes.routes(needs)

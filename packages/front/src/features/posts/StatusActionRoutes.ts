@@ -1,11 +1,11 @@
 /** Likes, reactions and reposts. On a repost, they act on the reposted post. */
 import * as Audience from "@rookery/domain/internal/posts/Audience"
+import type { LikedPost } from "@rookery/protocol/internal/likes/LikeEnvelopes"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, invalid } from "../../http/Errors.ts"
+import { forbidden } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
@@ -21,13 +21,8 @@ import * as PostSchemas from "./PostSchemas.ts"
 import * as RequestKeys from "./RequestKeys.ts"
 import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
-interface Needs
-  extends
-    PostChanges.Needs,
-    Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader" | "remotePosts" | "settings">
-{
+interface Needs extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader"> {
   readonly authorPages: AuthorPages
-  readonly featureLevels: FeatureLevelStore["Service"]
   readonly listFeeds: ListFeeds
   readonly posts: PostStore["Service"]
 }
@@ -36,21 +31,20 @@ const decodeReblog = Input.decoder(Schema.Struct({
   visibility: Schema.optionalKey(Schema.NullOr(Schema.Literals(["public", "unlisted", "private", ""])))
 }))
 
-/** Likes the post or takes the like back, and answers with it as it is now. */
-const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean, emoji?: string) =>
-  Effect.flatMap(deps.calls.like(before.rendered.post, me.id, liked, emoji), ({ post, state }) => {
-    PostChanges.interacted(deps, me, post.id)
-    // The committed state lacks the emoji.
-    const committed = state && !post.reactions ? new Map([[post.id, { ...emptyState, ...state }]]) : undefined
-    const rendered = deps.hydration.fromPost(post, before)
-    return (emoji === undefined
-      ? rendered
-      : Effect.andThen(ReactionInput.checkRoom(post, emoji, deps.settings), rendered)).pipe(
-        Effect.flatMap((item) => PopularPosts.ifVisible(deps, me, item)),
-        Effect.flatMap((item) => deps.reader.presentOne(me, item, committed)),
-        Effect.map((bytes) => Answer.bytes(bytes))
-      )
-  })
+/** Answers with the post as it is after a like. */
+const likedAnswer = (deps: Needs, me: Account, before: Hydrated, { post, state }: LikedPost) => {
+  PostChanges.interacted(deps, me, post.id)
+  // The committed state lacks the emoji.
+  const committed = state && !post.reactions ? new Map([[post.id, { ...emptyState, ...state }]]) : undefined
+  return deps.hydration.fromPost(post, before).pipe(
+    Effect.flatMap((item) => PopularPosts.ifVisible(deps, me, item)),
+    Effect.flatMap((item) => deps.reader.presentOne(me, item, committed)),
+    Effect.map((bytes) => Answer.bytes(bytes))
+  )
+}
+
+const setLike = (deps: Needs, me: Account, before: Hydrated, liked: boolean) =>
+  Effect.flatMap(deps.calls.like(before.rendered.post, me.id, liked), (done) => likedAnswer(deps, me, before, done))
 
 const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
   personal(
@@ -62,19 +56,15 @@ const favourite = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
 
 const reactionPath = "/api/x/statuses/:id/reaction"
 
-const notYet = invalid("Reactions need Rookery 0.5 or later on every process and datacenter of this server")
-
-const react = (deps: Needs, popularPosts: PopularPosts.PopularPosts) =>
+const react = (deps: Needs, popularPosts: PopularPosts.PopularPosts, reacting: ReactionInput.Needs) =>
   personal("PUT", reactionPath, "write:favourites", (request, me) =>
     Effect.gen(function*() {
       const before = yield* popularPosts.toReactTo(request, me)
-      const emoji = yield* ReactionInput.nameIn(request.fields, deps.settings)
-      if (!(yield* deps.featureLevels.allEverywhere("reactions"))) return yield* Effect.fail(notYet)
-      // The commit refuses what has no room, but of a remote post it may know only the reactions of people here.
-      const { id } = before.rendered
-      const [remote] = deps.remotePosts.isRemote(id) ? yield* deps.hydration.posts([id]) : []
-      if (remote !== undefined) yield* ReactionInput.checkRoom(remote.rendered.post, emoji, deps.settings)
-      return yield* setLike(deps, me, before, true, emoji)
+      const emoji = yield* ReactionInput.admit(reacting, request.fields, before.rendered.id)
+      const done = yield* deps.calls.like(before.rendered.post, me.id, true, emoji)
+      // The commit has left out a reaction for which the post has no room.
+      yield* ReactionInput.checkRoom(done.post, emoji, reacting.settings)
+      return yield* likedAnswer(deps, me, before, done)
     }))
 
 const unlike = (deps: Needs, popularPosts: PopularPosts.PopularPosts, method: "DELETE" | "POST", path: string) =>
@@ -130,7 +120,22 @@ const unreblog = (deps: Needs) =>
       return yield* undoneAnswer(deps, me, target)
     }))
 
-export const routes = (deps: Needs): ReadonlyArray<Route> => {
+const reactionRoutes = (deps: Needs, popularPosts: PopularPosts.PopularPosts, reacting: ReactionInput.Needs) => [
+  documented(react(deps, popularPosts, reacting), {
+    summary: "Like a post with an emoji, or change the emoji of a like",
+    input: ReactionInput.decode,
+    fields: ReactionInput.sentences,
+    answer: PostSchemas.Status,
+    errors: { 422: "This is no emoji, or the post has too many different ones" }
+  }),
+  documented(unlike(deps, popularPosts, "DELETE", reactionPath), {
+    summary: "Take back a reaction, and so the like",
+    answer: PostSchemas.Status
+  })
+]
+
+/** Without `reacting`, there are no routes for reactions. */
+export const routes = (deps: Needs, reacting?: ReactionInput.Needs): ReadonlyArray<Route> => {
   const popularPosts = PopularPosts.make(deps)
   return [
     documented(favourite(deps, popularPosts), { summary: "Like a post", answer: PostSchemas.Status }),
@@ -138,17 +143,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
       summary: "Take back a like",
       answer: PostSchemas.Status
     }),
-    documented(react(deps, popularPosts), {
-      summary: "Like a post with an emoji, or change the emoji of a like",
-      input: ReactionInput.decode,
-      fields: ReactionInput.sentences,
-      answer: PostSchemas.Status,
-      errors: { 422: "This is no emoji, or the post has too many different ones" }
-    }),
-    documented(unlike(deps, popularPosts, "DELETE", reactionPath), {
-      summary: "Take back a reaction, and so the like",
-      answer: PostSchemas.Status
-    }),
+    ...reacting === undefined ? [] : reactionRoutes(deps, popularPosts, reacting),
     documented(withRateClass("post", reblog(deps)), {
       summary: "Repost a post. The answer is the repost",
       input: decodeReblog,

@@ -1,13 +1,20 @@
 /** Reads the emoji of a request, and decides whether a post takes it. */
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
+import type { Deps } from "../../Deps.ts"
 import type { Addresses } from "../../http/Addresses.ts"
-import type { ApiError } from "../../http/Errors.ts"
+import { type ApiError, invalid } from "../../http/Errors.ts"
 import { refuse } from "../../http/input/Checks.ts"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as ReactionJson from "./ReactionJson.ts"
+
+export interface Needs extends Pick<Deps, "hydration" | "remotePosts" | "settings"> {
+  readonly featureLevels: FeatureLevelStore["Service"]
+}
 
 export const fields = { emoji: Input.shortText(100) }
 export const sentences = { emoji: "An emoji, or the shortcode of a custom one" }
@@ -24,3 +31,15 @@ export const checkRoom = ({ reactions }: Post, name: string, addresses: Addresse
   Reactions.countOf(reactions, name) > 0 || ReactionJson.entities(reactions, addresses).length < Reactions.kindsMax
     ? Effect.void
     : refuse(`A post can have at most ${Reactions.kindsMax} different reactions. Choose one of those that it has`)
+
+const notYet = invalid("Reactions need Rookery 0.5 or later on every process and datacenter of this server")
+
+/** Returns the name of the emoji, unless it is certain that the post cannot get it. */
+export const admit = Effect.fnUntraced(function*(deps: Needs, input: Fields, id: PostId) {
+  const name = yield* nameIn(input, deps.settings)
+  if (!(yield* deps.featureLevels.allEverywhere("reactions"))) return yield* Effect.fail(notYet)
+  // Of a remote post, the commit may know only the reactions of people here.
+  const [remote] = deps.remotePosts.isRemote(id) ? yield* deps.hydration.posts([id]) : []
+  if (remote !== undefined) yield* checkRoom(remote.rendered.post, name, deps.settings)
+  return name
+})
