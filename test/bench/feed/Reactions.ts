@@ -103,6 +103,7 @@ export const reactions: Bench = {
   name: "reactions",
   about: "CPU time of home pages whose posts have five kinds of reactions, compared with five likes",
   options: {
+    accounts: `accounts (${full.accounts})`,
     rate: `requests/s (${full.rate})`,
     rounds: `times that both are measured, in turn (${full.rounds})`,
     step: `seconds of each measurement (${full.step})`
