@@ -226,7 +226,7 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
   }
 
   const { leftOut, text, written: exported } = yield* exportFrom(east!, "jsonl")
-  assert.deepStrictEqual([exported, [...leftOut]], [{ person: 12, follow: 8, post: 11, like: 18 }, []])
+  assert.deepStrictEqual([exported, [...leftOut]], [{ person: 13, follow: 8, post: 11, like: 18 }, []])
   assert.match(text, /"id":"tasty".*"in_reply_to":"soup","in_reply_to_author":"ann"/)
   network.cut("east", "south")
   assert.include((yield* Effect.flip(exportFrom(east!, "jsonl"))).message, "a request to south failed")
