@@ -44,6 +44,7 @@ export interface Permissions {
 /**
  * Permissions of another datacenter in the origin's account: it may read from its own two consumers, and send requests.
  * It cannot write to the stream, create or change consumers, answer for the origin, or read answers to others.
+ * It can make the origin store that reader's own messages again, which only costs space, and the stream limits that.
  */
 export const readerPermissions = (origin: string, reader: string): Permissions => ({
   publish: [

@@ -3,6 +3,7 @@
  *
  * It repeats requests for messages by count and by time, without knowing whether the earlier ones are still open. They
  * may be lost with the link, the server or the stream. So it continues by itself, seconds after a fault is over.
+ * The client's `consume` would take longer, since it waits for missed heartbeats.
  */
 import { createInbox, type Msg, type NatsConnection } from "@nats-io/transport-node"
 import * as Jobs from "@rookery/observe/internal/Jobs"

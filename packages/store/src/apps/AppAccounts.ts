@@ -1,4 +1,8 @@
-/** Which account an app means by its own id. Only the datacenter that owns the account writes its row. */
+/**
+ * Which account an app means by its own id. Only the datacenter that owns the account writes its row. The table is
+ * replicated, so that it outlives the loss of the app's datacenter. Its key has a hash of the id, since the keys of
+ * replicated rows are kept for good.
+ */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"

@@ -1,6 +1,6 @@
 /**
  * The newest posts of all authors, read in one scan. Many windows can take their entries from it. That costs less than
- * an index lookup for each followee of each reader.
+ * an index lookup for each followee of each reader. It helps less where people follow a tiny share of all authors.
  */
 import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import { Effect } from "effect"

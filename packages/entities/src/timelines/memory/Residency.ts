@@ -263,6 +263,7 @@ export const keepCurrent = (runner: Needs) =>
 /**
  * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries
  * and no snapshots. Their next read loads the window with everything that they missed (decision 150).
+ * That load costs more than the deliveries would have, but it moves the work out of the peak.
  */
 export const dropAwayPeople = <R>(runner: Needs, mustSave: Effect.Effect<boolean, never, R>) => {
   const dropIn = (shard: ShardWindows.ShardWindows): void => {

@@ -258,6 +258,7 @@ const repostTail = makeTail(PartsJson.statusDefaults, QuoteJson.repostTailEnd)
 /** A post with parts has their keys in its head. So all posts still share their tails. */
 const tailsBesideParts = makeTails({})
 
+/** Pages skip the viewer state of other posts. That is why bookmarks are counted, although nobody sees the number. */
 export const hasInteractions = ({ bookmarks, likes, reposts }: Post): boolean =>
   likes > 0 || reposts > 0 || bookmarks > 0
 
