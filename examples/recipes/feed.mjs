@@ -2,7 +2,9 @@
 import createClient from "openapi-fetch"
 /** @import { paths } from "./rookery.js" */
 
-const user = new URLSearchParams(location.search).get("user") ?? "17"
+const address = new URLSearchParams(location.search)
+/** On a recipe's page, `recipe` is the site's id of it. That is also the name of its feed of tips. */
+const [user, recipe] = [address.get("user") ?? "17", address.get("recipe")]
 const session = async () => (await fetch(`/session?user=${user}`)).json()
 let { baseUrl, name, token } = await session()
 
@@ -29,7 +31,10 @@ const show = (post) => {
   // Rookery escapes `content`. Names and custom fields are as users sent them, so they must stay text.
   find("h2", card).innerHTML = post.content
   const day = new Date(post.created_at).toLocaleDateString("en", { dateStyle: "medium" })
-  find("small", card).textContent = `${post.account.display_name} · ${day} · ${Number(post.custom?.minutes)} minutes`
+  const about = post.feeds ? "a tip" : `${Number(post.custom?.minutes)} minutes`
+  find("small", card).textContent = `${post.account.display_name} · ${day} · ${about}`
+  const page = new URLSearchParams({ user, recipe: post.feeds?.[0] ?? post.external_id ?? "" })
+  find("a", card).setAttribute("href", `?${page}`)
   find("button", card).textContent = `${post.favourited ? "Liked" : "Like"} · ${post.favourites_count}`
   find("button", card).addEventListener("click", () => {
     const params = { path: { id: post.id } }
@@ -38,29 +43,62 @@ const show = (post) => {
   if (!card.isConnected) find("main").prepend(card)
 }
 
-const load = async () => dataOf(await rookery.GET("/api/v1/timelines/home"))?.toReversed().forEach(show)
+/** @param {{ id: string, app_message?: { text: string } }} notification */
+const notify = ({ app_message: message, id }) => {
+  if (message === undefined || document.getElementById(`n${id}`) !== null) return
+  find("ul").prepend(Object.assign(document.createElement("li"), { id: `n${id}`, textContent: message.text }))
+}
+
+const feed = { params: { path: { name: recipe ?? "" } } }
+
+const load = async () => {
+  const posts = recipe ? rookery.GET("/api/x/feeds/{name}/statuses", feed) : rookery.GET("/api/v1/timelines/home")
+  dataOf(await posts)?.toReversed().forEach(show)
+  const params = { query: { "types[]": ["app.message"], "supported_types[]": ["app.message"] } }
+  dataOf(await rookery.GET("/api/v1/notifications", { params }))?.toReversed().forEach(notify)
+}
 
 /** The stream ends when its token expires. Loading after each connection fills the gap. */
 const connect = () => {
-  const socket = new WebSocket(`${baseUrl.replace("http", "ws")}/api/v1/streaming?stream=user`, token)
+  const query = new URLSearchParams(recipe ? { stream: "feed", feed: recipe } : { stream: "user" })
+  query.set("supported_types[]", "app.message")
+  const socket = new WebSocket(`${baseUrl.replace("http", "ws")}/api/v1/streaming?${query}`, token)
   socket.addEventListener("open", () => void load())
   socket.addEventListener("message", ({ data }) => {
     const { event, payload } = JSON.parse(data)
     if (event === "update" || event === "status.update") show(JSON.parse(payload))
     if (event === "delete") document.getElementById(payload)?.remove()
+    if (event === "notification") notify(JSON.parse(payload))
   })
   const again = () => void session().then((fresh) => token = fresh.token).finally(connect)
   socket.addEventListener("close", () => setTimeout(again, 2000))
 }
 
-const form = /** @type {HTMLFormElement} */ (find("form"))
+const form = /** @type {HTMLFormElement} */ (find(recipe ? "#tip" : "#dish"))
+form.hidden = false
 form.addEventListener("submit", (event) => {
   event.preventDefault()
-  const custom = { minutes: form.minutes.valueAsNumber }
   // A real site saves the recipe first, and uses its id. Sending that again would not post twice.
-  const body = { status: form.dish.value, custom, external_id: `recipe/${Date.now()}` }
+  const body = recipe
+    ? { status: form.tip.value, feeds: [recipe] }
+    : { status: form.dish.value, custom: { minutes: form.minutes.valueAsNumber }, external_id: `recipe/${Date.now()}` }
   void rookery.POST("/api/v1/statuses", { body }).then(dataOf).then((post) => post && form.reset())
 })
 
-find("h1").textContent = `What ${name}'s friends cook`
+if (recipe) {
+  let following = dataOf(await rookery.GET("/api/x/feeds/{name}", feed))?.following
+  const label = () => find("#follow").textContent = following ? "Unfollow" : "Follow"
+  label()
+  find("#follow").addEventListener("click", async () => {
+    const path = following ? "/api/x/feeds/{name}/unfollow" : "/api/x/feeds/{name}/follow"
+    following = dataOf(await rookery.POST(path, feed))?.following ?? following
+    label()
+  })
+  find("#cooked").addEventListener("click", async () => {
+    const { ok } = await fetch(`/cooked${location.search}`, { method: "POST" })
+    find("#cooked").textContent = ok ? "Cooked" : "Try again"
+  })
+}
+
+find("h1").textContent = recipe ? `Tips for ${recipe}` : `What ${name}'s friends cook`
 connect()

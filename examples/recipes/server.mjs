@@ -1,14 +1,20 @@
-/** The site's server. It signs tokens for its users, and hears of likes through a webhook. */
+/** The site's server. It signs tokens for its users, notifies them, and hears of likes through a webhook. */
 import { importPKCS8, SignJWT } from "jose"
 import { readFile } from "node:fs/promises"
 import { createServer } from "node:http"
 import { text } from "node:stream/consumers"
+import createClient from "openapi-fetch"
 import { Webhook } from "standardwebhooks"
+/** @import { paths } from "./rookery.js" */
 
 const { ROOKERY_URL = "http://127.0.0.1:8080", SITE_PORT = "3000" } = process.env
 const key = JSON.parse(await readFile("key.json", "utf8"))
 const privateKey = await importPKCS8(key.secret, "ES256")
 const webhook = new Webhook((await readFile("webhook.secret", "utf8")).trim())
+const serverKey = JSON.parse(await readFile("server-key.json", "utf8"))
+
+/** @type {import("openapi-fetch").Client<paths>} */
+const rookery = createClient({ baseUrl: ROOKERY_URL, headers: { authorization: `Bearer ${serverKey.secret}` } })
 
 const users = new Map([["17", "Ann"], ["18", "Bob"], ["19", "Cat"]])
 
@@ -36,6 +42,18 @@ const receive = async (request) => {
   if (type === "favourite.created") console.log(`${data.account.username} likes ${data.status.external_id}`)
 }
 
+/** Tells a recipe's author, once for each cook. All ids are the site's own. @param {string} recipe @param {string} cook */
+const cooked = async (recipe, cook) => {
+  const found = await rookery.GET("/api/x/app/statuses", { params: { query: { "external_id[]": [recipe] } } })
+  const author = found.data?.[0]?.author
+  if (author === undefined) throw new Error(found.error?.error ?? "no such recipe")
+  const { error } = await rookery.POST("/api/x/app/accounts/{external_id}/notifications", {
+    params: { path: { external_id: author } },
+    body: { text: `${users.get(cook)} cooked your recipe`, idempotency_key: `${recipe}:${cook}` }
+  })
+  if (error !== undefined) throw new Error(error.error)
+}
+
 /** @param {import("node:http").IncomingMessage} request @param {import("node:http").ServerResponse} response */
 const answer = async (request, response) => {
   const { pathname, searchParams } = new URL(request.url ?? "/", "http://site")
@@ -44,6 +62,9 @@ const answer = async (request, response) => {
   const [name, file] = [users.get(id), files.get(pathname)]
   if (pathname === "/session" && name !== undefined) {
     response.end(JSON.stringify({ baseUrl: ROOKERY_URL, name, token: await tokenFor(id, name) }))
+  } else if (pathname === "/cooked" && request.method === "POST" && name !== undefined) {
+    await cooked(searchParams.get("recipe") ?? "", id)
+    response.end()
   } else if (pathname === "/webhook") {
     await receive(request)
     response.end()

@@ -33,10 +33,25 @@ const tryIt = async (browser: Browser, site: string): Promise<void> => {
   await dish.getByRole("button", { name: "Like · 0" }).click()
   await dish.getByRole("button", { name: "Liked · 1" }).waitFor()
 
+  await bob.locator("article", { hasText: "Lentil soup" }).getByRole("link", { name: "Tips" }).click()
+  await bob.getByRole("heading", { name: "Tips for recipe/1" }).waitFor()
+  await bob.getByRole("button", { name: "I cooked it" }).click()
+  await ann.getByText("Bob cooked your recipe").waitFor()
+  await ann.reload()
+  await ann.getByText("Bob cooked your recipe").waitFor()
+
   await ann.getByRole("link", { name: "Cat" }).click()
   await ann.getByText("What Cat's friends cook").waitFor()
   await share("Pancakes")
   await ann.locator("article", { hasText: "Pancakes" }).getByText("Cat ·").waitFor()
+  await ann.goto(`${site}/?user=19&recipe=recipe/1`)
+  await ann.getByRole("button", { name: "Follow" }).click()
+  await ann.getByRole("button", { name: "Unfollow" }).waitFor()
+  await ann.goBack()
+  await ann.getByText("Pancakes").waitFor()
+  await bob.getByLabel("Tip").fill("Add lime")
+  await bob.getByRole("button", { name: "Share" }).click()
+  for (const page of [bob, ann]) await page.locator("article", { hasText: "Add lime" }).getByText("a tip").waitFor()
   assert.deepStrictEqual(errors, [])
 }
 
@@ -44,7 +59,7 @@ export const followTheGuide = Effect.fnUntraced(function*(folder: string) {
   const own = join(folder, "node_modules/rookery")
   const example = join(own, "examples/recipes")
   const lines = readdirSync(example).flatMap((file) => readFileSync(join(example, file), "utf8").trimEnd().split("\n"))
-  assert.isBelow(lines.length, 200)
+  assert.isBelow(lines.length, 250)
 
   const [PORT, sitePort] = [`${yield* findFreePort}`, `${yield* findFreePort}`]
   const guide = readFileSync(join(own, "docs/api/example.md"), "utf8")

@@ -1,8 +1,8 @@
 /** Hashtags of remote posts, and the events for streams of public and hashtag timelines. */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { visibilities } from "@rookery/domain/internal/posts/Post"
-import { tagKey } from "@rookery/domain/internal/text/Letters"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import { int2s, int8s, storable, texts } from "@rookery/store/internal/db/Statement"
 import { groupOf, isPublic } from "@rookery/store/internal/posts/AudienceSql"
@@ -61,7 +61,7 @@ export const eventsOf =
   (change: ReplicatedPost): ReadonlyArray<RemotePostEvent> => {
     const visibility = visibilities[change.visibility]!
     // A datacenter with an earlier version may normalize hashtags in another way. For the table, a trigger does this.
-    const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(tagKey))
+    const timelines = PublicTimelines.forPostWithTags({ ...change, visibility }, change.tags.map(Feeds.storedKey))
     const recipients = Audience.isMessage(audienceOf(change)) ? change.mentions.filter(isOwn) : []
     const authorNo = change.tags.length === 0 ? undefined : authors.get(sourceOf(change))
     return timelines.length + recipients.length === 0

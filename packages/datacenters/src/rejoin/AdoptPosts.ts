@@ -76,7 +76,7 @@ const editAgain = Effect.fnUntraced(function*(copy: ReplicatedPost, content: Pos
   const media = content.media.filter(({ id }) => post!.media.some((known) => known.id === id)).map((
     { description, id }
   ) => ({ id, description }))
-  yield* posts.edit(copy.id, post!.version, { ...(yield* textOf(copy, content)), media })
+  yield* posts.edit(copy.id, post!.version, { ...(yield* textOf(copy, content)), media, partsBefore: post!.parts })
 })
 
 /** Adopts a page of posts and tombstones. Pages must come in the order of ids, so that a repost finds its original. */

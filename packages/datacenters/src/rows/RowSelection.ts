@@ -2,9 +2,9 @@
  * Decides which announced posts get a row in a sparse datacenter. The receiver decides, in the transaction that applies
  * the announcement. A follow that commits later queues a backfill, whose request then finds the post at its owner.
  */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
-import { tagKey } from "@rookery/domain/internal/text/Letters"
 import { int8s, storable, texts } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -67,7 +67,7 @@ const followedAuthors = (sql: SqlClient.SqlClient, { Post, Tombstone }: ChangeSe
   )
 
 const publicTagsOf = (post: ReplicatedPost): ReadonlyArray<string> =>
-  Audience.isPublic(audienceOf(post)) ? post.tags.map((tag) => storable(tagKey(tag))) : []
+  Audience.isPublic(audienceOf(post)) ? post.tags.map((tag) => storable(Feeds.storedKey(tag))) : []
 
 const followedTags = (sql: SqlClient.SqlClient, { Post }: ChangeSet, { confirmed }: Arrival) => {
   const tags = [...new Set(Post.flatMap(publicTagsOf))]

@@ -24,6 +24,8 @@ const fields = {
   custom: Schema.String,
   /** An app's own id for the post (ExternalIds.ts). It never changes. */
   externalId: Schema.String,
+  /** The tags of the app's feeds that the post is in (feeds/Feeds.ts). SQL reads them too (store/feeds/FeedSql.ts). */
+  feeds: Schema.Array(Schema.String),
   /** How its text is read (formatting/PostText.ts). Without it, the text is plain. */
   format: Schema.Literal("markdown"),
   /** The group that the post is in. It never changes. SQL reads it too (store/posts/AudienceSql.ts). */

@@ -20,6 +20,8 @@ export const features = {
   formatting: 2,
   /** Tells a group's join link from an invitation to the server, which anybody could sign up with. */
   joinLinks: 2,
+  /** Keeps the tags of an app's feeds on posts, and out of the lists of hashtags. */
+  feeds: 2,
   /** Knows that ids of `formerMachines` in the topology stay with their datacenter. */
   formerMachines: 2,
   /** Gives out usernames and addresses together with the deputies of its cell, and answers as a deputy. */

@@ -1,5 +1,5 @@
 /** The public timeline and the hashtag timelines. A string names each of them: `*` or `#tag`. */
-import * as PostText from "../formatting/PostText.ts"
+import * as Feeds from "../feeds/Feeds.ts"
 import type { Post, Visibility } from "../posts/Post.ts"
 
 export const publicTimeline = "*"
@@ -34,8 +34,8 @@ export const forPostWithTags = (post: TimelinePost, tags: ReadonlyArray<string>)
   return isInPublicTimeline(post) ? [publicTimeline, ...timelines] : timelines
 }
 
-/** The same for a post with its text, which contains the tags. */
-export const forPost = (post: Post): ReadonlyArray<string> => forPostWithTags(post, PostText.tagsOf(post))
+/** The same for a post with its text and parts, which contain the tags. */
+export const forPost = (post: Post): ReadonlyArray<string> => forPostWithTags(post, Feeds.tagsWithText(post))
 
 /** The shard that holds a timeline, from 1 to `shardCount`. Hashes its name with FNV-1a over the code units. */
 export const shardOf = (timeline: string, shardCount: number): number => {

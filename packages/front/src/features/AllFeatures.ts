@@ -14,6 +14,7 @@ import type { Community } from "./community/Community.ts"
 import * as CommunityFeature from "./community/CommunityFeature.ts"
 import * as ConversationFeature from "./conversations/ConversationFeature.ts"
 import type { ApiReaders, Feature } from "./Feature.ts"
+import * as FeedFeature from "./feeds/FeedFeature.ts"
 import * as FileFeature from "./files/FileFeature.ts"
 import * as FilterFeature from "./filters/FilterFeature.ts"
 import * as ForYouFeature from "./forYou/ForYouFeature.ts"
@@ -113,6 +114,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* AppFeature.make(deps),
       yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),
+      yield* FeedFeature.make(deps),
       yield* FilterFeature.make(deps),
       yield* ForYouFeature.make({ ...deps, ...search.shared }),
       yield* GraphFeature.make({ ...deps, ...search.shared }),

@@ -13,6 +13,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Account } from "../features/auth/Identity.ts"
 import * as PostFilters from "../features/filters/PostFilters.ts"
+import { isInFollowedTag, isPromoted } from "../features/hashtags/ByTag.ts"
 import { audienceOf, type Hydrated, namedIn } from "./Hydration.ts"
 import {
   type Follows,
@@ -39,6 +40,8 @@ export {
   relationshipTo,
   type Viewpoint
 } from "./Relationships.ts"
+
+export { followedTagOf, isPromoted } from "../features/hashtags/ByTag.ts"
 
 const followsNobody = Effect.succeed(nobody)
 const never = (): boolean => false
@@ -87,17 +90,6 @@ const viewedGroup = (viewpoint: Viewpoint, { author, group }: Hydrated): Visibil
     isBanned: (bits & relationBits.blockedBy) !== 0
   }
 }
-
-/** Whether the post may be in public timelines, hashtags, trends and recommendations. Not if its author is limited. */
-export const isPromoted = ({ author }: Hydrated): boolean => author.row.limited !== true
-
-/** Returns the hashtag that brings the post into the viewer's home timeline. Undefined if none does. */
-export const followedTagOf = ({ tags }: ViewerContext.Bits, item: Hydrated): string | undefined =>
-  tags !== undefined && item.inner === undefined && Audience.isPublic(audienceOf(item)) && isPromoted(item)
-    ? item.rendered.tags.find((tag) => tags.has(tag))
-    : undefined
-
-const isInFollowedTag = (bits: ViewerContext.Bits, item: Hydrated): boolean => followedTagOf(bits, item) !== undefined
 
 /**
  * Whether a home timeline has the post because of its author or a hashtag. This is always true if the viewer follows no

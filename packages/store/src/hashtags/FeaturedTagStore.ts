@@ -8,6 +8,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"
+import { isFeed } from "../feeds/FeedSql.ts"
 import { isOpen } from "../posts/AudienceSql.ts"
 
 /** A featured hashtag, with the author's public and unlisted posts that have it. */
@@ -68,7 +69,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       sql<{ tag: string }>`
         SELECT t.tag FROM (
           SELECT id FROM posts WHERE author = ${account} AND deleted_at IS NULL ORDER BY id DESC LIMIT ${suggestedFrom}
-        ) p JOIN post_tags t ON t.post_id = p.id
+        ) p JOIN post_tags t ON t.post_id = p.id AND NOT ${sql.literal(isFeed("t.tag"))}
         WHERE NOT EXISTS (SELECT FROM featured_tags f WHERE f.account = ${account} AND f.tag = t.tag)
         GROUP BY t.tag ORDER BY count(*) DESC, max(p.id) DESC LIMIT ${limit}`,
       (rows) => rows.map((row) => row.tag)

@@ -1,10 +1,11 @@
-/** Hashtags that people follow. */
+/** Hashtags and feeds that people follow. */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { operations, type Sql, storable } from "../db/Statement.ts"
+import { isFeed } from "../feeds/FeedSql.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import { reloadWindow } from "../timelines/WindowReload.ts"
 
@@ -49,22 +50,29 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     }))
 
   /** Returns the latest followed tag first. */
-  const list = (
-    account: AccountId,
-    query: CursorQuery
-  ): Sql<ReadonlyArray<{ readonly tag: string; readonly cursor: bigint }>> =>
-    Effect.map(
-      sql<{ tag: string; cursor: bigint }>`SELECT tag, id AS cursor FROM followed_tags WHERE account = ${account} AND ${
-        pageBy(sql, "id", query)
-      }`,
-      (rows) => newestFirst(query, rows)
-    )
+  const listWhere =
+    (condition: string) =>
+    (
+      account: AccountId,
+      query: CursorQuery
+    ): Sql<ReadonlyArray<{ readonly tag: string; readonly cursor: bigint }>> =>
+      Effect.map(
+        sql<
+          { tag: string; cursor: bigint }
+        >`SELECT tag, id AS cursor FROM followed_tags WHERE account = ${account} AND ${sql.literal(condition)} AND ${
+          pageBy(sql, "id", query)
+        }`,
+        (rows) => newestFirst(query, rows)
+      )
 
   return operations("FollowedTagStore", {
     /** Follows or unfollows a normalised tag. */
     set: (account: AccountId, tag: string, following: boolean): Sql<FollowTagResult> =>
       set(account, storable(tag), following),
-    list
+    has: (account: AccountId, tag: string): Sql<boolean> =>
+      Effect.map(sql`SELECT FROM followed_tags WHERE account = ${account} AND tag = ${tag}`, (rows) => rows.length > 0),
+    list: listWhere(`NOT ${isFeed("tag")}`),
+    feeds: listWhere(isFeed("tag"))
   })
 })
 

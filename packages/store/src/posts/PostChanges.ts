@@ -1,6 +1,6 @@
 /** Edits and deletions of posts. Locks are taken in the same order as in publishing: authors, posts, counters. */
 import type { PgTypes } from "@effect/sql-pg"
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { MediaEdit } from "@rookery/domain/internal/media/Media"
 import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
@@ -126,7 +126,7 @@ export const edit = (sql: SqlClient.SqlClient, id: PostId, version: number, chan
   Effect.gen(function*() {
     const names = texts((change.mentions ?? []).map(storable))
     const parts = change.parts === undefined ? change.partsBefore : change.parts
-    const tags = texts(PostText.tagsOf({ text: storable(change.text), parts }))
+    const tags = texts(Feeds.tagsWithText({ text: storable(change.text), parts }))
     const [queued] = yield* sql<OutboxId>`
       WITH fence AS MATERIALIZED (
         SELECT id, author, version, text, spoiler, sensitive, media, coalesce(edited_at, to_timestamp(0)) AS at FROM posts

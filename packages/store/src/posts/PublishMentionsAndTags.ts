@@ -1,5 +1,5 @@
 /** Parts of the publishing statement for mentions, hashtags and direct conversations. */
-import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import { isMessage } from "./AudienceSql.ts"
@@ -30,7 +30,7 @@ export const insertMentionsAndTags = (
   rows: ReadonlyArray<PublishRow>
 ): Statement.Fragment => {
   const people = pairsOf(rows, (row) => row.draft.mentions ?? [])
-  const tags = pairsOf(rows, (row) => PostText.tagsOf({ text: textOf(row), parts: row.draft.parts }))
+  const tags = pairsOf(rows, (row) => Feeds.tagsWithText({ text: textOf(row), parts: row.draft.parts }))
   return sql`
     named_people AS MATERIALIZED (
       SELECT DISTINCT a.id AS post_id, k.id AS account, k.username

@@ -2,6 +2,7 @@
  * Reads posts for the search index, and writes their rows in `post_search`. The caller holds the lock on
  * `search_progress`.
  */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import * as FileName from "@rookery/domain/internal/files/FileName"
 import type * as Formats from "@rookery/domain/internal/formatting/Formats"
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
@@ -9,6 +10,7 @@ import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int2s, int4s, int8s, texts } from "../db/Statement.ts"
+import { feedsOf, isFeed } from "../feeds/FeedSql.ts"
 import type { StoredMedia } from "../media/MediaRows.ts"
 import { groupOf, isInPrivateGroup, isMessage, isPublic, stored } from "../posts/AudienceSql.ts"
 import { pollOptionsOf, type StoredMentions } from "../posts/PostRows.ts"
@@ -39,6 +41,8 @@ export interface Row {
   readonly isAsked?: boolean
   /** Its rows in `post_tags`. */
   readonly storedTags?: ReadonlyArray<string> | null
+  /** The tags of its feeds. They belong in `post_tags`, but not in the index. */
+  readonly feeds?: ReadonlyArray<string>
   readonly isMessage?: boolean
   /** Tags of a remote post, whose text is not here. */
   readonly announcedTags: ReadonlyArray<string> | null
@@ -71,6 +75,10 @@ const selectRows = `
     EXISTS (SELECT FROM post_search s WHERE s.post_id = p.id) AS "isIndexed", ${isMessage("p")} AS "isMessage",
     (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) AS "storedTags",
     CASE WHEN p.content = ${textLocations.remote} THEN (SELECT array_agg(t.tag) FROM post_tags t WHERE t.post_id = p.id) END AS "announcedTags",
+    CASE WHEN p.content = ${textLocations.remote}
+      THEN ARRAY(SELECT t.tag FROM post_tags t WHERE t.post_id = p.id AND ${isFeed("t.tag")}) ELSE ${
+        feedsOf("p")
+      } END AS feeds,
     CASE WHEN p.content = ${textLocations.remote} AND ${isFindable} THEN home_of(p.id) END AS "wordsAt"
   FROM posts p`
 
@@ -95,7 +103,7 @@ const searched = (row: Row) => ({
     ...(row.media ?? []).flatMap(({ file }) => file ? FileName.wordsOf(file.name) : [])
   ],
   storedTags: row.storedTags ?? null,
-  tags: row.isGone ? [] : row.announcedTags ?? PostText.tagsOf(row),
+  tags: row.isGone ? [] : row.announcedTags?.filter((tag) => !Feeds.isTag(tag)) ?? PostText.tagsOf(row),
   mentioned: (row.mentions ?? []).map(({ username }) => username)
 })
 
@@ -123,7 +131,11 @@ export const replace = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Row>): Eff
     const old = rows.filter((row) => row.isIndexed).map((row) => row.id)
     if (old.length > 0) yield* removeFromIndex(sql, old)
     const posts = rows.map(searched)
-    yield* retag(sql, posts.filter((post) => post.isGone || post.text !== "" || post.content !== textLocations.remote))
+    const parsed = posts.filter((post) => post.isGone || post.text !== "" || post.content !== textLocations.remote)
+    yield* retag(
+      sql,
+      parsed.map((post) => post.isGone ? post : { ...post, tags: Feeds.withHashtags(post.feeds ?? [], post.tags) })
+    )
     const current = posts.filter((post) => !post.isGone && post.isAsked !== true)
     if (current.length === 0) return
     yield* insert(sql, current)

@@ -8,6 +8,7 @@ import * as Trends from "@rookery/domain/internal/trends/Trends"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { float8s, int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
+import { isFeed } from "../feeds/FeedSql.ts"
 import { accountsPerDay, tagUsages, withOthers } from "../hashtags/TagUsage.ts"
 import { refreshLinks, usedLinks } from "../links/LinkTrendStore.ts"
 import { isKeptOutOfTrends, isLimited } from "../moderation/sanctions/Restrictions.ts"
@@ -84,6 +85,7 @@ const usedTags = (
     WHERE post_id >= ${Snowflake.floorAt(now - tagWindow * halfLifeMillis)} AND post_id < ${
       Snowflake.floorAt(now + 1)
     } AND ${sql.literal(isPublic())} AND ${sql.literal(Share.isIn(share, "post_id"))}
+      AND NOT ${sql.literal(isFeed("tag"))}
     ORDER BY post_id DESC LIMIT ${usesMax}
   ), used AS MATERIALIZED (
     SELECT r.tag, r.author, ((max(r.post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at

@@ -18,6 +18,7 @@ export interface Explanation {
   readonly shown: boolean
   readonly reason: "own" | "followed_account" | "followed_hashtag" | (string & {})
   readonly hashtag: string | null
+  readonly feed?: string
 }
 
 type ReadHistory = (

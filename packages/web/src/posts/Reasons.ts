@@ -17,7 +17,7 @@ interface Question {
 }
 
 const homeReason = async ({ api, entry: { account, id, reblog }, words }: Question): Promise<string> => {
-  const { hashtag, reason } = await api.x.timelines.home.explain.fetch({ statusId: id })
+  const { feed, hashtag, reason } = await api.x.timelines.home.explain.fetch({ statusId: id })
   switch (reason) {
     case "own":
       return reblog ? words.whyOwnRepost : words.whyOwn
@@ -25,6 +25,8 @@ const homeReason = async ({ api, entry: { account, id, reblog }, words }: Questi
       return reblog ? words.whyRepost(nameOf(account)) : words.whyFollow(nameOf(account))
     case "followed_hashtag":
       return words.whyTag(hashtag!)
+    case "followed_feed":
+      return words.whyFeed(feed!)
     default:
       // It was there when the page loaded, and is not any more.
       return words.whyUnknown

@@ -437,6 +437,7 @@ export const ar: Required<Words> = {
     whyFollow: (name) => `${isolated(name)} ضمن متابعاتك.`,
     whyRepost: (name) => `إعادة نشر من ${isolated(name)}، ضمن متابعاتك.`,
     whyOwnRepost: "أعدت نشره.",
+    whyFeed: (name) => `الخلاصة ${isolated(name)} ضمن متابعاتك.`,
     whyTag: (tag) => `الوسم ${isolated(`#${tag}`)} ضمن متابعاتك.`,
     whyTagPage: (tag) => `يحمل الوسم ${isolated(`#${tag}`)}.`,
     whyList: (name) => `${isolated(name)} ضمن هذه القائمة.`,

@@ -343,6 +343,7 @@ export const de: Required<Words> = {
     whyFollow: (name: string) => `Du folgst ${name}.`,
     whyRepost: (name: string) => `Du folgst ${name}, und ${name} hat es geteilt.`,
     whyOwnRepost: "Du hast es geteilt.",
+    whyFeed: (name: string) => `Du folgst dem Feed „${name}“.`,
     whyTag: (tag: string) => `Du folgst dem Hashtag #${tag}.`,
     whyTagPage: (tag: string) => `Es hat den Hashtag #${tag}.`,
     whyList: (name: string) => `${name} ist in dieser Liste.`,

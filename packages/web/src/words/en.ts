@@ -329,6 +329,7 @@ export const en = {
     whyFollow: (name: string) => `You follow ${name}.`,
     whyRepost: (name: string) => `You follow ${name}, who reposted it.`,
     whyOwnRepost: "You reposted it.",
+    whyFeed: (name: string) => `You follow the feed “${name}”.`,
     whyTag: (tag: string) => `You follow the hashtag #${tag}.`,
     whyTagPage: (tag: string) => `It has the hashtag #${tag}.`,
     whyList: (name: string) => `${name} is on this list.`,

@@ -343,6 +343,7 @@ export const es: Required<Words> = {
     whyFollow: (name: string) => `Sigues a ${name}.`,
     whyRepost: (name: string) => `Sigues a ${name}, que lo republicó.`,
     whyOwnRepost: "Lo republicaste tú.",
+    whyFeed: (name: string) => `Sigues el canal «${name}».`,
     whyTag: (tag: string) => `Sigues el hashtag #${tag}.`,
     whyTagPage: (tag: string) => `Tiene el hashtag #${tag}.`,
     whyList: (name: string) => `${name} está en esta lista.`,

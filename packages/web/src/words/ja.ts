@@ -334,6 +334,7 @@ export const ja: Required<Words> = {
     whyFollow: (name) => `${name}をフォローしています。`,
     whyRepost: (name) => `フォロー中の${name}がリポストしました。`,
     whyOwnRepost: "自分でリポストしました。",
+    whyFeed: (name) => `フィード「${name}」をフォローしています。`,
     whyTag: (tag) => `ハッシュタグ #${tag} をフォローしています。`,
     whyTagPage: (tag) => `ハッシュタグ #${tag} が付いています。`,
     whyList: (name) => `${name}はこのリストに入っています。`,

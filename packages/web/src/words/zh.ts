@@ -329,6 +329,7 @@ export const zh: Required<Words> = {
     whyFollow: (name) => `你关注了 ${name}。`,
     whyRepost: (name) => `你关注的 ${name} 转发了它。`,
     whyOwnRepost: "你转发了它。",
+    whyFeed: (name) => `你关注了信息流“${name}”。`,
     whyTag: (tag) => `你关注了话题 #${tag}。`,
     whyTagPage: (tag) => `它带有话题 #${tag}。`,
     whyList: (name) => `${name} 在这个列表中。`,

@@ -12,6 +12,7 @@ import * as Access from "./Access.ts"
 import type { Cast } from "./Cast.ts"
 import * as Community from "./Community.ts"
 import * as Discovery from "./Discovery.ts"
+import * as Feeds from "./Feeds.ts"
 import * as Files from "./Files.ts"
 import * as Groups from "./Groups.ts"
 import * as Integrations from "./Integrations.ts"
@@ -60,6 +61,7 @@ export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>
   singleSignOn: Access.singleSignOn,
   webhooks: Integrations.webhooks,
   apps: Integrations.apps,
+  feeds: Feeds.feeds,
   pushAndMail: Integrations.pushAndMail,
   leaving: People.leaving,
   figures: Community.figures,

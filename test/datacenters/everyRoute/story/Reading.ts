@@ -121,7 +121,7 @@ export const conversations = async ({ ann, bob, cat, members }: Cast) => {
 const isLive = (event: Json) => JSON.stringify(event).includes("On air")
 
 /** Kinds of events overtake each other, and the counters in them are those of any moment. */
-const steady = (events: Array<Json>): Json =>
+export const steady = (events: Array<Json>): Json =>
   JSON.parse(
     JSON.stringify(events.filter(isLive).toSorted((a, b) => a.type.localeCompare(b.type))),
     (key, value) => key.endsWith("_count") || key === "last_status_at" ? undefined : value

@@ -1,4 +1,5 @@
 /** Asks the runners about the follow graph, and turns the answers into accounts that the viewer may see. */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { People } from "@rookery/protocol/internal/Relationships"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
@@ -24,7 +25,8 @@ export const viewerOf = (
 ): Effect.Effect<GraphViewer & { readonly tags: ReadonlyArray<string> }, StoreError> =>
   Effect.map(deps.blocksAndMutes.of(me, () => []), (bits) => {
     const hidden = Uint32Array.from([...bits].flatMap(([no, sum]) => isHidden(sum) ? [no] : []))
-    return { id: me.id, no: me.no, hidden: new Uint8Array(hidden.buffer), tags: [...bits.tags ?? []] }
+    const tags = [...bits.tags ?? []].filter((tag) => !Feeds.isTag(tag))
+    return { id: me.id, no: me.no, hidden: new Uint8Array(hidden.buffer), tags }
   })
 
 /**

@@ -40,11 +40,7 @@ const setFollowed = (deps: Needs, following: boolean) =>
             invalid(`Validation failed: You already follow the maximum number of hashtags (${Limits.followedTagsMax})`)
           )
         }
-        if (result._tag === "Changed") {
-          yield* HashtagChanges.followed(deps, me)
-          // If the window does not answer now, the outbox updates it soon.
-          yield* Effect.ignore(deps.calls.resumeRelation(me.id, result.outboxId))
-        }
+        if (result._tag === "Changed") yield* HashtagChanges.followed(deps, me, result.outboxId)
         return Answer.json((yield* tagList(deps, [tag], me))[0])
       })
   )

@@ -9,6 +9,7 @@ const shared: Readonly<Record<string, ReadonlyArray<string>>> = {
   "Relations": ["blocks", "mutes", "follow_requests", "endorsements", "domain_blocks"],
   "Own account": ["account", "profile", "preferences", "emails", "email_preferences", "annual_reports", "sanctions"],
   "Hashtags": ["tags", "featured_tags", "followed_tags"],
+  "Feeds": ["followed_feeds"],
   "Push": ["push_subscriptions"],
   "Server": ["", "openapi.json", "instance", "announcements", "custom_emojis", "status", "doctor"],
   "Apps and tokens": ["app", "apps"]

@@ -2,6 +2,7 @@
  * Turns the optional content of a post into keys of the client API (docs/development/post-parts.md). All viewers get
  * the same JSON. Keys whose value is undefined are left out.
  */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import * as Formats from "@rookery/domain/internal/formatting/Formats"
 import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
@@ -9,10 +10,14 @@ import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Addresses } from "../../http/Addresses.ts"
 
 /** One line for each field: what a status, a version in its history and the `params` of a scheduled status show. */
-const shown = ({ activityType, custom, externalId, format, replyPolicy }: Parts.Parts, _addresses: Addresses) => ({
+const shown = (
+  { activityType, custom, externalId, feeds, format, replyPolicy }: Parts.Parts,
+  _addresses: Addresses
+) => ({
   activity_type: activityType,
   content_type: format && Formats.contentTypes[format],
   custom: custom === undefined ? undefined : CustomFields.valueOf(custom),
+  feeds: feeds && Feeds.namesOf(feeds),
   external_id: externalId,
   reply_policy: replyPolicy
 })

@@ -40,6 +40,7 @@ const parts = (): Fields => ({
   activity_type: about(optional(Text), "What the post stands for in its app, such as `run`"),
   content_type: contentType(),
   custom: about(optional(map(Anything)), "The app's custom fields, as it sent them"),
+  feeds: about(optional(list(Text)), "The feeds that it is in, by the names of its author's app"),
   external_id: about(optional(Text), "The app's own id for the post"),
   reply_policy: about(optional(oneOf(policies)), "Who may reply in the thread that it begins. Missing for `everybody`")
 })

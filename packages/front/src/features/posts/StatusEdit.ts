@@ -17,7 +17,8 @@ import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
-import type { Account } from "../auth/Identity.ts"
+import type { Account, Identity } from "../auth/Identity.ts"
+import * as FeedInput from "../feeds/FeedInput.ts"
 import * as FormatInput from "../formatting/FormatInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
@@ -33,6 +34,7 @@ import * as StatusInput from "./StatusInput.ts"
 
 type Needs =
   & ClipsInPosts.Needs
+  & FeedInput.Needs
   & GroupInput.Needs
   & Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">
 
@@ -56,7 +58,9 @@ const completed = (input: StatusInput.StatusInput, current: Post, needsNoText: b
   }
 }
 
-const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, given: StatusInput.StatusInput) {
+type Given = StatusInput.StatusInput
+
+const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId, given: Given, identity?: Identity) {
   const { postCharactersMax, publicUrl } = deps.settings
   const item = yield* deps.reader.one(me, id)
   const current = item.rendered.post
@@ -84,7 +88,8 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })
-  const parts = yield* PartsInput.patchOf(input, { ...formatParts, ...quoting, ...replying, ...placed.parts })
+  const feeds = yield* FeedInput.partsOf(deps, identity, input, current.visibility)
+  const parts = yield* PartsInput.patchOf(input, { ...feeds, ...formatParts, ...quoting, ...replying, ...placed.parts })
   return yield* deps.calls.edit(id, {
     by: me.id,
     basedOn: current.version,
@@ -113,9 +118,10 @@ export const editPost = (
   deps: Needs,
   me: Account,
   id: PostId,
-  input: StatusInput.StatusInput
+  input: StatusInput.StatusInput,
+  identity?: Identity
 ): Effect.Effect<Post | Answer, ApiError | StoreError> =>
-  editOnce(deps, me, id, input).pipe(
+  editOnce(deps, me, id, input, identity).pipe(
     Effect.tapError((error) => isStale(error) ? Effect.sync(() => PostChanges.edited(deps, id)) : Effect.void),
     Effect.retry({ while: isStale, times: Limits.editsMax })
   )

@@ -7,6 +7,7 @@ import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { Effect, Schema } from "effect"
 import { type ApiError, invalid, textTooLarge } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
+import * as FeedInput from "../feeds/FeedInput.ts"
 import * as FormatInput from "../formatting/FormatInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as MediaInput from "../media/MediaInput.ts"
@@ -28,6 +29,7 @@ export const decodeStatus = Input.decoder(Schema.Struct({
   poll: PollInput,
   scheduled_at: Input.maybe(Schema.Union([Schema.Literal(""), Input.Instant])),
   external_id: Input.maybe(Schema.Union([Input.orDigits(ExternalId), Schema.Literal("")])),
+  ...FeedInput.parameters,
   ...FormatInput.parameters,
   ...GroupInput.parameters,
   ...PartsInput.parameters

@@ -27,6 +27,7 @@ import {
 } from "../../http/Route.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as FeedInput from "../feeds/FeedInput.ts"
 import * as FormatInput from "../formatting/FormatInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
@@ -53,6 +54,7 @@ interface Needs
   extends
     ClipsInPosts.Needs,
     Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
+    FeedInput.Needs,
     GroupInput.Needs,
     PostChanges.Needs,
     QuoteInput.Needs
@@ -117,7 +119,8 @@ const create = (deps: Needs) =>
       const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)
       const audience = Audience.from(quoting.visibility, placed.group !== undefined)
       const replying = yield* ReplyInput.ofNew(deps, input, audience, parent !== undefined)
-      const looked = { ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
+      const feeds = yield* FeedInput.partsOf(deps, request.identity, input, quoting.visibility)
+      const looked = { ...feeds, ...formatParts, ...quoting.parts, ...replying, ...placed.parts, externalId }
       const parts = yield* PartsInput.blobOf(input, looked)
       yield* QuoteInput.checkMentions(quoting, placed.mentions)
       const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
@@ -178,7 +181,7 @@ const edit = (deps: Needs) =>
     Effect.gen(function*() {
       const id = yield* Input.postId(request.params[0]!)
       const input = yield* StatusInput.decodeStatus(request.fields)
-      const post = yield* editPost(deps, me, id, input)
+      const post = yield* editPost(deps, me, id, input, request.identity)
       if ("status" in post) return post
       PostChanges.edited(deps, id)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))
@@ -215,6 +218,7 @@ const fields = {
   language: "A code such as `en`",
   media_ids: "Uploads from `POST /api/v2/media`",
   allowed_mentions: "If the text mentions other accounts than these, the post is refused",
+  feeds: "Names of the app's feeds, for a public post. An edit keeps, replaces or (with null) removes them",
   poll: "A post cannot have both a poll and attachments",
   activity_type: `What the post stands for in its app, such as \`run\`: ${ActivityTypes.rule}`,
   custom:

@@ -19,6 +19,8 @@ export interface Client {
   readonly connection?: Duplex | undefined
   readonly account: Account
   readonly tokenHash: string
+  /** The app whose key or signed token opened it. */
+  readonly app?: bigint | undefined
   /** Set if its token can expire. */
   readonly hasEnded?: (() => boolean) | undefined
   /** Scopes that streams need, as far as the token has them. */

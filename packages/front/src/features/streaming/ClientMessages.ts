@@ -1,5 +1,6 @@
 /** Handles messages from clients on an open stream, which start and stop streams. */
 import { Exit, Schema } from "effect"
+import * as FeedInput from "../feeds/FeedInput.ts"
 import { answer, type Client, countMessage } from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as StreamNames from "./StreamNames.ts"
@@ -13,6 +14,7 @@ const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Struct({
   stream: Schema.String,
   tag: Schema.optionalKey(Schema.NullOr(Schema.String)),
   list: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.String, Schema.Int]))),
+  feed: Schema.optionalKey(Schema.NullOr(Schema.String)),
   group: Schema.optionalKey(Schema.NullOr(Schema.String)),
   posts: Schema.optionalKey(Schema.String)
 })))
@@ -36,14 +38,17 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   const bufferMax = clients.limits.socketBufferMax
   const message = decode(data)
   if (!Exit.isSuccess(message)) return answer(client, Frames.error("The message is invalid"), bufferMax)
-  const { group, list, posts, stream, tag, type } = message.value
-  const key = StreamNames.parse(stream, {
+  const { feed, group, list, posts, stream, tag, type } = message.value
+  const parsed = StreamNames.parse(stream, {
     tag: tag ?? undefined,
     list: list?.toString(),
     group: group ?? undefined,
+    feed: feed ?? undefined,
     posts
   })
-  if (key === undefined) return answer(client, Frames.error("Unknown stream type"), bufferMax)
+  if (parsed === undefined) return answer(client, Frames.error("Unknown stream type"), bufferMax)
+  const key = StreamNames.forApp(parsed, client.app)
+  if (key === undefined) return answer(client, Frames.error(FeedInput.onlyForApps), bufferMax)
   if (type === "unsubscribe") return Subscriptions.remove(clients.subscriptions, client, key)
   if (
     (StreamNames.listOf(key) ?? StreamNames.groupOf(key) ?? StreamNames.postsOf(key)) !== undefined &&

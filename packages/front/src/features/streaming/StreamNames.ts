@@ -1,8 +1,9 @@
 /**
  * Names and keys of streams. The key of a stream is its name in the client API. Keys of hashtag streams also have the
  * tag: `hashtag:#cats`. Those of list streams and group streams have an id: `list:12`. Those of reactions have the ids
- * of their posts: `reactions:12,34`.
+ * of their posts: `reactions:12,34`. Those of feeds have their tag, after `forApp`: `feed:F12:recipe:42`.
  */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
@@ -28,6 +29,7 @@ const shared: ReadonlyMap<string, string> = new Map([
   ["hashtag:local", "read:statuses"],
   ["list", "read:statuses"],
   ["group", "read:statuses"],
+  ["feed", "read:statuses"],
   ["reactions", "read:statuses"]
 ])
 
@@ -44,10 +46,12 @@ export interface Parameters {
   readonly group?: string | undefined
   /** Ids, separated by commas. */
   readonly posts?: string | undefined
+  readonly feed?: string | undefined
 }
 
 const listPrefix = "list:"
 const groupPrefix = "group:"
+const feedPrefix = "feed:"
 const reactionsPrefix = "reactions:"
 
 const areIds = (text: string): boolean => {
@@ -61,7 +65,8 @@ export const all: ReadonlyArray<string> = [...personal.keys(), ...shared.keys()]
 export const isKnown = (name: string): boolean => personal.has(name) || shared.has(name)
 
 /** Returns the key of a stream; undefined if the name is unknown, or its parameter is missing or invalid. */
-export const parse = (name: string, { group, list, posts = "", tag }: Parameters): string | undefined => {
+export const parse = (name: string, { feed = "", group, list, posts = "", tag }: Parameters): string | undefined => {
+  if (name === "feed") return Feeds.isName(feed) ? feedPrefix + feed : undefined
   if (name === "reactions") return areIds(posts) ? reactionsPrefix + posts : undefined
   if (name === "list" || name === "group") {
     const id = Snowflake.parse((name === "list" ? list : group) ?? "")
@@ -71,6 +76,12 @@ export const parse = (name: string, { group, list, posts = "", tag }: Parameters
     return tag === undefined || tag === "" || tag.length > tagMax ? undefined : `${name}:#${TextTokens.tagKeyOf(tag)}`
   }
   return personal.has(name) || shared.has(name) ? name : undefined
+}
+
+/** Completes a parsed key with the caller's app. Undefined for a feed if the caller has none. */
+export const forApp = (key: string, app: bigint | undefined): string | undefined => {
+  if (!key.startsWith(feedPrefix)) return key
+  return app === undefined ? undefined : feedPrefix + Feeds.tagOf(app, key.slice(feedPrefix.length))
 }
 
 /** Returns the list of a list stream; undefined for other streams. */
@@ -93,6 +104,7 @@ const nameOf = (key: string): string => {
   if (key.startsWith(reactionsPrefix)) return "reactions"
   if (key.startsWith(groupPrefix)) return "group"
   if (key.startsWith(listPrefix)) return "list"
+  if (key.startsWith(feedPrefix)) return "feed"
   for (const name of tagged) if (key.startsWith(`${name}:#`)) return name
   return key
 }
@@ -111,9 +123,11 @@ export const isOnlyMedia = (key: string): boolean => key.endsWith(onlyMedia) && 
  * has pictures. Local streams show posts of this datacenter, and remote streams those of other datacenters.
  */
 export const ofPublicTimeline = (timeline: string, isRemote: boolean): ReadonlyArray<string> => {
-  if (timeline === PublicTimelines.publicTimeline) {
+  const tag = PublicTimelines.tagOf(timeline)
+  if (tag === undefined) {
     return ["public", isRemote ? "public:remote" : "public:local"].flatMap((name) => [name, name + onlyMedia])
   }
+  if (Feeds.isTag(tag)) return [feedPrefix + tag]
   return isRemote ? [`hashtag:${timeline}`] : [`hashtag:${timeline}`, `hashtag:local:${timeline}`]
 }
 
@@ -127,6 +141,7 @@ export const scopeOf = (key: string): string => {
 export const wireName = (key: string): ReadonlyArray<string> => {
   const name = nameOf(key)
   if (name === "list" || name === "group") return [name, key.slice(name.length + 1)]
+  if (name === "feed") return [name, ...Feeds.namesOf([key.slice(feedPrefix.length)])]
   return name === key ? [key] : [name, key.slice(name.length + 2)]
 }
 

@@ -26,6 +26,7 @@ const sentences = {
   group: "The id of the group",
   posts:
     `At most ${watchedMax} ids, separated by commas. \`status.reactions\` has the \`status_id\`, \`favourites_count\` and \`reactions\` of one`,
+  feed: "The name of a feed of the caller's app",
   tag: "The hashtag, without `#`"
 }
 
@@ -34,7 +35,7 @@ const parameterOf = (name: string): keyof typeof sentences | undefined => {
   if (StreamNames.withOnlyMedia(name) !== name) return "only_media"
   if (name === "reactions") return "posts"
   if (name.startsWith("hashtag")) return "tag"
-  return name === "list" || name === "group" ? name : undefined
+  return name === "list" || name === "group" || name === "feed" ? name : undefined
 }
 
 const ofStream = (name: string): Operation => {

@@ -1,11 +1,12 @@
 /** Checks requests that open a stream, as a WebSocket or as server-sent events: path, token and stream name. */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import type { OwnKind } from "@rookery/domain/internal/notifications/Notification"
 import { watchedMax } from "@rookery/domain/internal/reactions/Reactions"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http"
 import { tokenOf } from "../../http/Authorize.ts"
-import { type ApiError, badRequest, bodyOf, notFound, unauthorized, unavailable } from "../../http/Errors.ts"
+import { type ApiError, badRequest, bodyOf, forbidden, notFound, unauthorized, unavailable } from "../../http/Errors.ts"
 import * as Fields from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import { type Access, person } from "../../http/Route.ts"
@@ -14,6 +15,7 @@ import * as RequestId from "../../http/telemetry/RequestId.ts"
 import * as RequestLog from "../../http/telemetry/RequestLog.ts"
 import type { Identity } from "../auth/Identity.ts"
 import * as Scopes from "../auth/Scopes.ts"
+import * as FeedInput from "../feeds/FeedInput.ts"
 import type { ListStreams } from "../lists/ListStreams.ts"
 import * as OwnKinds from "../notifications/OwnKinds.ts"
 import * as StreamNames from "./StreamNames.ts"
@@ -77,7 +79,7 @@ export const identify = (
   )
 }
 
-export const readQuery = Input.tokens("stream", "only_media", "list", "group", "posts", "tag")
+export const readQuery = Input.tokens("stream", "only_media", "list", "group", "posts", "tag", "feed")
 
 const unlessEmpty = (text: string): string | undefined => text === "" ? undefined : text
 
@@ -103,12 +105,13 @@ export const admit = (
     const address = addressOf(request)
     if (address.path !== root && !address.path.startsWith(`${root}/`)) return Effect.fail(notFound("Not found"))
     const name = namedIn(address)
-    const { group, list, posts, tag } = readQuery(address.fields)
+    const { feed, group, list, posts, tag } = readQuery(address.fields)
     const stream = name === undefined
       ? undefined
-      : StreamNames.parse(name, { tag: unlessEmpty(tag), list: unlessEmpty(list), group, posts })
+      : StreamNames.parse(name, { tag: unlessEmpty(tag), list: unlessEmpty(list), group, posts, feed })
     if (name !== undefined && stream === undefined) {
       if (name === "reactions") return Effect.fail(badRequest(`posts must be at most ${watchedMax} ids with commas`))
+      if (name === "feed") return Effect.fail(badRequest(`The name of a feed ${Feeds.nameRule}`))
       if (StreamNames.isKnown(name)) {
         return Effect.fail(badRequest(`Missing ${name === "list" || name === "group" ? `${name} id` : "tag name"}`))
       }
@@ -117,7 +120,12 @@ export const admit = (
     const access = stream === undefined ? anyStream : person(StreamNames.scopeOf(stream))
     return identify(authorize, request, address.fields, access).pipe(
       Effect.tap((identity) => stream === undefined ? Effect.void : lists.check(identity.account!, stream)),
-      Effect.map((identity) => ({ identity, stream, ownKinds: OwnKinds.namedIn(address.fields) }))
+      Effect.flatMap((identity) => {
+        const key = stream && StreamNames.forApp(stream, identity.key?.app.id)
+        return stream !== undefined && key === undefined
+          ? Effect.fail(forbidden(FeedInput.onlyForApps))
+          : Effect.succeed({ identity, stream: key, ownKinds: OwnKinds.namedIn(address.fields) })
+      })
     )
   })
 

@@ -57,6 +57,7 @@ export const enter = (
     connection,
     account: person.account,
     tokenHash: identity.tokenHash,
+    app: identity.key?.app.id,
     hasEnded: identity.hasEnded,
     ...StreamRequest.permissionsOf(identity),
     ownKinds,

@@ -1,4 +1,5 @@
 /** Explains why a post is in a person's home timeline, or why it is not. */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import * as Filters from "@rookery/domain/internal/filters/Filters"
 import type { HidingRule } from "@rookery/domain/internal/posts/VisibilityRules"
 import * as TerminalText from "@rookery/domain/internal/text/TerminalText"
@@ -10,9 +11,10 @@ import type { SkeletonRead } from "../../read/Reader.ts"
 import * as Rules from "../../read/Rules.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostFilters from "../filters/PostFilters.ts"
+import { followedFeedOf } from "../hashtags/ByTag.ts"
 
 /** Why the timeline has a post. */
-type Source = "own" | "followed_account" | "followed_hashtag" | "group"
+type Source = "own" | "followed_account" | "followed_hashtag" | "followed_feed" | "group"
 
 export type Reason =
   | Source
@@ -35,6 +37,8 @@ export interface Explanation {
   readonly author?: Hydrated["author"]["row"]
   /** The followed hashtag that brings the post. */
   readonly hashtag?: string
+  /** The name of the followed feed that brings the post. */
+  readonly feed?: string
   /** The title of the filter that hides the post. */
   readonly filter?: string
 }
@@ -45,13 +49,15 @@ const sourceOf = (
   viewpoint: Rules.Viewpoint,
   me: Account,
   item: Hydrated
-): Pick<Explanation, "hashtag"> & { readonly reason: Source } | undefined => {
+): Pick<Explanation, "feed" | "hashtag"> & { readonly reason: Source } | undefined => {
   const author = item.author.row.id
   if (author === me.id) return { reason: "own" }
   if (item.group !== undefined) return { reason: "group" }
   if (viewpoint.readsRepliesTo(author)) return { reason: "followed_account" }
   const hashtag = Rules.followedTagOf(viewpoint.blocksAndMutes, item)
-  return hashtag === undefined ? undefined : { reason: "followed_hashtag", hashtag }
+  if (hashtag !== undefined) return { reason: "followed_hashtag", hashtag }
+  const feed = Feeds.ofTag(followedFeedOf(viewpoint.blocksAndMutes, item) ?? "")
+  return feed && { reason: "followed_feed", feed: feed.name }
 }
 
 const filterOn = ({ blocksAndMutes: { filters } }: Rules.Viewpoint, me: Account, item: Hydrated): string | undefined =>
@@ -89,12 +95,13 @@ export const explain = <E>(
   })
 
 /** Returns one sentence in English. `reader` and `author` are names. */
-export const sentenceOf = ({ author, filter, hashtag, reason }: Explanation, reader: string): string => {
+export const sentenceOf = ({ author, feed, filter, hashtag, reason }: Explanation, reader: string): string => {
   const by = author === undefined ? "somebody" : `@${author.username}`
   const sentences: Readonly<Record<Reason, string>> = {
     own: `${reader} wrote or reposted it`,
     followed_account: `${reader} follows ${by}, who wrote or reposted it`,
     followed_hashtag: `${reader} follows the hashtag #${hashtag}`,
+    followed_feed: `${reader} follows the feed ${feed}`,
     group: `${reader} is in its group`,
     group_suspended: "its group is suspended",
     not_member: `${reader} is not in its group`,

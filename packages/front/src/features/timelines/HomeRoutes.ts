@@ -51,7 +51,7 @@ const explain = (deps: Needs) =>
       const { status_id: id } = yield* decodeExplain(request.fields)
       // Nobody learns here that a post exists which they may not see.
       yield* deps.reader.one(me, id)
-      const { author, filter, hashtag, isShown, reason } = yield* HomeExplanation.explain(
+      const { author, feed, filter, hashtag, isShown, reason } = yield* HomeExplanation.explain(
         deps,
         me,
         id,
@@ -62,6 +62,7 @@ const explain = (deps: Needs) =>
         reason,
         account: author === undefined ? null : AccountJson.entity(author, deps.settings),
         hashtag: hashtag ?? null,
+        feed,
         filter: filter ?? null
       })
     }))

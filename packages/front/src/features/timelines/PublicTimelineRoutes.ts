@@ -1,4 +1,5 @@
-/** The public timeline, hashtag timelines, and hashtags. */
+/** The public timeline, hashtag timelines, the posts of apps' feeds, and hashtags. */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import * as Letters from "@rookery/domain/internal/text/Letters"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
@@ -20,6 +21,7 @@ import type { OpenTimeline } from "../../read/Discovery.ts"
 import type { Page, SkeletonRead, Timeline } from "../../read/Reader.ts"
 import { isPromoted } from "../../read/Rules.ts"
 import * as ActivityFilter from "../activities/ActivityFilter.ts"
+import * as FeedInput from "../feeds/FeedInput.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { addressOf, tagList, tagNamed, viewerOf } from "../RouteSteps.ts"
@@ -54,6 +56,10 @@ const decodeTag = Input.decoder(Schema.Struct({
   remote: Schema.optionalKey(Input.Flag),
   only_media: Schema.optionalKey(Input.Flag)
 }))
+
+const decodeFeed = Input.decoder(
+  Schema.Struct({ ...ActivityFilter.Paging, only_media: Schema.optionalKey(Input.Flag) })
+)
 
 interface TimelineFilter {
   readonly local?: boolean
@@ -150,6 +156,26 @@ const hashtagTimeline = (deps: Needs) =>
       return yield* answer(deps, request, page)
     }))
 
+const feedTimeline = (deps: Needs) =>
+  route("GET", "/api/x/feeds/:name/statuses", optional("read:statuses"), (request) =>
+    Effect.gen(function*() {
+      const tag = yield* FeedInput.tagIn(request)
+      const input = yield* decodeFeed(request.fields)
+      const page = yield* deps.reader.readPage({
+        viewer: viewerOf(request),
+        context: "offered",
+        ...filtered(
+          deps,
+          { _tag: "Tags", any: [tag], all: [], none: [] },
+          input,
+          idsOf(deps, PublicTimelines.ofTag(tag))
+        ),
+        // The timeline in memory may contain a post that left the feed in an edit.
+        belongs: (item) => isPromoted(item) && Feeds.tagsOf(item.rendered.post).includes(tag)
+      }, ActivityFilter.queryOf(input))
+      return yield* answer(deps, request, page)
+    }))
+
 const one = (deps: Needs) => route("GET", "/api/v1/tags/:name", optional("read"), (request) =>
   Effect.gen(function*() {
     const name = yield* tagNamed(request.params[0]!)
@@ -176,6 +202,12 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
       none: "No posts with one of these"
     },
     answer: Output.partial(Output.paged(PostSchemas.Status))
+  }),
+  documented(feedTimeline(deps), {
+    summary: "The posts in a feed of my app, newest first. A server key can also read them without an account",
+    input: decodeFeed,
+    answer: Output.partial(Output.paged(PostSchemas.Status)),
+    errors: { 403: FeedInput.onlyForApps }
   }),
   documented(one(deps), { summary: "One hashtag", answer: Output.partial(HashtagSchemas.Tag) })
 ]

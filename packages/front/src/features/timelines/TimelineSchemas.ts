@@ -19,6 +19,7 @@ export const HomeExplanation = entity(
     reason: about(Text, "Such as `followed_account`, `muted` or `reply_to_stranger`"),
     account: about(orNull(AccountSchemas.Account), "Who wrote or reposted it"),
     hashtag: about(orNull(Text), "The followed hashtag that brings it"),
+    feed: about(optional(Text), "The followed feed that brings it"),
     filter: about(orNull(Text), "The title of the filter that hides it")
   })
 )

@@ -50,6 +50,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     ["lists.csv", "the members of your lists", DownloadTables.listMembers(sources)],
     ["lists.json", "your lists and their settings", DownloadDocuments.answer(sources, "/api/v1/lists")],
     ["followed_hashtags.json", "hashtags you follow", DownloadDocuments.followedHashtags(sources)],
+    ["followed_feeds.json", "feeds you follow in an app", DownloadDocuments.followedFeeds(sources)],
     [
       "featured_hashtags.json",
       "hashtags featured on your profile",

@@ -102,6 +102,8 @@ const listAt = (address: string) =>
     for await (const page of pagesOf<object>(read, address)) yield itemsOf(page)
   })
 
+export const followedFeeds = listAt("/api/x/followed_feeds")
+
 export const sanctions = listAt("/api/x/sanctions?limit=40")
 
 export const invitations = listAt("/api/x/invitations")

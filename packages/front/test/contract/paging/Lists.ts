@@ -1,6 +1,7 @@
 /** Every list of the API, each with at least five items. */
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Apps from "../../fixtures/Apps.ts"
 import type { Client, Someone } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
@@ -51,8 +52,21 @@ const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
 })
 
 /** Call it last: afterwards, new accounts need approval. */
+const ofFeeds = Effect.fnUntraced(function*(client, owner) {
+  const cook = yield* (yield* Apps.add(client, owner, "Recipes")).person("cook")
+  for (const n of five) {
+    yield* client.ok("POST", `/api/x/feeds/recipe:${n}/follow`, cook)
+    yield* client.post(cook, `Soup ${n}`, { feeds: ["soups"] })
+  }
+  return {
+    "GET /api/x/followed_feeds": { path: "/api/x/followed_feeds", token: cook.token },
+    "GET /api/x/feeds/:name/statuses": { path: "/api/x/feeds/soups/statuses", token: cook.token }
+  }
+})
+
 const ofOwner = Effect.fnUntraced(function*(client) {
   const { token } = yield* Staff.member(client, yield* SqlClient.SqlClient, "olga", "owner")
+  const feeds = yield* ofFeeds(client, { token })
   const hook = yield* Receivers.hook(client, { token }, ["status.created"])
   const app = yield* client.appToken()
   yield* client.ok("PATCH", "/api/x/admin/settings", { token, json: { sign_up: "approval" } })
@@ -62,11 +76,12 @@ const ofOwner = Effect.fnUntraced(function*(client) {
     const json = { username: `new${n}`, email: `new${n}@example.org`, password: "a long password", agreement: true }
     yield* client.ok("POST", "/api/v1/accounts", { token: app, json: { ...json, locale: "en", reason: "to walk" } })
   }
-  return Object.fromEntries(
+  const own = Object.fromEntries(
     ["invitations", "admin/invitations", "admin/applications", "admin/webhooks/:id/deliveries"].map((
       path
     ) => [`GET /api/x/${path}`, { path: `/api/x/${path.replace(":id", hook.id)}`, token }])
   )
+  return { ...feeds, ...own }
 })
 
 /** Fills all lists. Returns them by the name of their operation. */

@@ -22,7 +22,7 @@ const scopeOf = ({ access }: Operation) => access.kind === "open" ? undefined : 
 /** No record has the id 7, so a call that is allowed changes little. A stream never ends, so it is not read. */
 const send = ({ base }: Client, { method, pattern }: Operation, token: string) =>
   Effect.promise(async () => {
-    const url = `${base}${pattern.replaceAll(/:\w+/g, "7")}?tag=tea&list=7&group=7`
+    const url = `${base}${pattern.replaceAll(/:\w+/g, "7")}?tag=tea&list=7&group=7&feed=7`
     const response = await fetch(url, { method, headers: { authorization: `Bearer ${token}` } })
     const isStream = response.headers.get("content-type")?.startsWith("text/event-stream") === true
     if (isStream) await response.body!.cancel()

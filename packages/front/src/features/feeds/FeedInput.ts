@@ -1,0 +1,62 @@
+/** Reads the names of feeds from requests. They mean feeds of the app whose key or signed token made the request. */
+import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
+import type * as Parts from "@rookery/domain/internal/posts/Parts"
+import type { Visibility } from "@rookery/domain/internal/posts/Post"
+import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect, Result, type Schema } from "effect"
+import { type ApiError, forbidden } from "../../http/Errors.ts"
+import { refuse } from "../../http/input/Checks.ts"
+import * as Input from "../../http/input/Input.ts"
+import type { Request } from "../../http/Route.ts"
+import type { Identity } from "../auth/Identity.ts"
+
+export interface Needs {
+  /** Programs of earlier releases pass none, and cannot start to use feeds. */
+  readonly featureLevels?: Pick<FeatureLevelStore["Service"], "allEverywhere">
+}
+
+/** The field of a post. In a form, an empty text stands for no feeds. */
+export const parameters = { feeds: Input.maybe(Input.listOf(Input.shortText(Apps.externalIdMax), Feeds.perPostMax)) }
+
+export const onlyForApps = "Feeds belong to apps. Use a server key or a signed token"
+
+const appOf = (identity: Identity | undefined): Effect.Effect<bigint, ApiError> =>
+  identity?.key === undefined ? Effect.fail(forbidden(onlyForApps)) : Effect.succeed(identity.key.app.id)
+
+/** Returns the tag of the feed in the path. */
+export const tagIn = ({ identity, params: [name = ""] }: Request): Effect.Effect<string, ApiError> =>
+  Effect.flatMap(
+    appOf(identity),
+    (app) =>
+      Feeds.isName(name) ? Effect.succeed(Feeds.tagOf(app, name)) : refuse(`The name of a feed ${Feeds.nameRule}`)
+  )
+
+/** Earlier processes would drop a post's feeds when they publish, edit or index it, and list feeds as hashtags. */
+export const requireLevel = ({ featureLevels }: Needs): Effect.Effect<void, ApiError | StoreError> =>
+  Effect.flatMap(
+    featureLevels?.allEverywhere("feeds") ?? Effect.succeed(false),
+    (isAllowed) =>
+      isAllowed
+        ? Effect.void
+        : refuse("Feeds work only when every process of every datacenter runs version 0.5 or later")
+  )
+
+const unchanged = Effect.succeed({})
+
+/** Returns the change of the parts of a new or edited post. `visibility` is the one that is stored. */
+export const partsOf = (
+  deps: Needs,
+  identity: Identity | undefined,
+  { feeds }: Schema.Struct.Type<typeof parameters>,
+  visibility: Visibility
+): Effect.Effect<Parts.Changes, ApiError | StoreError> =>
+  feeds === undefined ? unchanged : Effect.gen(function*() {
+    const names = Input.asList<string>(feeds ?? []).filter((name) => name !== "")
+    if (names.length === 0) return { feeds: null }
+    const part = Feeds.partOf(yield* appOf(identity), names, visibility)
+    if (Result.isFailure(part)) return yield* refuse(part.failure)
+    yield* requireLevel(deps)
+    return { feeds: part.success }
+  })
