@@ -1,6 +1,8 @@
 /** Tests an app that spreads its accounts over three cells. `ROOKERY_FIRST_USES` sets the size of its crowd. */
 import { assert, inject, it } from "@effect/vitest"
 import * as Webhooks from "@rookery/cluster/internal/admin/Webhooks"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Archive from "@rookery/store/internal/archive/Archive"
 import { checkCounters } from "@rookery/store/internal/db/CounterRepair"
 import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookReceiver"
 import { Effect, References, Schedule, Stream } from "effect"
@@ -244,7 +246,10 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
 })
 
 /** "ann" is in the west, "bob" in the south, and the posts of the cooks are imported into all cells. */
-const ownIds = Effect.fnUntraced(function*({ app, as, clients, network }: Site) {
+const ownIds = Effect.fnUntraced(function*({ all: cells, app, as, clients, network }: Site) {
+  const archiving = cells[1]!.run(Archive.step(Snowflake.floorAt(Date.now())))
+  yield* Effect.repeat(archiving, { until: ({ did }) => did === "idle", schedule: Schedule.spaced(20), times: 500 })
+  assert.isNotEmpty(yield* query(cells[1]!, "SELECT FROM past_chunks"))
   const [east, west, south] = clients
   const [server, many] = [{ token: app.server.secret }, "/api/x/app/statuses"]
   const publish = (author: string, json: object) => east!.ok("POST", "/api/v1/statuses", { ...as(author), json })
@@ -272,6 +277,10 @@ const ownIds = Effect.fnUntraced(function*({ app, as, clients, network }: Site) 
   )
   const runs = south!.ok("GET", "/api/v1/timelines/public?activity_type=run", as("bob"))
   yield* until("the south has the merge", runs, (all) => all.length === 1 && all[0].custom.stars === 4)
+
+  yield* south!.ok("PATCH", `${Apps.accountsPath}/ann/custom`, { ...server, json: { custom: { team: "Red" } } })
+  const profile = south!.ok("GET", "/api/v1/accounts/ext:ann", as("bob"))
+  yield* until("the south has the custom fields", profile, ({ custom }) => custom?.team === "Red")
 
   network.cut("east", "south")
   assert.deepStrictEqual(yield* codesOf("PATCH", "/custom", merges.slice(0, 2)), [200, 503])
