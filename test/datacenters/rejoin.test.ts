@@ -108,6 +108,8 @@ const untilLoss = Effect.gen(function*() {
     eve.post("to a deleted post of west", { replyTo: withdrawn }),
     eve.post("before the block", { replyTo: ofTroll, parts: PartsBlob.ofJson({ quote: String(ofBob) })! }),
     rude.post("before the suspension"),
+    rude.post("", { parts: PartsBlob.ofJson({ custom: '{"km":5}' })! }),
+    rude.post("", { parts: PartsBlob.ofJson({ quote: String(ofBob) })! }),
     rude.post("", { repostOf: ofTroll })
   ])
   const card = PartsBlob.ofJson({ card: { url: "https://site.test/" } })
@@ -208,7 +210,7 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
       Effect.map(Story, ({ summaries }) => {
         assert.deepInclude(summaries[0], {
           accountsDeleted: 2,
-          postsRecovered: 7,
+          postsRecovered: 9,
           postsLost: 1,
           postsDeleted: 2,
           editsRecovered: 1,

@@ -3,6 +3,7 @@
  * it is in their cache. Replication must be on, so that they learn the result.
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { visibilities } from "@rookery/domain/internal/posts/Post"
 import { AccountStore, usernameKey } from "@rookery/store/internal/accounts/AccountStore"
@@ -61,7 +62,7 @@ const publishAgain = Effect.fnUntraced(
   function*(sql: SqlClient.SqlClient, copy: ReplicatedPost, content: PostContent | undefined) {
     const { author, id, replyTo, repostOf } = copy
     const draft = { ...(yield* textOf(copy, content)), replyTo, repostOf, visibility: visibilities[copy.visibility]! }
-    if (draft.text === "" && repostOf === null) return false
+    if (draft.text === "" && repostOf === null && !Parts.replaceText(content?.parts)) return false
     const row = { id, author, draft, version: undefined, requestKey: `recovered ${id}`, claimMillis: 0 }
     if (!(yield* republish(sql, row, copy))) return false
     yield* references(sql, [copy], [])

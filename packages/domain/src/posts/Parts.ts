@@ -7,6 +7,7 @@ import { AccountId, PostId } from "../ids/Ids.ts"
 import * as Snowflake from "../ids/Snowflake.ts"
 import { Card } from "../links/Card.ts"
 import { ActivityType } from "./ActivityTypes.ts"
+import * as CustomFields from "./CustomFields.ts"
 import * as PartsBlob from "./PartsBlob.ts"
 
 /**
@@ -87,6 +88,12 @@ export const codecOf = <F extends Fields>(described: F): Codec<F> => {
 }
 
 export const { patchOf, read }: Codec<typeof fields> = codecOf(fields)
+
+/** Whether a post with these parts says something without text and attachments. */
+export const replaceText = (blob: PartsBlob.PartsBlob | undefined): boolean => {
+  const { custom, quote } = read(blob)
+  return quote !== undefined || CustomFields.hasAny(custom)
+}
 
 /** When a post was written, in milliseconds since 1970. */
 export const createdAt = (id: PostId, blob: PartsBlob.PartsBlob | undefined): number =>

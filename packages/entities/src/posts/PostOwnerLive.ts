@@ -57,6 +57,11 @@ const gone = new NotFound({ what: "post" })
 const staleEdit = new Refused({ reason: editedMeanwhile })
 const tooManyEdits = new Refused({ reason: `Validation failed: A post can be edited ${Limits.editsMax} times at most` })
 
+const blank = new Refused({ reason: "Validation failed: A post without text needs a custom field" })
+
+const isBlank = ({ media, text }: Post, parts: PartsBlob.PartsBlob | undefined): boolean =>
+  text.trim() === "" && media.length === 0 && !Parts.replaceText(parts)
+
 const withCustom = (post: Post, patch: PartsBlob.Patch, merge?: string): Result.Result<PartsBlob.Patch, string> =>
   merge === undefined
     ? Result.succeed(patch)
@@ -174,6 +179,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           if (post.repostOf !== null || post.absent === true) return yield* Effect.fail(gone)
           const parts = yield* partsAfter(post, patch, mergeCustom)
           if (parts === post.parts) return post
+          if (mergeCustom !== undefined && isBlank(post, parts)) return yield* Effect.fail(blank)
           if (basedOn !== undefined && basedOn !== post.version) return yield* Effect.fail(staleEdit)
           const written = yield* posts.setParts(id, post.version, parts)
           if (written !== undefined) yield* afterWrite("edit", written)

@@ -4,7 +4,7 @@ import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
-import { documented, personal, type Route } from "../../http/Route.ts"
+import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Feature } from "../Feature.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
@@ -29,7 +29,8 @@ const merge = (deps: Needs, levels: FeatureLevelStore["Service"]): Route =>
 
 export const make = (deps: Needs): Effect.Effect<Feature, never, FeatureLevelStore> =>
   Effect.map(FeatureLevelStore, (levels) => ({
-    routes: [documented(merge(deps, levels), {
+    // A merge reaches all followers and cells, like an edit.
+    routes: [documented(withRateClass("post", merge(deps, levels)), {
       summary: "Merge into the custom fields of my post. It is no edit and notifies nobody, but reaches open streams",
       input: CustomInput.decodeMerge,
       fields: { custom: CustomInput.aboutMerge },

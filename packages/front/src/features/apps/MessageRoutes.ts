@@ -11,6 +11,7 @@ import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request, Route } from "../../http/Route.ts"
+import * as CustomInput from "../activities/CustomInput.ts"
 import * as NotificationSchemas from "../notifications/NotificationSchemas.ts"
 import { found } from "../RouteSteps.ts"
 import { accountIn, forServer, idField, type Needs } from "./AppAccountRoutes.ts"
@@ -31,7 +32,7 @@ export const byIds = ({ apps }: Pick<Needs, "apps">, ids: ReadonlyArray<bigint>)
 const decode = Input.decoder(Schema.Struct({
   text: Input.orDigits(Input.Text),
   url: Input.maybe(Input.shortText(AppMessages.urlMax)),
-  custom: Input.maybe(Schema.Union([Schema.Record(Schema.String, Schema.Unknown), Schema.String])),
+  custom: Input.maybe(CustomInput.Custom),
   idempotency_key: Input.maybe(Input.orDigits(Schema.String))
 }))
 

@@ -40,8 +40,15 @@ export const addressesFor = (addresses: Addresses, viewer: Account | undefined, 
     : withTicket(addresses, ticketFor(addresses, group, viewer))
 }
 
-/** Cached posts have empty tickets. Only attachments have these keys, and no text has a bare quotation mark. */
+/** Cached posts have empty tickets. No text has a bare quotation mark. */
 const emptyTicket = /ticket=(?=","(?:preview|remote)_url":)/g
+
+/** Custom fields follow the attachments and may have the same keys. A ticket there would go to their author's URL. */
+const withTickets = (head: string, ticket: string): string => {
+  const customAt = head.indexOf(',"custom":')
+  const end = customAt === -1 ? head.length : customAt
+  return head.slice(0, end).replace(emptyTicket, `ticket=${ticket}`) + head.slice(end)
+}
 
 const hasFiles = (item: Hydrated): boolean => privateGroupOf(item) !== undefined && item.rendered.hasMedia === true
 
@@ -56,7 +63,7 @@ export const addTo = (others: ViewerStates, addresses: Addresses): ViewerStates 
           const { head, id } = item.rendered
           const state = states.get(id) ?? emptyState
           const ticket = ticketFor(addresses, privateGroupOf(item)!, viewer)
-          states.set(id, { ...state, head: (state.head ?? head).replace(emptyTicket, `ticket=${ticket}`) })
+          states.set(id, { ...state, head: withTickets(state.head ?? head, ticket) })
         }
         return states
       })

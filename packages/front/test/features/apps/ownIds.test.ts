@@ -77,6 +77,14 @@ it.live("an app's ids work wherever ours do, and for many posts at once", () =>
     const edited = yield* change("PUT", "", [{ ...names[0], status: "Walked" }, { ...names[1], author: 2, status: "" }])
     assert.deepNestedInclude(edited.body[0], { ...names[0], "code": 200, "status.content": "<p>Walked</p>" })
     assert.deepStrictEqual(edited.body[1], { ...names[1], code: 422, error: "Validation failed: Text can't be blank" })
+    const poll = { options: ["Yes", "No"], expires_in: 3_600 }
+    yield* post(ann, { status: "Again?", poll, external_id: "ask" })
+    const asked = { status: "**Again?**", poll, content_type: "text/markdown", reply_policy: "nobody" }
+    assert.deepNestedInclude((yield* change("PUT", "", [{ author: "user:1", external_id: "ask", ...asked }])).body[0], {
+      "status.content": "<p><strong>Again?</strong></p>",
+      "status.poll.options[1].title": "No",
+      "status.reply_policy": "nobody"
+    })
     const merged = yield* change("PATCH", "/custom", [
       { ...names[0], custom: { km: 5 } },
       { ...names[1], custom: { id: 2 ** 60 } },
@@ -123,6 +131,8 @@ it.live("an activity needs no text, and merges into its custom fields all apply 
     assert.strictEqual((yield* merge({ a: 1 }, bob)).status, 404)
     assert.strictEqual((yield* merge({ a: 1 }, bob, repost.id)).status, 404)
     assert.strictEqual((yield* merge([1])).status, 422)
+    const lone = yield* post(ann, { custom: { km: 1 } })
+    assert.include((yield* merge({ km: null }, ann, lone.id)).body.error, "needs a custom field")
 
     const edit = (json: object) => client.call("PUT", pathOf(run.id), { ...ann, json })
     assert.deepInclude((yield* edit({ activity_type: "walk" })).body, { activity_type: "walk", custom: body.custom })

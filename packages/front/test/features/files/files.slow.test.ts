@@ -142,8 +142,11 @@ it.live("a file needs a signed address unless everybody may read its post", () =
     const group = yield* Groups.make(client, ann, "class")
     yield* group.add(bob)
     const sheet = yield* attach(client, ann)
-    const { id } = yield* client.post(ann, "Homework", { group_id: group.id, media_ids: [sheet.id] })
-    const bobs = urlIn(yield* client.ok("GET", `/api/v1/statuses/${id}`, bob))
+    const custom = { url: "https://ann.example/?ticket=", preview_url: "" }
+    const { id } = yield* client.post(ann, "Homework", { group_id: group.id, media_ids: [sheet.id], custom })
+    const homework = yield* client.ok("GET", `/api/v1/statuses/${id}`, bob)
+    assert.deepStrictEqual(homework.custom, custom, "the reader's ticket goes only into the URLs of attachments")
+    const bobs = urlIn(homework)
     const tries = yield* Effect.forEach([bobs, bare(bobs), sheet.url], (url) => statusAt(client, url))
     assert.deepStrictEqual(tries, [200, 404, 404])
     yield* group.ok(bob, "POST", "/leave")

@@ -11,8 +11,11 @@ import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route, route, token } from "../../../http/Route.ts"
 import * as CustomInput from "../../activities/CustomInput.ts"
+import * as FormatInput from "../../formatting/FormatInput.ts"
+import { PollInput } from "../../polls/PollInput.ts"
 import * as PartsInput from "../../posts/PartsInput.ts"
 import * as PostSchemas from "../../posts/PostSchemas.ts"
+import * as ReplyInput from "../../replies/ReplyInput.ts"
 import { byServerKey, statusesPath } from "../AppAccess.ts"
 import { type Action, type AppPosts, foundMax, type Outcome, outcomeOf } from "./AppPosts.ts"
 
@@ -125,6 +128,9 @@ const batches: ReadonlyArray<Batch & { readonly action: Action }> = [{
     spoiler_text: Input.maybe(Input.Text),
     sensitive: Input.maybe(Input.Flag),
     language: Input.maybe(Input.Text),
+    poll: PollInput,
+    ...FormatInput.parameters,
+    ...ReplyInput.parameters,
     custom: PartsInput.parameters.custom,
     activity_type: PartsInput.parameters.activity_type
   })
