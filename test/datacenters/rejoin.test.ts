@@ -265,7 +265,7 @@ layer(Layer.effect(Story, story), { excludeTestServices: true, timeout: 200_000 
       Effect.fnUntraced(function*() {
         const { deployment, ofBob } = yield* Story
         for (const at of deployment.all) {
-          assert.deepInclude(yield* postAt(at, ofBob), { quotes: 1 })
+          assert.deepInclude(yield* postAt(at, ofBob), { quotes: 2 })
           assert.deepEqual(yield* query(at, "SELECT host FROM post_links"), [{ host: "site.test" }])
           assert.isEmpty(yield* query(at, "SELECT FROM replicated_rows WHERE table_name IN ('quotes', 'post_links')"))
         }

@@ -32,6 +32,8 @@ export interface Identity {
   readonly isLimited: boolean
   /** Set for a server key, and for a token that was signed with a key. */
   readonly key?: Key
+  /** In place of `key`, for one change of an app's batch: the app's id. */
+  readonly batchOf?: bigint
   /** Whether such a token has expired since, or its key was revoked. */
   readonly hasEnded?: () => boolean
 }

@@ -22,8 +22,10 @@ export const parameters = { feeds: Input.maybe(Input.listOf(Input.shortText(Apps
 
 export const onlyForApps = "Feeds belong to apps. Use a server key or a signed token"
 
-const appOf = (identity: Identity | undefined): Effect.Effect<bigint, ApiError> =>
-  identity?.key === undefined ? Effect.fail(forbidden(onlyForApps)) : Effect.succeed(identity.key.app.id)
+const appOf = (identity: Identity | undefined): Effect.Effect<bigint, ApiError> => {
+  const app = identity?.key?.app.id ?? identity?.batchOf
+  return app === undefined ? Effect.fail(forbidden(onlyForApps)) : Effect.succeed(app)
+}
 
 /** Returns the tag of the feed in the path. */
 export const tagIn = ({ identity, params: [name = ""] }: Request): Effect.Effect<string, ApiError> =>

@@ -11,6 +11,7 @@ import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route, route, token } from "../../../http/Route.ts"
 import * as CustomInput from "../../activities/CustomInput.ts"
+import * as FeedInput from "../../feeds/FeedInput.ts"
 import * as FormatInput from "../../formatting/FormatInput.ts"
 import { PollInput } from "../../polls/PollInput.ts"
 import * as PartsInput from "../../posts/PartsInput.ts"
@@ -129,6 +130,7 @@ const batches: ReadonlyArray<Batch & { readonly action: Action }> = [{
     sensitive: Input.maybe(Input.Flag),
     language: Input.maybe(Input.Text),
     poll: PollInput,
+    ...FeedInput.parameters,
     ...FormatInput.parameters,
     ...ReplyInput.parameters,
     custom: PartsInput.parameters.custom,

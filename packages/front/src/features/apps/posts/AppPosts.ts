@@ -77,7 +77,7 @@ const cellAway = unavailable("The cell of this post cannot be reached at the mom
 
 export const outcomeOf = ({ error, status }: ApiError): Outcome => ({ status, body: JSON.stringify({ error }) })
 
-const requestOf = ({ method, pattern }: Route, account: Account, { id, input }: Act): Request => ({
+const requestOf = ({ method, pattern }: Route, account: Account, { app, id, input }: Act): Request => ({
   method,
   path: pattern.replace(":id", String(id)),
   rawQuery: "",
@@ -87,7 +87,7 @@ const requestOf = ({ method, pattern }: Route, account: Account, { id, input }: 
   isGone: () => false,
   fields: JSON.parse(input),
   files: new Map(),
-  identity: { tokenHash: "", appId: 0n, scopes: new Set(), account, suspended: false, isLimited: false }
+  identity: { tokenHash: "", appId: 0n, scopes: new Set(), account, suspended: false, isLimited: false, batchOf: app }
 })
 
 export const make = (deps: Needs, routes: ReadonlyArray<Route>): Effect.Effect<AppPosts, never, Scope.Scope> =>
