@@ -52,7 +52,11 @@ it.live(
         video: (post) => post.media_attachments[0]?.type === "video",
         quote: (post) => post.quote?.state === "accepted",
         card: (post) => post.card?.image?.startsWith(url),
-        emoji: (post) => post.emojis.length > 0
+        emoji: (post) => post.emojis.length > 0,
+        file: (post) => post.media_attachments[0]?.type === "unknown",
+        formatting: (post) => post.content.includes("<strong>"),
+        reactions: (post) => post.reactions?.length > 1,
+        replyPolicy: (post) => post.reply_policy === "followers"
       }
       for (const [kind, has] of Object.entries(kinds)) assert.isTrue(home.some(has), kind)
       for (

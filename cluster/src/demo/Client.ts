@@ -15,10 +15,10 @@ export type Call = <A = Answer>(method: string, path: string, token: string | un
 
 const requestMillisMax = 60_000
 
-export const formOf = (fields: Readonly<Record<string, string | Buffer | undefined>>): FormData => {
+export const formOf = (fields: Readonly<Record<string, string | Buffer | File | undefined>>): FormData => {
   const form = new FormData()
   for (const [name, value] of Object.entries(fields)) {
-    if (value !== undefined) form.set(name, typeof value === "string" ? value : new Blob([new Uint8Array(value)]))
+    if (value !== undefined) form.set(name, Buffer.isBuffer(value) ? new Blob([new Uint8Array(value)]) : value)
   }
   return form
 }

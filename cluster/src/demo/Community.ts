@@ -66,6 +66,10 @@ export interface Post {
   readonly language?: string
   readonly warning?: string
   readonly isDirect?: boolean
+  readonly isMarkdown?: boolean
+  readonly replyPolicy?: "followers" | "mentioned" | "nobody"
+  /** An attached text file. */
+  readonly file?: { readonly name: string; readonly text: string }
   readonly pictures?: ReadonlyArray<{ readonly scene: Scene; readonly description: string }>
   /** The description of the demo's video, if the post has it. */
   readonly video?: string
@@ -73,6 +77,8 @@ export interface Post {
   readonly poll?: Readonly<Record<string, ReadonlyArray<Name>>>
   /** How many people like it. By default a few. */
   readonly likes?: number
+  /** The emoji of the first likes. */
+  readonly reactions?: ReadonlyArray<string>
   readonly repostedBy?: ReadonlyArray<Name>
   readonly bookmarkedBy?: ReadonlyArray<Name>
   readonly replies?: ReadonlyArray<Post>

@@ -154,6 +154,7 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   [5.5, {
     by: "bea",
     text: "Swam through a sunrise this morning. Cannot feel my feet, do not need them. #river",
+    reactions: ["🥶", "🥶", "🥶", "🌅"],
     likes: 9
   }],
   [5, {
@@ -170,6 +171,7 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
   [4.5, {
     by: "alex",
     text: "Six weeks of this place, and I know more neighbours than after six years of nodding. Thank you all.",
+    reactions: ["❤️", "❤️", "❤️", "🎉", "🎉"],
     likes: 10
   }],
   [4, {
@@ -185,6 +187,27 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
       text: "@lena Anything but limes along the line, please. In autumn their leaves turn my rails to soap.",
       replies: [{ by: "lena", text: "@sam Noted: hornbeam. This is why I ask." }]
     }]
+  }],
+  [3.5, {
+    by: "ada",
+    isMarkdown: true,
+    text: [
+      "**Sunday's nest count**, in three rules:",
+      "",
+      "1. Count each tree *once*.",
+      "2. A heap of twigs is a nest only if somebody shouts at you from it.",
+      "3. Write `0` for an empty tree, or I will think that you skipped it.",
+      "",
+      "Here is the sheet. #birds"
+    ].join("\n"),
+    file: {
+      name: "Nest count.csv",
+      text: "Tree,Last time,Today\nStation north,31,\nStation south,27,\nBy the depot,30,\n"
+    },
+    replyPolicy: "followers",
+    likes: 7,
+    reactions: ["👍", "👍", "👍", "rook"],
+    bookmarkedBy: ["robin"]
   }],
   [3, {
     by: "noor",
@@ -204,6 +227,7 @@ export const stories: ReadonlyArray<readonly [hoursAgo: number, post: Post]> = [
     text: "A heron stood on the tracks and looked at my tram until I apologised. #birds",
     pictures: [{ scene: "heron", description: "A grey heron stands between two rails" }],
     likes: 12,
+    reactions: ["😂", "😂", "😂", "😂", "rook", "rook", "🚋"],
     repostedBy: ["tomas"],
     replies: [
       {

@@ -74,15 +74,18 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
   }
 
   const publish = async (post: Post, about: About = {}): Promise<Answer> => {
-    const { by, language = "en", pictures = [], poll, video } = post
+    const { by, file, language = "en", pictures = [], poll, video } = post
     const uploads = await Promise.all([
       ...pictures.map(({ description, scene }) =>
         as(by, "POST", "/api/v2/media", formOf({ file: drawings.scenes.get(scene), description }))
       ),
-      ...video === undefined ? [] : [uploadVideo(by, video)]
+      ...video === undefined ? [] : [uploadVideo(by, video)],
+      ...file === undefined ? [] : [as(by, "POST", "/api/v2/media", formOf({ file: new File([file.text], file.name) }))]
     ])
     return await as(by, "POST", "/api/v1/statuses", {
       status: post.text,
+      content_type: post.isMarkdown === true ? "text/markdown" : undefined,
+      reply_policy: post.replyPolicy,
       language,
       visibility: post.isDirect === true ? "direct" : "public",
       spoiler_text: post.warning,
@@ -99,13 +102,16 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
     [...residents.keys()].filter((name) => name !== author && name !== spammer)
       .toSorted((a, b) => hashOf(a + text) - hashOf(b + text))
 
-  const like = (name: Name, id: string) => as(name, "POST", `/api/v1/statuses/${id}/favourite`)
+  const like = (name: Name, id: string, emoji?: string) =>
+    emoji === undefined
+      ? as(name, "POST", `/api/v1/statuses/${id}/favourite`)
+      : as(name, "PUT", `/api/x/statuses/${id}/reaction`, { emoji })
 
-  /** Gives a post its likes and votes. */
+  /** Gives a post its likes, reactions and votes. */
   const react = async (post: Post, made: Answer): Promise<void> => {
     const { by, isDirect, likes = isDirect === true ? 0 : 1 + hashOf(post.text) % 5, poll = {}, text } = post
     await Promise.all([
-      ...fansOf(by, text).slice(0, likes).map((name) => like(name, made.id)),
+      ...fansOf(by, text).slice(0, likes).map((name, n) => like(name, made.id, post.reactions?.[n])),
       ...Object.values(poll).flatMap((voters, choice) =>
         voters.map((name) => as(name, "POST", `/api/v1/polls/${made.poll.id}/votes`, { choices: [choice] }))
       )
