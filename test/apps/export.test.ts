@@ -10,6 +10,7 @@ import { Effect, Redacted, References } from "effect"
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { gunzipSync } from "node:zlib"
+import { upload } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
 import * as Deployment from "../datacenters/inProcess/Deployment.ts"
 import * as Fronts from "../datacenters/inProcess/Fronts.ts"
@@ -23,37 +24,58 @@ const awkward = '=1+1; "a",\r\n```\n# b\n```\n\t@ann 鸦 '
 /** More than a page of an export. */
 const many = 1_010
 
+const features = { content_type: "text/markdown", reply_policy: "followers", activity_type: "cook", feeds: ["a,b"] }
+
 const earlier = [
-  `{"type":"person","id":${longId},"username":"cat","note":"-1","locked":true,"created_at":"2015-03-04"}`,
+  `{"type":"person","id":${longId},"username":"cat","note":"-1","locked":true,"custom":{"z":1,"a":2},"created_at":"2015-03-04"}`,
   follow(longId, "ann", { created_at: "2016-01-01 10:00:00.123456+00" }),
   post("old", longId, "2019-05-04", { text: "Archived soup", spoiler_text: "Food", sensitive: false, language: "de" }),
   post("#older", longId, "2019-05-03", { in_reply_to: "old", visibility: "private", custom: { b: [1], a: "\0" } }),
   ...Array.from({ length: many }, (_, n) => post(`n${n}`, longId, "2020-01-01")),
-  like("bob", "old"),
+  post("run", "ann", "2021-01-01", { text: null, custom: { km: 5 }, activity_type: "run", feeds: ["club:1", 2] }),
+  post("code", "ann", "2021-01-02", {
+    text: "**Hi** `@bob #no`",
+    content_type: "text/markdown",
+    reply_policy: "nobody"
+  }),
+  { type: "feed_follow", follower: longId, feed: "club:1" },
+  like("bob", "old", { emoji: "🎉" }),
   like("bob", "n1")
 ]
 
 const setUp = Effect.gen(function*() {
   const east = (yield* Deployment.make({ postgresUrl: inject("postgresUrl"), seed: 1, datacenters: 1 })).all[0]!
-  const client = Apps.makeClient(yield* Fronts.serve(east))
+  const url = yield* Fronts.serve(east)
+  const client = Apps.makeClient(url)
   const olga = yield* Apps.signUp(client, "olga")
   yield* query(east, "UPDATE accounts SET admin = true, role = 'owner' WHERE username = 'olga'")
   const app = yield* Apps.add(client, olga, "recipes")
   const by = (id: string, path: string, json: object = {}, method = "POST") =>
-    client.ok(method, `/api/v1/${path}`, { token: id === "olga" ? olga.token : `${app.server.secret}:${id}`, json })
-  return { east, app, by }
+    client.ok(method, `/api/v1/${path}`, {
+      token: id === "olga" ? olga.token : `${app.server.secret}:${id}`,
+      ...method !== "GET" && { json }
+    })
+  return { east, app, by, url }
 })
 
-const fill = Effect.fnUntraced(function*({ app, by, east }: Effect.Success<typeof setUp>) {
+const fill = Effect.fnUntraced(function*({ app, by, east, url }: Effect.Success<typeof setUp>) {
   const [ann, , dan] = yield* Effect.forEach(["ann", "bob", "dan"], app.person)
   const note = `https://example.org/${"a".repeat(600)}`
   yield* by("ann", "accounts/update_credentials", { display_name: "+Ann", note }, "PATCH")
   yield* importInto(east, linesOf(earlier))
-  const plain = yield* by("ann", "statuses", { status: awkward })
+  const home = by(longId, "timelines/home", {}, "GET")
+  const [code] = yield* until("the import is at home", home, (posts) => posts[1]?.external_id === "run")
+  assert.deepInclude(code, { mentions: [], tags: [], reply_policy: "nobody" })
+  assert.include(code.content, "<strong>Hi</strong>")
+  const [, old] = yield* by("bob", "favourites", {}, "GET")
+  assert.deepNestedInclude(old, { "reactions[0].name": "🎉", "reactions[0].count": 1, "account.custom.z": 1 })
+  const plain = yield* by("ann", "statuses", { status: awkward, ...features })
+  yield* by("bob", "statuses", { custom: { km: 7 }, external_id: "walk" })
   const [mine, yours, strange, deleted] = yield* Effect.forEach(
     [["ann", "soup"], ["bob", "soup"], ["olga", "soup"], ["ann", "deleted"]],
     ([id, external_id]) => by(id!, "statuses", { status: `Soup of ${id}`, external_id })
   )
+  for (const { id } of [ann.account, strange.account]) yield* by("bob", `accounts/${id}/follow`)
   for (const [n, { id }] of [plain, mine, yours, strange, deleted].entries()) {
     yield* by("bob", "statuses", { status: "Yes", in_reply_to_id: id, external_id: `reply${n}` })
     yield* by("ann", `statuses/${id}/favourite`)
@@ -63,7 +85,8 @@ const fill = Effect.fnUntraced(function*({ app, by, east }: Effect.Success<typeo
   yield* by("bob", `statuses/${plain.id}/reblog`)
   yield* by("bob", "statuses", { status: "Secret", visibility: "direct" })
   yield* by("bob", "statuses", { status: "Which?", poll: { options: ["a", "b"], expires_in: 3600 } })
-  for (const { id } of [ann.account, strange.account]) yield* by("bob", `accounts/${id}/follow`)
+  const picture = yield* upload(url, `${app.server.secret}:bob`)
+  yield* by("bob", "statuses", { media_ids: [picture.id] })
   yield* by("dan", "statuses", { status: "Spam" })
   yield* by("olga", `admin/accounts/${dan.account.id}/action`, { type: "suspend" })
   yield* until(
@@ -102,13 +125,15 @@ it.live(
       const { by, east } = server
       const plain = yield* fill(server)
       const { leftOut, text, written } = yield* exportFrom(east, "jsonl")
-      assert.deepStrictEqual(written, { person: 3, follow: 2, post: many + 11, like: 5 })
+      assert.deepStrictEqual(written, { person: 3, follow: 2, feed_follow: 1, post: many + 14, like: 5 })
       assert.deepInclude(Object.fromEntries(leftOut), {
         "suspended people, with all that is theirs": 1,
         "follows that refer to something that is not in the file": 1,
         "links of replies to posts that are not in the file": 2,
         "direct messages": 1,
         "reposts": 1,
+        "attachments": 1,
+        "posts that have only attachments": 1,
         "polls": 1
       })
       assert.notMatch(text, /Secret|Spam|olga/)
@@ -122,7 +147,16 @@ it.live(
         language: "de"
       })
       assert.deepInclude(named("#older"), { visibility: "private", custom: { b: [1], a: "\0" } })
-      assert.deepInclude(named(`rookery:${plain.id}`), { author: "ann", text: awkward, created_at: plain.created_at })
+      assert.deepInclude(named(`rookery:${plain.id}`), {
+        author: "ann",
+        text: awkward,
+        created_at: plain.created_at,
+        ...features
+      })
+      assert.deepInclude(named("run"), { custom: { km: 5 }, feeds: ["club:1", "2"] })
+      assert.deepInclude(lines, { type: "feed_follow", follower: longId, feed: "club:1" })
+      assert.deepInclude(lines, like("bob", "old", { post_author: longId, emoji: "🎉" }))
+      assert.deepInclude(named(longId), { custom: { z: 1, a: 2 } })
       assert.deepInclude(named("soup"), { text: "Edited" })
       assert.deepInclude(named("reply0"), { in_reply_to: `rookery:${plain.id}` })
       assert.deepInclude(named("reply2"), { in_reply_to: "soup", in_reply_to_author: "bob" })

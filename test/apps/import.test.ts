@@ -204,6 +204,19 @@ describe("the import of an app's data", () => {
       const unclear = [post("more", "eve", at, { in_reply_to: "soup" }), like("eve", "soup")]
       assert.match((yield* Effect.flip(run(linesOf(unclear)))).message, /in_reply_to_author\n.*post_author$/)
 
+      const fans = Array.from({ length: 21 }, (_, n) => `fan${n}`)
+      const reactions = fans.flatMap((
+        id,
+        n
+      ) => [person(id), like(id, "lost", { emoji: String.fromCodePoint(0x1f600 + n) })])
+      assert.deepNestedInclude(yield* run(linesOf(reactions)), { "likes.written": 21, "tooMany.like": 1 })
+      const feeds = Array.from({ length: 201 }, (_, feed) => ({ type: "feed_follow", follower: "ann", feed }))
+      yield* run(linesOf(feeds.slice(1)))
+      assert.include(
+        (yield* Effect.flip(run(linesOf(feeds)))).message,
+        "line 1: follower: a person can follow 200 feeds"
+      )
+
       yield* query(east, "UPDATE readers SET following = 7499")
       assert.include(
         (yield* Effect.flip(run(linesOf([follow("ann", "dan"), follow("ann", "eve")])))).message,

@@ -179,10 +179,11 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
     ...more
   })
   const lines = [
-    ...ids.map((id) => ({ type: "person", id, username: id, locked: true })),
+    ...ids.map((id) => ({ type: "person", id, username: id, locked: true, custom: { id } })),
     ...ids.slice(1).map((follower) => ({ type: "follow", follower, followee: "cook0" })),
     ...ids.map((author, n) => post(`step${n}`, author, n === 0 ? {} : { in_reply_to: `step${n - 1}` })),
-    ...ids.flatMap((id) => [like(id, "step0"), like(id, "step8")])
+    ...ids.flatMap((id) => [like(id, "step0"), like(id, "step8", { emoji: "🎉" })]),
+    ...ids.map((follower) => ({ type: "feed_follow", follower, feed: "steps" }))
   ]
   yield* everywhere("EXISTS (SELECT FROM webhooks WHERE 'status.created' = ANY (events))")
   const events = receiver.events().length
@@ -228,8 +229,9 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
   }
 
   const { leftOut, text, written: exported } = yield* exportFrom(east!, "jsonl")
-  assert.deepStrictEqual([exported, [...leftOut]], [{ person: 13, follow: 8, post: 11, like: 18 }, []])
+  assert.deepStrictEqual([exported, [...leftOut]], [{ person: 13, follow: 8, feed_follow: 9, post: 11, like: 18 }, []])
   assert.match(text, /"id":"tasty".*"in_reply_to":"soup","in_reply_to_author":"ann"/)
+  assert.deepStrictEqual([/"emoji":"🎉"/g, /"custom":/g].map((field) => text.match(field)?.length), [9, 9])
   network.cut("east", "south")
   assert.include((yield* Effect.flip(exportFrom(east!, "jsonl"))).message, "a request to south failed")
   network.heal("east", "south")
@@ -240,8 +242,8 @@ const anImport = Effect.fnUntraced(function*({ all, as, clients, everywhere, net
   yield* setFollowing("+ 7499")
   const follows = ids.slice(1).map((id) => follow(id, "ann"))
   const full = yield* importInto(east!, linesOf(follows), { skipBadLines: true })
-  assert.deepStrictEqual([full.follows.written, full.badLines + full.tooManyFollows], [0, 8])
-  assert.isAbove(full.tooManyFollows, 0)
+  assert.deepStrictEqual([full.follows.written, full.badLines + full.tooMany.follow], [0, 8])
+  assert.isAbove(full.tooMany.follow, 0)
   yield* setFollowing("- 7499")
 })
 

@@ -44,7 +44,7 @@ const obstacleOf = (post: ExportRows.Data["post"], parts: Parts.Parts): string |
   if (parts.group !== undefined) return "posts in groups"
   if (Audience.isMessage(Audience.of(post))) return "direct messages"
   if (post.isLost) return "posts whose text the archive could not give"
-  return hasContent(post.text) ? undefined : "posts without text"
+  return hasContent(post.text, parts.custom) ? undefined : "posts that have only attachments"
 }
 
 /** Undefined for a row that is left out. */
@@ -68,6 +68,7 @@ const collect = (kind: Kind, row: ExportRows.Row, leaveOut: LeaveOut): ExportSta
     leaveOut(obstacle, 1)
     return undefined
   }
+  leaveOut("marks of replies as hidden", parts.hiddenReplies?.length ?? 0)
   leaveOut("polls", Number(post.hasPoll))
   leaveOut("links of quotes to their posts", Number(parts.quote !== undefined))
   return collected((post.isOfApp ? parts.externalId : undefined) ?? standInId(row.key), post.replyTo, parts)
@@ -78,7 +79,7 @@ const lineOf = (kind: Kind, row: ExportStaging.Exported): Record<string, unknown
   const columns = { ...row, at: row.at === null ? null : new Date(row.at).toISOString() }
   const line: Record<string, unknown> = { type: kind }
   for (const [name, { column }] of Fields.of(kind)) {
-    const value = column === undefined ? data[name] : columns[column]
+    const value = data[name] ?? (column && columns[column])
     if (!Fields.isAbsent(value)) line[name] = value
   }
   return line

@@ -3,20 +3,28 @@
  * order. A field that is a part of a post needs no more than its line here.
  */
 import * as Apps from "@rookery/domain/internal/apps/Apps"
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
+import { contentTypes, formatNamed } from "@rookery/domain/internal/formatting/Formats"
 import { displayNameMax, noteMax } from "@rookery/domain/internal/Limits"
+import * as ActivityTypes from "@rookery/domain/internal/posts/ActivityTypes"
 import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import { ExternalId } from "@rookery/domain/internal/posts/ExternalIds"
 import type { Parts } from "@rookery/domain/internal/posts/Parts"
+import { policies } from "@rookery/domain/internal/posts/Policies"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import type { Feature } from "@rookery/domain/internal/releases/FeatureLevels"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { languageOf } from "@rookery/front/internal/http/input/Input"
 import type { Data } from "@rookery/store/internal/imports/ExportRows"
 import type { Kind } from "@rookery/store/internal/imports/Staging"
-import { Schema } from "effect"
+import { Result, Schema } from "effect"
 import * as Values from "./Values.ts"
 
 export interface Field<A = unknown, Stored = never> {
   readonly value: Values.Value<A>
   readonly isRequired?: true
+  /** What all processes must understand before a line may have another value than the default. */
+  readonly feature?: Feature
   /** Where Postgres has it while lines are checked and sorted. */
   readonly column?: "id" | "person" | "other" | "otherPerson" | "at"
   /** The part of a post that stores it. */
@@ -38,6 +46,33 @@ const note = Values.checked(
 )
 const language = Values.checked((tag) => languageOf(tag) !== undefined, "expected a code such as en")
 const custom: Values.Value<string> = { read: CustomFields.textOf }
+const activityType = Values.checked(ActivityTypes.isActivityType, `expected ${ActivityTypes.rule}`)
+const replyPolicy = Values.refined(
+  Values.oneOf(policies),
+  (one) => Result.succeed(one === "everybody" ? undefined : one)
+)
+const feedName = Values.id(Feeds.isName, Feeds.nameRule)
+const feed = Values.refined(feedName, (one, { app }) => Result.succeed(Feeds.tagOf(app, one)))
+const feeds = Values.refined(
+  Values.list(feedName),
+  (all, { app }) => Result.map(Feeds.partOf(app, all, "public"), (tags) => tags ?? undefined)
+)
+
+/** The API takes all else for plain text. Here that would be for good, and nobody would see it. */
+const format = Values.refined(Values.text, (type, { formatting }): Values.Read<"markdown" | undefined> => {
+  if (formatNamed(type) === "markdown") {
+    return formatting ? Result.succeed("markdown") : Result.fail("the owner has not turned formatting on")
+  }
+  return type.toLowerCase().startsWith(contentTypes.plain)
+    ? Result.succeed(undefined)
+    : Result.fail(`expected ${contentTypes.plain} or ${contentTypes.markdown}`)
+})
+
+const emoji = Values.refined(Values.text, (given, { shortcodes }) =>
+  Result.fromNullishOr(
+    Reactions.nameOf(given.trim(), (shortcode) => shortcodes.has(shortcode)),
+    () => "it is neither one emoji nor one of this server's own"
+  ))
 
 const createdAt = { value: Values.time, column: "at" } as const
 
@@ -55,11 +90,21 @@ export const fields = {
     display_name: { value: name, of: (person) => person.displayName },
     note: { value: note, of: (person) => person.note },
     locked: { value: Values.flag, of: (person) => person.locked || undefined },
+    custom: {
+      value: custom,
+      feature: "customFields",
+      of: (person) => person.custom && CustomFields.valueOf(person.custom)
+    },
     created_at: createdAt
   },
   follow: {
     follower: { value: personId, column: "person", isRequired: true },
     followee: { value: personId, column: "other", isRequired: true },
+    created_at: createdAt
+  },
+  feed_follow: {
+    follower: { value: personId, column: "person", isRequired: true },
+    feed: { value: feed, column: "other", isRequired: true, feature: "feeds", of: ({ tag }) => Feeds.ofTag(tag)?.name },
     created_at: createdAt
   },
   post: {
@@ -73,12 +118,17 @@ export const fields = {
     spoiler_text: { value: Values.text, of: (post) => post.spoiler },
     sensitive: { value: Values.flag, of: ({ sensitive, spoiler }) => sensitive || spoiler ? sensitive : undefined },
     language: { value: language, of: (post) => post.language },
-    custom: part("custom", custom, CustomFields.valueOf)
+    custom: part("custom", custom, CustomFields.valueOf),
+    activity_type: part("activityType", activityType),
+    content_type: { ...part("format", format, (stored) => contentTypes[stored]), feature: "formatting" },
+    reply_policy: { ...part("replyPolicy", replyPolicy), feature: "replyRules" },
+    feeds: { ...part("feeds", feeds, Feeds.namesOf), feature: "feeds" }
   },
   like: {
     person: { value: personId, column: "person", isRequired: true },
     post: { value: postId, column: "other", isRequired: true },
     post_author: { value: personId, column: "otherPerson" },
+    emoji: { value: emoji, feature: "reactions", of: (like) => like.emoji && Reactions.textOf(like.emoji) },
     created_at: createdAt
   }
 } as const satisfies { readonly [K in Kind]: Record<string, Field<unknown, Data[K]>> }

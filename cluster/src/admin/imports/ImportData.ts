@@ -2,10 +2,10 @@
  * Imports an app's people, follows, posts and likes. Each batch is one transaction, and what the app has already is skipped.
  * So an interrupted import can simply be run again. Running servers watch the progress, and reload what changed.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import { type AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
-import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { Threshold } from "@rookery/domain/internal/timelines/FanoutMode"
 import { languageOf } from "@rookery/front/internal/http/input/Input"
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
@@ -23,17 +23,15 @@ import { attempt, cannotRead, type TableFile } from "../tables/TableFile.ts"
 import type { Line } from "./Fields.ts"
 import * as Formats from "./Formats.ts"
 import * as Records from "./Records.ts"
-import type { DateOrder } from "./Times.ts"
+import * as Rules from "./Rules.ts"
 
-export interface Options {
+export interface Options extends Rules.Given {
   readonly file: TableFile
   /** Its name or id. */
   readonly app: string
   readonly skipBadLines: boolean
   /** Whether a reply to an unknown post becomes a post. */
   readonly keepOrphans?: boolean
-  readonly dates?: DateOrder | undefined
-  readonly postCharactersMax: number
   /** The server's host, as in `@name@host`. */
   readonly host: string
   readonly threshold: Threshold
@@ -48,6 +46,7 @@ export interface Tally {
 export const plurals: Record<Staging.Kind, string> = {
   person: "people",
   follow: "follows",
+  feed_follow: "follows of feeds",
   post: "posts",
   like: "likes"
 }
@@ -83,8 +82,7 @@ export const findApp = Effect.fnUntraced(function*(name: string, verb: "import" 
 })
 
 /** Reads the file into `staging`, and checks each line by itself. */
-const read = Effect.fnUntraced(function*(staging: Staging.Staging, options: Options, now: number) {
-  const { dates, file, postCharactersMax } = options
+const read = Effect.fnUntraced(function*(staging: Staging.Staging, file: TableFile, rules: Rules.Rules) {
   const format = yield* attempt(file.path, () => Formats.byContent(file))
   if (format === "csv" && file.encoding === "windows-1252") {
     yield* Console.error(`${file.path} is read as Windows-1252; --encoding names another encoding`)
@@ -95,7 +93,7 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, options: Opti
   )
   yield* ProgressBar.withSteps((onStep) => {
     const check = ({ line, value }: Records.Given) =>
-      Result.flatMap(value, (json) => Records.stage(line, json, { now, postCharactersMax, dates })).pipe(
+      Result.flatMap(value, (json) => Records.stage(line, json, rules)).pipe(
         Result.mapError((reason) => ({ line, reason }))
       )
     const checked = Stream.map(lines, (batch) => {
@@ -111,9 +109,9 @@ const read = Effect.fnUntraced(function*(staging: Staging.Staging, options: Opti
 
 /** Reads and checks the whole file. Fails unless its good lines may be imported. */
 const stage = Effect.fnUntraced(
-  function*(staging: Staging.Staging, options: Options, now: number, site: Site | undefined) {
+  function*(staging: Staging.Staging, options: Options, rules: Rules.Rules, site: Site | undefined) {
     const { file, skipBadLines } = options
-    yield* read(staging, options, now)
+    yield* read(staging, file, rules)
     if (site !== undefined) {
       yield* Stream.runForEach(
         staging.missingPosts,
@@ -140,14 +138,15 @@ const stage = Effect.fnUntraced(
 )
 
 const personOf = ({ at, data, id }: Staging.Staged): ImportWriter.Person => {
-  const { display_name, locked, note, username } = JSON.parse(data) as Line<"person">
+  const { custom, display_name, locked, note, username } = JSON.parse(data) as Line<"person">
   return {
     externalId: id!,
     at,
     username: username!,
     displayName: display_name ?? "",
     note: note ?? "",
-    locked: locked ?? false
+    locked: locked ?? false,
+    ...(custom !== undefined && { custom })
   }
 }
 
@@ -160,6 +159,9 @@ const edgesOf = (batch: ReadonlyArray<Staging.Resolved>) =>
   batch.flatMap(({ account, at, otherAccount }) =>
     account === null || otherAccount === null ? [] : [{ follower: account, followee: otherAccount, at }]
   )
+
+const feedFollowsOf = (batch: ReadonlyArray<Staging.Resolved>) =>
+  batch.flatMap(({ account, other }) => account === null ? [] : [{ account, tag: other! }])
 
 /** The post that a line replies to or likes. Undefined if there is none, or its author is gone. */
 const referenceOf = ({ other, otherAccount, otherPerson }: Staging.Resolved): ImportPosts.Reference | undefined =>
@@ -176,7 +178,7 @@ const postOf = ({ app, options }: Run, staged: Staging.Resolved, author: Account
     sensitive: post.sensitive ?? spoiler !== "",
     visibility: post.visibility ?? "public",
     language: languageOf(post.language ?? "") ?? null,
-    mentions: TextTokens.namesOf(text, options.host),
+    mentions: PostText.namesOf({ text, parts }, options.host),
     replyTo: null,
     repostOf: null,
     app: app.client
@@ -200,7 +202,9 @@ const writeLikes = Effect.fnUntraced(
     return yield* writer.likes(batch.flatMap((staged) => {
       const [{ account }, reference] = [staged, referenceOf(staged)]
       const post = reference && posts.get(reference)
-      return account === null || post === undefined ? [] : [{ account, post: post.id, author: post.author }]
+      if (account === null || post === undefined) return []
+      const { emoji = null } = JSON.parse(staged.data) as Line<"like">
+      return [{ account, post: post.id, author: post.author, emoji }]
     }))
   }
 )
@@ -254,7 +258,7 @@ export const importData = Effect.fnUntraced(
     const writer = site?.around(here) ?? here
     const run: Run = { options, app }
     if (site !== undefined) yield* site.awaitPeople([])
-    const counts = yield* stage(staging, options, Snowflake.millisOf(start), site)
+    const counts = yield* stage(staging, options, yield* Rules.load(options, app.id, Snowflake.millisOf(start)), site)
 
     const persons = yield* writeAll(
       "people",
@@ -265,16 +269,22 @@ export const importData = Effect.fnUntraced(
     if (site !== undefined) {
       yield* Stream.runForEach(staging.everybody, (some) => site.awaitPeople(some.map(({ id }) => id)))
     }
-    let tooManyFollows = 0
+    const tooMany = { follow: 0, feed_follow: 0, like: 0 }
+    const tally = (kind: keyof typeof tooMany) => (written: ImportWrites.Limited): number => {
+      tooMany[kind] += written.tooMany
+      return written.count
+    }
     const follows = yield* writeAll(
       "follows",
       counts.follow,
       staging.follows,
-      (batch) =>
-        Effect.map(writer.follows(edgesOf(batch)), ({ count, tooMany }) => {
-          tooManyFollows += tooMany
-          return count
-        })
+      (batch) => Effect.map(writer.follows(edgesOf(batch)), tally("follow"))
+    )
+    const feeds = yield* writeAll(
+      plurals.feed_follow,
+      counts.feed_follow,
+      staging.feedFollows,
+      (batch) => Effect.map(writer.feedFollows(feedFollowsOf(batch)), tally("feed_follow"))
     )
     yield* AuthorMode.promoteCrowded(options.threshold)
     const prepared = ahead(Stream.map(staging.posts, (batch) => postsOf(run, batch)))
@@ -286,8 +296,13 @@ export const importData = Effect.fnUntraced(
     )
     // Also if no post was new, since an earlier run may have ended before this step.
     yield* Stream.runForEach(staging.authors, (authors) => writer.refresh(authors.map(({ account }) => account)))
-    const likes = yield* writeAll("likes", counts.like, staging.likes, (batch) => writeLikes(writer, batch))
-    return { people: persons, follows, posts, likes, badLines: counts.bad, orphans: counts.orphans, tooManyFollows }
+    const likes = yield* writeAll(
+      "likes",
+      counts.like,
+      staging.likes,
+      (batch) => Effect.map(writeLikes(writer, batch), tally("like"))
+    )
+    return { people: persons, follows, feeds, posts, likes, badLines: counts.bad, orphans: counts.orphans, tooMany }
   },
   Effect.scoped
 )

@@ -1,11 +1,18 @@
 /** Reads one line of an import by the table in Fields.ts, and checks what can be checked in it alone. */
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
+import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
+import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { type Kind, kinds, type Staged } from "@rookery/store/internal/imports/Staging"
 import { Predicate, Result } from "effect"
 import * as Fields from "./Fields.ts"
-import type { Read, Rules } from "./Values.ts"
+import type { Rules } from "./Rules.ts"
+import type { Read } from "./Values.ts"
 
 /** What the readers of both formats yield. */
 export interface Given {
@@ -28,13 +35,18 @@ const valuesOf = (kind: Kind, given: Line, rules: Rules): Read<Line> => {
   const unknown = Object.keys(given).find((name) => name !== "type" && !fields.has(name))
   if (unknown !== undefined) return Result.fail(about(unknown, `a ${kind} has no such field, and it would be lost`))
   const line: Line = {}
-  for (const [name, { isRequired, value }] of fields) {
+  for (const [name, { feature, isRequired, value }] of fields) {
     if (Fields.isAbsent(given[name])) {
       if (isRequired) return Result.fail(about(name, "it is missing"))
       continue
     }
     const read = value.read(given[name], rules)
     if (Result.isFailure(read)) return Result.fail(about(name, read.failure))
+    if (read.success === undefined) continue
+    if (feature !== undefined && !FeatureLevels.has(rules.level, feature)) {
+      const needed = FeatureLevels.describe(FeatureLevels.features[feature])
+      return Result.fail(about(name, `every process of every datacenter needs the feature level ${needed}`))
+    }
     line[name] = read.success
   }
   return Result.succeed(line)
@@ -47,20 +59,31 @@ export const partsOf = (post: Fields.Line<"post">): Read<PartsBlob.PartsBlob | u
   return Result.flatMap(Parts.patchOf(changes), (patch) => PartsBlob.patched(undefined, patch))
 }
 
-export const hasContent = (text: string): boolean => text.replaceAll("\0", "").trim() !== ""
+/** An activity has custom fields in place of a text. */
+export const hasContent = (text: string, custom: string | undefined): boolean =>
+  text.replaceAll("\0", "").trim() !== "" || CustomFields.hasAny(custom)
+
+const causeOf = (result: Read<unknown>, name: string): string | undefined =>
+  Result.isFailure(result) ? about(name, result.failure) : undefined
+
+const problemOfPost = (post: Fields.Line<"post">, { app, postCharactersMax }: Rules): string | undefined => {
+  const { feeds = [], reply_policy = "everybody", text = "", visibility = "public" } = post
+  if (!hasContent(text, post.custom)) return "text: is empty"
+  if (!TextLength.fitsInPost(text, postCharactersMax, post.spoiler_text)) {
+    return `text: has more than ${postCharactersMax} characters; POST_TEXT_MAX or the owner sets this limit`
+  }
+  const tooComplex = PostText.problemOf({ text, format: post.content_type })
+  if (tooComplex !== undefined) return about("text", tooComplex)
+  const place = { audience: Audience.from(visibility, false), isReply: post.in_reply_to !== undefined }
+  if (!place.isReply && post.in_reply_to_author !== undefined) return "in_reply_to: it is missing"
+  return causeOf(ReplyRules.storedPolicy(reply_policy, place), "reply_policy") ??
+    causeOf(Feeds.partOf(app, Feeds.namesOf(feeds), visibility), "feeds") ?? causeOf(partsOf(post), "post")
+}
 
 /** The rules that concern several fields. Each returns the cause, or undefined for a good line. */
 const problems: { readonly [K in Kind]?: (line: Fields.Line<K>, rules: Rules) => string | undefined } = {
   follow: ({ followee, follower }) => follower === followee ? "people cannot follow themselves" : undefined,
-  post: (post, { postCharactersMax }) => {
-    const { in_reply_to, in_reply_to_author, spoiler_text, text = "" } = post
-    if (!hasContent(text)) return "text: is empty"
-    if (!TextLength.fitsInPost(text, postCharactersMax, spoiler_text)) {
-      return `text: has more than ${postCharactersMax} characters; POST_TEXT_MAX sets this limit`
-    }
-    if (in_reply_to === undefined && in_reply_to_author !== undefined) return "in_reply_to: it is missing"
-    return Result.getOrUndefined(Result.flip(partsOf(post)))
-  }
+  post: problemOfPost
 }
 
 /** Fails with the cause. The `data` of the result is the JSON of a `Fields.Line`. */
@@ -72,7 +95,7 @@ export const stage = (number: number, given: unknown, rules: Rules): Read<Staged
     const problem = problems[kind]?.(line, rules)
     if (problem !== undefined) return Result.fail(problem)
     const other = kind === "person" ? (line as Fields.Line<"person">).username!.toLowerCase() : null
-    const data = kind === "follow" ? "" : JSON.stringify(line)
+    const data = kind === "follow" || kind === "feed_follow" ? "" : JSON.stringify(line)
     const staged: Staged = { kind, line: number, id: null, person: null, other, at: rules.now, data }
     for (const [name, { column }] of Fields.of(kind)) {
       if (column !== undefined && name in line) Object.assign(staged, { [column]: line[name] })

@@ -3,17 +3,11 @@ import { booleanIn } from "@rookery/domain/internal/tables/Cells"
 import { isSpreadsheetError } from "@rookery/domain/internal/tables/Records"
 import { Result } from "effect"
 import * as BrokenLines from "../tables/BrokenLines.ts"
+import type { Rules } from "./Rules.ts"
 import * as Times from "./Times.ts"
 
 /** Fails with the cause. */
 export type Read<A> = Result.Result<A, string>
-
-export interface Rules {
-  /** The start of the import, in milliseconds since 1970. */
-  readonly now: number
-  readonly postCharactersMax: number
-  readonly dates?: Times.DateOrder | undefined
-}
 
 export interface Value<A> {
   /** Takes a value of JSON that is not null or empty. Whole numbers beyond 2^53 come as bigints. */
@@ -84,6 +78,32 @@ export const oneOf = <const A extends string>(choices: ReadonlyArray<A>): Value<
       choices.find((choice) => typeof given === "string" && choice === given.toLowerCase()),
       () => `expected ${choices.slice(0, -1).join(", ")} or ${choices.at(-1)}`
     )
+})
+
+/** Checks or converts a value further. Undefined stands for the default. */
+export const refined = <A, B>(value: Value<A>, next: (read: A, rules: Rules) => Read<B>): Value<B> => ({
+  ...value,
+  read: (given, rules) => Result.flatMap(value.read(given, rules), (read) => next(read, rules))
+})
+
+const notAList = 'expected a list such as ["a", "b"]'
+
+/** Postgres writes an array as `{a,"b,c"}`. */
+const postgresArray = (cell: string): ReadonlyArray<string> =>
+  Array.from(
+    cell.slice(1, -1).matchAll(/"((?:[^"\\]|\\.){0,256})"|[^,]+/g),
+    ([bare, quoted]) => quoted?.replaceAll(/\\(.)/g, "$1") ?? bare
+  )
+
+/** A cell has JSON, an array of Postgres, or a single item. */
+export const list = <A>(item: Value<A>): Value<ReadonlyArray<A>> => ({
+  read: (given, rules) =>
+    Array.isArray(given) ? Result.all(given.map((one) => item.read(one, rules))) : Result.fail(notAList),
+  fromCell: (cell) => {
+    if (cell.startsWith("[")) return Result.try({ try: (): unknown => JSON.parse(cell), catch: () => notAList })
+    if (cell.startsWith("{") && cell.endsWith("}")) return Result.succeed(postgresArray(cell))
+    return /[,;]/.test(cell) ? Result.fail(notAList) : Result.succeed([cell])
+  }
 })
 
 /** A time of 0 means that the exporter had none. */

@@ -1,10 +1,8 @@
 /** `rookery import FILE --app NAME` */
 import { load } from "@rookery/config/internal/Load"
-import * as Options from "@rookery/domain/internal/instance/Options"
-import * as PostLength from "@rookery/front/internal/features/formatting/PostLength"
+import { kindsMax } from "@rookery/domain/internal/reactions/Reactions"
 import { hostOf } from "@rookery/front/internal/http/Addresses"
-import { tooManyFollows } from "@rookery/store/internal/imports/ImportWrites"
-import { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import { tooManyFeeds, tooManyFollows } from "@rookery/store/internal/imports/ImportWrites"
 import { Console, Effect, Option, Result } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
@@ -52,26 +50,29 @@ export const command = Command.make(
       ...given,
       file: Option.isSome(encoding) && !file.encoding.startsWith("utf") ? { ...file, encoding: encoding.value } : file,
       dates: Option.getOrUndefined(dates),
+      postCharactersMax: configuration.postTextMax,
+      isPostLengthFixed: configuration.given.has("postTextMax"),
       host: hostOf(Derive.publicUrlOf(configuration)),
       threshold: Derive.entities(configuration).threshold
     }
     const done = yield* OtherDatacenters.forImport.pipe(
-      Effect.flatMap(Effect.fnUntraced(function*({ importAccounts, siteFor }) {
-        const saved = Options.ofStored(yield* (yield* InstanceStore).options)
-        const postCharactersMax = PostLength.inForce(Derive.postLength(configuration), saved)
-        return yield* ImportData.importData({ ...options, postCharactersMax }, importAccounts, siteFor)
-      })),
+      Effect.flatMap(({ importAccounts, siteFor }) => ImportData.importData(options, importAccounts, siteFor)),
       Effect.scoped,
       AdminLayer.withIds
     )
-    const { badLines, follows, likes, orphans, people, posts } = done
+    const { badLines, feeds, follows, likes, orphans, people, posts, tooMany } = done
     const report = [
       describe("people", people),
-      describe("follows", { ...follows, lines: follows.lines - done.tooManyFollows }),
+      describe("follows", { ...follows, lines: follows.lines - tooMany.follow }),
+      feeds.lines > 0 && describe("follows of feeds", { ...feeds, lines: feeds.lines - tooMany.feed_follow }),
       describe("posts", posts),
       likes.lines > 0 && describe("likes", likes),
       orphans > 0 && `replies without their post: ${count(orphans)} taken as posts`,
-      done.tooManyFollows > 0 && `further follows: ${count(done.tooManyFollows)} left out, since ${tooManyFollows}`,
+      tooMany.follow > 0 && `further follows: ${count(tooMany.follow)} left out, since ${tooManyFollows}`,
+      tooMany.feed_follow > 0 &&
+      `further follows of feeds: ${count(tooMany.feed_follow)} left out, since ${tooManyFeeds}`,
+      tooMany.like > 0 &&
+      `reactions: ${count(tooMany.like)} taken as plain likes, since a post can have ${kindsMax} kinds`,
       badLines > 0 && `bad lines: ${count(badLines)} left out`
     ]
     yield* Console.log(report.filter((line) => line !== false).join("\n"))

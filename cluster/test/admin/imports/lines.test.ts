@@ -11,7 +11,14 @@ import * as TableFile from "../../../src/admin/tables/TableFile.ts"
 import { useFiles } from "../Files.ts"
 
 const { folderWith } = useFiles()
-const rules = { now: Date.UTC(2026, 0), postCharactersMax: 500 }
+const rules = {
+  now: Date.UTC(2026, 0),
+  postCharactersMax: 500,
+  app: 7n,
+  level: 2,
+  formatting: true,
+  shortcodes: new Set(["party"])
+}
 
 /** Returns the values of each line, or why it is bad. */
 const read = async (content: string | Uint8Array, name = "data") => {
@@ -79,7 +86,60 @@ describe("JSON Lines", () => {
   })
 })
 
+describe("a line", () => {
+  const post = { type: "post", id: 1, author: 1, text: "a", created_at: "2021-05-04" }
+  const like = { type: "like", person: 1, post: 1 }
+  const causeOf = (line: object, more = {}) =>
+    Result.getOrElse(Result.flip(Records.stage(1, line, { ...rules, ...more })), () => "good")
+
+  it("is refused for what the API refuses", () => {
+    for (
+      const [line, cause] of [
+        [{ ...post, text: "", custom: {} }, "text: is empty"],
+        [{ ...post, text: null, custom: { km: 5 }, activity_type: "run" }, "good"],
+        [{ ...post, activity_type: "a b" }, "activity_type: expected"],
+        [{ ...post, content_type: "text/html" }, "content_type: expected"],
+        [{ ...post, reply_policy: "nobody", in_reply_to: 2 }, "reply_policy: Only the first post"],
+        [{ ...post, feeds: ["a"], visibility: "unlisted" }, "feeds: Only a public post"],
+        [{ ...post, feeds: Array.from({ length: 21 }, (_, n) => n) }, "at most 20 feeds"],
+        [{ type: "feed_follow", follower: 1, feed: ".." }, "feed: must have"],
+        [{ ...like, emoji: ":party:" }, "good"],
+        [{ ...like, emoji: ":gone:" }, "emoji: it is neither"],
+        [{ type: "person", id: 1, username: "a", custom: [] }, "custom must be a JSON object"]
+      ] as const
+    ) assert.include(causeOf(line), cause)
+    assert.include(causeOf({ ...post, content_type: "text/markdown" }, { formatting: false }), "formatting")
+  })
+
+  it("waits for the feature level, unless it has the defaults", () => {
+    for (const line of [
+      { ...post, content_type: "text/markdown" },
+      { ...post, reply_policy: "nobody" },
+      { ...post, feeds: ["a"] },
+      { ...like, emoji: "🎉" },
+      { type: "feed_follow", follower: 1, feed: "a" },
+      { type: "person", id: 1, username: "a", custom: { a: 1 } }
+    ]) assert.include(causeOf(line, { level: 1 }), "feature level 2 (0.5)")
+    const plain = { ...post, content_type: "text/plain", reply_policy: "everybody", feeds: [] }
+    assert.strictEqual(causeOf(plain, { level: 0, formatting: false }), "good")
+  })
+})
+
 describe("CSV", () => {
+  it("has lists as JSON, as arrays of Postgres, or as one item", async () => {
+    const cells = ['"[""a"",""b,c""]"', '"{a,""b,c""}"', "a", "{}", '"a,b"']
+    const lines = await read(
+      ["id,author,text,created_at,feeds", ...cells.map((cell) => `1,1,a,2021-05-04,${cell}`)].join("\n")
+    )
+    assert.deepStrictEqual(lines.slice(0, 4).map(({ feeds }) => feeds), [
+      ["F7:a", "F7:b,c"],
+      ["F7:a", "F7:b,c"],
+      ["F7:a"],
+      undefined
+    ])
+    assert.include(lines[4], "feeds: expected a list")
+  })
+
   const people = [
     { id: "007", username: "ann", note: 'Zoë; "5 €",\n\n```\n#b', locked: true },
     { id: "#8", username: "bob", note: "a\nb", locked: false }

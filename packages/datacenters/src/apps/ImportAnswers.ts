@@ -105,6 +105,13 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
     })
   )
   yield* on(
+    AppRequests.feedFollows,
+    Effect.fnUntraced(function*(app, follows) {
+      const writer = yield* writerFor(app, false)
+      return yield* writer.feedFollows(yield* writable(app, follows, ({ account }) => account))
+    })
+  )
+  yield* on(
     AppRequests.findPosts,
     (app, wanted) => Effect.map(ImportPosts.find(sql, app, wanted), (posts) => ({ posts }))
   )
@@ -140,7 +147,7 @@ export const serve = Effect.fnUntraced(function*(topology: Topology.Linked) {
     Effect.fnUntraced(function*(app, sent) {
       const likes = yield* writable(app, sent, ({ account }) => account)
       yield* keepLiked(likes)
-      return { count: yield* (yield* writerFor(app, false)).likes(likes) }
+      return yield* (yield* writerFor(app, false)).likes(likes)
     })
   )
   yield* answerCells(

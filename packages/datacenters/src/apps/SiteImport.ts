@@ -6,8 +6,8 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as ImportLikes from "@rookery/store/internal/imports/ImportLikes"
 import * as ImportPosts from "@rookery/store/internal/imports/ImportPosts"
-import type { Site, Write, Writer, WrittenFollows } from "@rookery/store/internal/imports/ImportWriter"
-import type { ImportingApp } from "@rookery/store/internal/imports/ImportWrites"
+import type { Site, Write, Writer } from "@rookery/store/internal/imports/ImportWriter"
+import type { ImportingApp, Limited } from "@rookery/store/internal/imports/ImportWrites"
 import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Datacenters from "../Datacenters.ts"
@@ -102,6 +102,23 @@ export const make = Effect.fnUntraced(
     const counted = <R>(answers: Effect.Effect<ReadonlyArray<{ readonly count: number }>, E, R>) =>
       Effect.map(answers, (all) => sum(all.map(({ count }) => count)))
 
+    /** Writes each item in the cell of its account. */
+    const byOwner = <T>(
+      items: ReadonlyArray<T>,
+      ownerOf: (item: T) => AccountId,
+      write: (some: ReadonlyArray<T>) => Write<Limited, E>,
+      kind: JsonMessage.RequestKind<Batch<T>, Limited>
+    ): Write<Limited, E> =>
+      byCell(
+        items,
+        (item) => cellOf(ownerOf(item)),
+        (cell, some): Write<ReadonlyArray<Limited>, E> =>
+          cell === own ? Effect.map(write(some), (one) => [one]) : send(cell, kind, some)
+      ).pipe(Effect.map((answers) => {
+        const all = answers.flat()
+        return { count: sum(all.map(({ count }) => count)), tooMany: sum(all.map(({ tooMany }) => tooMany)) }
+      }))
+
     const findIn = (cells: ReadonlyArray<number>, ids: ReadonlyArray<string>) =>
       Effect.forEach(ids.length === 0 ? [] : cells, (cell): Write<ReadonlyArray<ImportPosts.Found>, E> =>
         cell === own
@@ -142,14 +159,9 @@ export const make = Effect.fnUntraced(
           (cell, some): Write<unknown, E> =>
             cell === own ? expectFollowers(sql, some) : send(cell, AppRequests.followers, some)
         )
-        const written = (yield* byCell(
-          edges,
-          ({ follower }) => cellOf(follower),
-          (cell, some): Write<ReadonlyArray<WrittenFollows>, E> =>
-            cell === own ? Effect.map(here.follows(some), (one) => [one]) : send(cell, AppRequests.follows, some)
-        )).flat()
-        return { count: sum(written.map(({ count }) => count)), tooMany: sum(written.map(({ tooMany }) => tooMany)) }
+        return yield* byOwner(edges, ({ follower }) => follower, here.follows, AppRequests.follows)
       }),
+      feedFollows: (follows) => byOwner(follows, ({ account }) => account, here.feedFollows, AppRequests.feedFollows),
       posts: Effect.fnUntraced(function*(posts) {
         const written = []
         for (let rest = posts; rest.length > 0;) {
@@ -172,12 +184,9 @@ export const make = Effect.fnUntraced(
           (cell, some): Write<unknown, E> =>
             cell === own ? ImportLikes.expect(sql, some) : send(cell, AppRequests.likers, some)
         )
-        return sum(
-          yield* byCell(likes, ({ account }) => cellOf(account), (cell, some) =>
-            cell === own
-              ? Effect.andThen(Effect.mapError(keepLiked(some), explain), here.likes(some))
-              : counted(send(cell, AppRequests.likes, some)))
-        )
+        const write: Writer<E>["likes"] = (some) =>
+          Effect.andThen(Effect.mapError(keepLiked(some), explain), here.likes(some))
+        return yield* byOwner(likes, ({ account }) => account, write, AppRequests.likes)
       }),
       refresh: (authors) =>
         Effect.asVoid(

@@ -6,6 +6,7 @@ import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
+import { isFeed } from "../feeds/FeedSql.ts"
 import { postsOf } from "../posts/PostRows.ts"
 import { isSuspended } from "../relations/RelationLimits.ts"
 import type { ImportingApp } from "./ImportWrites.ts"
@@ -14,13 +15,13 @@ import type { Kind } from "./Staging.ts"
 /** Where a page ends. Rows are in the order of both. */
 export interface Place {
   readonly account: AccountId
-  /** The id of the followee or the post. */
+  /** The id of the followee, of the post, or of the row. */
   readonly key: string
 }
 
 /** It is JSON apart from `account`, so that another cell can send it. */
 export interface Row<Data = unknown> extends Place {
-  /** In milliseconds since 1970. Likes have no time, but a number that rises. */
+  /** In milliseconds since 1970. Likes and follows of feeds have no time, but a number that rises. */
   readonly at: number
   readonly data: Data
 }
@@ -31,6 +32,7 @@ interface PersonData {
   readonly displayName: string
   readonly note: string
   readonly locked: boolean
+  readonly custom: string | null
   readonly isSuspended: boolean
   readonly pictures: number
 }
@@ -49,14 +51,19 @@ interface PostData extends Pick<Post, "language" | "parts" | "sensitive" | "spoi
 export interface Data {
   readonly person: PersonData
   readonly follow: object
+  readonly feed_follow: { readonly tag: string }
   readonly post: PostData
-  readonly like: object
+  readonly like: { readonly emoji: string | null }
 }
 
 /** Returns the rows after a place, or the first ones. Only an empty page is the end. */
 export type Source<E> = (kind: Kind, after: Place | null) => Effect.Effect<ReadonlyArray<Row>, E>
 
 const rowsMax = 1_000
+
+/** A like whose custom emoji is deleted shows as a plain one. Shortcodes are the names in ASCII. */
+const shownEmoji = `CASE WHEN octet_length(emoji) > length(emoji)
+  OR EXISTS (SELECT FROM custom_emoji WHERE shortcode = likes.emoji) THEN emoji END`
 
 const dataOf = (app: ImportingApp, post: Post): PostData => {
   const { language, parts, sensitive, spoiler, text, visibility } = post
@@ -89,7 +96,7 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
   const people = (after: Place | null) =>
     Effect.map(
       sql<{ account: AccountId } & PersonData>`
-        SELECT m.account, m.external_id AS "externalId", username, display_name AS "displayName", note, locked,
+        SELECT m.account, m.external_id AS "externalId", username, display_name AS "displayName", note, locked, custom,
           disabled_at IS NOT NULL AS "isSuspended", num_nonnulls(avatar, header) AS pictures
         FROM app_accounts m JOIN accounts a ON a.id = m.account
         WHERE ${ownAccounts} AND m.account > ${after?.account ?? 0n}
@@ -130,8 +137,16 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
         "SELECT followee, millis_of(created_at), '{}'::json FROM follows WHERE follower = m.account AND active",
         after
       ),
+    feed_follow: (after) =>
+      owned(
+        `SELECT id, id, json_build_object('tag', tag) FROM followed_tags WHERE account = m.account AND ${
+          isFeed("tag")
+        }`,
+        after
+      ),
     post: posts,
-    like: (after) => owned("SELECT post_id, id, '{}'::json FROM likes WHERE account = m.account", after)
+    like: (after) =>
+      owned(`SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM likes WHERE account = m.account`, after)
   }
   return (kind: Kind, after: Place | null) => pages[kind](after)
 }

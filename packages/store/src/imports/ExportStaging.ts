@@ -34,6 +34,9 @@ const queries: Record<Kind, string> = {
   follow: `
     SELECT a.id AS person, b.id AS other, r.at, r.data FROM collected_follow r JOIN collected_person a USING (account)
     JOIN collected_person b ON b.account::text = r.key ORDER BY r.at, a.id, b.id`,
+  feed_follow: `
+    SELECT a.id AS person, NULL AS at, r.data FROM collected_feed_follow r JOIN collected_person a USING (account)
+    ORDER BY a.id, r.at`,
   post: `
     SELECT r.id, a.id AS person, q.id AS other, b.id AS "otherPerson", r.at, r.data,
       r.reply_to IS NOT NULL AND q.id IS NULL AS "isOrphan"

@@ -2,21 +2,25 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { int8s, type Sql } from "../db/Statement.ts"
+import { int8s, type Sql, texts } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
 import { isInAudience, isOpenToFollowers } from "../posts/AudienceSql.ts"
+import { surplusOf } from "../reactions/ReactionSql.ts"
 import { blockedText } from "../relations/RelationRules.ts"
+import type { Limited } from "./ImportWrites.ts"
 
 export interface EarlierLike {
   readonly account: AccountId
   readonly post: PostId
   /** Of the post. */
   readonly author: AccountId
+  readonly emoji: string | null
 }
 
 const given = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>) => sql`
   unnest(${int8s(likes.map(({ account }) => account))}, ${int8s(likes.map(({ post }) => post))},
-    ${int8s(likes.map(({ author }) => author))}) WITH ORDINALITY AS i (account, post, author, ord)`
+    ${int8s(likes.map(({ author }) => author))}, ${texts(likes.map(({ emoji }) => emoji))})
+    WITH ORDINALITY AS i (account, post, author, emoji, ord)`
 
 /**
  * Stores notifications that are dismissed already. Each keeps its like from notifying when it arrives from another cell,
@@ -34,12 +38,12 @@ export const expect = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLik
   Effect.asVoid(silenced(sql, given(sql, likes)))
 
 /**
- * Returns how many were new. It leaves out likes that were taken back, those of deleted posts, and those across a block.
- * A post for followers may be liked by somebody who no longer is one.
+ * Leaves out likes that were taken back, those of deleted posts, and those across a block. A post for followers may be
+ * liked by somebody who no longer is one. A reaction for which its post has no room becomes a plain like.
  */
-export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>): Sql<number> =>
+export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike>): Sql<Limited> =>
   Effect.map(
-    sql<{ count: number }>`
+    sql<Limited>`
       WITH post AS MATERIALIZED (
         SELECT id, author, visibility, parts FROM posts
         WHERE id = ANY(${int8s(likes.map(({ post }) => post))}) AND deleted_at IS NULL
@@ -51,14 +55,18 @@ export const write = (sql: SqlClient.SqlClient, likes: ReadonlyArray<EarlierLike
           AND NOT EXISTS (
             SELECT FROM notifications n WHERE n.account = i.author AND n.kind = ${notificationKind.favourite}::smallint
               AND n.object = i.post AND n.from_account = i.account OFFSET 0)
+      ), surplus AS MATERIALIZED (${sql.literal(surplusOf("(SELECT post AS post_id, emoji, ord AS place FROM wanted)"))}
       ), made AS (
-        INSERT INTO likes (account, post_id) SELECT account, post FROM wanted ORDER BY ord
+        INSERT INTO likes (account, post_id, emoji)
+        SELECT account, post, nullif(w.emoji, s.emoji)
+        FROM wanted w LEFT JOIN surplus s ON s.post_id = w.post AND s.emoji = w.emoji ORDER BY ord
         ON CONFLICT DO NOTHING RETURNING post_id
       ), silenced AS (${silenced(sql, sql`wanted`)}
       ), counted AS (
         INSERT INTO post_counts AS c (post_id, likes) SELECT post_id, count(*) FROM made GROUP BY 1 ORDER BY 1
         ON CONFLICT (post_id) DO UPDATE SET likes = c.likes + excluded.likes
       )
-      SELECT count(*)::int FROM made`,
-    ([row]) => row!.count
+      SELECT (SELECT count(*) FROM made)::int AS count,
+        (SELECT count(*) FROM wanted w JOIN surplus s ON s.post_id = w.post AND s.emoji = w.emoji)::int AS "tooMany"`,
+    ([row]) => row!
   )

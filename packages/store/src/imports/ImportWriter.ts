@@ -1,7 +1,7 @@
 /** Writes the batches of an app's import to this database. Each is one transaction, and skips what the app has already. */
 import { AccountId, type PostId } from "@rookery/domain/internal/ids/Ids"
 import * as PastIds from "@rookery/domain/internal/ids/PastIds"
-import { Effect, identity } from "effect"
+import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { randomInt } from "node:crypto"
 import * as AppAccounts from "../apps/AppAccounts.ts"
@@ -21,23 +21,18 @@ export interface Person extends Omit<ImportWrites.NewPerson, "account"> {
 
 export type Write<A, E> = Effect.Effect<A, E | SqlError.SqlError | StoreError, SqlClient.SqlClient>
 
-export interface WrittenFollows {
-  readonly count: number
-  /** Those that were left out, since their followers have reached the limit. */
-  readonly tooMany: number
-}
-
 /** The functions return how many rows were new. */
 export interface Writer<E> {
   readonly people: (people: ReadonlyArray<Person>) => Write<number, E>
-  readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<WrittenFollows, E>
+  readonly follows: (edges: ReadonlyArray<BulkImport.ImportEdge>) => Write<ImportWrites.Limited, E>
+  readonly feedFollows: (follows: ReadonlyArray<ImportWrites.FeedFollow>) => Write<ImportWrites.Limited, E>
   /** The caller must index `ids`. */
   readonly posts: (
     posts: ReadonlyArray<ImportPosts.EarlierPost>
   ) => Write<{ readonly count: number; readonly ids: ReadonlyArray<PostId> }, E>
   /** Returns the posts with these ids of the app. */
   readonly find: (externalIds: ReadonlyArray<string>) => Write<ReadonlyArray<ImportPosts.Found>, E>
-  readonly likes: (likes: ReadonlyArray<ImportLikes.EarlierLike>) => Write<number, E>
+  readonly likes: (likes: ReadonlyArray<ImportLikes.EarlierLike>) => Write<ImportWrites.Limited, E>
   /** Makes the timelines with posts of these authors load again. */
   readonly refresh: (authors: ReadonlyArray<AccountId>) => Write<void, E>
 }
@@ -119,9 +114,10 @@ export const make = <E>(sql: SqlClient.SqlClient, needs: Needs<E>): Writer<E> =>
         }),
         ({ count }) => count
       ),
+    feedFollows: (follows) => commit(ImportWrites.followFeeds(sql, follows), ({ count }) => count),
     posts: (posts) => commit(ImportPosts.write(sql, app, propose, posts), ({ count }) => count),
     find: (externalIds) => ImportPosts.find(sql, app, externalIds),
-    likes: (likes) => commit(ImportLikes.write(sql, likes), identity),
+    likes: (likes) => commit(ImportLikes.write(sql, likes), ({ count }) => count),
     refresh: (authors) => commit(BulkImport.invalidateWindows(authors), () => authors.length)
   }
 }

@@ -1,6 +1,7 @@
 /** What the writes of an app's import share, and those for people and follows. They bypass the actors, as BulkImport.ts does. */
 import type { AccountId, AppId } from "@rookery/domain/internal/ids/Ids"
 import * as Limits from "@rookery/domain/internal/Limits"
+import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import * as AppAccounts from "../apps/AppAccounts.ts"
@@ -21,6 +22,20 @@ export interface NewPerson {
   readonly displayName: string
   readonly note: string
   readonly locked: boolean
+  /** As `CustomFields.textOf` returns it. */
+  readonly custom?: string
+}
+
+export interface Limited {
+  /** The rows that were new. */
+  readonly count: number
+  /** Those that met a limit which the check of the file could not see, as for a person of another cell. */
+  readonly tooMany: number
+}
+
+export interface FeedFollow {
+  readonly account: AccountId
+  readonly tag: string
 }
 
 /** Returns an id for each time that no account or post has, or had. `propose` is from `PastIds.make`. */
@@ -51,12 +66,13 @@ export const freeIds = Effect.fnUntraced(function*(
 export const adopt = (sql: SqlClient.SqlClient, app: ImportingApp, people: ReadonlyArray<NewPerson>): Sql<void> =>
   Effect.andThen(
     sql`
-      UPDATE accounts a SET display_name = p.name, note = p.note, locked = p.locked
+      UPDATE accounts a SET display_name = p.name, note = p.note, locked = p.locked, custom = p.custom
       FROM unnest(${int8s(people.map(({ account }) => account))},
         ${texts(people.map(({ displayName }) => storable(displayName)))},
-        ${texts(people.map(({ note }) => storable(note)))}, ${bools(people.map(({ locked }) => locked))})
-        AS p (id, name, note, locked)
-      WHERE a.id = p.id AND (p.name <> '' OR p.note <> '' OR p.locked)`,
+        ${texts(people.map(({ note }) => storable(note)))}, ${bools(people.map(({ locked }) => locked))},
+        ${texts(people.map(({ custom }) => CustomFields.hasAny(custom) ? custom! : null))})
+        AS p (id, name, note, locked, custom)
+      WHERE a.id = p.id AND (p.name <> '' OR p.note <> '' OR p.locked OR p.custom IS NOT NULL)`,
     AppAccounts.link(sql, app.id, people)
   )
 
@@ -96,6 +112,33 @@ export const withinLimit = (
       })
     }
   )
+
+export const tooManyFeeds = `a person can follow ${Limits.followedTagsMax} feeds and hashtags`
+
+/** Call it in a transaction. It raises the followers' versions, so that snapshots of their windows are no longer used. */
+export const followFeeds = (sql: SqlClient.SqlClient, follows: ReadonlyArray<FeedFollow>): Sql<Limited> => {
+  const accounts = int8s(follows.map(({ account }) => account))
+  return Effect.andThen(
+    sql`SELECT FROM readers WHERE account = ANY(${accounts}) ORDER BY account FOR UPDATE`,
+    Effect.map(
+      sql<Limited>`
+        WITH fresh AS (
+          SELECT account, tag, min(ord) AS ord, row_number() OVER (PARTITION BY account ORDER BY min(ord))
+            + (SELECT count(*) FROM followed_tags t WHERE t.account = i.account) <= ${Limits.followedTagsMax} AS fits
+          FROM unnest(${accounts}, ${texts(follows.map(({ tag }) => tag))}) WITH ORDINALITY AS i (account, tag, ord)
+          WHERE EXISTS (SELECT FROM readers r WHERE r.account = i.account)
+            AND NOT EXISTS (SELECT FROM followed_tags t WHERE t.account = i.account AND t.tag = i.tag)
+          GROUP BY account, tag
+        ), made AS (
+          INSERT INTO followed_tags (account, tag) SELECT account, tag FROM fresh WHERE fits ORDER BY ord RETURNING account
+        ), raised AS (
+          UPDATE readers SET follow_version = follow_version + 2 WHERE account IN (SELECT account FROM made)
+        )
+        SELECT count(*) FILTER (WHERE fits)::int AS count, count(*) FILTER (WHERE NOT fits)::int AS "tooMany" FROM fresh`,
+      ([row]) => row!
+    )
+  )
+}
 
 /** Returns those of the usernames' keys that belong to the app's people. */
 export const namesOfApp = (sql: SqlClient.SqlClient, app: ImportingApp, keys: ReadonlyArray<string>) =>

@@ -11,11 +11,11 @@ import { SqlClient, type Statement } from "effect/sql"
 import { float8s, int4s, int8s, storable, texts } from "../db/Statement.ts"
 import { countedFollows } from "../relations/RelationLimits.ts"
 import { type Found, postsNamed } from "./ImportPosts.ts"
-import { type ImportingApp, tooManyFollows } from "./ImportWrites.ts"
+import { type ImportingApp, tooManyFeeds, tooManyFollows } from "./ImportWrites.ts"
 import * as Scratch from "./Scratch.ts"
 
 /** In the order in which they are written: each refers only to earlier kinds, and to itself. */
-export const kinds = ["person", "follow", "post", "like"] as const
+export const kinds = ["person", "follow", "feed_follow", "post", "like"] as const
 export type Kind = (typeof kinds)[number]
 
 /** A line of the file. All ids are the app's own. */
@@ -26,7 +26,7 @@ export interface Staged {
   readonly id: string | null
   /** Who follows, has written or likes. */
   readonly person: string | null
-  /** The key of a person's username, the followee, or the post that is replied to or liked. */
+  /** The key of a person's username, the followee, the tag of a feed, or the post that is replied to or liked. */
   readonly other: string | null
   /** The author of that post. Only with it is a post's id sure to be unique. */
   readonly otherPerson?: string | null
@@ -138,6 +138,7 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Chec
     unknown("staged_follow", "person", "follower"),
     unknown("staged_follow", "other", "followee"),
     unknown("staged_post", "person", "author"),
+    unknown("staged_feed_follow", "person", "follower"),
     unknown("staged_like", "person", "person"),
     [
       "staged_follow",
@@ -153,6 +154,17 @@ const checks = (sql: SqlClient.SqlClient, app: ImportingApp): ReadonlyArray<Chec
         FROM staged_follow f LEFT JOIN followers a ON a.id = f.person LEFT JOIN accounts_of_app b ON b.id = f.other
         WHERE a.account IS NULL OR NOT EXISTS (SELECT FROM follows WHERE follower = a.account AND followee = b.account)
       ) f WHERE place > ${Limits.followeesMax}`
+    ],
+    [
+      "staged_feed_follow",
+      sql`
+      WITH ${accountsOf(sql, app)}
+      SELECT line, ${`follower: ${tooManyFeeds}`}::text AS reason FROM (
+        SELECT line, (SELECT count(*) FROM followed_tags t WHERE t.account = a.account)
+          + dense_rank() OVER (PARTITION BY person ORDER BY other) AS place
+        FROM staged_feed_follow f LEFT JOIN accounts_of_app a ON a.id = f.person
+        WHERE NOT EXISTS (SELECT FROM followed_tags t WHERE t.account = a.account AND t.tag = f.other COLLATE "default")
+      ) f WHERE place > ${Limits.followedTagsMax}`
     ]
   ]
 }
@@ -248,11 +260,14 @@ export const make = Effect.fnUntraced(function*(app: ImportingApp, batchSize: nu
     everybody: batchesOf<{ readonly id: string }>(sql`
       SELECT id FROM staged_person UNION SELECT person FROM staged_post
       UNION SELECT person FROM staged_follow UNION SELECT other FROM staged_follow
-      UNION SELECT person FROM staged_like`),
+      UNION SELECT person FROM staged_feed_follow UNION SELECT person FROM staged_like`),
     /** Oldest first. Read it when the people are written, as the next ones. */
     follows: batchesOf<Resolved>(sql`
       WITH ${accounts} SELECT f.*, a.account, b.account AS "otherAccount" FROM staged_follow f
       LEFT JOIN accounts_of_app a ON a.id = f.person LEFT JOIN accounts_of_app b ON b.id = f.other ORDER BY at, line`),
+    feedFollows: batchesOf<Resolved>(sql`
+      WITH ${accounts} SELECT f.*, a.account, NULL AS "otherAccount" FROM staged_feed_follow f
+      LEFT JOIN accounts_of_app a ON a.id = f.person ORDER BY at, line`),
     /** Oldest first, but a reply always comes after its post. */
     posts: batchesOf<Resolved>(sql`
       WITH ${threads(sql, app)}, ${accounts}

@@ -18,6 +18,7 @@ const batch = <T extends Schema.Top, A extends Schema.Struct.Fields>(name: strin
   kind(`app-import-${name}`, { app, items: Schema.Array(item) }, answer)
 
 const written = { count: Schema.Int }
+const limited = { ...written, tooMany: Schema.Int }
 
 export const people = batch(
   "people",
@@ -27,6 +28,7 @@ export const people = batch(
     displayName: Schema.String,
     note: Schema.String,
     locked: Schema.Boolean,
+    custom: Schema.optionalKey(Schema.String),
     at: Schema.Number
   }),
   written
@@ -39,7 +41,8 @@ const Edge = Schema.Struct({ follower: Account, followee: Account, at: Schema.op
 
 /** Goes to the followees' cell before `follows` goes to that of the followers. */
 export const followers = batch("followers", Edge, {})
-export const follows = batch("follows", Edge, { ...written, tooMany: Schema.Int })
+export const follows = batch("follows", Edge, limited)
+export const feedFollows = batch("feeds", Schema.Struct({ account: Account, tag: Schema.String }), limited)
 
 const found = { author: Account, id: Post, conversation: Schema.NullOr(Post) }
 
@@ -69,11 +72,11 @@ export const posts = batch(
 
 export const refresh = batch("refresh", Account, {})
 
-const Like = Schema.Struct({ account: Account, post: Post, author: Account })
+const Like = Schema.Struct({ account: Account, post: Post, author: Account, emoji: Schema.NullOr(Schema.String) })
 
 /** Goes to the cell of the posts before `likes` goes to that of the people. */
 export const likers = batch("likers", Like, {})
-export const likes = batch("likes", Like, written)
+export const likes = batch("likes", Like, limited)
 
 const place = { account: Account, key: Schema.String }
 

@@ -22,5 +22,7 @@ export const viewerContext = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me: Ac
 
 export const listener = (deps: Pick<Deps, "blocksAndMutes">): Invalidations.Listener => ({
   RelationChanged: ({ accountIds }) => accountIds.forEach((id) => deps.blocksAndMutes.drop(BigInt(id))),
+  // An import may have added follows of feeds.
+  Imported: () => deps.blocksAndMutes.clear(),
   clear: () => deps.blocksAndMutes.clear()
 })
