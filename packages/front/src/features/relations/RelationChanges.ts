@@ -20,9 +20,15 @@ export const viewerContext = (deps: Pick<Deps, "blocksAndMutes" | "bus">, me: Ac
     return Invalidations.announce(deps, { _tag: "RelationChanged", accountIds: [String(me.id)] })
   })
 
-export const listener = (deps: Pick<Deps, "blocksAndMutes">): Invalidations.Listener => ({
-  RelationChanged: ({ accountIds }) => accountIds.forEach((id) => deps.blocksAndMutes.drop(BigInt(id))),
-  // An import may have added follows of feeds.
-  Imported: () => deps.blocksAndMutes.clear(),
-  clear: () => deps.blocksAndMutes.clear()
-})
+export const listener = (deps: Pick<Deps, "blocksAndMutes">): Invalidations.Listener => {
+  const drop = ({ accountIds }: { readonly accountIds: ReadonlyArray<string> }): void =>
+    accountIds.forEach((id) => deps.blocksAndMutes.drop(BigInt(id)))
+  return {
+    RelationChanged: drop,
+    // The deletion of an account announces its former followers as changed accounts.
+    AccountChanged: drop,
+    // An import may have added follows of feeds.
+    Imported: () => deps.blocksAndMutes.clear(),
+    clear: () => deps.blocksAndMutes.clear()
+  }
+}

@@ -227,6 +227,11 @@ describe("one's own account", () => {
         const [ann, bob] = [yield* client.signUp("ann"), yield* client.signUp("bob")]
         const post = yield* client.post(ann, "hello")
         yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, { token: bob.token })
+        const cat = yield* client.signUp("cat")
+        yield* client.ok("POST", `/api/v1/accounts/${cat.id}/follow`, bob)
+        yield* client.post(cat, "hello to you", { in_reply_to_id: post.id })
+        const home = client.ok("GET", "/api/v1/timelines/home", bob)
+        yield* eventually(home, (page) => page.length === 2)
         const remove = (password: string) =>
           Effect.map(
             client.call("POST", "/api/x/account/delete", { token: ann.token, json: { password } }),
@@ -243,8 +248,10 @@ describe("one's own account", () => {
         // Its rows are gone when the follower's count has changed.
         yield* eventually(
           client.ok("GET", `/api/v1/accounts/${bob.id}`),
-          ({ following_count }) => following_count === 0
+          ({ following_count }) => following_count === 1
         )
+        // Bob no longer follows the person whom Cat answered.
+        yield* eventually(home, (page) => page.length === 0)
         yield* eventually(statusOf(client, ann), (status) => status === 401)
         assert.strictEqual((yield* logIn(client, "ann", old)).status, 400)
       })

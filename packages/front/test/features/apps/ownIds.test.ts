@@ -79,7 +79,13 @@ it.live("an app's ids work wherever ours do, and for many posts at once", () =>
     assert.deepStrictEqual(edited.body[1], { ...names[1], code: 422, error: "Validation failed: Text can't be blank" })
     const poll = { options: ["Yes", "No"], expires_in: 3_600 }
     yield* post(ann, { status: "Again?", poll, external_id: "ask" })
-    const asked = { status: "**Again?**", poll, content_type: "text/markdown", reply_policy: "nobody", feeds: ["polls"] }
+    const asked = {
+      status: "**Again?**",
+      poll,
+      content_type: "text/markdown",
+      reply_policy: "nobody",
+      feeds: ["polls"]
+    }
     assert.deepNestedInclude((yield* change("PUT", "", [{ author: "user:1", external_id: "ask", ...asked }])).body[0], {
       "status.content": "<p><strong>Again?</strong></p>",
       "status.poll.options[1].title": "No",
