@@ -36,6 +36,7 @@ const earlier = [
   post("code", "ann", "2021-01-02", {
     text: "**Hi** `@bob #no`",
     content_type: "text/markdown",
+    quote_approval_policy: "nobody",
     reply_policy: "nobody"
   }),
   { type: "feed_follow", follower: longId, feed: "club:1" },
@@ -66,6 +67,7 @@ const fill = Effect.fnUntraced(function*({ app, by, east, url }: Effect.Success<
   const home = by(longId, "timelines/home", {}, "GET")
   const [code] = yield* until("the import is at home", home, (posts) => posts[1]?.external_id === "run")
   assert.deepInclude(code, { mentions: [], tags: [], reply_policy: "nobody" })
+  assert.deepStrictEqual(code.quote_approval.automatic, [])
   assert.include(code.content, "<strong>Hi</strong>")
   const [, old] = yield* by("bob", "favourites", {}, "GET")
   assert.deepNestedInclude(old, { "reactions[0].name": "🎉", "reactions[0].count": 1, "account.custom.z": 1 })

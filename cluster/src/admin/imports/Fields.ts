@@ -11,6 +11,7 @@ import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import { ExternalId } from "@rookery/domain/internal/posts/ExternalIds"
 import type { Parts } from "@rookery/domain/internal/posts/Parts"
 import { policies } from "@rookery/domain/internal/posts/Policies"
+import { quotePolicies } from "@rookery/domain/internal/quotes/QuotePolicy"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import type { Feature } from "@rookery/domain/internal/releases/FeatureLevels"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
@@ -50,6 +51,10 @@ const activityType = Values.checked(ActivityTypes.isActivityType, `expected ${Ac
 const replyPolicy = Values.refined(
   Values.oneOf(policies),
   (one) => Result.succeed(one === "everybody" ? undefined : one)
+)
+const quotePolicy = Values.refined(
+  Values.oneOf(quotePolicies),
+  (one) => Result.succeed(one === "public" ? undefined : one)
 )
 const feedName = Values.id(Feeds.isName, Feeds.nameRule)
 const feed = Values.refined(feedName, (one, { app }) => Result.succeed(Feeds.tagOf(app, one)))
@@ -122,6 +127,7 @@ export const fields = {
     activity_type: part("activityType", activityType),
     content_type: { ...part("format", format, (stored) => contentTypes[stored]), feature: "formatting" },
     reply_policy: { ...part("replyPolicy", replyPolicy), feature: "replyRules" },
+    quote_approval_policy: part("quotePolicy", quotePolicy),
     feeds: { ...part("feeds", feeds, Feeds.namesOf), feature: "feeds" }
   },
   like: {
