@@ -18,7 +18,7 @@ export const feeds = async ({ actor, olga, servers, settle }: Cast) => {
   await buyer("GET x/followed_feeds")
   await settle()
   const close = await buyer.listen("v1/streaming/feed?feed=shop:1")
-  await post(seller, "Fresh plums", { feeds: ["shop:1"] })
+  await post(seller, "On air: fresh plums", { feeds: ["shop:1"] })
   await settle()
   await close(1, steady)
   await buyer("GET x/feeds/shop:1/statuses")
