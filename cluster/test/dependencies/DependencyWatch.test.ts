@@ -108,7 +108,7 @@ describe("DependencyWatch", () => {
           Effect.gen(function*() {
             server.isThere = false
             yield* TestClock.adjust(1_000)
-            yield* Effect.logWarning(`refused while ${name} is away`, ofFullDisk)
+            yield* Effect.logWarning(`refused while ${name} is unavailable`, ofFullDisk)
           }), name)
       }
       assert.deepStrictEqual((yield* messages).filter((message) => message !== Logs.names.dependencyLost), [

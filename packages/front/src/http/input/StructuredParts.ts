@@ -24,8 +24,12 @@ const valueOf = (text: string): unknown =>
     ? Result.getOrElse(Result.try((): unknown => JSON.parse(text)), () => text)
     : text
 
+/** What clients send in place of a whole list that is missing or empty (`Input.decoder`). */
+const noItem: ReadonlyArray<string> = ["", "null", "undefined"]
+
 export const fieldsOf = (parts: ReadonlyArray<readonly [string, string]>): Fields.Fields =>
   Fields.collect(parts.map(([name, text]) => {
     const value = kinds.has(name) ? valueOf(text) : text
-    return [kinds.get(name) === "array" && !Array.isArray(value) ? `${name}[]` : name, value]
+    const isItem = kinds.get(name) === "array" && !Array.isArray(value) && !noItem.includes(text)
+    return [isItem ? `${name}[]` : name, value]
   }))
