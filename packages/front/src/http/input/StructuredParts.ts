@@ -25,7 +25,7 @@ const valueOf = (text: string): unknown =>
     : text
 
 /** What clients send in place of a whole list that is missing or empty (`Input.decoder`). */
-const noItem: ReadonlyArray<string> = ["", "null", "undefined"]
+const noItem = ["", ...Fields.placeholders]
 
 export const fieldsOf = (parts: ReadonlyArray<readonly [string, string]>): Fields.Fields =>
   Fields.collect(parts.map(([name, text]) => {
