@@ -93,7 +93,7 @@ const endCodeBlock = (out: Writer): void => {
 const endLink = (out: Writer, url: string): void => {
   out.pieces[out.linkAt] = mark(Reading.linkTag(url))
   const host = Reading.escape(new URL(url).host)
-  out.pieces.push({ ...mark(` <span class="link-host">(${host})</span></a>`, ` (${url})`), url })
+  out.pieces.push({ ...mark(`<span class="link-host"> (${host})</span></a>`, ` (${url})`), url })
   out.scopes.pop()
 }
 

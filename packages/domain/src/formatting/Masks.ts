@@ -34,6 +34,9 @@ const withoutSignsInTokens = (source: string): string => {
   return masked.replaceAll(/\[(?![^[\]]*\])/g, hidden)
 }
 
+/** The shrug, and file names such as `__init__.py`. Nobody means their signs as markup. */
+const accidents = /¯\\_\(ツ\)_\/|__[a-z0-9]+__(?=\.[a-z])/gi
+
 /** The sign of a quotation, or that of a list item with something in it. */
 const container = /[ \t]*(?:>|(?:[-+*]|[0-9]{1,9}[.)])(?=[ \t]+[^ \t]))/y
 
@@ -46,7 +49,7 @@ export interface Masked {
 /** Returns the reason instead, if the text would take too long. It has only `\n` for line breaks. */
 export const of = (source: string): Masked | string => {
   if (source.length > lengthMax) return "is too large to be formatted"
-  const forEmphasis = withoutSignsInTokens(source)
+  const forEmphasis = withoutSignsInTokens(source).replaceAll(accidents, hide)
   if (countOf(forEmphasis, /]/g) > namedLinksMax) return `has more than ${namedLinksMax} named links`
   if (countOf(source, /`+|\\|\t/g) > codeSignsMax || countOf(source, /\\``/g) > splitBackticksMax) {
     return "has too many backticks, backslashes and tabs"

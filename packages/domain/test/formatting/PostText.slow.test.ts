@@ -14,7 +14,7 @@ const htmlOf = (text: string): string =>
     .replaceAll(' rel="nofollow noopener noreferrer" target="_blank"', "")
 
 const link = (name: string, url: string, host: string) =>
-  `<a href="${url}">${name} <span class="link-host">(${host})</span></a>`
+  `<a href="${url}">${name}<span class="link-host"> (${host})</span></a>`
 
 it.each([
   ["**b** *i* _i_ __b__ ~~s~~", "<strong>b</strong> <em>i</em> <em>i</em> <strong>b</strong> <del>s</del>"],
@@ -25,6 +25,10 @@ it.each([
   ["*a **b* c**", "<em>a **b</em> c**"],
   ["**注意。**很好", "<strong>注意。</strong>很好"],
   ["2*3*4, a * b * c, snake_case_name, ~1 or ~2, f****k", "2*3*4, a * b * c, snake_case_name, ~1 or ~2, f****k"],
+  [
+    "¯\\_(ツ)_/¯ _a_ __init__.py __b__. `__c__.d`",
+    "¯\\_(ツ)_/¯ <em>a</em> __init__.py <strong>b</strong>. <code>__c__.d</code>"
+  ],
   ["*a*\r\nb\n\n\nc", "<em>a</em><br />b</p><p>c"],
   ["@a_b_c #a_b @_a_ #_a_ *x*", "{@a_b_c} {#a_b} {@_a_} {#_a_} <em>x</em>"],
   ["**https://a.example/_b_/*c*/~~d~~e**", "<strong>{https://a.example/_b_/*c*/~~d~~e}</strong>"],
