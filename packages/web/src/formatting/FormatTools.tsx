@@ -16,15 +16,14 @@ import { Drawing } from "../parts/Icon.tsx"
 import { directionOfHtml, withDirections } from "../posts/Direction.ts"
 import { useTexts } from "../words/Areas.ts"
 import { formatting } from "../words/en/community/formatting.ts"
-import { type MarkName, markNames, markOfKey, marks } from "./Marks.ts"
+import { type Change, changeOfInput, type MarkName, markNames, markOfKey, marks } from "./Marks.ts"
 
 const icons = { bold, italics, strike, code, link, quotation, bullets, numbers }
 
 const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.userAgent)
 
 /** The field's `onChange` runs, as if somebody had typed the marks. */
-const applyTo = (field: HTMLTextAreaElement, name: MarkName): void => {
-  const { end, selected, start, text } = marks[name].apply(field.value, field.selectionStart, field.selectionEnd)
+const applyTo = (field: HTMLTextAreaElement, { end, selected, start, text }: Change): void => {
   field.focus()
   field.setSelectionRange(start, end)
   // oxlint-disable-next-line typescript/no-deprecated -- Nothing else keeps the history that Ctrl+Z needs.
@@ -35,46 +34,72 @@ const applyTo = (field: HTMLTextAreaElement, name: MarkName): void => {
   field.setSelectionRange(...selected)
 }
 
-/** It reads the text with the server's own code. Links only look like links, so that a click does not leave the draft. */
-const Preview = ({ text }: { readonly text: string }): ReactNode => {
-  const texts = useTexts("formatting", formatting)
-  const source = { text: useDeferredValue(text), format: "markdown" } as const
-  if (PostText.problemOf(source) !== undefined) return <p className="notice" role="alert">{texts.tooMuch}</p>
-  const reading = PostText.read(source)
-  if (reading.marks.length === 0) return null
+const lineMarks: ReadonlySet<string> = new Set(["<p>", "</p>", "<br />"])
+
+/** Spaces at the end of a line cannot be seen. */
+const visible = (text: string): string => text.trim().split("\n").map((line) => line.trimEnd()).join("\n")
+
+const looksAsTyped = (text: string, reading: Reading.Reading): boolean =>
+  reading.marks.every(({ html }) => lineMarks.has(html)) && visible(reading.words) === visible(text)
+
+/** Links only look like links, so that a click does not leave the draft. */
+const Formatted = ({ reading }: { readonly reading: Reading.Reading }): ReactNode => {
   const html = Reading.toHtml(reading, (_, written) => `<a>${Reading.escape(written)}</a>`)
     .replaceAll(/<a [^<>]*>/g, "<a>")
   return (
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls.
-    <section className="format-preview" aria-label={texts.preview} tabIndex={0}>
-      <p className="quiet" aria-hidden="true">{texts.preview}</p>
-      <div
-        className="post-text"
-        dir={directionOfHtml(html)}
-        dangerouslySetInnerHTML={{ __html: withDirections(html) }}
-      />
+    <div className="post-text" dir={directionOfHtml(html)} dangerouslySetInnerHTML={{ __html: withDirections(html) }} />
+  )
+}
+
+interface PreviewProps extends Pick<FormatOptions, "format" | "onFormat"> {
+  readonly text: string
+}
+
+/** It is there whenever formatting would change the text, which it reads with the server's own code. */
+const Preview = ({ format, onFormat, text }: PreviewProps): ReactNode => {
+  const texts = useTexts("formatting", formatting)
+  const source = { text: useDeferredValue(text), format: "markdown" } as const
+  const reading = PostText.problemOf(source) === undefined ? PostText.read(source) : undefined
+  if (reading !== undefined && looksAsTyped(source.text, reading)) return null
+  const isPlain = format !== "markdown"
+  return (
+    <section className="format-preview" aria-label={texts.preview}>
+      <div className="format-preview-top">
+        {!isPlain && <span className="quiet" aria-hidden="true">{texts.preview}</span>}
+        <label className="check">
+          <input type="checkbox" checked={isPlain} onChange={() => onFormat(isPlain ? "markdown" : "plain")} />
+          {texts.plain}
+        </label>
+      </div>
+      {!isPlain &&
+        (reading ? <Formatted reading={reading} /> : <p className="problem" role="alert">{texts.tooMuch}</p>)}
     </section>
   )
 }
 
-interface Formatted {
+interface FormatOptions {
   /** Whether the server formats posts, or this one is formatted already. */
   readonly isOffered: boolean
   readonly format: Format | undefined
-  /** The post that is being written, and its field. */
-  readonly text: string
+  /** The field of the post that is being written. */
   readonly field: RefObject<HTMLTextAreaElement | null>
   readonly onFormat: (format: Format) => void
 }
 
-/** Returns a button for the toolbar, and the panel that it opens. The shortcuts work without that panel. */
-export const useFormatTools = (
-  { field, format, isOffered, onFormat, text }: Formatted
-): { readonly button: ReactNode; readonly panel: ReactNode } => {
+interface FormatTools {
+  /** For the toolbar. */
+  readonly button: ReactNode
+  /** The row of buttons that it opens. The shortcuts work without it. */
+  readonly panel: ReactNode
+  readonly previewOf: (text: string) => ReactNode
+}
+
+export const useFormatTools = ({ field, format, isOffered, onFormat }: FormatOptions): FormatTools => {
   const texts = useTexts("formatting", formatting)
   const [isOpen, setOpen] = useState(false)
   const add = (name: MarkName): void => {
-    applyTo(field.current!, name)
+    const { selectionEnd, selectionStart, value } = field.current!
+    applyTo(field.current!, marks[name].apply(value, selectionStart, selectionEnd))
     if (format !== "markdown") onFormat("markdown")
   }
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
@@ -84,10 +109,21 @@ export const useFormatTools = (
     event.preventDefault()
     add(name)
   })
+  // The keyboards of phones do not say which key was pressed, so this is no `keydown`.
+  const onBeforeInput = useEffectEvent((event: InputEvent): void => {
+    if (format !== "markdown" || event.target !== field.current || !event.cancelable) return
+    const { selectionEnd, selectionStart, value } = field.current!
+    const change = selectionStart === selectionEnd ? changeOfInput(value, selectionStart, event) : undefined
+    if (change === undefined) return
+    event.preventDefault()
+    applyTo(field.current!, change)
+  })
   useEffect(() => {
-    const listener = (event: KeyboardEvent): void => onKeyDown(event)
-    document.addEventListener("keydown", listener, true)
-    return () => document.removeEventListener("keydown", listener, true)
+    const stop = new AbortController()
+    const options = { capture: true, signal: stop.signal }
+    document.addEventListener("keydown", (event) => onKeyDown(event), options)
+    document.addEventListener("beforeinput", (event) => onBeforeInput(event), options)
+    return () => stop.abort()
   }, [])
   const button = isOffered && (
     <button
@@ -102,32 +138,23 @@ export const useFormatTools = (
     </button>
   )
   const panel = isOffered && isOpen && (
-    <>
-      {format === "markdown" && <Preview text={text} />}
-      <div className="toolbar format-tools">
-        {markNames.map((name) => (
-          <button
-            key={name}
-            type="button"
-            className="button-icon tool"
-            aria-label={texts.marks[name]}
-            aria-keyshortcuts={`${isApple() ? "Meta" : "Control"}+${marks[name].keys}`}
-            title={`${texts.marks[name]} (${isApple() ? "⌘" : "Ctrl"}+${marks[name].keys})`}
-            onClick={() => add(name)}
-          >
-            <Drawing svg={icons[name]} />
-          </button>
-        ))}
-        <label className="check">
-          <input
-            type="checkbox"
-            checked={format !== "markdown"}
-            onChange={({ target }) => onFormat(target.checked ? "plain" : "markdown")}
-          />
-          {texts.plain}
-        </label>
-      </div>
-    </>
+    <div className="toolbar format-tools">
+      {markNames.map((name) => (
+        <button
+          key={name}
+          type="button"
+          className="button-icon tool"
+          aria-label={texts.marks[name]}
+          aria-keyshortcuts={`${isApple() ? "Meta" : "Control"}+${marks[name].keys}`}
+          title={`${texts.marks[name]} (${isApple() ? "⌘" : "Ctrl"}+${marks[name].keys})`}
+          onClick={() => add(name)}
+        >
+          <Drawing svg={icons[name]} />
+        </button>
+      ))}
+    </div>
   )
-  return { button, panel }
+  const previewOf = (text: string): ReactNode =>
+    isOffered && <Preview text={text} format={format} onFormat={onFormat} />
+  return { button, panel, previewOf }
 }

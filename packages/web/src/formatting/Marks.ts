@@ -56,13 +56,47 @@ const code: Apply = (text, start, end) => {
     : replaced(from, to, "```\n", text.slice(from, to), "\n```")
 }
 
-/** Selects the part that is still missing. */
+const scheme = "https://"
+
+/** Puts the cursor where something is still missing. An unfinished link is taken off, a finished one stays. */
 const link: Apply = (text, start, end) => {
+  for (const { 0: whole, 1: name = "", 2: address = "", index } of text.matchAll(/\[([^[\]\n]*)\]\(([^\s()]*)\)/g)) {
+    const last = index + whole.length
+    if (end <= index || start >= last) continue
+    if (address === scheme || name === "") return replaced(index, last, "", address === scheme ? name : address, "")
+    return replaced(index, last, `[${name}](`, address, ")")
+  }
   const chosen = text.slice(start, end)
   return /^https?:\/\/\S+$/.test(chosen)
     ? replaced(start, end, "[", "", `](${chosen})`)
-    : replaced(start, end, `[${chosen}](`, "https://", ")")
+    : replaced(start, end, `[${chosen}](${scheme}`, "", ")")
 }
+
+/** A whole address, typed or pasted, replaces the `https://` that a new link begins with. */
+const withOneScheme = (text: string, at: number, typed: string): Change | undefined => {
+  const found = text.slice(0, at).lastIndexOf(`](${scheme}`)
+  const address = text.slice(found + 2 + scheme.length, at) + typed
+  return found !== -1 && /^https?:\/\/\S*$/.test(address) ? replaced(found + 2, at, address, "", "") : undefined
+}
+
+/** An empty item becomes the empty line that ends its list. */
+const nextItem = (text: string, at: number): Change | undefined => {
+  const [from, to] = wholeLines(text, at, at)
+  const item = /^( *)(?:[-*+]|([0-9]{1,9})([.)])) /.exec(text.slice(from, at))
+  const isInCode = text.slice(0, from).split("\n").filter((line) => line.startsWith("```")).length % 2 === 1
+  if (item === null || isInCode) return undefined
+  const [prefix, indent, number, sign] = item
+  if (text.slice(from + prefix.length, to).trim() === "") return replaced(from, to, "\n", "", "")
+  return replaced(at, at, `\n${number === undefined ? prefix : `${indent}${Number(number) + 1}${sign} `}`, "", "")
+}
+
+/** What happens in place of an input at the cursor. Undefined for an ordinary one. */
+export const changeOfInput = (
+  text: string,
+  at: number,
+  { data, inputType }: Pick<InputEvent, "data" | "inputType">
+): Change | undefined =>
+  inputType === "insertLineBreak" ? nextItem(text, at) : data === null ? undefined : withOneScheme(text, at, data)
 
 /** `keys` are pressed with Ctrl, or with Command on Apple's devices. */
 export const marks = {

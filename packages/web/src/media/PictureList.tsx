@@ -1,7 +1,8 @@
 /** The pictures of a draft, and those that are on their way to the server. */
+import sheet from "@phosphor-icons/core/assets/regular/file-text.svg?raw"
 import { type ReactNode, useRef, useState } from "react"
 import { factsOf } from "../files/Attached.ts"
-import { Icon } from "../parts/Icon.tsx"
+import { Drawing, Icon } from "../parts/Icon.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale, useWords } from "../words/Words.ts"
@@ -41,6 +42,7 @@ const Tile = ({ isFirst, isLast, number, onMove, onOpen, onRemove, picture }: Ti
       {file
         ? (
           <span className="upload-name">
+            <Drawing svg={sheet} />
             <bdi className="file-name">{file.name}</bdi> <div className="quiet">{factsOf(file, code)}</div>
           </span>
         )

@@ -92,7 +92,6 @@ export const Composer = (
   const formatTools = useFormatTools({
     isOffered: defaults.format !== undefined || (isPublished && start.format === "markdown"),
     format: whole.format,
-    text: current.text,
     field,
     onFormat: (format) => change({ format })
   })
@@ -191,6 +190,7 @@ export const Composer = (
             onFiles={addFiles}
             onRemove={parts.length > 1 ? () => remove(part, i) : undefined}
           >
+            {formatTools.previewOf(part.text)}
             <PictureList {...pictures.listOf(part)} />
             {i === 0 && <DraftQuote draft={whole} isPublished={isPublished} onChange={change} />}
           </PartFields>

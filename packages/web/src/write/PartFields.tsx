@@ -31,7 +31,7 @@ interface PartFieldsProps {
   readonly onFiles: (files: ReadonlyArray<File>) => void
   /** Undefined for the only post of a draft. */
   readonly onRemove: (() => void) | undefined
-  /** Its pictures. */
+  /** Its preview and its pictures. */
   readonly children: ReactNode
 }
 
