@@ -51,5 +51,7 @@ export const withCounts = (post: Post, counts: ReadonlyArray<Reaction>): Post =>
 }
 
 /** Copies the fields of a post that was read later. One without reactions lacks their key. */
-export const withFresh = (before: Post, fresh: Partial<Post>): Post =>
-  having({ ...before, ...fresh }, reactionsOf(fresh as Post))
+export const withFresh = (before: Post, fresh: Partial<Post>): Post => {
+  const { reactions: _reactions, ...rest } = before as Post & { readonly reactions?: unknown }
+  return { ...rest, ...fresh }
+}
