@@ -7,7 +7,7 @@ import type { Person } from "../load/Plan.ts"
 import { measureCost } from "./Cost.ts"
 import { prepare } from "./Feed.ts"
 
-const full = { accounts: 1_000, rate: 1_000, rounds: 2, step: 4 }
+const full = { accounts: 1_000, rate: 300, rounds: 2, step: 6 }
 const emoji = ["🎉", "👍", "❤️", "😂", "👀"]
 
 /** A page with reactions may cost at most this many times as much. */
