@@ -54,14 +54,13 @@ const feed = { params: { path: { name: recipe ?? "" } } }
 const load = async () => {
   const posts = recipe ? rookery.GET("/api/x/feeds/{name}/statuses", feed) : rookery.GET("/api/v1/timelines/home")
   dataOf(await posts)?.toReversed().forEach(show)
-  const params = { query: { "types[]": ["app.message"], "supported_types[]": ["app.message"] } }
+  const params = { query: { "types[]": ["app.message"] } }
   dataOf(await rookery.GET("/api/v1/notifications", { params }))?.toReversed().forEach(notify)
 }
 
 /** The stream ends when its token expires. Loading after each connection fills the gap. */
 const connect = () => {
   const query = new URLSearchParams(recipe ? { stream: "feed", feed: recipe } : { stream: "user" })
-  query.set("supported_types[]", "app.message")
   const socket = new WebSocket(`${baseUrl.replace("http", "ws")}/api/v1/streaming?${query}`, token)
   socket.addEventListener("open", () => void load())
   socket.addEventListener("message", ({ data }) => {

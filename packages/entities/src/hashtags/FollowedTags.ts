@@ -90,7 +90,7 @@ const apply = (
   const { cache } = runner.followedTags
   if (kind === "delete") PublicTimelineCache.remove(cache, timelines, id)
   else PublicTimelineCache.publish(cache, timelines, id)
-  // Processes of the previous version do not send the author.
+  // A post that only left a feed comes without its author, as do all from processes of the previous version.
   if (authorNo === undefined) return
   const isRepeat = RecentKeys.isRepeat(recent, id, recentMax)
   if (isRepeat && kind === "update") return

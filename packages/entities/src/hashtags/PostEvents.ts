@@ -1,5 +1,6 @@
 /** Sends the live events of posts so that a reader who follows a hashtag gets each once. */
 import type { Bus } from "@rookery/bus/internal/Bus"
+import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
@@ -27,4 +28,16 @@ export const send = (
     Effect.catch((error) => Effect.as(Effect.logWarning("a live event does not name its group", error), undefined)),
     Effect.flatMap((no) => Invalidations.sendPostEvent(bus, kind, post, no))
   )
+}
+
+/**
+ * Sends `delete` to the streams of the feeds that an edit took the post out of. The event names no author, so it does
+ * not reach home streams, where the post may stay for another reason.
+ */
+export const sendLeftFeeds = (bus: Bus["Service"], before: Post, after: Post): Effect.Effect<void> => {
+  const kept = Feeds.tagsOf(after)
+  const topics = Feeds.tagsOf(before).filter((tag) => !kept.includes(tag)).map(PublicTimelines.ofTag)
+  return topics.length === 0
+    ? Effect.void
+    : Invalidations.sendStreamEvent(bus, { kind: "delete", postId: String(after.id), topics, people: [] })
 }

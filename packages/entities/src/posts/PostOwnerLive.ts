@@ -170,6 +170,7 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           if (written === undefined) return undefined
           NotificationDelivery.wake(runner)
           yield* afterWrite("edit", written)
+          yield* PostEvents.sendLeftFeeds(bus, post, written.post)
           return written.post
         })
 

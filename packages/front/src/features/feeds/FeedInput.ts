@@ -17,8 +17,10 @@ export interface Needs {
   readonly featureLevels?: Pick<FeatureLevelStore["Service"], "allEverywhere">
 }
 
+const Name = Input.orDigits(Input.shortText(Apps.externalIdMax))
+
 /** The field of a post. In a form, an empty text stands for no feeds. */
-export const parameters = { feeds: Input.maybe(Input.listOf(Input.shortText(Apps.externalIdMax), Feeds.perPostMax)) }
+export const parameters = { feeds: Input.maybe(Input.listOf(Name, Feeds.perPostMax)) }
 
 export const onlyForApps = "Feeds belong to apps. Use a server key or a signed token"
 

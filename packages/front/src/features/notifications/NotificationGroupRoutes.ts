@@ -150,7 +150,7 @@ const results = (
 const list = (deps: Needs) =>
   personal("GET", "/api/v2/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = yield* decodePage(request.fields)
+      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
       const page = yield* readPage(
         deps,
         me,
@@ -193,7 +193,7 @@ const dismiss = (deps: Needs) =>
 const unread = (deps: Needs) =>
   personal("GET", "/api/v2/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = yield* decodePage(request.fields)
+      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
       const count = yield* Notifications.unread(
         deps,
         me,

@@ -1,7 +1,7 @@
 /** Single notifications, without groups. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { isOwn, kinds as allKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
+import { kinds as allKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { NotificationFilter, NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import { Effect, Exit, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -38,9 +38,9 @@ export const FilterFields = {
 }
 
 export const supportedTypes =
-  "The types that the app knows. With it, those of groups, reports and apps are listed too, with a `fallback` unless it names them"
+  "The types that the app knows. With it, those of groups, reports and apps are listed too, with a `fallback` unless it names them. Keys and signed tokens always get `app.message`"
 
-type FilterInput = Schema.Struct.Type<typeof FilterFields>
+type FilterInput = Schema.Struct.Type<typeof FilterFields> & { readonly unasked?: OwnKinds.Kinds }
 
 const listed = (value: string | ReadonlyArray<string> | null | undefined): ReadonlyArray<string> =>
   Input.asList<string>(value ?? undefined)
@@ -51,7 +51,9 @@ export const kindsOf = (value: string | ReadonlyArray<string> | null | undefined
 
 export const filterOf = (input: FilterInput): NotificationFilter => {
   const excluded = listed(input.exclude_types)
-  const usual = allKinds.filter((kind) => !isOwn(kind) || listed(input.supported_types).length > 0)
+  const usual = allKinds.filter((kind) =>
+    OwnKinds.isWanted(kind, input.unasked) || listed(input.supported_types).length > 0
+  )
   const wanted = listed(input.types).length === 0 ? usual : kindsOf(input.types)
   const from = Input.idOf(input.account_id)
   return {
@@ -84,7 +86,7 @@ const jsonFor = (request: Request) => {
 const list = (deps: Needs) =>
   personal("GET", "/api/v1/notifications", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = yield* decodePage(request.fields)
+      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
       const notifications = yield* Notifications.page(deps, me, filterOf(input), pageOf(input))
       const [first, last] = [notifications[0]?.row.id, notifications[notifications.length - 1]?.row.id]
       const cursors = first === undefined || last === undefined ? undefined : { first, last }
@@ -123,7 +125,7 @@ const clear = (deps: Needs) =>
 const unread = (deps: Needs) =>
   personal("GET", "/api/v1/notifications/unread_count", "read:notifications", (request, me) =>
     Effect.gen(function*() {
-      const input = yield* decodePage(request.fields)
+      const input = OwnKinds.withUnasked(request, yield* decodePage(request.fields))
       const count = yield* Notifications.unread(
         deps,
         me,

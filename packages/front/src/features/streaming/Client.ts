@@ -28,6 +28,8 @@ export interface Client {
   readonly mayReadNotifications: boolean
   /** The kinds of notifications that it gets besides Mastodon's. */
   readonly ownKinds?: ReadonlyArray<OwnKind> | undefined
+  /** Further ones, from the last `subscribe` message that had `supported_types`. */
+  subscribedKinds?: ReadonlyArray<OwnKind> | undefined
   /** Keys of its streams (Subscriptions.ts); most have one. */
   streams: string | ReadonlyArray<string>
   /** Whether the client answered, or read what we wrote, since the last sweep. */

@@ -1,6 +1,7 @@
 /** Handles messages from clients on an open stream, which start and stop streams. */
 import { Exit, Schema } from "effect"
 import * as FeedInput from "../feeds/FeedInput.ts"
+import * as OwnKinds from "../notifications/OwnKinds.ts"
 import { answer, type Client, countMessage } from "./Client.ts"
 import * as Frames from "./Frames.ts"
 import * as StreamNames from "./StreamNames.ts"
@@ -14,9 +15,10 @@ const decode = Schema.decodeUnknownExit(Schema.fromJsonString(Schema.Struct({
   stream: Schema.String,
   tag: Schema.optionalKey(Schema.NullOr(Schema.String)),
   list: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.String, Schema.Int]))),
-  feed: Schema.optionalKey(Schema.NullOr(Schema.String)),
+  feed: Schema.optionalKey(Schema.NullOr(Schema.Union([Schema.String, Schema.Int]))),
   group: Schema.optionalKey(Schema.NullOr(Schema.String)),
-  posts: Schema.optionalKey(Schema.String)
+  posts: Schema.optionalKey(Schema.String),
+  supported_types: Schema.optionalKey(Schema.Unknown)
 })))
 
 /** A subscription to a list, a group or reactions counts as this many more messages, since it costs a query. */
@@ -38,12 +40,12 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
   const bufferMax = clients.limits.socketBufferMax
   const message = decode(data)
   if (!Exit.isSuccess(message)) return answer(client, Frames.error("The message is invalid"), bufferMax)
-  const { feed, group, list, posts, stream, tag, type } = message.value
+  const { feed, group, list, posts, stream, supported_types, tag, type } = message.value
   const parsed = StreamNames.parse(stream, {
     tag: tag ?? undefined,
     list: list?.toString(),
     group: group ?? undefined,
-    feed: feed ?? undefined,
+    feed: feed?.toString(),
     posts
   })
   if (parsed === undefined) return answer(client, Frames.error("Unknown stream type"), bufferMax)
@@ -55,5 +57,6 @@ export const receive = (clients: Needs, client: Client, data: string): void => {
     !countMessage(client, listWeight)
   ) return
   const wrong = start(clients, client, key)
-  if (wrong !== undefined) answer(client, Frames.error(wrong), bufferMax)
+  if (wrong !== undefined) return answer(client, Frames.error(wrong), bufferMax)
+  if (supported_types !== undefined) client.subscribedKinds = OwnKinds.namedIn({ supported_types })
 }

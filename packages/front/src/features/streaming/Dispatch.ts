@@ -1,4 +1,5 @@
 /** Sends live events to the streams of the people who should get them. */
+import type { NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
@@ -31,6 +32,10 @@ export const sendFiltersChanged = (
   }
 }
 
+const wants = (client: Client.Client, kind: NotificationKind): boolean =>
+  client.mayReadNotifications &&
+  (OwnKinds.isWanted(kind, client.ownKinds) || OwnKinds.isWanted(kind, client.subscribedKinds))
+
 /** Sends a notification once to each connection. If a connection has several matching streams, `user` comes first. */
 const sendNotification = (
   deps: DispatchDeps,
@@ -40,7 +45,7 @@ const sendNotification = (
   const frame = Frames.make("notification", Notifications.json(notification))
   for (const client of People.clientsOf(person)) {
     if (client.wake !== undefined) client.wake()
-    else if (!client.mayReadNotifications || !OwnKinds.isWanted(notification.row.kind, client.ownKinds)) continue
+    else if (!wants(client, notification.row.kind)) continue
     else if (Subscriptions.listens(client, "user")) Client.send(client, frame, "user", deps.bufferMax)
     else if (Subscriptions.listens(client, "user:notification")) {
       Client.send(client, frame, "user:notification", deps.bufferMax)

@@ -123,7 +123,7 @@ const resumableStream = (deps: EventStreamDeps, request: IncomingMessage, respon
       identity.account!,
       response,
       StreamRequest.permissionsOf(identity).mayReadNotifications,
-      OwnKinds.namedIn(fields)
+      OwnKinds.ofStream(identity, fields)
     )
     yield* reading.check(from)
     yield* asConnected(deps, identity, (person) =>

@@ -16,7 +16,7 @@ const operation = (path: string, access: Access, doc: RouteDoc): Operation => ({
 const answer = Output.events(
   "Events with a name and data. `update` and `status.update` have a `Status`, `delete` the id of one, `notification` " +
     "a `Notification`, and `conversation` a `Conversation`. Ignore names that you do not know. Notifications of " +
-    "groups and decided reports come only if the address names their types in `supported_types[]`"
+    "groups and decided reports come only if the address or a `subscribe` message names them in `supported_types`"
 )
 
 const sentences = {

@@ -124,7 +124,7 @@ export const admit = (
         const key = stream && StreamNames.forApp(stream, identity.key?.app.id)
         return stream !== undefined && key === undefined
           ? Effect.fail(forbidden(FeedInput.onlyForApps))
-          : Effect.succeed({ identity, stream: key, ownKinds: OwnKinds.namedIn(address.fields) })
+          : Effect.succeed({ identity, stream: key, ownKinds: OwnKinds.ofStream(identity, address.fields) })
       })
     )
   })

@@ -95,9 +95,15 @@ it.live(
       yield* SearchAndTrends.index
       assert.strictEqual(yield* stored, 3)
       yield* shows(bob, feed("bread", "/statuses"))
-      yield* edit(ann, first, { feeds: ["bread"] })
+      assert.deepStrictEqual((yield* edit(ann, first, { feeds: ["bread", 42] })).feeds, ["bread", "42"])
+      assert.strictEqual((yield* Streams.events(ofBob, "delete", 2))[1]!.payload, first.id)
       yield* shows(bob, feed("bread", "/statuses"), first)
       for (const path of [feed(soup, "/statuses"), home]) yield* shows(bob, path)
+      const left = yield* eventually(
+        Effect.sync(() => atHome.received.filter(({ event, payload }) => event === "delete" && payload === first.id)),
+        (all) => all.length > 0
+      )
+      assert.deepStrictEqual(left.map(({ stream }) => stream), [["feed", "shop"]])
       assert.notProperty(yield* edit(ann, first, { feeds: null }), "feeds")
       assert.strictEqual(yield* stored, 1)
 

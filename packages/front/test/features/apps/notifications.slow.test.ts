@@ -4,6 +4,7 @@ import { perAccountMax } from "@rookery/domain/internal/apps/AppMessages"
 import { sweep } from "@rookery/store/internal/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Secrets from "../../../src/features/auth/Secrets.ts"
 import * as Apps from "../../fixtures/Apps.ts"
 import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Push from "../../fixtures/PushService.ts"
@@ -21,15 +22,34 @@ const setUp = Effect.fnUntraced(function*(client: Client) {
   return { sql, owner, app, send, ann: yield* app.person("ann") }
 })
 
-it.live("a message is in the lists, counts and streams of those who ask for its type, once", () =>
+it.live("a message is in the lists, counts and streams of its app, and of others who ask for its type, once", () =>
   withFront((client) =>
     Effect.scoped(Effect.gen(function*() {
       const { ann, app, owner, send, sql } = yield* setUp(client)
-      const get = (path: string, headers = {}) => client.ok("GET", `/api/${path}`, { token: ann.token, headers })
-      const counts = (query: string) =>
-        Effect.forEach(["v1", "v2"], (v) => Effect.map(get(`${v}/notifications/unread_count?${query}`), (r) => r.count))
-      const open = (query: string) => Streams.socket(client.base, `/api/v1/streaming?stream=user&${query}`, ann)
-      const [ours, mastodons] = [yield* open(supported), yield* open("")]
+      // A token as a Mastodon app has one.
+      const oauth = "o".repeat(43)
+      yield* sql`INSERT INTO oauth_tokens (token_hash, app_id, account, scopes, created_at)
+        SELECT ${Secrets.digest(oauth)}, min(id), ${ann.id}::bigint, 'read', now() FROM oauth_apps`
+      const signed = yield* Apps.sign(app.signing, "ann")
+      const get = (path: string, headers = {}, token = oauth) => client.ok("GET", `/api/${path}`, { token, headers })
+      const counts = (query: string, token = oauth) =>
+        Effect.forEach(
+          ["v1", "v2"],
+          (v) => Effect.map(get(`${v}/notifications/unread_count?${query}`, {}, token), (r) => r.count)
+        )
+      const open = (query: string, token = oauth) =>
+        Streams.socket(client.base, `/api/v1/streaming?${query}`, { token })
+      const [subscribed, mastodons] = [yield* open(""), yield* open("stream=user")]
+      subscribed.send({ type: "subscribe", stream: "user", supported_types: ["app.message"] })
+      subscribed.send({})
+      yield* eventually(Effect.sync(() => subscribed.received), (all) => all.length === 1)
+      const ours = [
+        subscribed,
+        yield* open(`stream=user&${supported}`),
+        yield* open("stream=user", signed),
+        yield* open("stream=user&supported_types[]=mention", ann.token),
+        yield* Streams.serverSent(client.base, "/api/x/stream", ann.token)
+      ]
 
       const content = { text: "<b>Shipped</b>", url: "https://shop.example/7", custom: { order: 7, gift: null } }
       const replies = yield* Effect.all(
@@ -47,6 +67,12 @@ it.live("a message is in the lists, counts and streams of those who ask for its 
         [yield* counts(supported), yield* counts(""), yield* get("v1/notifications")],
         [[1, 1], [0, 0], []]
       )
+      for (const token of [ann.token, signed]) {
+        assert.deepStrictEqual(yield* get("v1/notifications", {}, token), [one])
+        assert.lengthOf((yield* get("v2/notifications", {}, token)).notification_groups, 1)
+        assert.deepStrictEqual(yield* counts("", token), [1, 1])
+        assert.deepStrictEqual(yield* counts("exclude_types[]=app.message", token), [0, 0])
+      }
       const [unknown] = yield* get("v1/notifications?supported_types[]=mention", { "accept-language": "de" })
       assert.deepStrictEqual(unknown.fallback, { title: "Mitteilung von Shop", summary: content.text, details: null })
       assert.deepStrictEqual(
@@ -55,8 +81,9 @@ it.live("a message is in the lists, counts and streams of those who ask for its 
         [{ earlier: false }]
       )
 
-      yield* Streams.events(ours, "notification", 1)
-      assert.include(JSON.stringify(ours.received), "Shipped")
+      for (const stream of ours) {
+        assert.include((yield* Streams.events(stream, "notification", 1))[0]!.payload, "Shipped")
+      }
       yield* client.ok("POST", `/api/v1/accounts/${ann.id}/follow`, owner)
       yield* Streams.events(mastodons, "notification", 1)
       assert.notInclude(JSON.stringify(mastodons.received), "Shipped")

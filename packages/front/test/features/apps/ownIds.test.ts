@@ -77,6 +77,12 @@ it.live("an app's ids work wherever ours do, and for many posts at once", () =>
     const edited = yield* change("PUT", "", [{ ...names[0], status: "Walked" }, { ...names[1], author: 2, status: "" }])
     assert.deepNestedInclude(edited.body[0], { ...names[0], "code": 200, "status.content": "<p>Walked</p>" })
     assert.deepStrictEqual(edited.body[1], { ...names[1], code: 422, error: "Validation failed: Text can't be blank" })
+    for (const wrong of [{ ...names[1], activity_type: "no good" }, names[0]!]) {
+      const { body, status } = yield* change("PUT", "", [{ ...names[0], status: "Crawled" }, wrong])
+      assert.strictEqual(status, 422)
+      assert.match(body.error, /^Validation failed: statuses\.1\b/)
+    }
+    assert.strictEqual((yield* client.ok("GET", pathOf(run.id), ann)).content, "<p>Walked</p>")
     const poll = { options: ["Yes", "No"], expires_in: 3_600 }
     yield* post(ann, { status: "Again?", poll, external_id: "ask" })
     const asked = {

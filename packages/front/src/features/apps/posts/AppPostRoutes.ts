@@ -95,8 +95,10 @@ const resultOf = (change: Change, { body, status: code }: Outcome) => ({
 const changeAll = Effect.fnUntraced(
   function*(appPosts: AppPosts, app: App, action: Action, changes: ReadonlyArray<Change>) {
     const wanted = changes.map((change) => ({ author: change.author, externalId: change.external_id }))
-    if (new Set(wanted.map((one) => `${one.author} ${one.externalId}`)).size < wanted.length) {
-      return yield* Effect.fail(invalid("Validation failed: statuses: a post is named twice"))
+    const keys = wanted.map((one) => `${one.author} ${one.externalId}`)
+    const repeat = keys.findIndex((key, place) => keys.indexOf(key) < place)
+    if (repeat !== -1) {
+      return yield* Effect.fail(invalid(`Validation failed: statuses.${repeat}: the post is named twice`))
     }
     const { failureOf, found } = yield* appPosts.find(app, wanted)
     const byPlace = new Map(found.map((post) => [post.place, post]))
@@ -159,7 +161,8 @@ const write = (appPosts: AppPosts, { action, change, method, path, summary }: (t
     summary,
     input: decode,
     fields: {
-      statuses: "The posts, by the app's own ids of the author and the post. Each succeeds or fails by itself"
+      statuses:
+        "The posts, by the app's own ids of the author and the post. Each succeeds or fails by itself, but a malformed or repeated one refuses all"
     },
     answer: Output.partial(Output.json(Output.list(AppStatusChange), "One result for each post, in order"))
   })
