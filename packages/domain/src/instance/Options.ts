@@ -3,6 +3,7 @@ import * as FileFormats from "../files/FileFormats.ts"
 import * as Groups from "../groups/Groups.ts"
 import { digests } from "../mail/MailChoices.ts"
 import * as SignUp from "../signUp/SignUp.ts"
+import { fileMegabytesMax, postCharacters } from "./OptionLimits.ts"
 
 export interface Option<A> {
   readonly doc: string
@@ -45,6 +46,18 @@ const wholeNumber = (fallback: number, max: number, doc: string): Option<number>
     return typeof number === "number" && Number.isInteger(number) && number >= 0 && number <= max ? number : undefined
   }
 })
+
+const zeroOrWithin = ({ max, min }: { readonly min: number; readonly max: number }, doc: string): Option<number> => {
+  const whole = wholeNumber(0, max, doc)
+  return {
+    ...whole,
+    allowed: `a whole number from ${min} to ${max}, or 0`,
+    read: (value) => {
+      const number = whole.read(value)
+      return number !== undefined && (number === 0 || number >= min) ? number : undefined
+    }
+  }
+}
 
 /** All are chosen by default. A form sends an empty list as an empty text, and a command a list with commas. */
 const someOf = <A extends string>(values: ReadonlyArray<A>, doc: string): Option<ReadonlyArray<A>> => ({
@@ -90,13 +103,12 @@ export const definitions = {
   for_you_learning: flag(true, 'Whether "For you" learns its time scales and weights from the server\'s history'),
   trends_need_review: flag(false, "Whether only what a moderator has approved may trend"),
   formatting: flag(true, "Whether posts that are sent with `content_type=text/markdown` are formatted"),
-  post_characters_max: wholeNumber(
-    0,
-    10_000,
+  post_characters_max: zeroOrWithin(
+    postCharacters,
     "The length of posts, unless `POST_TEXT_MAX` is set. 0 restores the default"
   ),
   file_kinds: someOf(FileFormats.kinds, "The kinds of files that posts can have besides pictures, video and audio"),
-  file_megabytes: wholeNumber(25, 1_024, "The size limit of such a file, up to `MEDIA_MAX_BYTES`"),
+  file_megabytes: wholeNumber(25, fileMegabytesMax, "The size limit of such a file, up to `MEDIA_MAX_BYTES`"),
   members_only: flag(false, "Whether nothing is readable without logging in"),
   suggested_accounts: accountIds(suggestedAccountsMax, "Ids of the accounts that are suggested first, in this order"),
   owner_checklist: flag(true, "Whether the owner's Home shows the steps that a new server needs")

@@ -26,11 +26,12 @@ export const Navigation = ({ current, own }: NavigationProps): ReactNode => {
     if (link !== null) list.current!.scrollTop = link.offsetTop + 2 * link.offsetHeight - list.current!.clientHeight
   }, [])
   const wanted = typed.trim().toLocaleLowerCase(code)
+  const has = (text: string): boolean => text.toLocaleLowerCase(code).includes(wanted)
   const found = sections.filter(({ may }) => may(own)).map((section) => ({ ...section.texts(words), ...section }))
-    .filter(({ hint, title }) => `${title} ${hint}`.toLocaleLowerCase(code).includes(wanted))
+    .filter(({ contents, hint, title }) => has([title, hint, ...contents?.(words) ?? []].join(" ")))
   const openFirst = (event: SubmitEvent): void => {
     event.preventDefault()
-    const best = found.find(({ title }) => title.toLocaleLowerCase(code).includes(wanted)) ?? found[0]
+    const best = found.find(({ title }) => has(title)) ?? found.find(({ hint }) => has(hint)) ?? found[0]
     if (best !== undefined && wanted !== "") navigate(`/admin/${best.name}`)
   }
   const link = ({ hint, name, title }: (typeof found)[number]): ReactNode => {

@@ -6,6 +6,7 @@ import { signUpTexts } from "../signUp/Texts.ts"
 import { textsOf } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import { community } from "../words/en/community.ts"
+import { formatting } from "../words/en/community/formatting.ts"
 import { groups as groupTexts } from "../words/en/community/groups.ts"
 import { forYou } from "../words/en/forYou.ts"
 import { insights } from "../words/en/insights.ts"
@@ -24,6 +25,8 @@ export interface Section {
   readonly may: (own: OwnAccount | undefined) => boolean
   /** The hint is one line that says what is in it. */
   readonly texts: (words: Words) => { readonly title: string; readonly hint: string }
+  /** Texts on the page that find it too, where the hint cannot name all that it has. */
+  readonly contents?: (words: Words) => ReadonlyArray<string>
   readonly Content: ComponentType<{ readonly query: URLSearchParams }>
 }
 
@@ -159,6 +162,9 @@ export const sections: ReadonlyArray<Section> = [
     group: "server",
     may: isOwner,
     texts: (words) => words.setup.server,
+    contents: (words) =>
+      [words.setup.server, textsOf(words, "formatting", formatting).owner, textsOf(words, "admin", admin).files]
+        .flatMap((texts) => Object.values(texts).filter((text) => typeof text === "string")),
     Content: lazy(() => import("../settings/sections/Server.tsx"))
   },
   {

@@ -148,6 +148,7 @@ export interface ServerSettings extends Readonly<Record<ServerSetting, string>>,
   readonly sendsMail: boolean
   /** Whether the environment sets the length of posts. */
   readonly postCharactersFixed: boolean
+  readonly fileMegabytesMax: number
 }
 
 export const serverSettingsQuery = (call: CallAdmin) =>

@@ -45,9 +45,12 @@ export const FilesPanel = ({ settings }: { readonly settings: ServerSettings }):
             name="megabytes"
             type="number"
             min={0}
+            max={settings.fileMegabytesMax}
             required
-            defaultValue={settings.fileMegabytes}
+            defaultValue={Math.min(settings.fileMegabytes, settings.fileMegabytesMax)}
+            aria-describedby="file-megabytes-hint"
           />
+          <p className="field-hint" id="file-megabytes-hint">{texts.megabytesHint(settings.fileMegabytesMax)}</p>
         </div>
         <p className="form-actions">
           <button className="button" aria-label={`${words.save}: ${texts.title}`}>{words.save}</button>

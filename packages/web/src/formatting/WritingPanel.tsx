@@ -1,4 +1,5 @@
 /** The owner's options for what members write: formatting, and the length of posts. */
+import { postCharacters } from "@rookery/domain/internal/instance/OptionLimits"
 import { useQueryClient } from "@tanstack/react-query"
 import type { ReactNode, SubmitEvent } from "react"
 import { Panel } from "../admin/Panel.tsx"
@@ -39,8 +40,8 @@ export const WritingPanel = ({ settings }: { readonly settings: ServerSettings }
             name="length"
             className="input"
             type="number"
-            min={1}
-            max={10_000}
+            min={postCharacters.min}
+            max={postCharacters.max}
             required
             disabled={isFixed}
             defaultValue={postCharactersMax}

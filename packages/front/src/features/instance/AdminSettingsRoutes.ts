@@ -1,6 +1,7 @@
 /** Lets the owner read and change the server's name, description, contact address and options. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
+import { fileMegabytesMax } from "@rookery/domain/internal/instance/OptionLimits"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema } from "effect"
@@ -31,6 +32,9 @@ const decode = Input.decoder(Schema.Struct({
   contact_email: Schema.optionalKey(Input.Text)
 }))
 
+const megabytesMax = ({ limits }: Needs["settings"]): number =>
+  Math.min(fileMegabytesMax, Math.ceil(limits.uploadBytesMax / megabyte))
+
 /** Reads the database first: another front may have saved a change a moment ago. */
 const shown = ({ instance, settings }: Needs) =>
   Effect.map(instance.reload, () =>
@@ -43,6 +47,7 @@ const shown = ({ instance, settings }: Needs) =>
       sign_up_limited: instance.isSignUpLimited === true,
       post_characters_max: settings.postCharactersMax,
       post_characters_fixed: settings.isPostLengthFixed === true,
+      file_megabytes_max: megabytesMax(settings),
       sends_mail: settings.mail !== undefined,
       fixed_by: Object.fromEntries(
         InstanceSettings.names.map((name) => [fieldNames[name], settings.fixedBy?.[name] ?? null])
@@ -73,7 +78,7 @@ const unknownAmong = ({ accounts, settings }: Needs, ids: ReadonlyArray<string>)
 
 /** A value that stays as it is does not keep the other settings from being saved. */
 const fileSizeProblems = ({ settings }: Needs, megabytes: number | undefined) => {
-  const max = Math.ceil(settings.limits.uploadBytesMax / megabyte)
+  const max = megabytesMax(settings)
   if (megabytes === undefined || megabytes <= max || megabytes === optionsOf(settings).file_megabytes) return []
   const description = `must be at most ${max}, unless the environment variable MEDIA_MAX_BYTES is raised`
   return [["file_megabytes", [{ error: "ERR_INVALID", description }]] as const]

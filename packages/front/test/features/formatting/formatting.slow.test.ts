@@ -159,6 +159,8 @@ it.live("the owner sets the length of posts, unless the environment does", () =>
         if (isPostLengthFixed) return assert.include(body.error, "POST_TEXT_MAX")
         // The first is larger than the default limit of a request's body.
         assert.deepStrictEqual([yield* send("👩🏽‍❤️‍💋‍👨🏿".repeat(10_000)), yield* send("a".repeat(10_001))], [200, 422])
+        assert.include((yield* save(99)).body.error, "from 100 to 10000")
+        assert.strictEqual((yield* save(100)).body.post_characters_max, 100)
         assert.strictEqual((yield* save(0)).body.post_characters_max, 500)
       }),
       { settings: { isPostLengthFixed } }

@@ -183,6 +183,7 @@ describe("the server's settings", () => {
           ...defaultOptions,
           post_characters_max: 500,
           post_characters_fixed: false,
+          file_megabytes_max: 40,
           sends_mail: false,
           sign_up_limited: false,
           title: "Fixed",

@@ -7,5 +7,6 @@ export const files = {
   office: "المستندات المكتبية (Word وExcel وPowerPoint وOpenDocument وRTF)",
   text: "النصوص (مثل TXT وCSV وMarkdown)",
   zip: "أرشيفات ZIP أيًّا كان محتواها",
-  megabytes: "الحد الأقصى للحجم بالميغابايت"
+  megabytes: "الحد الأقصى للحجم بالميغابايت",
+  megabytesHint: (max: number): string => `حتى ${max}. يحدد متغير البيئة MEDIA_MAX_BYTES هذا الحد.`
 }

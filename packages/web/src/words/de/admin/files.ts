@@ -8,5 +8,6 @@ export const files = {
   office: "Office-Dokumente (Word, Excel, PowerPoint, OpenDocument, RTF)",
   text: "Text (etwa TXT, CSV und Markdown)",
   zip: "ZIP-Archive, gleich welchen Inhalts",
-  megabytes: "Maximale Größe in MB"
+  megabytes: "Maximale Größe in MB",
+  megabytesHint: (max: number): string => `Bis zu ${max}. Die Umgebungsvariable MEDIA_MAX_BYTES legt diese Grenze fest.`
 }

@@ -21,7 +21,7 @@ export const formatting: AreaTexts["formatting"] = {
     formatting: "Formatierung erlauben",
     formattingHint: "Fett, kursiv, Code, Zitate, Listen und benannte Links. Bereits formatierte Beiträge bleiben es.",
     length: "Länge der Beiträge",
-    lengthHint: "In Zeichen, bis zu 10.000. Längere Beiträge, die es schon gibt, bleiben.",
+    lengthHint: "In Zeichen, von 100 bis 10.000. Längere Beiträge, die es schon gibt, bleiben.",
     setLength: "Länge festlegen"
   }
 }

@@ -7,5 +7,6 @@ export const files = {
   office: "Office documents (Word, Excel, PowerPoint, OpenDocument, RTF)",
   text: "Text (such as TXT, CSV and Markdown)",
   zip: "ZIP archives, whatever they contain",
-  megabytes: "Size limit in MB"
+  megabytes: "Size limit in MB",
+  megabytesHint: (max: number): string => `Up to ${max}. The environment variable MEDIA_MAX_BYTES sets this maximum.`
 }

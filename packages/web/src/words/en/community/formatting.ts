@@ -19,7 +19,7 @@ export const formatting = {
     formatting: "Allow formatting",
     formattingHint: "Bold, italics, code, quotations, lists and named links. Posts that are formatted already stay so.",
     length: "Length of posts",
-    lengthHint: "In characters, up to 10,000. Longer posts that exist already stay.",
+    lengthHint: "In characters, from 100 to 10,000. Longer posts that exist already stay.",
     setLength: "Set the length"
   }
 }

@@ -8,5 +8,6 @@ export const files = {
   office: "Documentos de oficina (Word, Excel, PowerPoint, OpenDocument, RTF)",
   text: "Texto (como TXT, CSV y Markdown)",
   zip: "Archivos ZIP, sea cual sea su contenido",
-  megabytes: "Tamaño máximo en MB"
+  megabytes: "Tamaño máximo en MB",
+  megabytesHint: (max: number): string => `Hasta ${max}. La variable de entorno MEDIA_MAX_BYTES fija este máximo.`
 }

@@ -22,7 +22,7 @@ export const formatting: AreaTexts["formatting"] = {
     formattingHint:
       "Negrita, cursiva, código, citas, listas y enlaces con nombre. Las publicaciones que ya tienen formato lo conservan.",
     length: "Longitud de las publicaciones",
-    lengthHint: "En caracteres, hasta 10 000. Las publicaciones más largas que ya existen se conservan.",
+    lengthHint: "En caracteres, de 100 a 10 000. Las publicaciones más largas que ya existen se conservan.",
     setLength: "Fijar la longitud"
   }
 }

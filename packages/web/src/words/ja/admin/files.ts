@@ -7,5 +7,6 @@ export const files = {
   office: "オフィス文書（Word、Excel、PowerPoint、OpenDocument、RTF）",
   text: "テキスト（TXT、CSV、Markdownなど）",
   zip: "ZIPアーカイブ（内容は問いません）",
-  megabytes: "サイズの上限（MB）"
+  megabytes: "サイズの上限（MB）",
+  megabytesHint: (max: number): string => `${max} までです。この上限は環境変数 MEDIA_MAX_BYTES で決まります。`
 }

@@ -22,7 +22,7 @@ export const formatting: AreaTexts["formatting"] = {
     formattingHint:
       "太字、斜体、コード、引用、リスト、名前付きリンクが使えます。書式付きの既存の投稿はそのまま残ります。",
     length: "投稿の長さ",
-    lengthHint: "文字数で、10,000 までです。これより長い既存の投稿はそのまま残ります。",
+    lengthHint: "文字数で、100 から 10,000 までです。これより長い既存の投稿はそのまま残ります。",
     setLength: "長さを設定"
   }
 }

@@ -7,5 +7,6 @@ export const files = {
   office: "办公文档（Word、Excel、PowerPoint、OpenDocument、RTF）",
   text: "文本（如 TXT、CSV 和 Markdown）",
   zip: "ZIP 压缩包（不限内容）",
-  megabytes: "大小上限（MB）"
+  megabytes: "大小上限（MB）",
+  megabytesHint: (max: number): string => `最多 ${max}。此上限由环境变量 MEDIA_MAX_BYTES 决定。`
 }

@@ -21,7 +21,7 @@ export const formatting: AreaTexts["formatting"] = {
     formatting: "允许使用格式",
     formattingHint: "粗体、斜体、代码、引文、列表和带名称的链接。已有格式的帖子保持不变。",
     length: "帖子长度",
-    lengthHint: "按字符计，最多 10,000 个。已有的更长帖子会保留。",
+    lengthHint: "按字符计，100 到 10,000 个。已有的更长帖子会保留。",
     setLength: "设置长度"
   }
 }

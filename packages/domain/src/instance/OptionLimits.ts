@@ -1,0 +1,6 @@
+/** The bounds of options that the owner's forms need too. */
+
+/** Below the minimum, a mention and a link leave no room for a sentence. */
+export const postCharacters = { min: 100, max: 10_000 } as const
+
+export const fileMegabytesMax = 1_024
