@@ -64,6 +64,10 @@ export const locksThread = async (site: Site) => {
   const { close, page, problems } = await visitAs(site, "lena", `/@kenji/${id}`)
   await inMenu(page, postWith(page, "Crows or ravens?"), "Lock thread")
   await sees(page, "Locked by the moderators")
+  await page.goto(`/write?group=${group.id}`)
+  for (const name of ["Members can reply", "Only my followers can reply"]) {
+    await page.getByRole("option", { name }).waitFor({ state: "attached" })
+  }
   await page.goto("/groups/@crows/manage")
   await page.getByLabel("Only moderators can start threads").check()
   await Promise.all([page.waitForResponse((one) => one.request().method() === "PATCH"), press(page, "Save")])

@@ -15,6 +15,7 @@ import { ListEnd } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { isServer } from "../Platform.ts"
+import { rulesOf } from "../replies/Rules.ts"
 import { useWords } from "../words/Words.ts"
 import { nameOf } from "./Addresses.ts"
 import { PostView } from "./PostView.tsx"
@@ -114,7 +115,7 @@ const Loaded = ({ post }: { readonly post: Post }): ReactNode => {
         </p>
       )}
       {data !== undefined && replies.length === 0 && !hasHidden && !data.isPartial && !later.hasNextPage &&
-        !lacksReplies && <Empty title={words.noReplies} />}
+        !lacksReplies && rulesOf(post).replyRefusal === undefined && <Empty title={words.noReplies} />}
     </>
   )
 }

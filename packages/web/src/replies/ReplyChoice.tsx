@@ -2,7 +2,7 @@
 import { policies, type Policy } from "@rookery/domain/internal/posts/Policies"
 import type { ReactNode } from "react"
 import type { Draft } from "../write/drafts/Draft.ts"
-import { useReplyTexts } from "./Texts.ts"
+import { useChoiceTexts, useReplyTexts } from "./Texts.ts"
 
 interface ReplyChoiceProps {
   readonly draft: Draft
@@ -11,6 +11,7 @@ interface ReplyChoiceProps {
 
 export const ReplyChoice = ({ draft, onChange }: ReplyChoiceProps): ReactNode => {
   const texts = useReplyTexts()
+  const choices = useChoiceTexts(draft.group !== undefined)
   return draft.visibility !== "direct" && draft.published === undefined && (
     <label className="select" title={texts.policy}>
       <span className="hidden">{texts.policy}</span>
@@ -18,7 +19,7 @@ export const ReplyChoice = ({ draft, onChange }: ReplyChoiceProps): ReactNode =>
         value={draft.replyPolicy ?? "everybody"}
         onChange={(event) => onChange({ replyPolicy: event.target.value as Policy })}
       >
-        {policies.map((policy) => <option key={policy} value={policy}>{texts.choices[policy]}</option>)}
+        {policies.map((policy) => <option key={policy} value={policy}>{choices[policy]}</option>)}
       </select>
     </label>
   )

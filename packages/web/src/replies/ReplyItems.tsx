@@ -17,7 +17,7 @@ import { say } from "../parts/Messages.tsx"
 import { useWords } from "../words/Words.ts"
 import { reloadThreads, showRules } from "./Changes.ts"
 import { rulesOf } from "./Rules.ts"
-import { useReplyTexts } from "./Texts.ts"
+import { useChoiceTexts, useReplyTexts } from "./Texts.ts"
 
 /** Returns a function that sends a change, and then says `done` or why it failed. `first` begins the thread. */
 const useChangeRules = (first: Post | undefined) => {
@@ -35,6 +35,7 @@ const useChangeRules = (first: Post | undefined) => {
 const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: () => void }): ReactNode => {
   const words = useWords()
   const texts = useReplyTexts()
+  const choices = useChoiceTexts(groupOf(post) !== undefined)
   const change = useChangeRules(post)
   const { replyPolicy: current = "everybody" } = rulesOf(post)
   const save = (event: SubmitEvent<HTMLFormElement>): void => {
@@ -50,7 +51,7 @@ const PolicyForm = ({ onClose, post }: { readonly post: Post; readonly onClose: 
         {policies.map((policy) => (
           <label key={policy} className="choice">
             <input type="radio" name="reply-policy" value={policy} defaultChecked={policy === current} />
-            <span>{texts.choices[policy]}</span>
+            <span>{choices[policy]}</span>
           </label>
         ))}
       </fieldset>

@@ -7,6 +7,7 @@ export const replies = {
     mentioned: "Erwähnte dürfen antworten",
     nobody: "Keine Antworten"
   },
+  inGroup: { everybody: "Mitglieder dürfen antworten", followers: "Nur meine Follower antworten" },
   hint:
     "Das gilt für den ganzen Thread. Bestehende Antworten bleiben. Wenn Follower antworten dürfen, dürfen es auch Erwähnte. Du selbst darfst es immer.",
   hide: "Antwort in meinem Thread ausblenden",

@@ -7,6 +7,7 @@ export const replies = {
     mentioned: "Mentioned people can reply",
     nobody: "No replies"
   },
+  inGroup: { everybody: "Members can reply", followers: "Only my followers can reply" },
   hint:
     "This holds for the whole thread. Replies that exist already stay. People you mentioned can reply whenever followers can, and you always can.",
   hide: "Hide reply from my thread",
