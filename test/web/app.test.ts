@@ -187,6 +187,10 @@ describe("reading", () => {
     await post.getByRole("button", { name: "React" }).waitFor()
     await post.focus()
     await page.keyboard.press("e")
+    const usual = page.getByRole("dialog").getByRole("group", { name: "Reactions" }).getByRole("button")
+    await soon(async () =>
+      assert.strictEqual((await usual.allInnerTexts()).join("").replaceAll("\ufe0f", ""), "👍❤😂🎉😮😢")
+    )
     await page.getByRole("dialog").getByRole("searchbox").fill("party popper")
     await page.getByRole("dialog").getByRole("button", { name: "party popper" }).click()
     await shows("🎉 1")

@@ -68,7 +68,11 @@ export default function AnnouncementCard({ announcement }: { readonly announceme
           </button>
         ))}
         {reactions.length < reactionsMax && (
-          <EmojiChooser label={texts.react} onChoose={(emoji) => send(reaction(emoji.replaceAll(":", "")).update())} />
+          <EmojiChooser
+            label={texts.react}
+            isReaction
+            onChoose={(emoji) => send(reaction(emoji.replaceAll(":", "")).update())}
+          />
         )}
       </div>
     </article>

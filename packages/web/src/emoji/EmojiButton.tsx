@@ -20,11 +20,15 @@ const insert = (field: Field, text: string): void => {
 interface EmojiChooserProps {
   readonly label: string
   readonly className?: string
+  /** Offers the usual reactions first. */
+  readonly isReaction?: boolean
   /** Gets an emoji, or the shortcode of a custom one between colons. */
   readonly onChoose: (emoji: string) => void
 }
 
-export const EmojiChooser = ({ className = "button-icon tool", label, onChoose }: EmojiChooserProps): ReactNode => {
+export const EmojiChooser = (
+  { className = "button-icon tool", isReaction = false, label, onChoose }: EmojiChooserProps
+): ReactNode => {
   const trigger = useRef<HTMLButtonElement>(null)
   const [isOpen, setOpen] = useState(false)
   const close = (): void => setOpen(false)
@@ -48,7 +52,7 @@ export const EmojiChooser = ({ className = "button-icon tool", label, onChoose }
       </button>
       {isOpen && (
         <Late onClose={close}>
-          <EmojiPicker trigger={trigger} onChoose={choose} onClose={close} />
+          <EmojiPicker trigger={trigger} isReaction={isReaction} onChoose={choose} onClose={close} />
         </Late>
       )}
     </>

@@ -10,7 +10,7 @@ interface EmojiGridProps {
   readonly onChoose: (emoji: Emoji) => void
   /** Called when an arrow key leaves the first row. */
   readonly onAbove: () => void
-  readonly ref: Ref<HTMLDivElement>
+  readonly ref?: Ref<HTMLDivElement>
 }
 
 /** As in `emoji.css`. */

@@ -36,6 +36,12 @@ const hands = ["✋", "✋🏻", "✋🏼", "✋🏽", "✋🏾", "✋🏿"]
 /** One letter finds nearly all emoji, and drawing them would delay the next letter. */
 const resultsMax = 160
 
+const usualReactions = ["👍", "❤", "😂", "🎉", "😮", "😢"]
+
+/** The list of emoji writes some with a variation selector. */
+const usualAmong = (all: ReadonlyArray<Emoji>): ReadonlyArray<Emoji> =>
+  usualReactions.flatMap((usual) => all.find(({ text }) => text === usual || text === `${usual}\ufe0f`) ?? [])
+
 const none: ReadonlyArray<Emoji> = []
 
 const ToneChoice = (
@@ -86,12 +92,13 @@ const CategoryChoice = ({ category, custom, onChange }: CategoryChoiceProps): Re
 }
 
 interface ChoiceProps {
+  readonly isReaction: boolean
   readonly onChoose: (emoji: string) => void
   readonly onClose: () => void
 }
 
-const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
-  const { code, words: { close, loading, threads: { emoji: words } } } = useLocale()
+const Choice = ({ isReaction, onChoose, onClose }: ChoiceProps): ReactNode => {
+  const { code, words: { close, loading, threads: { emoji: words, reactions } } } = useLocale()
   const { data: standard = none, isError, isPending } = useQuery(emojiQuery(code))
   const custom = useCustomEmoji()
   const all = useMemo(() => [...custom, ...standard], [custom, standard])
@@ -151,6 +158,17 @@ const Choice = ({ onChoose, onClose }: ChoiceProps): ReactNode => {
           <Icon name="x" />
         </button>
       </div>
+      {isReaction && !isSearching && (
+        <div className="emoji-usual">
+          <EmojiGrid
+            shown={usualAmong(standard)}
+            tone={habits.tone}
+            label={reactions}
+            onChoose={choose}
+            onAbove={() => field.current!.focus()}
+          />
+        </div>
+      )}
       <div className="emoji-groups" role="group" aria-label={words.groupsTitle}>
         {sections.map((one) => (
           <button
@@ -206,7 +224,7 @@ interface EmojiPickerProps extends ChoiceProps {
 /**
  * It is a modal `<dialog>`, since nothing else can be used above the dialog for writing. It stands outside of forms.
  */
-export default function EmojiPicker({ onChoose, onClose, trigger }: EmojiPickerProps): ReactNode {
+export default function EmojiPicker({ isReaction, onChoose, onClose, trigger }: EmojiPickerProps): ReactNode {
   const words = useWords().threads.emoji
   const dialog = useRef<HTMLDialogElement>(null)
   useLayoutEffect(() => {
@@ -230,7 +248,7 @@ export default function EmojiPicker({ onChoose, onClose, trigger }: EmojiPickerP
       onCancel={onClose}
       onPointerDown={(event) => event.target === dialog.current && onClose()}
     >
-      <Choice onChoose={choose} onClose={onClose} />
+      <Choice isReaction={isReaction} onChoose={choose} onClose={onClose} />
     </dialog>,
     document.body
   )

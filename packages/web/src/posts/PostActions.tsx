@@ -138,6 +138,7 @@ export const PostActions = ({ entry, post }: PostActionsProps): ReactNode => {
       <EmojiChooser
         className="action action-react"
         label={words.threads.react}
+        isReaction
         onChoose={(emoji) => setLike({ name: emoji.replaceAll(":", "") })}
       />
       <Action
