@@ -23,6 +23,10 @@ export const describeFiles = (site: () => Site) => describe("files", () => {
     await hand("pasted.md", 'new ClipboardEvent("paste", { clipboardData: data, bubbles: true })')
     for (const name of [awkwardName, "dropped.html"]) await button(page, `Remove ${name}`).waitFor()
     await button(page, "Remove pasted.md").click()
+    await chooser.setFiles({ name: "index.html", mimeType: "text/html", buffer: Buffer.from("<!doctype html><html>") })
+    await page.getByRole("alert").getByText("index.html. It accepts pictures, video, audio, PDF,").waitFor()
+    assert.strictEqual(await page.getByRole("button", { name: "Try again" }).count(), 0)
+    await button(page, "Cancel: index.html").click()
     assert.deepStrictEqual(await seriousProblems(page), [])
     const sent =
       await (await Promise.all([page.waitForResponse("**/api/v1/statuses"), button(page, "Post").click()]))[0].json()
@@ -38,7 +42,7 @@ export const describeFiles = (site: () => Site) => describe("files", () => {
       assert.strictEqual((await download("dropped.html TXT")).suggestedFilename(), "dropped.html.txt")
     }
     assert.deepStrictEqual(await seriousProblems(page), [])
-    assert.deepStrictEqual(problems.filter((problem) => !problem.includes("favicon")), [])
+    assert.deepStrictEqual(problems.filter((problem) => !/favicon|422/.test(problem)), [])
     assert.include(await (await fetch(`${site().url}/@lena.rss`)).text(), "报告.pdf (PDF · 0.4 kB)")
     await Promise.all([plain.close(), close()])
   })
@@ -56,7 +60,13 @@ export const describeFiles = (site: () => Site) => describe("files", () => {
     const [download] = await Promise.all([page.waitForEvent("download"), row.click()])
     assert.deepStrictEqual(await readFile(await download.path()), openDocument("text"))
 
-    await page.goto("/admin/server")
+    await page.goto("/admin")
+    for (const wanted of ["files", "formatting", "markdown", "length", "PDF"]) {
+      await page.getByLabel("Find a page").fill(wanted)
+      await page.locator('.admin-nav a[href="/admin/server"]').waitFor()
+    }
+    await page.keyboard.press("Enter")
+    assert.strictEqual(await page.getByLabel("Size limit in MB").getAttribute("max"), "40")
     for (const box of ["PDF", "Office", "Text", "ZIP"]) {
       await page.getByRole("checkbox", { name: new RegExp(`^${box}`) }).uncheck()
     }

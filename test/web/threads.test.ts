@@ -278,7 +278,7 @@ describe("pictures", () => {
     await input.setInputFiles(
       { name: "notes.heic", mimeType: "application/octet-stream", buffer: Buffer.from("no picture\0") }
     )
-    await page.getByRole("alert").getByText(/notes\.heic couldn’t be uploaded\. \w/).waitFor()
+    await page.getByRole("alert").getByText("doesn’t accept the format of notes.heic. It accepts pictures").waitFor()
     await button(page, "Cancel: notes.heic").click()
 
     const widths = [100, 200, 300]

@@ -1,5 +1,7 @@
 /** Attachments that are files: documents, text and archives. */
+import { isolated } from "@rookery/domain/internal/words/Languages"
 import type { Picture } from "../api/Api.ts"
+import { directionOf } from "../posts/Direction.ts"
 
 export interface AttachedFile {
   readonly name: string
@@ -18,5 +20,7 @@ export const isFile = (attachment: Picture): boolean => fileOf(attachment) !== u
 /** Such as "PDF · 1.2 MB". */
 export const factsOf = ({ format, size }: AttachedFile, locale: string): string => {
   const [unit, amount] = size < 999_950 ? ["kilobyte", Math.ceil(size / 100) / 10] : ["megabyte", size / 1e6]
-  return `${format.toUpperCase()} · ${amount.toLocaleString(locale, { style: "unit", unit, maximumFractionDigits: 1 })}`
+  const shown = amount.toLocaleString(locale, { style: "unit", unit, maximumFractionDigits: 1 })
+  // The number would otherwise take the direction of the Latin letters before it.
+  return `${format.toUpperCase()} · ${directionOf(shown) === "rtl" ? isolated(shown) : shown}`
 }

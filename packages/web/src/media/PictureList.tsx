@@ -123,7 +123,7 @@ const UploadTile = (
         </button>
       </div>
       {hasFailed
-        ? (
+        ? upload.refusal === undefined && (
           <button
             type="button"
             className="tile-button tile-bar"

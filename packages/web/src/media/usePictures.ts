@@ -1,14 +1,15 @@
 /** Adds pictures to a draft: checks the files, uploads them, and notices pictures that the server has deleted since. */
-import { useEffect, useEffectEvent, useState } from "react"
+import { createElement, useEffect, useEffectEvent, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
 import type { Draft, DraftPicture, Part } from "../write/drafts/Draft.ts"
 import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
-import { acceptedFormats, bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
+import { bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
 import { isMissing } from "../write/Send.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
+import { Refusal, useWrongKind } from "./Refusal.tsx"
 import { type Upload, useUploads } from "./useUploads.ts"
 
 interface Options {
@@ -26,6 +27,7 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
   const api = useApi()
   const { code, words: { write: words } } = useLocale()
   const texts = useTexts("video", video)
+  const wrongKind = useWrongKind(limits)
   const [notice, setNotice] = useState<string>()
   const [turns] = useState(() => new Map<string, number>())
   const changePictures = (id: Part["id"], change: Change): void =>
@@ -52,9 +54,7 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
 
   const refusalOf = (file: File): string | undefined => {
     // Browsers guess the type from the name. Only the server can tell a document by its content.
-    if (!takesFiles(limits) && !mayBePicture(file.type, limits)) {
-      return texts.wrongType(file.name, new Intl.ListFormat(code).format(acceptedFormats(limits)))
-    }
+    if (!takesFiles(limits) && !mayBePicture(file.type, limits)) return wrongKind(file)
     const bytesMax = bytesMaxOf(file.type, limits)
     if (file.size <= bytesMax) return undefined
     const megabytes = new Intl.NumberFormat(code, { style: "unit", unit: "megabyte" })
@@ -84,7 +84,9 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     add,
     remove,
     retry,
-    notice: refused === undefined ? notice : `${words.uploadFailed(refused.name)} ${refused.refusal}`,
+    notice: refused?.refusal === undefined
+      ? notice
+      : createElement(Refusal, { file: refused.file, reason: refused.refusal, limits }),
     /** Stops all uploads. */
     clear: (): void => {
       for (const one of uploads) remove(one)

@@ -1,4 +1,5 @@
 /** What the server accepts, and whether a draft is ready to be posted. */
+import type { Kind } from "@rookery/domain/internal/files/FileFormats"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { Instance } from "../api/Api.ts"
 import { type Draft, type Part, writtenOptions } from "./drafts/Draft.ts"
@@ -17,6 +18,7 @@ export interface Limits {
   readonly convertsClips: boolean
   /** The limit for documents, text and archives. Missing or 0 if the server takes none. */
   readonly fileBytes?: number
+  readonly fileKinds?: ReadonlyArray<Kind>
   readonly descriptionCharacters: number
   readonly options: number
   readonly optionCharacters: number
@@ -45,7 +47,8 @@ export const limitsOf = (instance: Instance | undefined): Limits => {
     pictureTypes: media.supportedMimeTypes,
     clipBytes: media.videoSizeLimit,
     convertsClips: media.supportedMimeTypes.includes("video/webm"),
-    // The types of the client have neither of these.
+    // The types of the client have none of these.
+    fileKinds: (media as { readonly fileKinds?: ReadonlyArray<Kind> }).fileKinds ?? [],
     fileBytes: (media as { readonly fileSizeLimit?: number }).fileSizeLimit ?? 0,
     descriptionCharacters: (media as { readonly descriptionLimit?: number }).descriptionLimit ??
       usual.descriptionCharacters,
@@ -75,7 +78,7 @@ export const isReady = (draft: Draft, limits: Limits, now: number): boolean => {
 
 export const isClipType = (type: string): boolean => type.startsWith("video/") || type.startsWith("audio/")
 
-const isMediaType = (type: string): boolean => isClipType(type) || type.startsWith("image/")
+export const isMediaType = (type: string): boolean => isClipType(type) || type.startsWith("image/")
 
 export const takesFiles = ({ fileBytes = 0 }: Limits): boolean => fileBytes > 0
 

@@ -17,6 +17,15 @@ export const video = {
   },
   converting: "جارٍ التحويل…",
   onlyOne: "يجب أن يكون الفيديو أو المقطع الصوتي المرفق الوحيد في المنشور.",
+  kinds: {
+    pictures: "الصور",
+    video: "الفيديو",
+    audio: "الصوت",
+    pdf: "مستندات PDF",
+    office: "المستندات المكتبية",
+    text: "النصوص العادية",
+    zip: "أرشيفات ZIP"
+  },
   wrongType: (name: string, accepted: string): string =>
     `لا يقبل هذا الخادم صيغة الملف ${isolated(name)}. الصيغ المقبولة: ${accepted}.`
 }

@@ -15,6 +15,15 @@ export const video = {
   },
   converting: "Wird umgewandelt …",
   onlyOne: "Ein Video oder eine Audiodatei muss der einzige Anhang des Beitrags sein.",
+  kinds: {
+    pictures: "Bilder",
+    video: "Videos",
+    audio: "Audio",
+    pdf: "PDF",
+    office: "Office-Dokumente",
+    text: "reinen Text",
+    zip: "ZIP"
+  },
   wrongType: (name: string, accepted: string): string =>
     `Dieser Server nimmt das Format von ${name} nicht an. Er nimmt ${accepted} an.`
 }

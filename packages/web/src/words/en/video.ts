@@ -15,6 +15,15 @@ export const video = {
   },
   converting: "Converting…",
   onlyOne: "A video or an audio file must be the only attachment of its post.",
+  kinds: {
+    pictures: "pictures",
+    video: "video",
+    audio: "audio",
+    pdf: "PDF",
+    office: "office documents",
+    text: "plain text",
+    zip: "ZIP"
+  },
   wrongType: (name: string, accepted: string): string =>
     `This server doesn’t accept the format of ${name}. It accepts ${accepted}.`
 }

@@ -15,6 +15,15 @@ export const video = {
   },
   converting: "Convirtiendo…",
   onlyOne: "Un vídeo o un audio debe ser el único adjunto de la publicación.",
+  kinds: {
+    pictures: "imágenes",
+    video: "vídeo",
+    audio: "audio",
+    pdf: "PDF",
+    office: "documentos de oficina",
+    text: "texto sin formato",
+    zip: "ZIP"
+  },
   wrongType: (name: string, accepted: string): string =>
     `Este servidor no acepta el formato de ${name}. Acepta ${accepted}.`
 }

@@ -15,6 +15,15 @@ export const video = {
   },
   converting: "変換中…",
   onlyOne: "動画や音声は、ほかのファイルと一緒に添付できません。",
+  kinds: {
+    pictures: "画像",
+    video: "動画",
+    audio: "音声",
+    pdf: "PDF",
+    office: "オフィス文書",
+    text: "プレーンテキスト",
+    zip: "ZIP"
+  },
   wrongType: (name: string, accepted: string): string =>
     `このサーバーは${name}の形式に対応していません。使える形式：${accepted}`
 }

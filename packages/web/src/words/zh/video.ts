@@ -15,5 +15,14 @@ export const video = {
   },
   converting: "正在转换…",
   onlyOne: "视频或音频不能与其他附件一起发布。",
+  kinds: {
+    pictures: "图片",
+    video: "视频",
+    audio: "音频",
+    pdf: "PDF",
+    office: "办公文档",
+    text: "纯文本",
+    zip: "ZIP"
+  },
   wrongType: (name: string, accepted: string): string => `此服务器不支持 ${name} 的格式。支持的格式：${accepted}。`
 }
