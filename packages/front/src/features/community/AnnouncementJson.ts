@@ -6,7 +6,7 @@ import type { ViewerAction } from "@rookery/store/internal/community/Announcemen
 import type { Addresses } from "../../http/Addresses.ts"
 import { namesOf } from "../posts/StatusJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
-import * as ReactionJson from "../reactions/ReactionJson.ts"
+import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import * as Emoji from "./Emoji.ts"
 
 /** All announcements, as a front has them in memory. */

@@ -3,7 +3,7 @@ import type { NotificationKind } from "@rookery/domain/internal/notifications/No
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Addresses } from "../../http/Addresses.ts"
-import * as ReactionJson from "../reactions/ReactionJson.ts"
+import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 
 /** The key of the entity in a notification, for each kind that has one. */
 const keys = {

@@ -28,7 +28,7 @@ import {
 import * as CustomInput from "../activities/CustomInput.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as FeedInput from "../feeds/FeedInput.ts"
-import * as FormatInput from "../formatting/FormatInput.ts"
+import * as FormatInput from "./formatting/FormatInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
 import type { ListFeeds } from "../lists/ListFeeds.ts"

@@ -16,7 +16,7 @@ import * as AccountJson from "../accounts/AccountJson.ts"
 import * as GroupJson from "../groups/GroupJson.ts"
 import * as AdminReportJson from "../moderation/reports/AdminReportJson.ts"
 import * as AdminAccountJson from "../moderation/sanctions/AdminAccountJson.ts"
-import * as ReactionJson from "../reactions/ReactionJson.ts"
+import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import * as AppIds from "./AppIds.ts"
 
 export type Needs = AppIds.Needs & AdminReportJson.Needs & GroupJson.Needs & { readonly posts: PostStore["Service"] }

@@ -4,13 +4,13 @@
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect } from "effect"
-import type { Deps } from "../../Deps.ts"
-import type { Hydrated } from "../../read/Hydration.ts"
-import * as Rules from "../../read/Rules.ts"
-import * as Client from "../streaming/Client.ts"
-import * as Frames from "../streaming/Frames.ts"
-import * as StreamNames from "../streaming/StreamNames.ts"
-import * as Subscriptions from "../streaming/Subscriptions.ts"
+import type { Deps } from "../../../Deps.ts"
+import type { Hydrated } from "../../../read/Hydration.ts"
+import * as Rules from "../../../read/Rules.ts"
+import * as Client from "../../streaming/Client.ts"
+import * as Frames from "../../streaming/Frames.ts"
+import * as StreamNames from "../../streaming/StreamNames.ts"
+import * as Subscriptions from "../../streaming/Subscriptions.ts"
 import * as ReactionJson from "./ReactionJson.ts"
 
 interface Needs extends Pick<Deps, "blocksAndMutes" | "follows" | "hydration" | "remotePosts" | "settings"> {

@@ -4,8 +4,8 @@
  */
 import { isShortcode } from "@rookery/domain/internal/community/CustomEmoji"
 import type * as Reactions from "@rookery/domain/internal/reactions/Reactions"
-import type { Addresses } from "../../http/Addresses.ts"
-import * as Emoji from "../community/Emoji.ts"
+import type { Addresses } from "../../../http/Addresses.ts"
+import * as Emoji from "../../community/Emoji.ts"
 
 type Picture = Partial<Pick<Emoji.Entity, "static_url" | "url">>
 

@@ -4,10 +4,10 @@ import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
-import type { ApiError } from "../../http/Errors.ts"
-import { refuse } from "../../http/input/Checks.ts"
-import * as Input from "../../http/input/Input.ts"
-import { type FrontSettings, optionsOf } from "../../Settings.ts"
+import type { ApiError } from "../../../http/Errors.ts"
+import { refuse } from "../../../http/input/Checks.ts"
+import * as Input from "../../../http/input/Input.ts"
+import { type FrontSettings, optionsOf } from "../../../Settings.ts"
 
 export const parameters = { content_type: Input.maybe(Input.Text) }
 
