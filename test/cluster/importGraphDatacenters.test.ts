@@ -5,7 +5,7 @@ import * as ImportReserved from "@rookery/cluster/internal/admin/graph/ImportRes
 import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
 import * as UsernameReservations from "@rookery/datacenters/internal/identity/UsernameReservations"
 import * as UsernameReservationStore from "@rookery/datacenters/internal/identity/UsernameReservationStore"
-import { Links } from "@rookery/datacenters/internal/links/Links"
+import { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as LinksMemory from "@rookery/datacenters/internal/memory/LinksMemory"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as FanoutMode from "@rookery/domain/internal/timelines/FanoutMode"

@@ -4,7 +4,7 @@
  */
 import { assert, layer } from "@effect/vitest"
 import { askPatiently } from "@rookery/datacenters/internal/links/DatacenterCalls"
-import { LinkDown, type Links } from "@rookery/datacenters/internal/links/Links"
+import { LinkDown, type Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as MoveRequests from "@rookery/datacenters/internal/messages/requests/MoveRequests"
 import * as Moves from "@rookery/datacenters/internal/moves/Moves"
 import * as OwnData from "@rookery/datacenters/internal/moves/OwnData"

@@ -1,7 +1,7 @@
 /** The list of datacenters, and the ways to reach them. */
 import { Effect, type Scope } from "effect"
 import * as Datacenters from "./Datacenters.ts"
-import type { Links } from "./links/Links.ts"
+import type { Links } from "./links/DatacenterLinks.ts"
 import type { RemotePostCache } from "./posts/RemotePostCache.ts"
 
 export interface Topology {

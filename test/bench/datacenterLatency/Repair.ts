@@ -1,5 +1,5 @@
 /** Measures how fast a datacenter catches up after a cut link or a lost stream, and how often cached posts are used. */
-import { toAll } from "@rookery/datacenters/internal/links/Links"
+import { toAll } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as GossipMessage from "@rookery/datacenters/internal/messages/GossipMessage"
 import * as PostContentCodec from "@rookery/datacenters/internal/messages/PostContentCodec"
 import type { ReplicatedPost } from "@rookery/datacenters/internal/messages/ReplicatedChange"

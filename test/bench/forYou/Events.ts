@@ -1,9 +1,9 @@
 /** A log of who engaged with which item, and when. */
 import { failureOf } from "@rookery/config/internal/Paths"
-import { decimalMarkOf, isRoundedId, numberIn } from "@rookery/domain/internal/tables/Cells"
 import { unicodeText } from "@rookery/domain/internal/tables/Encoding"
 import { isSpreadsheetError, type Row } from "@rookery/domain/internal/tables/Records"
 import * as Table from "@rookery/domain/internal/tables/Table"
+import { decimalMarkOf, isRoundedId, numberIn } from "@rookery/domain/internal/tables/Values"
 import { readFileSync } from "node:fs"
 import { gunzipSync } from "node:zlib"
 import { UsageError } from "../harness/Options.ts"

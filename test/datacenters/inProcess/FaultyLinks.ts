@@ -2,7 +2,7 @@
  * Makes links unreliable: messages arrive twice and out of order, and the datacenter's own NATS server is sometimes
  * away.
  */
-import { type IncomingMessage, LinkError, type Links } from "@rookery/datacenters/internal/links/Links"
+import { type IncomingMessage, LinkError, type Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import type { Seeded } from "@rookery/testkit/internal/Seeded"
 import { Effect, Stream } from "effect"
 

@@ -1,7 +1,7 @@
 /** The network between datacenters: links in memory, or real NATS servers connected through proxies. */
 import * as LinkedNats from "@rookery/cluster/internal/local/LinkedNats"
 import * as LinkNetwork from "@rookery/cluster/internal/local/LinkNetwork"
-import type { Links } from "@rookery/datacenters/internal/links/Links"
+import type { Links } from "@rookery/datacenters/internal/links/DatacenterLinks"
 import * as LinksMemory from "@rookery/datacenters/internal/memory/LinksMemory"
 import * as LinksNats from "@rookery/datacenters/internal/nats/LinksNats"
 import { Effect, Exit, type Layer, Scope } from "effect"

@@ -1,8 +1,8 @@
 /**
  * Imports influence and communities that another program computed from an export (`ExportGraph.ts`). All or nothing.
  */
-import type { DecimalMark } from "@rookery/domain/internal/tables/Cells"
 import { rowsOfLines } from "@rookery/domain/internal/tables/Records"
+import type { DecimalMark } from "@rookery/domain/internal/tables/Values"
 import { GraphRunStore } from "@rookery/store/internal/graph/GraphRunStore"
 import { addScores, type ImportedScore, newRun, publishImported } from "@rookery/store/internal/graph/GraphScoresImport"
 import { Effect } from "effect"

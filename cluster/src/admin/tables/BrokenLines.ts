@@ -1,6 +1,6 @@
 /** Collects the lines of a table that cannot be imported, and describes them. */
-import { isRoundedId } from "@rookery/domain/internal/tables/Cells"
 import type { Row } from "@rookery/domain/internal/tables/Records"
+import { isRoundedId } from "@rookery/domain/internal/tables/Values"
 
 export interface BrokenLine {
   readonly line: number

@@ -9,7 +9,7 @@ import type { Invitations, InvitationUse } from "@rookery/store/internal/signUp/
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
-import type { LinkError } from "../links/Links.ts"
+import type { LinkError } from "../links/DatacenterLinks.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
 import * as Deputies from "../site/Deputies.ts"
 import type * as Topology from "../Topology.ts"

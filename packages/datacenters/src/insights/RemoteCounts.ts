@@ -6,7 +6,7 @@ import { InsightStore } from "@rookery/store/internal/insights/InsightStore"
 import { Effect, Schema, type Scope } from "effect"
 import { askAll, whole } from "../links/AskAll.ts"
 import { answer } from "../links/DatacenterCalls.ts"
-import type { LinkError } from "../links/Links.ts"
+import type { LinkError } from "../links/DatacenterLinks.ts"
 import { kind } from "../messages/JsonMessage.ts"
 import type * as Topology from "../Topology.ts"
 

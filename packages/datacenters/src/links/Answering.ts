@@ -3,8 +3,8 @@
  * requests.
  */
 import { Cause, Effect, Option, Semaphore } from "effect"
+import type { AskHandler } from "./DatacenterLinks.ts"
 import { answerBytesMax, answersUnderWayMax } from "./LinkBounds.ts"
-import type { AskHandler } from "./Links.ts"
 
 export type Answer = { readonly _tag: "Ok"; readonly data: Uint8Array } | {
   readonly _tag: "Refused"

@@ -3,7 +3,7 @@ import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Reg
 import { Effect, type Scope } from "effect"
 import * as JsonMessage from "../messages/JsonMessage.ts"
 import * as Topology from "../Topology.ts"
-import type { LinkError } from "./Links.ts"
+import type { LinkError } from "./DatacenterLinks.ts"
 
 /** Maximum time for an answer, in milliseconds. It is short, since a client's request waits for it. */
 const askMillis = 3_000

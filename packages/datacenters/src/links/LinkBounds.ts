@@ -1,6 +1,6 @@
 /** Limits of the links between datacenters, and the checks that all implementations share. */
 import { Effect } from "effect"
-import { AskRefused, LinkError, type OutgoingMessage } from "./Links.ts"
+import { AskRefused, LinkError, type OutgoingMessage } from "./DatacenterLinks.ts"
 
 /** Maximum sizes in bytes. */
 export const messageBytesMax = 64 * 1_024

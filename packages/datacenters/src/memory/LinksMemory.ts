@@ -4,7 +4,6 @@
  */
 import { Clock, Effect, Layer, type Scope, Stream } from "effect"
 import * as Answering from "../links/Answering.ts"
-import { ackMillisDefault, checkKind, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
 import {
   type AskError,
   type AskHandler,
@@ -14,7 +13,8 @@ import {
   type LinkError,
   Links,
   type OutgoingMessage
-} from "../links/Links.ts"
+} from "../links/DatacenterLinks.ts"
+import { ackMillisDefault, checkKind, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
 import * as Mailbox from "./Mailbox.ts"
 
 export interface Network {

@@ -7,8 +7,15 @@ import * as Breaker from "@rookery/observe/internal/Breaker"
 import { linkRequests } from "@rookery/observe/internal/Metrics"
 import { Effect, Option, type Scope, Semaphore } from "effect"
 import * as Answering from "../links/Answering.ts"
+import {
+  type AskError,
+  type AskHandler,
+  AskRefused,
+  LinkDown,
+  LinkError,
+  type LinkState
+} from "../links/DatacenterLinks.ts"
 import { asksUnderWayMax, checkKind } from "../links/LinkBounds.ts"
-import { type AskError, type AskHandler, AskRefused, LinkDown, LinkError, type LinkState } from "../links/Links.ts"
 import * as LinkNames from "./LinkNames.ts"
 
 /** The first byte of an answer. After a refusal, the rest is its reason in UTF-8. */

@@ -4,7 +4,7 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { linkPending, linkUp } from "@rookery/observe/internal/Metrics"
 import { Clock, Effect, type Scope } from "effect"
-import type { LinkState } from "../links/Links.ts"
+import type { LinkState } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"
 
 /** Milliseconds. The timeout allows for a round trip between continents with a lost packet. */

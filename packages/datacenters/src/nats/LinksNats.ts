@@ -4,8 +4,8 @@
  */
 import * as Connection from "@rookery/bus/internal/nats/Connection"
 import { Effect, Layer, Queue, Scope, Stream } from "effect"
+import { type IncomingMessage, LinkError, Links } from "../links/DatacenterLinks.ts"
 import { ackMillisDefault, checkMessages, checkQuestion, noSuchOrigin } from "../links/LinkBounds.ts"
-import { type IncomingMessage, LinkError, Links } from "../links/Links.ts"
 import * as Asking from "./Asking.ts"
 import * as linkNames from "./LinkNames.ts"
 import * as LinkProbe from "./LinkProbe.ts"

@@ -18,8 +18,8 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { linkMessages } from "@rookery/observe/internal/Metrics"
 import { Effect, type Scope } from "effect"
+import { LinkError, type OutgoingMessage } from "../links/DatacenterLinks.ts"
 import { inFlightMax } from "../links/LinkBounds.ts"
-import { LinkError, type OutgoingMessage } from "../links/Links.ts"
 import * as linkNames from "./LinkNames.ts"
 
 export interface StreamOptions {

@@ -10,7 +10,7 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { linkMessages, linkRefused } from "@rookery/observe/internal/Metrics"
 import { Effect, Queue, type Scope } from "effect"
-import type { IncomingMessage } from "../links/Links.ts"
+import type { IncomingMessage } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"
 import * as PullWindow from "./PullWindow.ts"
 

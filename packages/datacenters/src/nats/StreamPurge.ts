@@ -6,7 +6,7 @@ import { JetStreamApiError, jetstreamManager } from "@nats-io/jetstream"
 import * as Connection from "@rookery/bus/internal/nats/Connection"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect, Schedule } from "effect"
-import { LinkError } from "../links/Links.ts"
+import { LinkError } from "../links/DatacenterLinks.ts"
 import * as LinkNames from "./LinkNames.ts"
 
 /** A cluster of NATS that has just started must elect its leaders first. */

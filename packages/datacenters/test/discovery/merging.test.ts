@@ -7,7 +7,7 @@ import * as Datacenters from "../../src/Datacenters.ts"
 import * as FoundPosts from "../../src/discovery/FoundPosts.ts"
 import * as Gathering from "../../src/discovery/Gathering.ts"
 import * as OpenTimelines from "../../src/discovery/OpenTimelines.ts"
-import type { Links } from "../../src/links/Links.ts"
+import type { Links } from "../../src/links/DatacenterLinks.ts"
 import * as JsonMessage from "../../src/messages/JsonMessage.ts"
 import { timeline } from "../../src/messages/requests/DiscoveryRequests.ts"
 

@@ -8,7 +8,7 @@ import { Context, Effect, Exit, Layer } from "effect"
 import * as Datacenters from "../../src/Datacenters.ts"
 import * as UsernameReservations from "../../src/identity/UsernameReservations.ts"
 import * as UsernameReservationStore from "../../src/identity/UsernameReservationStore.ts"
-import { Links } from "../../src/links/Links.ts"
+import { Links } from "../../src/links/DatacenterLinks.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 
 const names = ["east", "west", "south"]

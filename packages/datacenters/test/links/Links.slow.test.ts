@@ -1,7 +1,7 @@
 import { assert } from "@effect/vitest"
 import { Effect, Exit, Scope } from "effect"
+import { toOne } from "../../src/links/DatacenterLinks.ts"
 import { inFlightMax } from "../../src/links/LinkBounds.ts"
-import { toOne } from "../../src/links/Links.ts"
 import { until } from "./LinksSetup.ts"
 import { bytes, connected, describeWithEach, has, outgoing, reading, textOf } from "./LinksSuite.ts"
 

@@ -5,7 +5,7 @@ import { Context, Effect, Exit, Layer, Schedule, Scope } from "effect"
 import { mkdtemp, rm } from "node:fs/promises"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { Links } from "../../src/links/Links.ts"
+import { Links } from "../../src/links/DatacenterLinks.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import * as LinksNats from "../../src/nats/LinksNats.ts"
 

@@ -2,7 +2,7 @@
 import { it } from "@effect/vitest"
 import { Effect, Exit, Scope, Stream } from "effect"
 import { afterAll, beforeAll, describe } from "vitest"
-import { type IncomingMessage, toAll, toOne } from "../../src/links/Links.ts"
+import { type IncomingMessage, toAll, toOne } from "../../src/links/DatacenterLinks.ts"
 import { inMemory, type LinksService, type LinksSetup, type Name, overNats, until } from "./LinksSetup.ts"
 
 export const bytes = (text: string) => new TextEncoder().encode(text)

@@ -1,10 +1,10 @@
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { describe, expect, it } from "vitest"
-import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Cells.ts"
 import { lineOf } from "../../src/tables/CsvWriter.ts"
 import { NotText, unicodeText } from "../../src/tables/Encoding.ts"
 import { type Row, ROW_LENGTH_MAX, TableError } from "../../src/tables/Records.ts"
 import * as Table from "../../src/tables/Table.ts"
+import { booleanIn, decimalMarkOf, idIn, isRoundedId, numberIn } from "../../src/tables/Values.ts"
 
 const shape: Table.Shape = { isHeader: (cells) => cells[0] === "first" && cells[1] === "second" }
 const cellsOf = (text: string) => Table.read(text, shape).rows.map(({ cells }) => cells)

@@ -1,8 +1,8 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
 import { hasPoll } from "../features/polls/PollVotes.ts"
+import * as ReactionJson from "../features/posts/reactions/ReactionJson.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as QuoteJson from "../features/quotes/QuoteJson.ts"
-import * as ReactionJson from "../features/posts/reactions/ReactionJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
 import type { Hydrated } from "./Hydration.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"

@@ -52,10 +52,21 @@ describe("Invalidations.listen with one record of targets", () => {
       { _tag: "AuthorsPosted", accountIds: ["7"], postIds: ["1"] },
       ["listFeeds.posted(7,1)", "authorPages.drop(7)", "listStreams.posted(7,1)"]
     ],
-    [{ _tag: "Imported" }, ["hydration.revalidatePosts()", "blocksAndMutes.clear()", "listFeeds.clear()", "authorPages.clear()"]],
+    [{ _tag: "Imported" }, [
+      "hydration.revalidatePosts()",
+      "blocksAndMutes.clear()",
+      "listFeeds.clear()",
+      "authorPages.clear()"
+    ]],
     [
       { _tag: "AccountChanged", accountIds: ["7"] },
-      ["remotePosts.owners.dropTotals(7)", "hydration.dropAccount(7)", "tokens.dropAccount(7)", "blocksAndMutes.drop(7)", "streams.ofAccount(7)"]
+      [
+        "remotePosts.owners.dropTotals(7)",
+        "hydration.dropAccount(7)",
+        "tokens.dropAccount(7)",
+        "blocksAndMutes.drop(7)",
+        "streams.ofAccount(7)"
+      ]
     ],
     [
       { _tag: "RelationChanged", accountIds: ["7"], listId: "3" },

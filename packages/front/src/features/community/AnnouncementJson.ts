@@ -4,9 +4,9 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { ViewerAction } from "@rookery/store/internal/community/AnnouncementStore"
 import type { Addresses } from "../../http/Addresses.ts"
+import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import { namesOf } from "../posts/StatusJson.ts"
 import * as TextHtml from "../posts/TextHtml.ts"
-import * as ReactionJson from "../posts/reactions/ReactionJson.ts"
 import * as Emoji from "./Emoji.ts"
 
 /** All announcements, as a front has them in memory. */

@@ -24,8 +24,8 @@ import * as CardJson from "../links/CardJson.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PollJson from "../polls/PollJson.ts"
 import * as QuoteJson from "../quotes/QuoteJson.ts"
-import * as ReactionJson from "./reactions/ReactionJson.ts"
 import * as PartsJson from "./PartsJson.ts"
+import * as ReactionJson from "./reactions/ReactionJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
 export interface RenderedPost {
