@@ -9,7 +9,7 @@ import { changePart, partsOf } from "../write/drafts/ThreadParts.ts"
 import { bytesMaxOf, isClipType, type Limits, mayBePicture, takesFiles } from "../write/Limits.ts"
 import { isMissing } from "../write/Send.ts"
 import { slotsOf, withPicture } from "./PictureOrder.ts"
-import { Refusal, useWrongKind } from "./Refusal.tsx"
+import { Refusal, useWrongKind } from "./Refusal.ts"
 import { type Upload, useUploads } from "./useUploads.ts"
 
 interface Options {

@@ -1,5 +1,5 @@
-/** Says why the server does not take a file. */
-import type { ReactNode } from "react"
+/** Says why the server does not take a file. It has no JSX, since plain Node must load the released `usePictures`. */
+import { createElement, Fragment, type ReactNode } from "react"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
 import { useLocale } from "../words/Words.ts"
@@ -30,9 +30,7 @@ export const Refusal = ({ file, limits, reason }: RefusalProps): ReactNode => {
   const { words } = useLocale()
   const wrongKind = useWrongKind(limits)
   // The server names what it accepts whenever it refuses a file for its kind.
-  return reason.toLowerCase().includes("this server accepts") ? wrongKind(file) : (
-    <>
-      {words.write.uploadFailed(file.name)} <span className="notice-reason" dir="auto" lang="en">{reason}</span>
-    </>
-  )
+  if (reason.toLowerCase().includes("this server accepts")) return wrongKind(file)
+  const said = createElement("span", { className: "notice-reason", dir: "auto", lang: "en" }, reason)
+  return createElement(Fragment, null, words.write.uploadFailed(file.name), " ", said)
 }
