@@ -84,7 +84,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
   }, [])
   const notice = left < 0
     ? words.write.tooLong(-left)
-    : problem ?? pictures.notice ?? (hasNoRoom ? words.write.noRoom : undefined)
+    : problem ?? pictures.shownNotice ?? (hasNoRoom ? words.write.noRoom : undefined)
   return (
     <form ref={form} className="message-form" onSubmit={(event) => (event.preventDefault(), submit())}>
       {unexpected !== undefined && (

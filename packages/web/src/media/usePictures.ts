@@ -84,7 +84,9 @@ export const usePictures = ({ draft, limits, mayBeGone, token, update }: Options
     add,
     remove,
     retry,
-    notice: refused?.refusal === undefined
+    /** Plain text, as released. The app shows `shownNotice`, which is translated where it can be. */
+    notice: refused === undefined ? notice : `${words.uploadFailed(refused.name)} ${refused.refusal}`,
+    shownNotice: refused?.refusal === undefined
       ? notice
       : createElement(Refusal, { file: refused.file, reason: refused.refusal, limits }),
     /** Stops all uploads. */

@@ -126,7 +126,7 @@ export const Composer = (
     setCurrent((parts[i - 1] ?? parts[1]!).id)
   }
 
-  const notice = problem ?? pictures.notice ?? (hasNoRoom ? words.noRoom : undefined)
+  const notice = problem ?? pictures.shownNotice ?? (hasNoRoom ? words.noRoom : undefined)
   const publishedCount = draft.published?.count ?? 0
   const firstHint = parent === undefined ? words.placeholder : words.replyPlaceholder
   const firstLabel = isInline ? firstHint : words.text
