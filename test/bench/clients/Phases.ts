@@ -64,17 +64,16 @@ export const phasesOf = ({ pid, port, rookery }: Target, data: Data, options: Be
   /** Waits until deliveries and background jobs, such as the search index, have caught up. */
   const untilIdle = Metrics.until("an idle server", 120, 0, isIdle)
 
-  const measure = Effect.fnUntraced(
-    function*(name: string, loop: Omit<ClosedLoop.ClosedPlan, "port">, afterwards: Effect.Effect<unknown, unknown>) {
+  const ofLoad = Effect.fnUntraced(
+    function*(name: string, connections: number, load: Effect.Effect<ClosedLoop.ClosedResult, unknown>) {
       const [operationsBefore, cpuBefore] = [yield* operations, yield* cpu]
-      const load = Effect.tap(ClosedLoop.run({ ...loop, port }), afterwards)
-      const file = `${name.replaceAll(" ", "-")}-${loop.connections}`
+      const file = `${name.replaceAll(" ", "-")}-${connections}`
       const result = yield* options.isProfiled && rookery !== undefined
         ? Probing.profiled([pid], rookery.probeFolder, file, options.out, load)
         : load
       const micros = microsOf(cpuBefore, yield* cpu, result.answers)
       const [rate, p50, p99] = [result.perSecond, result.latency.p50, result.latency.p99].map(format)
-      yield* say(`${name}, ${loop.connections} at once: ${rate}/s, ${p50} ms, p99 ${p99} ms`)
+      yield* say(`${name}, ${connections} at once: ${rate}/s, ${p50} ms, p99 ${p99} ms`)
       const perRequest = Array.from(
         yield* operations,
         ([one, count]) => [one, (count - (operationsBefore.get(one) ?? 0)) / result.answers] as const
@@ -82,7 +81,7 @@ export const phasesOf = ({ pid, port, rookery }: Target, data: Data, options: Be
       const phase: Phase = {
         ...result,
         name,
-        connections: loop.connections,
+        connections,
         micros,
         operations: Object.fromEntries(perRequest),
         residentBytes: yield* memoryOf(pid)
@@ -90,6 +89,11 @@ export const phasesOf = ({ pid, port, rookery }: Target, data: Data, options: Be
       return phase
     }
   )
+  const measure = (
+    name: string,
+    loop: Omit<ClosedLoop.ClosedPlan, "port">,
+    afterwards: Effect.Effect<unknown, unknown>
+  ) => ofLoad(name, loop.connections, Effect.tap(ClosedLoop.run({ ...loop, port }), afterwards))
 
   const timed = { warmSeconds: settleSeconds, seconds: options.seconds }
   const warmUp = (next: () => Request) =>
@@ -98,6 +102,7 @@ export const phasesOf = ({ pid, port, rookery }: Target, data: Data, options: Be
   return {
     warmUp,
     untilIdle,
+    ofLoad,
 
     /** Sends each request once. */
     once: (name: string, requests: Array<Request>) =>

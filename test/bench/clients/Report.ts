@@ -2,6 +2,7 @@
 import type { Goal, Report } from "../harness/Bench.ts"
 import type { Chart } from "../harness/Svg.ts"
 import { format, type Table } from "../harness/Table.ts"
+import * as LoneWrites from "./LoneWrites.ts"
 import type { Phase } from "./Phases.ts"
 import type { Run } from "./Run.ts"
 
@@ -111,9 +112,9 @@ const neverFalls = (runs: Runs): Goal => {
 export const clientsReport = (all: ReadonlyArray<Runs>): Report => {
   const reading = all.filter((runs) => readsOf(runs).length > 0)
   return {
-    tables: [...all.map(phaseTable), idleTable(all)].filter(({ rows }) => rows.length > 0),
+    tables: [...all.map(phaseTable), LoneWrites.table(all), idleTable(all)].filter(({ rows }) => rows.length > 0),
     charts: reading.length === 0 ? [] : chartsOf(reading),
-    goals: reading.slice(0, 1).map(neverFalls),
+    goals: [...reading.slice(0, 1).map(neverFalls), ...LoneWrites.goals(all)],
     data: all
   }
 }

@@ -10,11 +10,12 @@ import * as Probing from "../memory/Probing.ts"
 import { launch } from "../neighbours/Server.ts"
 import type { Data } from "./Data.ts"
 import * as IdlePosts from "./IdlePosts.ts"
+import * as LoneWrites from "./LoneWrites.ts"
 import { type IdleCost, type Phase, phasesOf } from "./Phases.ts"
 import { writesOf } from "./Writes.ts"
 
 /** First reads always run, since they load the timelines that posts are delivered to. */
-export const parts = ["reads", "posts", "likes", "quotes", "idle", "bare"] as const
+export const parts = ["reads", ...LoneWrites.parts, "posts", "likes", "quotes", "idle", "bare"] as const
 
 export interface RunPlan {
   readonly parts: ReadonlyArray<(typeof parts)[number]>
@@ -61,6 +62,7 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
     yield* measure.warmUp(anyHome)
     for (const connections of plan.connections) phases.push(yield* measure.reads(connections, anyHome))
   }
+  phases.push(...yield* LoneWrites.measure(measure, data, { port, parts: plan.parts, seconds: options.seconds, seed }))
   if (plan.parts.includes("posts")) phases.push(yield* measure.writes("posts", post))
   else if (plan.parts.includes("likes") || plan.parts.includes("quotes")) yield* measure.warmUp(post)
   if (plan.parts.includes("likes")) phases.push(yield* measure.writes("likes", like))

@@ -19,6 +19,17 @@ export const of = (url: string, name: string) => ({
       (rows) => rows[0]!.bytes
     ),
 
+  /** Transactions that have written since a position. */
+  commitsSince: (position: string) =>
+    Effect.map(
+      query<{ count: number }>(
+        url,
+        `SELECT coalesce(sum(count), 0)::float8 AS count FROM pg_get_wal_stats('${position}', pg_current_wal_flush_lsn(), true)
+          WHERE "resource_manager/record_type" = 'Transaction/COMMIT'`
+      ),
+      (rows) => rows[0]!.count
+    ),
+
   /** A connection reports its transactions up to 10 s late. */
   transactions: Effect.map(
     query<{ count: number }>(
