@@ -30,6 +30,7 @@ import { largeAuthor } from "./largeAuthor/LargeAuthor.ts"
 import { lists } from "./lists/Lists.ts"
 import { loadChild, runLoadChild } from "./load/Child.ts"
 import { memory } from "./memory/Memory.ts"
+import { million } from "./million/Million.ts"
 import { clientChild, runClientChild } from "./neighbours/Client.ts"
 import { neighbours } from "./neighbours/Neighbours.ts"
 import { notify } from "./notify/Notify.ts"
@@ -53,6 +54,7 @@ const benches: ReadonlyArray<Bench> = [
   largeAuthor,
   feed,
   clients,
+  million,
   memory,
   redis,
   lists,

@@ -45,7 +45,7 @@ const settleSeconds = 1
 /** The first is longer than Postgres' delay in reporting transactions. */
 const idleSeconds = { before: 11, measured: 20 }
 
-const operationsAt = (opsPort: number) =>
+export const operationsAt = (opsPort: number) =>
   Effect.map(Metrics.read(`http://127.0.0.1:${opsPort}`), (metrics) =>
     new Map([...metrics].flatMap(([name, count]) => {
       const operation = /^rookery_postgres_operations_total\{operation="([^"]+)"/.exec(name)?.[1]

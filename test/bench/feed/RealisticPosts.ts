@@ -25,7 +25,7 @@ interface Row extends ImportPost {
 }
 
 /** Returns the graph with every edge reversed, so that `followees` has each account's followers. */
-const reversed = (graph: FollowGraph): FollowGraph => {
+export const reversed = (graph: FollowGraph): FollowGraph => {
   const starts = new Uint32Array(graph.accounts + 1)
   followerCounts(graph).forEach((count, i) => starts[i + 1] = starts[i]! + count)
   const next = starts.slice()
@@ -38,7 +38,7 @@ const reversed = (graph: FollowGraph): FollowGraph => {
   return { accounts: graph.accounts, starts, followees }
 }
 
-const neighbourOf = (
+export const neighbourOf = (
   { followees, starts }: FollowGraph,
   account: number,
   random: Seeded.Seeded
@@ -47,7 +47,7 @@ const neighbourOf = (
   return count === 0 ? undefined : followees[starts[account]! + random.int(count)]
 }
 
-const pictureOf = ({ id }: Row): string =>
+export const pictureOf = ({ id }: { readonly id: bigint }): string =>
   JSON.stringify([{
     id: String(id),
     stem: id.toString(16).padStart(32, "0"),

@@ -7,6 +7,8 @@ import { readdir, readFile } from "node:fs/promises"
 export interface Watched {
   readonly name: string
   readonly pid: number
+  /** For a process whose child is watched too. */
+  readonly isWithoutChildren?: boolean
 }
 
 /** The kernel counts in hundredths of a second. */
@@ -38,7 +40,7 @@ export const processCpu = (watched: ReadonlyArray<Watched>): Effect.Effect<Recor
     const of = (pid: number, withChildren: boolean): number =>
       all.filter((usage) => usage.pid === pid || (withChildren && usage.parent === pid))
         .reduce((sum, usage) => sum + usage.seconds, 0)
-    const used = watched.map(({ name, pid }) => [name, of(pid, true)] as const)
+    const used = watched.map(({ isWithoutChildren, name, pid }) => [name, of(pid, isWithoutChildren !== true)] as const)
     return Object.fromEntries([...used, ["client", of(process.pid, false)]])
   })
 

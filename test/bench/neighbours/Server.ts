@@ -51,9 +51,9 @@ const v8FlagsOf = (checkout: string): ReadonlyArray<string> => {
     .trim().split(" ")
 }
 
-/** Starts the program of `checkout` with these settings. It stops when the scope closes. */
+/** Starts the program of `checkout` with these settings, and without `postgresUrl` its own Postgres. It stops when the scope closes. */
 export const launch = (
-  { dataDir, port, postgresUrl }: { readonly postgresUrl: string; readonly dataDir: string; readonly port: number },
+  { dataDir, port, postgresUrl }: { readonly postgresUrl?: string; readonly dataDir: string; readonly port: number },
   options: BenchOptions,
   settings: Readonly<Record<string, string>>,
   checkout = own

@@ -1,0 +1,56 @@
+/** Measures the one-process program with a million people, of whom most have not come for a while. */
+import { Effect } from "effect"
+import { mkdir } from "node:fs/promises"
+import { basename, resolve } from "node:path"
+import { say } from "../cluster/BenchCluster.ts"
+import { type Bench, type BenchOptions, partsOf, rates, whole } from "../harness/Bench.ts"
+import { requirePeakMemory } from "../harness/PeakMemory.ts"
+import { temporaryFolder } from "../harness/TemporaryFolder.ts"
+import { otherCheckout } from "../neighbours/Server.ts"
+import * as Data from "./Data.ts"
+import { millionReport } from "./Report.ts"
+import * as Run from "./Run.ts"
+
+const allParts = ["visits", "nightly"] as const
+const full = { people: 1_000_000, rates: [250, 500, 750, 1_000, 1_250, 1_500], warm: 20, rounds: 1 }
+/** With fewer, the graph has no room for 20 follows each. */
+const peopleMin = 1_000
+
+const measure = Effect.fnUntraced(function*(options: BenchOptions) {
+  const other = otherCheckout(options)
+  const parts = partsOf(options, allParts)
+  const load = { rates: rates(options, "rates", full.rates), warmSeconds: whole(options, "warm", full.warm) }
+  const rounds = Math.max(1, whole(options, "rounds", full.rounds))
+  const people = Math.max(peopleMin, Math.round(full.people * options.scale))
+  yield* requirePeakMemory
+  yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
+  const folder = resolve(options.more.get("keep") ?? (yield* temporaryFolder))
+  const data = yield* Data.prepare({ people, seed: options.seed, checkout: other, folder })
+  const all = [undefined, ...other === undefined ? [] : [other]].map((checkout) => {
+    const runs: Run.Runs = { name: basename(checkout ?? "this checkout"), visits: [], nightly: [] }
+    return { plan: { ...load, checkout }, runs }
+  })
+  for (let round = 0; round < rounds; round++) {
+    // The checkouts alternate in running first, so slow changes of the machine affect both.
+    for (const { plan, runs } of round % 2 === 0 ? all : all.toReversed()) {
+      yield* say(`round ${round + 1}: ${runs.name}`)
+      if (parts.includes("visits")) runs.visits.push(yield* Run.visits(data, plan, options))
+      if (parts.includes("nightly")) runs.nightly.push(yield* Run.nightly(data, plan, options))
+    }
+  }
+  return millionReport(people, data.ageHours, all.map(({ runs }) => runs))
+})
+
+export const million: Bench = {
+  name: "million",
+  about: "one process with a million people, open loop: visits at rising rates, memory, the start, the nightly job",
+  options: {
+    checkout: "folder of an earlier checkout, whose server is measured too, in alternating runs",
+    parts: `parts to run, separated by commas: ${allParts.join(", ")} (all)`,
+    rounds: `runs of each checkout (${full.rounds})`,
+    rates: `requests a second; a run ends when two in a row are too high (${full.rates.join(",")})`,
+    warm: `seconds of warming up at the first rate (${full.warm})`,
+    keep: "folder that keeps the data for two days: 8 GB, and as much for each checkout"
+  },
+  run: (options) => Effect.scoped(measure(options))
+}

@@ -1,0 +1,108 @@
+/** Starts the one-process program on a data folder, so that it runs its own Postgres with the product's settings. */
+import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import { readPassword, USER } from "@rookery/cluster/internal/servers/PostgresFolder"
+import { Effect } from "effect"
+import { readFileSync, rmSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { query } from "../clients/Query.ts"
+import * as Metrics from "../cluster/Metrics.ts"
+import type { BenchOptions } from "../harness/Bench.ts"
+import { processCpu } from "../harness/ProcessCpu.ts"
+import { temporaryFolder } from "../harness/TemporaryFolder.ts"
+import { tokenOf } from "../load/Tokens.ts"
+import * as Probing from "../memory/Probing.ts"
+import { launch } from "../neighbours/Server.ts"
+
+/** Reads a file of a process. Empty if the process has ended. */
+const readProc = (pid: number | string, name: string): string => {
+  try {
+    return readFileSync(`/proc/${pid}/${name}`, "utf8")
+  } catch {
+    return ""
+  }
+}
+
+/** Proportional set size, in which processes divide the pages that they share. */
+const megabytesOf = (pid: number | string): number => {
+  const line = readProc(pid, "smaps_rollup").split("\n").find((one) => one.startsWith("Pss:"))
+  return Number.parseInt(line?.slice(4) ?? "0") * 1_024 / 1e6
+}
+
+export interface Statement {
+  readonly calls: number
+  readonly millis: number
+  readonly blocks: number
+  readonly blocksRead: number
+  readonly query: string
+}
+
+const slowestStatements = `
+  SELECT calls::float8, total_exec_time + total_plan_time AS millis, (shared_blks_hit + shared_blks_read)::float8 AS blocks,
+    shared_blks_read::float8 AS "blocksRead", query FROM pg_stat_statements ORDER BY 2 DESC LIMIT 60`
+
+export const start = Effect.fnUntraced(function*(
+  folder: string,
+  checkout: string | undefined,
+  options: BenchOptions,
+  settings: Readonly<Record<string, string>> = {}
+) {
+  const [port, opsPort, probeFolder] = [yield* findFreePort, yield* findFreePort, yield* temporaryFolder]
+  const data = join(folder, "postgres/data")
+  rmSync(join(folder, "snapshots.bin"), { force: true })
+  writeFileSync(
+    join(data, "postgresql.auto.conf"),
+    options.isProfiled ? "shared_preload_libraries = pg_stat_statements\npg_stat_statements.track_planning = on\n" : ""
+  )
+  const begun = performance.now()
+  const { pid } = yield* launch({ dataDir: folder, port }, options, {
+    OPS_PORT: `${opsPort}`,
+    RATE_LIMITS: "off",
+    RATE_LIMIT_EXEMPT: "127.0.0.1",
+    // Otherwise the server would make up for the last night at once.
+    GRAPH_RUN_AT: "off",
+    // A checkout would build it during the start. A release has it built.
+    WEB_APP: "false",
+    ...settings,
+    ...options.isProfiled ? Probing.environment(probeFolder) : {}
+  }, checkout)
+  const home = Effect.promise(async () => {
+    const headers = { authorization: `Bearer ${tokenOf(0)}` }
+    const answer = await fetch(`http://127.0.0.1:${port}/api/v1/timelines/home`, { headers })
+    await answer.arrayBuffer()
+    return answer.ok
+  })
+  yield* Metrics.until("the first home timeline", 120, 50, home)
+  const startSeconds = (performance.now() - begun) / 1_000
+
+  const [postgresPid, , , postgresPort] = readFileSync(join(data, "postmaster.pid"), "utf8").split("\n")
+  const password = yield* Effect.promise(() => readPassword(join(folder, "postgres")))
+  const urlOf = (database: string) => `postgres://${USER}:${password}@127.0.0.1:${postgresPort}/${database}`
+  const statistics = <A extends object>(text: string) => query<A>(urlOf("template1"), text)
+  if (options.isProfiled) yield* statistics("CREATE EXTENSION IF NOT EXISTS pg_stat_statements")
+
+  /** Writes the statements since the last call, those that took longest first. */
+  const writeStatements = Effect.fnUntraced(function*(name: string) {
+    const statements = yield* statistics<Statement>(slowestStatements)
+    writeFileSync(join(options.out, `${name}-${pid}.statements.json`), JSON.stringify(statements, undefined, 2))
+    yield* statistics("SELECT 1 FROM pg_stat_statements_reset()")
+  })
+  return {
+    port,
+    opsPort,
+    startSeconds,
+    postgresUrl: urlOf("postgres"),
+    cpu: processCpu([{ name: "server", pid, isWithoutChildren: true }, { name: "postgres", pid: Number(postgresPid) }]),
+    megabytes: () => {
+      const backends = readProc(postgresPid!, `task/${postgresPid}/children`).split(" ").filter((one) => one !== "")
+      const postgres = [postgresPid!, ...backends].reduce((sum, one) => sum + megabytesOf(one), 0)
+      return { server: megabytesOf(pid), postgres }
+    },
+    /** With `--profile`, writes a CPU profile and the statements. */
+    profiled: <A, E, R>(name: string, effect: Effect.Effect<A, E, R>): Effect.Effect<A, unknown, R> =>
+      options.isProfiled
+        ? Effect.tap(Probing.profiled([pid], probeFolder, name, options.out, effect), writeStatements(name))
+        : effect
+  }
+})
+
+export type Server = Effect.Success<ReturnType<typeof start>>
