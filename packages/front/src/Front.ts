@@ -26,6 +26,7 @@ import type { Deps } from "./Deps.ts"
 import * as AllFeatures from "./features/AllFeatures.ts"
 import * as AppRouting from "./features/apps/AppRouting.ts"
 import * as AppTokens from "./features/apps/AppTokens.ts"
+import * as Callers from "./features/auth/Callers.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
 import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
 import * as Community from "./features/community/Community.ts"
@@ -81,7 +82,12 @@ const makeDeps = (
       yield* PostBatches.make(directory, limits.writeMillisMax),
       yield* LikeEnvelopes.make(directory, limits.writeMillisMax)
     )
-    const hydration: Hydration.Hydration = yield* Hydration.make({ posts, accounts }, settings, limits, remotePosts)
+    const hydration: Effect.Success<ReturnType<typeof Hydration.make>> = yield* Hydration.make(
+      { posts, accounts },
+      settings,
+      limits,
+      remotePosts
+    )
     const context = yield* ViewerContext.make({ relations: yield* RelationStore, filters: yield* FilterStore, follows })
     const bus = yield* Bus
     const interactions = yield* Interactions.make(posts, bus)
@@ -91,7 +97,8 @@ const makeDeps = (
     )
     const threads = yield* ThreadsLive.make({ follows, hydration, remotePosts, tables })
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
-    const tokens = yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited)
+    const callers = Callers.tokensOf(oauth, hydration, context)
+    const tokens = yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited, callers)
     const parts = {
       settings,
       overload,

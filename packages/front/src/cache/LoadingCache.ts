@@ -12,6 +12,7 @@ import { Effect, Exit } from "effect"
 import * as WithoutDatabase from "../read/WithoutDatabase.ts"
 import * as RefreshAhead from "./RefreshAhead.ts"
 import * as Revalidation from "./Revalidation.ts"
+import * as SideLoads from "./SideLoads.ts"
 
 export interface Options<K, V> {
   readonly bytesMax: number
@@ -56,6 +57,11 @@ export interface LoadingCache<K, V> {
   readonly size: () => number
 }
 
+export interface Fillable<K, V> {
+  /** Runs somebody else's query. `offer` caches a value from it, unless the key is cached or was invalidated meanwhile. */
+  readonly fillDuring: <A, E>(query: (offer: (key: K, value: V) => void) => Effect.Effect<A, E>) => Effect.Effect<A, E>
+}
+
 /** A load under way. */
 interface PendingLoad<K, V> {
   readonly key: K
@@ -72,11 +78,12 @@ interface PendingLoad<K, V> {
 /** Size of an entry without its value. */
 const entryBytes = 120
 
-export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K, V>> =>
+export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K, V> & Fillable<K, V>> =>
   Effect.map(Effect.context<never>(), (services) => {
     const run = Effect.runCallbackWith(services)
     const entries = ClockCache.make<K, V | undefined>(options.bytesMax, options.slots?.())
     const pendingLoads = new Map<K, PendingLoad<K, V>>()
+    const sideLoads = SideLoads.make<K>()
     const revalidation = Revalidation.make(options.millis)
     let queue: Array<PendingLoad<K, V>> = []
     let loads = 0
@@ -162,10 +169,12 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
     const forgetLoads = (): void => {
       for (const load of pendingLoads.values()) load.stale = true
       pendingLoads.clear()
+      sideLoads.invalidateAll()
     }
 
     const invalidate = (key: K): void => {
       entries.delete(key)
+      sideLoads.invalidate(key)
       const load = pendingLoads.get(key)
       if (load === undefined) return
       load.stale = true
@@ -192,6 +201,13 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
           options.onMiss?.(missing.length)
           return loadAll(values, keys, missing)
         }),
+      fillDuring: (query) =>
+        sideLoads.run((isCurrent) =>
+          query((key, value) => {
+            // A cached value may be from a later query.
+            if (isCurrent(key) && entries.find(key, performance.now()) === -1) storeLoaded(key, value)
+          })
+        ),
       invalidate,
       change: (key, to) => {
         const slot = entries.find(key, performance.now())

@@ -166,7 +166,7 @@ export const make = (
   addresses: Addresses,
   limits: Limits,
   remotePosts: RemotePosts.RemotePosts
-): Effect.Effect<Hydration> =>
+): Effect.Effect<Hydration & RenderedAccounts.Fillable> =>
   Effect.gen(function*() {
     const accounts = yield* RenderedAccounts.make(stores.accounts, addresses, limits)
     const postCaches: Array<Cache<bigint, StatusJson.RenderedPost>> = []
@@ -211,6 +211,7 @@ export const make = (
       }),
       owners: remotePosts.owners,
       accounts: accounts.all,
+      fillAccountsDuring: accounts.fillAccountsDuring,
       isUnavailable: posts.unavailablePosts.has,
       dropPost: posts.invalidate,
       dropAccountNo: accounts.invalidate,

@@ -7,6 +7,7 @@ import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
+import * as SideLoads from "../cache/SideLoads.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import type { FrontSettings } from "../Settings.ts"
@@ -51,8 +52,12 @@ export interface RenderedAccounts extends LoadingCache.LoadingCache<number, Rend
   readonly byIds: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, RenderedAccount>, StoreError>
 }
 
-/** Maximum number of accounts that may change during one load. With more changes, nothing from that load is cached. */
-const changedMax = 10_000
+export interface Fillable {
+  /** Runs somebody else's query. `offer` caches the accounts that it has read, unless they have changed meanwhile. */
+  readonly fillAccountsDuring: <A, E>(
+    query: (offer: (rows: ReadonlyArray<AccountRow>) => void) => Effect.Effect<A, E>
+  ) => Effect.Effect<A, E>
+}
 
 /** The id index may hold twice as many entries as the cache, plus this number, before it is rebuilt. */
 const staleNumbersMax = 1_000
@@ -62,36 +67,30 @@ export const make = (
   store: AccountStore["Service"],
   addresses: Addresses,
   limits: FrontSettings["limits"]
-): Effect.Effect<RenderedAccounts> =>
+): Effect.Effect<RenderedAccounts & Fillable> =>
   Effect.gen(function*() {
     const numbers = IdIndex.make()
-    /** Ids that changed during the current load, which may have read old rows. There is one load at a time. */
-    let changed: Set<bigint> | undefined
+    /** Loads go by number, and invalidations by id. The index does not know an account before its first load. */
+    const loadsById = SideLoads.make<bigint>()
 
     const indexRows = (rows: ReadonlyArray<AccountRow>): void => {
       if (numbers.size() > 2 * cache.size() + staleNumbersMax) {
         numbers.clear()
         cache.forEach(({ row }) => numbers.set(row.id, row.no))
       }
-      for (const row of rows) {
-        numbers.set(row.id, row.no)
-        if (changed !== undefined && (changed.size >= changedMax || changed.has(row.id))) cache.invalidate(row.no)
-      }
+      for (const row of rows) numbers.set(row.id, row.no)
     }
 
     const load = (nos: ReadonlyArray<number>) =>
-      Effect.suspend(() => {
-        changed = new Set()
-        return store.byNos(nos.map((no) => LocalNo.make(no)))
-      }).pipe(
-        Effect.map((rows) => {
+      loadsById.run((isCurrent) =>
+        Effect.map(store.byNos(nos.map((no) => LocalNo.make(no))), (rows) => {
           indexRows(rows)
+          for (const { id, no } of rows) if (!isCurrent(id)) cache.invalidate(no)
           return new Map(rows.map((row) => [row.no, render(row, addresses)]))
-        }),
-        Effect.ensuring(Effect.sync(() => void (changed = undefined)))
+        })
       )
 
-    const cache = yield* LoadingCache.make<number, RenderedAccount>({
+    const { fillDuring, ...cache } = yield* LoadingCache.make<number, RenderedAccount>({
       bytesMax: limits.accountCacheBytes,
       sizeOf: ({ json }) => json.length + 400,
       millis: limits.accountMillis,
@@ -111,8 +110,17 @@ export const make = (
         const all = yield* cache.all([...known.filter((no) => no !== -1), ...found.map(({ no }) => no)])
         return new Map(all.flatMap((account) => account === undefined ? [] : [[account.row.id, account] as const]))
       }),
+      fillAccountsDuring: (query) =>
+        loadsById.run((isCurrent) =>
+          fillDuring((offer) =>
+            query((rows) => {
+              indexRows(rows)
+              for (const row of rows) if (isCurrent(row.id)) offer(row.no, render(row, addresses))
+            })
+          )
+        ),
       invalidateId: (id) => {
-        if (changed !== undefined && changed.size < changedMax) changed.add(id)
+        loadsById.invalidate(id)
         const no = numbers.get(id)
         if (no !== -1) cache.invalidate(no)
       }

@@ -53,6 +53,13 @@ export interface ViewerContext {
   readonly clear: () => void
 }
 
+export interface Fillable {
+  /** Runs somebody else's query. `offer` caches the relations that it has read, unless they have changed meanwhile. */
+  readonly fillDuring: <A, E>(
+    query: (offer: (rows: ReadonlyArray<BlocksAndMutesRow>) => Effect.Effect<void, StoreError>) => Effect.Effect<A, E>
+  ) => Effect.Effect<A, E>
+}
+
 export const isBlocked = (bits: number): boolean => (bits & (relationBits.blocking | relationBits.blockedBy)) !== 0
 /** Whether the account blocks the viewer, who neither blocks nor mutes it. */
 export const isOnlyBlockedBy = (bits: number): boolean =>
@@ -117,17 +124,23 @@ const matchersOf = (
     )
 }
 
+const knownOf = (
+  filters: FilterStore["Service"],
+  rows: ReadonlyArray<BlocksAndMutesRow>
+): Effect.Effect<Array<[AccountId, Known]>, StoreError> =>
+  Effect.map(matchersOf(filters, rows), (matchers) =>
+    rows.map((row) => {
+      if (row.others.length === 0 && row.tags.length === 0) return [row.viewer, nothing]
+      const others = withFilters(row.isComplete ? bitsOf(row) : new Map(), matchers.get(row.viewer))
+      return [row.viewer, { whole: row.isComplete, others }]
+    }))
+
 const load =
   (relations: RelationStore["Service"], filters: FilterStore["Service"]) => (viewers: ReadonlyArray<AccountId>) =>
-    Effect.flatMap(relations.blocksAndMutes(viewers), (rows) =>
-      Effect.map(matchersOf(filters, rows), (matchers) => {
-        const known = new Map<AccountId, Known>(viewers.map((viewer) => [viewer, nothing]))
-        for (const row of rows) {
-          const others = withFilters(row.isComplete ? bitsOf(row) : new Map(), matchers.get(row.viewer))
-          known.set(row.viewer, { whole: row.isComplete, others })
-        }
-        return known
-      }))
+    Effect.map(
+      Effect.flatMap(relations.blocksAndMutes(viewers), (rows) => knownOf(filters, rows)),
+      (found) => new Map([...viewers.map((viewer) => [viewer, nothing] as const), ...found])
+    )
 
 const sizeOf = ({ others: { filters, hidden, languages, size, tags } }: Known): number =>
   48 + 40 * size + 40 * (hidden?.size ?? 0) + 100 * (tags?.size ?? 0) + 400 * (languages?.size ?? 0) +
@@ -139,7 +152,7 @@ interface Stores {
   readonly follows: FollowStore["Service"]
 }
 
-export const make = ({ filters, follows, relations }: Stores): Effect.Effect<ViewerContext> =>
+export const make = ({ filters, follows, relations }: Stores): Effect.Effect<ViewerContext & Fillable> =>
   Effect.zipWith(
     LoadingCache.make<AccountId, Known>({
       bytesMax,
@@ -166,6 +179,10 @@ export const make = ({ filters, follows, relations }: Stores): Effect.Effect<Vie
         Effect.map(
           cache.all(viewers.map(({ id }) => id)),
           (all) => all.map((known = nothing) => known.whole ? known.others : undefined)
+        ),
+      fillDuring: (query) =>
+        cache.fillDuring((offer) =>
+          query((rows) => Effect.map(knownOf(filters, rows), (all) => all.forEach((entry) => offer(...entry))))
         ),
       followees: followees.of,
       drop: (viewer) => {

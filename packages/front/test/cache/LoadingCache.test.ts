@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Deferred, Effect, Fiber } from "effect"
 import * as LoadingCache from "../../src/cache/LoadingCache.ts"
+import { invalidatedMax } from "../../src/cache/SideLoads.ts"
 import { clockAt } from "../fixtures/Clock.ts"
 import { kinds, type Row } from "./LoadingCacheKinds.ts"
 
@@ -203,4 +204,32 @@ describe.each(kinds)("LoadingCache with keys of kind '$kind'", ({ slots }) => {
       assert.deepStrictEqual(yield* Fiber.join(last), ["one"])
       assert.deepStrictEqual(store.loads.map((load) => load.keys), [[1, 2], [2], [1]])
     }))
+})
+
+describe("a value from somebody else's query", () => {
+  const valueAfter = (meanwhile: (cache: LoadingCache.LoadingCache<number, Row>) => Effect.Effect<unknown, unknown>) =>
+    Effect.gen(function*() {
+      const cache = yield* makeCache(makeStore(new Map()), { load: () => Effect.succeed(new Map([[1, "loaded"]])) })
+      yield* cache.fillDuring((offer) => Effect.map(meanwhile(cache), () => offer(1, "offered")))
+      return (yield* cache.all([1]))[0]
+    })
+
+  it.effect("is cached, also if other keys were invalidated", () =>
+    Effect.map(valueAfter((cache) => Effect.sync(() => cache.invalidate(2))), (value) => {
+      assert.strictEqual(value, "offered")
+    }))
+
+  it.effect.each([
+    ["its key was invalidated", (cache) => Effect.sync(() => cache.invalidate(1))],
+    ["its key was changed", (cache) => Effect.sync(() => cache.change(1, (value) => value))],
+    ["the cache was cleared", (cache) => Effect.sync(cache.clear)],
+    ["the cache has loaded the key itself", (cache) => cache.all([1])],
+    ["too many keys were invalidated to remember", (cache) =>
+      Effect.sync(() => {
+        for (let key = 0; key <= invalidatedMax; key++) cache.invalidate(key + 2)
+      })]
+  ])(
+    "is not cached if meanwhile %s",
+    ([, meanwhile]) => Effect.map(valueAfter(meanwhile), (value) => assert.strictEqual(value, "loaded"))
+  )
 })

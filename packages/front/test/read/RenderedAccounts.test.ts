@@ -66,3 +66,19 @@ describe("a changed account", () => {
       assert.deepStrictEqual(loaded, [1, 2, 1])
     }))
 })
+
+describe("accounts from somebody else's query", () => {
+  it.effect("are cached unless they changed during it, and a later change finds them by id", () =>
+    Effect.gen(function*() {
+      const { cache, loaded } = yield* make()
+      yield* cache.fillAccountsDuring((offer) =>
+        Effect.sync(() => {
+          cache.invalidateId(10n)
+          offer([1, 2, 3].map(accountOf))
+          cache.invalidateId(20n)
+        })
+      )
+      yield* cache.all([1, 2, 3])
+      assert.deepStrictEqual(loaded, [1, 2])
+    }))
+})

@@ -85,13 +85,12 @@ export const make = (sql: SqlClient.SqlClient) => operations("OAuthStore", {
   /** Records that tokens are in use. Call it once a day for each token. */
   markUsed: (tokenHashes: ReadonlyArray<string>) =>
     // Other fronts may mark the same tokens now, in another order.
-    Effect.flatMap(
-      sql<{ account: bigint | null }>`
+    Effect.asVoid(sql`
+      WITH used AS (
         UPDATE oauth_tokens SET used_at = now() WHERE token_hash = ANY(ARRAY(
           SELECT token_hash FROM oauth_tokens WHERE token_hash = ANY(${texts(tokenHashes)}) FOR UPDATE SKIP LOCKED
-        )) RETURNING account`,
-      (used) => markActive(sql, used.flatMap(({ account }) => account ?? []))
-    ),
+        )) RETURNING account
+      ) ${sql.literal(markActive("SELECT account FROM used"))}`),
   /**
    * Sets a new password, and deletes the account's tokens, codes, logins, keys and known places. `keep` is the hash
    * of a token that stays. Returns false if the account does not exist.

@@ -7,18 +7,13 @@ import * as KnownPlaces from "../logIn/KnownPlaces.ts"
 import * as LoginMethodsPostgres from "../logIn/LoginMethods.ts"
 import * as PendingLoginsPostgres from "../logIn/PendingLogins.ts"
 import * as SsoProviderPostgres from "../logIn/SsoProvider.ts"
-import { isFrozen, isLockedOut } from "../moderation/sanctions/Restrictions.ts"
-import { waitsForSql } from "../signUp/Applications.ts"
+import { isLockedOut } from "../moderation/sanctions/Restrictions.ts"
 import * as Logins from "./Logins.ts"
 import * as OAuthCodes from "./OAuthCodes.ts"
 import type { NewToken, OAuthApp, OAuthToken, TokenInUse } from "./OAuthTypes.ts"
+import * as TokenRows from "./TokenRows.ts"
 
 export * from "./OAuthTypes.ts"
-
-interface TokenRow extends Omit<TokenInUse, "createdAt" | "usedAt"> {
-  readonly createdAt: Date
-  readonly usedAt: Date | null
-}
 
 const appColumns = `
   id, client_id AS "clientId", secret_hash AS "secretHash", name, website, redirect_uris AS "redirectUris", scopes`
@@ -32,21 +27,6 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ${app.website === null ? null : storable(app.website)}, ${texts(app.redirectUris.map(storable))},
       ${storable(app.scopes)})
     ON CONFLICT (client_id) DO NOTHING RETURNING ${columns}`
-
-  /** Returns the valid tokens among many, in any order. At most 1,000. */
-  const tokens = (tokenHashes: ReadonlyArray<string>): Sql<ReadonlyArray<TokenInUse>> =>
-    Effect.map(
-      sql<TokenRow>`
-        SELECT t.token_hash AS "tokenHash", t.app_id AS "appId", t.account, t.scopes, t.created_at AS "createdAt", t.used_at AS "usedAt",
-          (SELECT json_build_object('no', no, 'shard', shard, 'username', username,
-            'waitsFor', CASE WHEN disabled_at IS NOT NULL THEN ${sql.literal(waitsForSql("accounts.id"))} END,
-            'isSuspended', disabled_at IS NOT NULL OR ${
-              sql.literal(isFrozen("t.account"))
-            }) FROM accounts WHERE id = t.account) AS owner
-        FROM oauth_tokens t WHERE t.token_hash = ANY(${texts(tokenHashes)}) AND t.revoked_at IS NULL`,
-      (rows) =>
-        rows.map((row) => ({ ...row, createdAt: row.createdAt.getTime(), usedAt: row.usedAt?.getTime() ?? null }))
-    )
 
   return {
     ...operations("OAuthStore", {
@@ -82,8 +62,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /**
        * Returns the token unless it was revoked or its account was deleted. Tokens of suspended accounts are included.
        */
-      token: (tokenHash: string): Sql<OAuthToken | undefined> => Effect.map(tokens([tokenHash]), ([token]) => token),
-      tokens,
+      token: (tokenHash: string): Sql<OAuthToken | undefined> =>
+        Effect.map(TokenRows.tokens(sql, [tokenHash]), ([token]) => token),
+      /** Returns the valid tokens among many, in any order. At most 1,000. */
+      tokens: (tokenHashes: ReadonlyArray<string>): Sql<ReadonlyArray<TokenInUse>> =>
+        TokenRows.tokens(sql, tokenHashes),
+      /** Like `tokens`, with what the next request of each owner will need. */
+      callers: (tokenHashes: ReadonlyArray<string>) => TokenRows.callers(sql, tokenHashes),
       revoke: (tokenHash: string) =>
         Effect.map(
           sql`UPDATE oauth_tokens SET revoked_at = now()

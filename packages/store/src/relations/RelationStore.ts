@@ -12,81 +12,13 @@ import type { AccountPage, PeopleQuery } from "./FollowStore.ts"
 import { change } from "./RelationChange.ts"
 import { isSuspended } from "./RelationLimits.ts"
 import { isMuteActive } from "./RelationRules.ts"
-import {
-  type BlockOrMute,
-  blocksAndMutesMax,
-  type BlocksAndMutesRow,
-  type FullRelation,
-  relationBits,
-  type RelationList,
-  type RelationWrite
-} from "./RelationTypes.ts"
+import type { BlocksAndMutesRow, FullRelation, RelationList, RelationWrite } from "./RelationTypes.ts"
+import { limitedReasons, type Reason, reasons, relationsIn, rowOf } from "./ViewerRelations.ts"
 
 export * from "./RelationTypes.ts"
 
 interface RelationRow extends Omit<FullRelation, "mutingUntil"> {
   readonly mutingUntil: Date | null
-}
-
-interface BlockOrMuteRow {
-  readonly viewer: AccountId
-  readonly no: number
-  readonly bits: number
-  readonly languages: ReadonlyArray<string> | null
-  /** Null in the row with the viewer's followed hashtags, which are in `languages`. */
-  readonly id: AccountId | null
-}
-
-/**
- * SQL for every reason to hide posts from the viewer `i.viewer`, or to show them. Each row has the other account's
- * local number and id.
- */
-const reasons = (limit: string) => `
-  (SELECT target_no AS no, ${relationBits.blocking} AS bits, NULL::text[] AS languages, target AS id FROM blocks WHERE account = i.viewer ${limit})
-  UNION ALL (SELECT account_no, ${relationBits.blockedBy}, NULL, account FROM blocks WHERE target = i.viewer ${limit})
-  UNION ALL (SELECT target_no, ${relationBits.muting}, NULL, target FROM mutes m WHERE account = i.viewer AND ${isMuteActive} ${limit})
-  UNION ALL (SELECT followee_no, ${relationBits.withoutReposts}, NULL, followee FROM follows
-    WHERE follower = i.viewer AND active AND NOT reblogs ${limit})
-  UNION ALL (SELECT followee_no, ${relationBits.languageFilter}, languages, followee FROM follows
-    WHERE follower = i.viewer AND active AND languages IS NOT NULL ${limit})
-  UNION ALL (SELECT account_no, ${relationBits.inExclusiveList}, NULL, account FROM list_members
-    WHERE owner = i.viewer AND account <> i.viewer AND exclusive ${limit})
-  UNION ALL (SELECT followee_no, ${relationBits.member}, NULL, followee FROM follows JOIN groups ON groups.account = followee
-    WHERE follower = i.viewer AND active AND EXISTS (SELECT FROM groups) ${limit})
-  UNION ALL (SELECT no, ${relationBits.mutesConversations}, NULL, id FROM accounts
-    WHERE id = i.viewer AND EXISTS (SELECT FROM conversation_mutes WHERE account = i.viewer))
-  UNION ALL (SELECT a.no, ${relationBits.filters}, NULL, a.id FROM filters f JOIN accounts a ON a.id = f.account
-    WHERE f.account = i.viewer AND f.list <> '[]')
-  UNION ALL (SELECT 0, 0, array_agg(tag), NULL FROM followed_tags WHERE account = i.viewer HAVING count(*) > 0)`
-
-const sumBits = (rows: ReadonlyArray<BlockOrMuteRow>): Array<BlockOrMute> => {
-  const others = new Map<number, BlockOrMute>()
-  for (const { bits, languages, no } of rows) {
-    const known = others.get(no)
-    const wanted = languages ?? known?.[2]
-    const sum = (known?.[1] ?? 0) | bits
-    others.set(no, wanted === undefined ? [no, sum] : [no, sum, wanted])
-  }
-  return [...others.values()]
-}
-
-const relationsIn = (rows: ReadonlyArray<BlockOrMuteRow>) => ({
-  others: sumBits(rows.filter(({ id }) => id !== null)),
-  hidden: [
-    ...new Set(
-      rows.flatMap(({ bits, id }) =>
-        id === null || (bits & (relationBits.blocking | relationBits.muting)) === 0 ? [] : [id]
-      )
-    )
-  ],
-  tags: rows.find(({ id }) => id === null)?.languages ?? []
-})
-
-/** The query reads one row more than the limit for each reason. If that row is there, the list was cut. */
-const isComplete = (rows: ReadonlyArray<BlockOrMuteRow>): boolean => {
-  const counts = new Map<number, number>()
-  for (const { bits } of rows) counts.set(bits, (counts.get(bits) ?? 0) + 1)
-  return [...counts.values()].every((count) => count <= blocksAndMutesMax)
 }
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
@@ -115,13 +47,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   /** Leaves out viewers without any block, mute or followed hashtag. At most 64 viewers. */
   const blocksAndMutes = (viewers: ReadonlyArray<AccountId>): Sql<ReadonlyArray<BlocksAndMutesRow>> =>
     Effect.map(
-      sql<BlockOrMuteRow>`
+      sql<Reason & { readonly viewer: AccountId }>`
         SELECT i.viewer, r.no, r.bits, r.languages, r.id FROM unnest(${int8s(viewers)}) AS i (viewer)
-        CROSS JOIN LATERAL (${sql.literal(reasons(`LIMIT ${blocksAndMutesMax + 1}`))}) r`,
-      (rows) => {
-        const byViewer = Map.groupBy(rows, (row) => row.viewer)
-        return Array.from(byViewer, ([viewer, own]) => ({ viewer, isComplete: isComplete(own), ...relationsIn(own) }))
-      }
+        CROSS JOIN LATERAL (${sql.literal(limitedReasons)}) r`,
+      (rows) => Array.from(Map.groupBy(rows, (row) => row.viewer), ([viewer, own]) => rowOf(viewer, own))
     )
 
   /**
@@ -134,7 +63,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ids: ReadonlyArray<AccountId> = []
   ): Sql<Omit<BlocksAndMutesRow, "viewer" | "isComplete">> =>
     Effect.map(
-      sql<BlockOrMuteRow>`
+      sql<Reason>`
         SELECT i.viewer, r.no, r.bits, r.languages, r.id FROM (SELECT ${viewer}::bigint AS viewer) i
         CROSS JOIN LATERAL (${sql.literal(reasons(""))}) r WHERE r.no = ANY(${int4s(nos)}) OR r.id = ANY(${
           int8s(ids)

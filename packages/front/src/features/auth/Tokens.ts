@@ -79,8 +79,8 @@ const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArra
 
 type Query = (hashes: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<Identity | undefined>, StoreError>
 
-/** Caches `entriesMax` identities by their `tokenHash`, for `millis` each. */
-export const makeCached = (query: Query, entriesMax: number, millis: number) =>
+/** Caches `entriesMax` identities by their `tokenHash`, for `millis` each. `query` reloads those that are in use. */
+export const makeCached = (query: Query, entriesMax: number, millis: number, queryMissing: Query = query) =>
   Effect.gen(function*() {
     const cache = makeCache(entriesMax, millis)
     const load = cache.filledBy(query)
@@ -91,7 +91,7 @@ export const makeCached = (query: Query, entriesMax: number, millis: number) =>
         waitingMax,
         full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") })
       },
-      send: load
+      send: cache.filledBy(queryMissing)
     })
     const fork = yield* FiberSet.makeRuntime()
     const refreshAhead = RefreshAhead.make<string>({
@@ -118,19 +118,25 @@ export const makeCached = (query: Query, entriesMax: number, millis: number) =>
     return { known, get, resolveHash, dropToken, dropAccount, clear }
   })
 
-/** Makes the cache of tokens. It holds `entriesMax` of them for `millis` each. */
+/** Makes the cache of tokens. It holds `entriesMax` of them for `millis` each. `loadMissing` serves waiting requests. */
 export const make = (
   oauth: Store,
   entriesMax: number,
   millis: number,
-  isLimited: IsLimited = () => true
-): Effect.Effect<Tokens, never, Scope.Scope> =>
-  Effect.map(makeCached(identities(oauth, isLimited), entriesMax, millis), ({ get, known, ...byHash }) => ({
-    ...byHash,
-    peek: (token) => known(Secrets.digest(token)),
-    wasGood: (token) => get(Secrets.digest(token)) !== undefined,
-    resolve: (token) => byHash.resolveHash(Secrets.digest(token))
-  }))
+  isLimited: IsLimited = () => true,
+  loadMissing: Store["tokens"] = oauth.tokens
+): Effect.Effect<Tokens, never, Scope.Scope> => {
+  const missing = identities({ markUsed: oauth.markUsed, tokens: loadMissing }, isLimited)
+  return Effect.map(
+    makeCached(identities(oauth, isLimited), entriesMax, millis, missing),
+    ({ get, known, ...byHash }) => ({
+      ...byHash,
+      peek: (token) => known(Secrets.digest(token)),
+      wasGood: (token) => get(Secrets.digest(token)) !== undefined,
+      resolve: (token) => byHash.resolveHash(Secrets.digest(token))
+    })
+  )
+}
 
 /** Maximum number of changed accounts to remember. With more, the whole cache is cleared. */
 const changesMax = 10_000
