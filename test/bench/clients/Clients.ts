@@ -8,13 +8,19 @@ import { type Bench, type BenchOptions, partsOf, rates, whole } from "../harness
 import { otherCheckout } from "../neighbours/Server.ts"
 import * as Data from "./Data.ts"
 import { clientsReport } from "./Report.ts"
-import { parts as allParts, type Run, run, runBare } from "./Run.ts"
+import { parts as usualParts, type Run, run, runBare } from "./Run.ts"
+import * as Wire from "./Wire.ts"
+import { wireReport } from "./WireReport.ts"
+
+const allParts = [...usualParts, ...Wire.parts]
 
 const full = { accounts: 2_000, connections: [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1_024], warm: 5, rounds: 1 }
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const other = otherCheckout(options)
-  const parts = partsOf(options, allParts)
+  const chosen = partsOf(options, allParts)
+  const parts = usualParts.filter((part) => chosen.includes(part))
+  const wireParts = Wire.parts.filter((part) => chosen.includes(part))
   const connections = rates(options, "connections", full.connections)
   const warmSeconds = whole(options, "warm", full.warm)
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
@@ -25,23 +31,29 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     checkout: other,
     keptFolder: options.more.get("keep")
   })
-  const all = [
-    { name: "this checkout", checkout: undefined, runs: [] as Array<Run> },
-    ...other === undefined ? [] : [{ name: basename(other), checkout: other, runs: [] as Array<Run> }]
-  ]
+  const all = [undefined, ...other === undefined ? [] : [other]].map((checkout) => ({
+    name: checkout === undefined ? "this checkout" : basename(checkout),
+    checkout,
+    runs: [] as Array<Run>,
+    wire: [] as Array<Wire.WireRun>
+  }))
   const bare = { name: "a bare server with one batched INSERT", runs: [] as Array<Run> }
   for (let round = 0; round < Math.max(1, whole(options, "rounds", full.rounds)); round++) {
     // The checkouts alternate in running first, so slow changes of the machine affect both.
-    for (const { checkout, name, runs } of round % 2 === 0 ? all : all.toReversed()) {
+    for (const { checkout, name, runs, wire } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${name}`)
-      runs.push(yield* run(data, { checkout, connections, parts, warmSeconds }, options, options.seed + round))
+      const [plan, seed] = [{ checkout, connections, parts, warmSeconds }, options.seed + round]
+      if (parts.length > 0) runs.push(yield* run(data, plan, options, seed))
+      if (wireParts.length > 0) wire.push(yield* Wire.run(data, { ...plan, parts: wireParts }, options, seed))
     }
     if (parts.includes("bare")) {
       yield* say(`round ${round + 1}: ${bare.name}`)
       bare.runs.push(yield* runBare(data, warmSeconds, options))
     }
   }
-  return clientsReport(bare.runs.length === 0 ? all : [...all, bare])
+  const usual = clientsReport([...all, bare].filter(({ runs }) => runs.length > 0))
+  const bytes = wireReport(all.flatMap(({ name, wire }) => wire.length === 0 ? [] : [{ name, runs: wire }]))
+  return { ...usual, tables: [...usual.tables, ...bytes.tables], goals: [...usual.goals, ...bytes.goals] }
 })
 
 export const clients: Bench = {

@@ -15,7 +15,7 @@ export interface Runs {
 /** Throughput may be this much below that of fewer connections, since runs vary as much. */
 const noise = 0.1
 
-const median = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number => {
+export const median = <A>(items: ReadonlyArray<A>, of: (item: A) => number): number => {
   const sorted = items.map(of).sort((a, b) => a - b)
   return (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2
 }

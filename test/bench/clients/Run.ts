@@ -31,10 +31,16 @@ export interface Run {
   readonly idle?: IdlePosts.IdlePosts & IdleCost
 }
 
-export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions, seed: number) {
-  const { people } = data
+/** Starts a server on a copy of the data. It runs until the scope closes. */
+export const serve = Effect.fnUntraced(function*(
+  data: Data,
+  postgresUrl: string,
+  plan: Pick<RunPlan, "checkout" | "warmSeconds">,
+  options: BenchOptions,
+  env: Readonly<Record<string, string>> = {}
+) {
   const [port, opsPort, probeFolder] = [yield* findFreePort, yield* findFreePort, yield* temporaryFolder]
-  const place = { postgresUrl: yield* data.copy, dataDir: yield* temporaryFolder, port }
+  const place = { postgresUrl, dataDir: yield* temporaryFolder, port }
   const server = yield* launch(place, options, {
     OPS_PORT: `${opsPort}`,
     RATE_LIMITS: "off",
@@ -42,6 +48,7 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
     GRAPH_RUN_AT: "off",
     // To show its capacity, a server must refuse nothing.
     REQUEST_WAIT_MILLIS_MAX: "0",
+    ...env,
     ...options.isProfiled ? Probing.environment(probeFolder) : {}
   }, plan.checkout)
   yield* Effect.addFinalizer(() => server.kill("SIGKILL"))
@@ -51,7 +58,12 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
     options,
     plan.warmSeconds
   )
+  return { measure, port }
+})
 
+export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions, seed: number) {
+  const { people } = data
+  const { measure, port } = yield* serve(data, yield* data.copy, plan, options)
   const random = Seeded.make(seed)
   const homes = people.map(({ token }) => homeOf(port, token))
   const anyHome = (): Request => random.pick(homes)

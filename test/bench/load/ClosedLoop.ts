@@ -54,7 +54,8 @@ export const run = Effect.fnUntraced(function*({ connections, next, port, second
 
   const faultIn = (request: Request, answer: HttpConnection.HttpAnswer | undefined): string | undefined => {
     if (answer?.status !== 200) return `${request.kind}: status ${answer?.status} ${answer?.body.toString() ?? ""}`
-    return answers++ % sampleEvery === 0 ? faultOf(request.kind, answer.body) : undefined
+    if (answers++ % sampleEvery !== 0) return undefined
+    return faultOf(request.kind, request.decode?.(answer.body) ?? answer.body)
   }
   const client = (connection: HttpConnection.HttpConnection) => Effect.callback<void, Error>((end) => {
     const send = (sentAt: number): void => {

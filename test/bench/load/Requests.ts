@@ -14,6 +14,8 @@ const targetsMax = 64
 export interface Request {
   readonly kind: Kind
   readonly bytes: Buffer
+  /** Decompresses the body of an answer, for the check of its content. */
+  readonly decode?: ((body: Buffer) => Buffer) | undefined
   /** Gets the body of a successful answer. */
   readonly onAnswer?: (body: Buffer) => void
 }
