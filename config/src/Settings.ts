@@ -100,6 +100,7 @@ const serving = {
     fallback: 262_144,
     doc: "Maximum size of a request body, in bytes. The default grows if POST_TEXT_MAX needs more"
   }),
+  apiCompression: boolean("API_COMPRESSION", { fallback: true, doc: "Whether fronts compress API responses" }),
   requestWaitMillisMax: integer("REQUEST_WAIT_MILLIS_MAX", 0, 10_000, {
     fallback: 20,
     doc:

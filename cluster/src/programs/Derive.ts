@@ -197,6 +197,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   passwordGrant: configuration.passwordGrant ?? false,
   mail: mailOf(configuration),
   accessLog: configuration.accessLog,
+  compressesApi: configuration.apiCompression,
   trustedProxies: configuration.trustedProxies,
   servesLocalMetrics: configuration.publicUrl === undefined && configuration.trustedProxies.length === 0,
   exemptAddresses: configuration.rateLimitExempt.filter(isAddress),

@@ -218,6 +218,7 @@ export const serve = (
       peers,
       limits: PostLength.requestLimits(instance.settings),
       overload,
+      compresses: settings.compressesApi,
       errorPage: StepPages.forUnreachable(instance.settings),
       uploads: Upload.make({
         fileBytesMax: limits.uploadBytesMax,

@@ -64,6 +64,8 @@ export interface FrontSettings extends Addresses {
   readonly servesLocalMetrics?: boolean
   /** Which requests get a line in the log. `errors` have status 400 or higher. Default: `off`. */
   readonly accessLog?: "off" | "errors" | "all"
+  /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
+  readonly compressesApi?: boolean
   /** Addresses and networks without limits. */
   readonly exemptAddresses?: ReadonlyArray<string>
   /** Usernames and ids of accounts without rate limits. */

@@ -127,8 +127,11 @@ const readForYou = Effect.fnUntraced(function*(server: Server, url: string, { pe
   ]
   return yield* Effect.forEach(kinds, ({ more, name, own }) =>
     Effect.gen(function*() {
-      const round = Effect.forEach(own, ({ token }) =>
-        Effect.filterOrFail(isPersonal(token, more), (is) => is, () => new Error("a reader got the common list")))
+      const round = Effect.forEach(
+        own,
+        ({ token }) =>
+          Effect.filterOrFail(isPersonal(token, more), (is) => is, () => new Error("a reader got the common list"))
+      )
       yield* Effect.replicateEffect(round, pages.before)
       const position = yield* statistics.logPosition
       yield* Effect.replicateEffect(round, pages.measured)

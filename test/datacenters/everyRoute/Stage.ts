@@ -39,9 +39,17 @@ interface Reply extends Page {
   readonly body: Json
 }
 
-const unsteadyHeaders = new Set(
-  ["connection", "content-length", "date", "keep-alive", "last-modified", "transfer-encoding", "x-request-id"]
-)
+/** The encoding depends on the length. */
+const unsteadyHeaders = new Set([
+  "connection",
+  "content-encoding",
+  "content-length",
+  "date",
+  "keep-alive",
+  "last-modified",
+  "transfer-encoding",
+  "x-request-id"
+])
 
 const answerOf = ({ body, headers, status }: Reply): Answer => ({
   status,

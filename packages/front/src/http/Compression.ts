@@ -1,30 +1,97 @@
-/**
- * Compresses answers for browsers. API answers are not compressed, since that would cost more CPU than the rest of the
- * request.
- */
+/** Compresses pages, and the answers of the API that Compressible.ts allows. */
 import { Effect } from "effect"
 import { promisify } from "node:util"
-import { constants, gzip } from "node:zlib"
+import { brotliCompressSync, constants, gzip, gzipSync, zstdCompressSync } from "node:zlib"
 import type { Answer } from "./Answer.ts"
-import type { Request } from "./Route.ts"
+import * as BufferPool from "./BufferPool.ts"
+import * as Compressible from "./Compressible.ts"
+import type { Request, Route } from "./Route.ts"
+
+type Asking = Pick<Request, "headers">
 
 const compress = promisify(gzip)
 
 /** Smaller answers fit into one packet anyway. */
 const bytesMin = 1_400
 
-const vary = ["vary", "Accept-Encoding"]
+/** A larger answer of the API could keep all other requests waiting for over 10 ms. */
+const bytesMax = 512 * 1024
 
-export const acceptsGzip = ({ headers }: Pick<Request, "headers">): boolean =>
-  /\bgzip\b/.test(headers["accept-encoding"] ?? "")
+const varying = "Accept-Encoding"
+const vary = ["vary", varying]
+
+const fastest = {
+  zstd: { params: { [constants.ZSTD_c_compressionLevel]: 1 } },
+  br: { params: { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 18 } },
+  gzip: { level: constants.Z_BEST_SPEED }
+}
+
+/**
+ * All three make a page of posts about equally small, but gzip takes more than twice as long. They run on this thread:
+ * handing a page to another one costs more CPU time than compressing it.
+ */
+const encoders = {
+  zstd: (body: Answer["body"]): Uint8Array => zstdCompressSync(body, fastest.zstd),
+  br: (body: Answer["body"]): Uint8Array => brotliCompressSync(body, fastest.br),
+  gzip: (body: Answer["body"]): Uint8Array => gzipSync(body, fastest.gzip)
+}
+
+const cheapestFirst = ["zstd", "br", "gzip"] as const
+
+/**
+ * Returns those of `offered` that the client accepts, its favourites first. `*` stands only for gzip, since a client
+ * that sends it may be older than the others.
+ */
+export const accepted = <Name extends string>({ headers }: Asking, offered: ReadonlyArray<Name>): Array<Name> => {
+  const header = headers["accept-encoding"]
+  if (header === undefined) return []
+  const weights = new Map<string, number>()
+  for (const item of header.toLowerCase().split(",")) {
+    const [name = "", weight = "q=1"] = item.split(";")
+    weights.set(name.trim(), Number(weight.trim().slice("q=".length)) || 0)
+  }
+  const weightOf = (name: string): number => weights.get(name) ?? (name === "gzip" ? weights.get("*") ?? 0 : 0)
+  return offered.filter((name) => weightOf(name) > 0 && weightOf(name) >= weightOf("identity"))
+    .sort((a, b) => weightOf(b) - weightOf(a))
+}
+
+export const acceptsGzip = (request: Asking): boolean => accepted(request, ["gzip"]).length > 0
 
 /** Compresses the body with gzip if the client accepts it. It uses another thread. */
-export const gzipped = (request: Pick<Request, "headers">, answer: Answer): Effect.Effect<Answer> => {
+export const gzipped = (request: Asking, answer: Answer): Effect.Effect<Answer> => {
   const headers = [...(answer.headers ?? []), ...vary]
   if (!acceptsGzip(request) || answer.body.length < bytesMin) return Effect.succeed({ ...answer, headers })
-  return Effect.map(Effect.promise(() => compress(answer.body, { level: constants.Z_BEST_SPEED })), (body) => ({
+  return Effect.map(Effect.promise(() => compress(answer.body, fastest.gzip)), (body) => ({
     ...answer,
     body,
     headers: [...headers, "content-encoding", "gzip"]
   }))
+}
+
+/** A strong tag promises the same bytes. A 304 does not tell what they would be, so all who accept an encoding get a weak one. */
+const withWeakTag = (headers: ReadonlyArray<string>): ReadonlyArray<string> =>
+  headers.map((value, at) => at % 2 === 1 && headers[at - 1] === "etag" && value[0] === '"' ? `W/${value}` : value)
+
+const isWorthIt = ({ body, status, stream }: Answer): boolean =>
+  status === 200 && stream === undefined && body.length >= bytesMin && body.length <= bytesMax
+
+/** Returns a function that turns a route's answer into what the client gets. While `isBusy`, it saves the CPU time. */
+export const forApi = (isOn: boolean, isBusy: () => boolean) => {
+  const routes = new Map<Route, boolean>()
+  const takes = (route: Route): boolean =>
+    routes.get(route) ?? routes.set(route, Compressible.isRoute(route)).get(route)!
+  return (route: Route, request: Asking, answer: Answer): Answer => {
+    // The datacenter that has answered a forwarded request has chosen already.
+    if (!isOn || !takes(route) || answer.headers?.includes(varying) === true) return answer
+    const all = answer.headers === undefined ? vary : [...answer.headers, ...vary]
+    const [encoding] = accepted(request, cheapestFirst)
+    if (encoding === undefined) return { ...answer, headers: all }
+    const plain = { ...answer, headers: withWeakTag(all) }
+    if (!isWorthIt(answer) || isBusy() || Compressible.hasTicket(answer.body)) return plain
+    const body = encoders[encoding](answer.body)
+    if (body.length >= Buffer.byteLength(answer.body)) return plain
+    const { isPooled, ...rest } = plain
+    if (isPooled === true && typeof answer.body !== "string") BufferPool.release(answer.body)
+    return { ...rest, body, headers: [...plain.headers, "content-encoding", encoding] }
+  }
 }

@@ -15,6 +15,7 @@ import type { FrontLimits } from "../Settings.ts"
 import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
 import type { Client, ClientAddress } from "./ClientAddress.ts"
+import * as Compression from "./Compression.ts"
 import { ApiError, notFound, overloaded, requestTooSlow, timedOut, unavailable } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
 import * as Body from "./input/Body.ts"
@@ -37,6 +38,8 @@ export interface RequestHandlerOptions {
   readonly uploads: Upload.Uploads
   readonly limits: FrontLimits
   readonly overload: Overload
+  /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
+  readonly compresses?: boolean | undefined
   /** Returns the page that a browser gets instead of this error, if there is one. */
   readonly errorPage?: (request: IncomingMessage, failure: ApiError) => Answer | undefined
 }
@@ -100,6 +103,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   // Each class has its own queues, so that slow searches of a person do not delay their home timeline.
   const queues = { core: makeQueues(), normal: makeQueues(), extra: makeQueues() }
   const log = Failures.makeLog(run)
+  const encode = Compression.forApi(options.compresses !== false, overload.isSaving)
   /** Queued reads do not count as load. Otherwise one client could make the front refuse others. */
   const running = (): number => active.slotsUsed() - ClientQueues.waiting()
 
@@ -202,12 +206,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
 
   const finish = (
     counted: Throttle.CountedRequest,
-    response: ServerResponse,
-    exit: Exit.Exit<Answer, ApiError | StoreError>,
-    head: boolean
+    { request, response, route }: RoutedRequest,
+    exit: Exit.Exit<Answer, ApiError | StoreError>
   ): number => {
+    const head = request.method === "HEAD"
     if (Exit.isSuccess(exit)) {
-      Writer.answer(response, exit.value, head, Throttle.headersOf(counted))
+      Writer.answer(response, encode(route, request, exit.value), head, Throttle.headersOf(counted))
       return exit.value.status
     }
     const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
@@ -225,7 +229,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const end = (exit: Exit.Exit<Answer, ApiError | StoreError>) => {
       const isFirst = active.isOpen(entry)
       Body.discard(request)
-      const status = finish(counted, response, exit, request.method === "HEAD")
+      const status = finish(counted, routed, exit)
       active.close(
         entry,
         response,

@@ -31,7 +31,7 @@ describe("answers for shared caches", () => {
             [own.status, own.headers.get("cache-control"), own.headers.get("etag")],
             [200, "private, no-store", null]
           )
-          assert.strictEqual(own.headers.get("vary"), "Authorization")
+          assert.strictEqual(own.headers.get("vary"), "Authorization, Accept-Encoding")
           const byQuery = yield* client.call("GET", `${path}${path.includes("?") ? "&" : "?"}access_token=${ann.token}`)
           assert.strictEqual(byQuery.headers.get("cache-control"), "private, no-store")
         }

@@ -150,7 +150,7 @@ export const routes = (
   const fileAt = (request: Request) =>
     Effect.suspend(() => {
       const isManifest = request.path === manifestPath
-      const file = web.file(request.path, isManifest ? "" : request.headers["accept-encoding"] ?? "")
+      const file = web.file(request.path, isManifest ? "" : Compression.accepted(request, ["br", "gzip"]).join())
       if (file === undefined) return Effect.fail(missing)
       return Effect.succeed(fileAnswer(isManifest ? manifestOf(file, settings) : file, policy))
     })
