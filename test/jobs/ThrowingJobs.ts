@@ -1,16 +1,13 @@
 /** Starts programs whose jobs throw, and checks every job that they register. */
 import { assert } from "@effect/vitest"
+import * as JobCatalog from "@rookery/observe/internal/JobCatalog"
 import { Effect, Schedule } from "effect"
-import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"
 
-const manual = readFileSync(join(import.meta.dirname, "../../docs/operations/background-jobs.md"), "utf8")
-
-/** The jobs in one table of the manual, without what follows a colon. */
-export const documented = (heading: string): ReadonlyArray<string> =>
-  manual.split(`\n### ${heading}\n`)[1]!.split("\n#")[0]!.split("\n").filter((line) => line.startsWith("| `"))
-    .map((line) => line.split("`")[1]!.split(":")[0]!)
+/** The kinds of jobs in one group of the catalog. */
+export const described = (group: string): ReadonlyArray<string> =>
+  Object.keys(JobCatalog.groups[group]!).map(JobCatalog.kindOf)
 
 export const start = (kind: "one" | "runner" | "front", env: Readonly<Record<string, string>>) =>
   Program.startCommand(process.execPath, [
@@ -41,13 +38,13 @@ const jobsAt = (opsUrl: string) =>
 /** Waits until each job has logged its exception and gone on. The jobs must be `expected`. */
 export const assertAllGoOn = Effect.fnUntraced(
   function*(opsUrl: string, expected: ReadonlyArray<string>) {
-    const kindsOf = (jobs) => [...new Set<string>(jobs.map(({ name }) => name.split(":")[0]))]
+    const kindsOf = (jobs) => [...new Set<string>(jobs.map(({ name }) => JobCatalog.kindOf(name)))]
     const jobs = yield* Effect.repeat(jobsAt(opsUrl), {
       until: (found) => expected.every((name) => kindsOf(found).includes(name)) && found.every(({ isBack }) => isBack),
       schedule: Schedule.spaced(500),
       times: 120
     }).pipe(Effect.andThen(jobsAt(opsUrl)))
-    assert.deepStrictEqual(kindsOf(jobs).sort(), expected.toSorted(), "the list in background-jobs.md")
+    assert.deepStrictEqual(kindsOf(jobs).sort(), expected.toSorted(), "the jobs of JobCatalog.ts")
     assert.deepStrictEqual(jobs.filter(({ isBack }) => !isBack), [])
     return jobs.map(({ name }) => name)
   }

@@ -29,20 +29,22 @@ it.live(
       })
       const [runner, front] = yield* Effect.all([start("runner"), start("front")], { concurrency: 2 })
 
-      const expected = (headings, others) =>
-        ["Every process", "Members of a cluster", "Every process, with several datacenters", ...headings]
-          .flatMap(ThrowingJobs.documented).filter((name) => !others.includes(name))
+      const expected = (...groups) =>
+        ["Every process", "Members of a cluster", "Every process, with several datacenters", ...groups]
+          .flatMap(ThrowingJobs.described)
       const ofRunner = yield* ThrowingJobs.assertAllGoOn(
         runner.opsUrl,
-        // A runner does not ping itself.
         expected(
-          ["Runners", "One runner at a time", "Runners, with several datacenters"],
-          ["member-exits", "runner-ping"]
-        )
+          "Runners",
+          "Runners of a cluster",
+          "Runners, with several datacenters",
+          "One runner at a time",
+          "One runner at a time, with several datacenters"
+        ).filter((name) => name !== "runner-ping") // A runner does not ping itself.
       )
       const ofFront = yield* ThrowingJobs.assertAllGoOn(
         front.opsUrl,
-        expected(["Fronts", "With read replicas", "Fronts, with several datacenters"], ["ended-runners"])
+        expected("Fronts", "Fronts of a cluster", "With read replicas", "Fronts, with several datacenters")
       )
       yield* ThrowingJobs.assertAllLogged(front.program, ofFront)
       yield* ThrowingJobs.assertAllLogged(runner.program, ofRunner)

@@ -6,7 +6,7 @@ import { preparePostgres } from "../cluster/Templates.ts"
 import * as ThrowingJobs from "./ThrowingJobs.ts"
 
 it.live(
-  "every job of the single process logs an exception, goes on, and is in the manual and in `status`",
+  "every job of the single process logs an exception, goes on, and is in the catalog and in `status`",
   () =>
     Effect.gen(function*() {
       const env = { DATA_DIR: yield* Program.folder, PORT: "0" }
@@ -14,7 +14,7 @@ it.live(
       const one = yield* ThrowingJobs.start("one", env)
       const [, opsUrl] = yield* one.says(/Metrics, for operators: (http:\S+)\/metrics/, 180_000)
       const headings = ["Every process", "Fronts", "Runners", "One runner at a time", "The single process"]
-      const names = yield* ThrowingJobs.assertAllGoOn(opsUrl!, headings.flatMap(ThrowingJobs.documented))
+      const names = yield* ThrowingJobs.assertAllGoOn(opsUrl!, headings.flatMap(ThrowingJobs.described))
 
       const { output } = yield* Program.run("rookery", ["status"], env)
       for (const name of names) assert.include(output, `\n  ${name} `)

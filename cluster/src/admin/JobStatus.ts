@@ -1,4 +1,5 @@
 /** Describes the background jobs of all processes, from their metrics. */
+import * as JobCatalog from "@rookery/observe/internal/JobCatalog"
 
 /** The metrics of one process, by series: `name` or `name{labels}`. */
 export interface Source {
@@ -29,13 +30,14 @@ export const describe = (sources: ReadonlyArray<Source>, nowMillis: number): Rea
     const succeededAt = Math.min(...jobs.map((job) => job.succeededAt))
     const failures = jobs.reduce((sum, job) => sum + job.failures, 0)
     const late = jobs.filter((job) => job.isLate).map((job) => job.address)
+    const purpose = late.length === 0 ? undefined : JobCatalog.purposeOf(name)
     return `  ${name.padEnd(30)} ${
       [
         succeededAt === 0 ? "not yet" : ago(nowMillis / 1_000 - succeededAt),
         ...failures === 0 ? [] : [failures === 1 ? "1 failure" : `${failures} failures`],
         ...late.length === 0 ? [] : [`OVERDUE on ${late.join(", ")}`]
       ].join(", ")
-    }`
+    }${purpose === undefined ? "" : ` (${purpose})`}`
   })
   return lines.length === 0 ? [] : ["last success of background jobs:", ...lines.sort()]
 }

@@ -23,7 +23,7 @@ it("shows the oldest success of each job, its failures, and where it is overdue 
       "last success of background jobs:",
       "hourly 60 min ago, 1 failure",
       "mail not yet",
-      "trends 15 min ago, 15 failures, OVERDUE on b:1"
+      "trends 15 min ago, 15 failures, OVERDUE on b:1 (computes trends)"
     ]
   )
 })

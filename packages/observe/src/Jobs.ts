@@ -1,6 +1,6 @@
 /**
  * Runs all background work. A job repeats a round until its scope closes. Whatever goes wrong in a round is logged and
- * counted, and the next round runs. `docs/operations/background-jobs.md` lists the jobs.
+ * counted, and the next round runs. `JobCatalog.ts` lists the jobs.
  */
 import { Cause, Clock, Context, Effect, Latch, type Scope } from "effect"
 import { Sharding } from "effect/cluster"

@@ -1,0 +1,138 @@
+/**
+ * What each background job does, by where it runs. `rookery status` and docs/operations/job-list.md show it, and
+ * test/jobs compares it with running servers. Capitals after a colon stand for what a job works on.
+ */
+export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  "Every process": {
+    "database-lock": "keeps a single process and a cluster from sharing a database",
+    "work-check": "wakes the jobs that have work",
+    "machine-lease": "renews the lease of the machine id",
+    "postgres-primary": "detects a failover",
+    "dependency:NAME": "probes Postgres, Redis, NATS or the bucket"
+  },
+  "Fronts": {
+    "mail": "sends mails about accounts",
+    "push": "sends Web Push messages",
+    "webhooks": "delivers webhooks",
+    "link-previews": "fetches link previews",
+    "video": "converts video and audio",
+    "group-joins": "adds new members to their invitation's groups",
+    "inviter-follows": "makes new members follow their inviter",
+    "activity-mail": "sends digests and notification mails",
+    "activity-mail-search": "finds their recipients",
+    "video-work-folder": "deletes leftovers of conversions",
+    "watched-tables": "reloads options, rules and network blocks",
+    "settings-reload": "reloads the server's name and description",
+    "settings-exchange": "asks other datacenters for newer ones",
+    "announcements": "streams announcements",
+    "reactions": "streams reactions",
+    "keyword-flags": "reports posts with flagged keywords",
+    "report-evidence": "preserves reported content",
+    "view-counts": "saves view counts",
+    "home-check": "verifies a home timeline",
+    "invalidations": "invalidates caches",
+    "public-streams": "streams public and hashtag timelines",
+    "stream-sessions": "connects streams to runners",
+    "stream-catch-up": "sends missed live events",
+    "stream-handovers": "takes over streams of stopping fronts",
+    "stream-handover-sweep": "announces resumed streams",
+    "stream-pings": "pings streams",
+    "stream-closing": "ends half-closed streams",
+    "request-deadlines": "times out requests",
+    "overload-level": "reads the level of `rookery degrade`",
+    "fronts-needed": "computes the autoscaling metric"
+  },
+  "Runners": {
+    "outbox-sweep": "resumes abandoned deliveries",
+    "outbox-takeover": "frees deliveries of acquired shards",
+    "idle-authors": "stops idle `Author` actors",
+    "outbox-claims": "renews the claims of long deliveries",
+    "outbox-backlog": "measures the outbox",
+    "notifications": "delivers notifications",
+    "scheduled-posts": "publishes posts that are due",
+    "author-modes": "loads whose posts are pulled",
+    "bulk-imports": "drops caches after an import",
+    "followed-hashtags": "receives posts of followed hashtags",
+    "outdated-windows": "reloads outdated home timelines",
+    "away-windows": "drops inactive timelines under overload",
+    "snapshots": "saves changed home timelines",
+    "graph-updates": "invalidates cached follows",
+    "graph-without-bus": "drops them while NATS is unavailable",
+    "recent-engagement": 'loads engagement for "For you"',
+    "search-index": "updates the search index",
+    "trends": "computes trends",
+    "archive": "compresses old months",
+    "housekeeping": "deletes expired rows",
+    "media-housekeeping": "deletes unused media",
+    "runners-needed": "computes the autoscaling metric"
+  },
+  "One runner at a time": {
+    "poll-endings": "notifies of ended polls",
+    "account-removals": "deletes accounts on request",
+    "sanctions": "ends sanctions, and deletes posts for other datacenters' staff",
+    "graph-job": "computes influence and communities",
+    "for-you-tuning": 'learns the weights of "For you"'
+  },
+  "The single process": {
+    "cli-changes": "receives changes made by commands"
+  },
+  "Members of a cluster": {
+    "bus-status": "recovers from NATS disconnections",
+    "silent-runners": "chooses runners to ping",
+    "runner-ping:ADDRESS": "logs a runner that hangs"
+  },
+  "Runners of a cluster": {
+    "ended-runners": "frees the shards of ended runners"
+  },
+  "Fronts of a cluster": {
+    "member-exits": "revalidates caches after a process ends"
+  },
+  "Runners, with an encryption key": {
+    "secrets": "encrypts secrets with the current key"
+  },
+  "With read replicas": {
+    "postgres-replica:NUMBER": "measures a replica's lag",
+    "postgres-position": "reads the primary's WAL position"
+  },
+  "Every process, with several datacenters": {
+    "link-probe:DATACENTER": "checks the link",
+    "link-stream": "maintains the NATS stream",
+    "topology": "loads added datacenters",
+    "topology-report": "records the known topology"
+  },
+  "Fronts, with several datacenters": {
+    "datacenter-probes": "probes other datacenters' runners and fronts"
+  },
+  "Runners, with several datacenters": {
+    "owner-requests": "fetches missing accounts and old posts",
+    "remote-posts": "delivers remote posts to public timelines",
+    "remote-prefetch": "prefetches popular remote posts"
+  },
+  "One runner at a time, with several datacenters": {
+    "gossip-send": "sends changes",
+    "gossip-counters": "sends counters",
+    "gossip-backlog": "measures unsent changes",
+    "gossip-tombstones": "deletes expired tombstones",
+    "remote-expiry": "deletes expired remote posts",
+    "remote-backfill": "fetches posts after a new follow",
+    "remote-account-ranks": "copies counters of remote accounts",
+    "link-pull:DATACENTER/CONSUMER": "pulls messages from NATS",
+    "gossip-receive:DATACENTER": "receives changes",
+    "gossip-apply:DATACENTER": "applies them",
+    "repair-recent:DATACENTER": "compares recent records",
+    "repair-all:DATACENTER": "gradually compares all records",
+    "replicated-tables:DATACENTER": "copies tables without an owner",
+    "remote-search-text:DATACENTER": "fetches texts for the search index"
+  },
+  "In a cell": {
+    "deputy:DATACENTER": "copies another cell's usernames and apps",
+    "cell-joining": "opens an added cell once it has caught up"
+  }
+}
+
+/** A job's name without what it works on. */
+export const kindOf = (name: string): string => name.split(":")[0]!
+
+/** Undefined for a job of another version. */
+export const purposeOf = (name: string): string | undefined =>
+  Object.values(groups).flatMap((jobs) => Object.entries(jobs)).find(([one]) => kindOf(one) === kindOf(name))?.[1]
