@@ -54,8 +54,12 @@ describe("the doctor on Redis", () => {
       assert.strictEqual(line("Redis eviction"), "ok Redis eviction allkeys-lru at 64 MB")
       assert.strictEqual(yield* call("DBSIZE"), 0)
 
-      const old = yield* relay(port, (text) => text.replace(/redis_version:\d/, "redis_version:4"))
-      assert.match(yield* lineFor("Redis version", { REDIS_URL: `redis://127.0.0.1:${old}` }), /^failure .*→ upgrade/)
+      const asVersion = Effect.fnUntraced(function*(version: string) {
+        const other = yield* relay(port, (text) => text.replace(/redis_version:\d\.\d/, `redis_version:${version}`))
+        return yield* lineFor("Redis version", { REDIS_URL: `redis://127.0.0.1:${other}` })
+      })
+      assert.match(yield* asVersion("6.0"), /^failure .*→ upgrade to Redis 6\.2 or newer/)
+      assert.match(yield* asVersion("6.2"), /^ok /)
 
       const user = { REDIS_URL: `redis://app:hunter22@127.0.0.1:${port}` }
       assert.match(yield* lineFor("Redis connection", user), /^failure .*→ correct the user or the password/)

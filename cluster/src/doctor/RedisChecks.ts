@@ -17,8 +17,8 @@ type Redis = Effect.Success<ReturnType<typeof connect>>
 const call = (redis: Redis, command: string, ...args: ReadonlyArray<string | number>) =>
   Effect.map(Connection.check(clientName, redis, () => redis.call(command, ...args)), String)
 
-/** Since version 5, a script may write after it has read the clock. */
-const oldest = 5
+/** The first version with `ZADD … GT`, and with `HELLO` without arguments. */
+const oldest = "6.2"
 const evict = "set maxmemory, such as 1gb, and maxmemory-policy allkeys-lru"
 
 const advise = (reason: string): string => {
@@ -48,7 +48,7 @@ const byInfo = (judge: (field: (name: string) => string | undefined) => Finding)
 const version = byInfo((field) => {
   const [redis, valkey] = [field("redis_version"), field("valkey_version")]
   if (redis === undefined) return skipped("the server does not tell")
-  return Number.parseInt(redis) < oldest
+  return redis.localeCompare(oldest, "en", { numeric: true }) < 0
     ? failure(redis, `upgrade to Redis ${oldest} or newer`)
     : ok(valkey === undefined ? redis : `Valkey ${valkey}`)
 })
