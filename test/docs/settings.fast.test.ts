@@ -4,9 +4,9 @@
 import { expect, it } from "@effect/vitest"
 import { settingGroups } from "@rookery/config/internal/Settings"
 
-const introduction = `# Settings
+const introduction = `<!-- Generated from config/src/Settings.ts by "npm test -- test/docs -u". Do not edit. -->
 
-<!-- Generated from config/src/Settings.ts by "npm test -- test/docs/settings -u". Do not edit. -->
+# Settings
 
 Every setting is an environment variable. If values are invalid, the program names all of them and does not start. \`rookery config\` prints
 this reference. \`rookery config show\` validates your environment and prints the effective values, without passwords and keys.

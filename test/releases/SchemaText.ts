@@ -13,13 +13,13 @@ const packages = fileURLToPath(new URL("../../packages", import.meta.url))
 export const schemaFile = `${packages}/store/src/db/schema.sql`
 const functionFiles = globSync(`${packages}/*/src/**/functions.sql`)
 
-const heading = `-- The tables that the migrations make, for reading and searching. Do not edit it:
--- "npm test -- test/releases/migrations -u" writes it again. Functions are in the functions.sql of each feature.
+const heading = `-- Generated from the migrations by "npm test -- test/releases/migrations -u". Do not edit.
+-- The tables, for reading and searching. Functions are in the functions.sql of each feature.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.`
 
 const functionsHeading =
-  `-- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
--- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.`
+  `-- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
+-- This feature's SQL functions and their triggers. To change one, replace it in a new migration.`
 
 const tables = `(${allTables} AND relname !~ '^cluster_(runners|locks|runner_migrations|messages|replies|migrations)$')`
 

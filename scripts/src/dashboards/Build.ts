@@ -59,5 +59,7 @@ export const jsonOf = ({ name, rows, title }: Dashboard): string => {
     dashboard.withRow(new RowBuilder(row).id(++id))
     for (const panel of panels) dashboard.withPanel(panelOf(panel).id(++id))
   }
-  return `${JSON.stringify(dashboard.build(), undefined, 2)}\n`
+  // JSON has no comments, so the first field says it.
+  const description = "Generated from scripts/src/dashboards/Panels.ts by 'npm run dashboards'. Do not edit."
+  return `${JSON.stringify({ description, ...dashboard.build() }, undefined, 2)}\n`
 }

@@ -1,5 +1,5 @@
--- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
--- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+-- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
+-- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
 -- Returns the follower's side of a follow as it is sent.
 CREATE FUNCTION gossip_follow(r remote_follows)

@@ -9,5 +9,6 @@ it("every route has the recorded rate limit class and priority", async () => {
   const lines = routedWithPages.map(({ method, pattern, priority, rateClass }) =>
     `${rateClass.padEnd(8)} ${priority.padEnd(7)} ${method} ${pattern}\n`
   )
-  await expect(lines.toSorted().join("")).toMatchFileSnapshot("routeClasses.txt")
+  const heading = '# Generated from the routes by "npm test -- routeClasses -u". Do not edit.\n'
+  await expect(heading + lines.toSorted().join("")).toMatchFileSnapshot("routeClasses.txt")
 })

@@ -1,5 +1,5 @@
--- The tables that the migrations make, for reading and searching. Do not edit it:
--- "npm test -- test/releases/migrations -u" writes it again. Functions are in the functions.sql of each feature.
+-- Generated from the migrations by "npm test -- test/releases/migrations -u". Do not edit.
+-- The tables, for reading and searching. Functions are in the functions.sql of each feature.
 -- It leaves out the monthly partitions of posts, the tables of Effect's cluster, and the triggers that gossip_enable adds.
 
 CREATE TABLE account_counts (

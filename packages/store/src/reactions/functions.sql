@@ -1,5 +1,5 @@
--- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
--- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+-- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
+-- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
 -- Subtracts and adds counts of reactions, which are objects of names and numbers. Null stands for none.
 CREATE FUNCTION change_reactions(counts jsonb, minus jsonb, plus jsonb)

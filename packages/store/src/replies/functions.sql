@@ -1,5 +1,5 @@
--- This feature's SQL functions and their triggers, as the migrations leave them. To change one, replace it in a new
--- migration. "npm test -- test/releases/migrations -u" then writes this file again, and keeps the comments.
+-- Generated from the migrations by "npm test -- test/releases/migrations -u". Edit only the comments, which it keeps.
+-- This feature's SQL functions and their triggers. To change one, replace it in a new migration.
 
 -- Whether an author's policy for replies or for quotes admits somebody (domain/posts/Policies.ts).
 CREATE FUNCTION policy_admits(policy text, who bigint, author bigint, is_mentioned boolean)
