@@ -1,5 +1,5 @@
 /**
- * Tests what clients see behind a load balancer that trusts `/ready`, while each dependency is slow, is away, and comes
+ * Tests what clients see behind a load balancer that trusts `/ready`, while each dependency is slow, is down, and comes
  * back.
  */
 import { assert, describe, it } from "@effect/vitest"

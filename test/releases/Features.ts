@@ -103,7 +103,7 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
       return probes
     }
   },
-  "apps, their keys, and own fields": {
+  "apps, their keys, and custom fields": {
     since: "0.4",
     store: async ({ owner, send }) => {
       const { id } = await send(owner, "POST x/admin/apps", { name: "Recipes" })

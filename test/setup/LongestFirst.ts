@@ -2,7 +2,7 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node"
 
 /**
- * Beginnings of the paths of the longest files. Those that mostly wait take turns with those that mostly compute, so
+ * Beginnings of the paths of the longest files. Those that mostly wait alternate with those that mostly compute, so
  * that the cores are neither idle nor overloaded.
  */
 const FIRST = [

@@ -18,7 +18,7 @@ export interface Settings extends Partial<RecentEngagement.Settings> {
   /** Maximum windows in a runner's memory. Beyond it, the least recently read are evicted. */
   readonly residentTimelinesMax: number
   /**
-   * People who are not online and have not read their timeline for this long are away. An overloaded runner delivers
+   * People who are not online and have not read their timeline for this long are inactive. An overloaded runner delivers
    * nothing to them.
    */
   readonly awayMillis: number

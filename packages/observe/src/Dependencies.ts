@@ -35,7 +35,7 @@ const servers: ReadonlyArray<Part> = [
 export const stateOf = (others: ReadonlyArray<Part> = []): State => {
   const parts = [...servers, ...others]
   const away = parts.filter(({ isAway }) => isAway()).map(({ name }) => name)
-  // Many servers have no bucket, so it cannot be one of the parts that must all be away.
+  // Many servers have no bucket, so it cannot be one of the parts that must all be unavailable.
   const all = Outages.isDown("S3") ? [...away, "media"] : away
   return away.length === parts.length ? { missing: all, degraded: [] } : { missing: [], degraded: all }
 }

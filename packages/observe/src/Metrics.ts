@@ -172,7 +172,7 @@ export const windowHits = counter("rookery_window_hits_total", "Reads that found
 export const windowEvictions = counter("rookery_window_evictions_total", "Home timelines dropped from memory")
 export const windowsOfAwayPeople = counter(
   "rookery_away_windows_dropped_total",
-  "Home timelines that an overloaded runner dropped because their readers are away"
+  "Home timelines that an overloaded runner dropped because their readers are inactive"
 )
 export const pagesFromMemory = counter(
   "rookery_pages_from_memory_total",

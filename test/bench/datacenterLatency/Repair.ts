@@ -59,7 +59,7 @@ const cut = ({ east, deployment, west }: Fixture.Fixture) =>
 
 /**
  * Posts that wait in the database and then fill the stream with full messages, after the datacenter's own NATS server
- * was away.
+ * was unavailable.
  */
 export const backlog = (fixture: Fixture.Fixture, posts: number, liveSeconds: number) =>
   Effect.gen(function*() {

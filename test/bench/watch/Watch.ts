@@ -1,6 +1,6 @@
 /**
  * Measures the CPU time that the access log, traces and the check of home timelines add. Fronts with different settings
- * take turns on one runner.
+ * alternate on one runner.
  */
 import { defaultLimits } from "@rookery/front/internal/Settings"
 import { Effect, Number as Num, Record } from "effect"

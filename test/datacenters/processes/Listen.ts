@@ -44,7 +44,7 @@ const take = (listener: Listener, { data, event, id }: EventStream.Received): vo
   listener.cursor = id ?? listener.cursor
 }
 
-/** A stream that was away while rows expired cannot resume. A client then forgets what it has, and starts again. */
+/** A stream that was closed while rows expired cannot resume. A client then forgets what it has, and starts again. */
 const startAgain = (listener: Listener): void => {
   listener.refusedAfter.push(Date.now() - listener.startedAt)
   listener.updates.length = 0

@@ -48,7 +48,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       await bob("accept", `POST ${path}/join`)
     }
   },
-  "own fields": {
+  "custom fields": {
     since: "0.4",
     run: async ({ ada }) => {
       const draft = { status: "Soup", custom: { minutes: 40, tags: ["vegan"] }, external_id: "recipe/17" }

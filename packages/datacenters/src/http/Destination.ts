@@ -96,7 +96,7 @@ export const ofRoute = (
 interface NameDeps {
   readonly accounts: AccountStore["Service"]
   readonly topology: Topology.Topology
-  /** Fails if the client has caused too many questions. */
+  /** Fails if the client has caused too many lookups. */
   readonly admit: Effect.Effect<void, ApiError>
   /** Takes back what `admit` has counted. */
   readonly refund?: Effect.Effect<void>

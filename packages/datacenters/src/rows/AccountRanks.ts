@@ -1,6 +1,6 @@
 /**
  * Copies the counters of remote accounts slowly, since SQL sorts by them: in the directory, in search and in
- * suggestions. Fronts show the owner's current numbers instead (AccountTotals.ts), and these only while it is away.
+ * suggestions. Fronts show the owner's current numbers instead (AccountTotals.ts), and these only during its outage.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"

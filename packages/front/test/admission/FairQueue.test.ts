@@ -28,7 +28,7 @@ const makeQueue = (bounds: FairQueue.Bounds) => {
 const isRefused = (fiber: Fiber.Fiber<unknown, unknown>) => Effect.map(Fiber.await(fiber), Exit.isFailure)
 
 describe("a fair queue", () => {
-  it.live("takes turns between keys, even if one has many tasks", () =>
+  it.live("alternates between keys, even if one has many tasks", () =>
     Effect.gen(function*() {
       const { add, started, endOne } = makeQueue({ atOnce: 1, waitingMax: 100, waitingPerKey: 50 })
       for (let n = 0; n < 10; n++) yield* add("flood")

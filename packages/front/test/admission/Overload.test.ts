@@ -84,7 +84,7 @@ describe("the level of overload", () => {
     assert.deepStrictEqual(logged(["saving", 0, true], ["core", 20], ["saving", 40]), [true, true, true])
   })
 
-  it("rises if long and short waits take turns, and the front never rests", () => {
+  it("rises if long and short waits alternate, and the front never rests", () => {
     const { levels, live, state } = make()
     for (let now = 0; now < 160; now += 40) {
       live(now, 20, 30)

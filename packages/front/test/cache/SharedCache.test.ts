@@ -69,7 +69,7 @@ describe("an expensive result", () => {
       assert.strictEqual((yield* results.lookUp("test key", lifetimes)).result?.text, "2")
     }).pipe(inRedis()))
 
-  it.live("is loaded by each front if Redis has it in another format, or is away", () =>
+  it.live("is loaded by each front if Redis has it in another format, or is unavailable", () =>
     Effect.gen(function*() {
       const { lease } = yield* (yield* SharedResults).lookUp("test key", lifetimes)
       yield* lease!.save("{}")

@@ -8,7 +8,7 @@ import { ConversionStore } from "../../src/video/ConversionStore.ts"
 const minute = 60_000
 
 describe("the queue of conversions", () => {
-  it.live("lets accounts take turns, and only the last attempt finish", () =>
+  it.live("alternates between accounts, and lets only the last attempt finish", () =>
     Effect.scoped(Effect.flatMap(TestCluster.database(inject("postgresUrl")), (url) =>
       Effect.gen(function*() {
         const [store, sql] = [yield* ConversionStore, yield* SqlClient.SqlClient]

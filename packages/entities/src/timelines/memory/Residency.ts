@@ -261,7 +261,7 @@ export const keepCurrent = (runner: Needs) =>
   )
 
 /**
- * Stops the fan-out to people who are away, while `mustSave` is true. It drops their windows, so they get no deliveries
+ * Stops the fan-out to inactive people, while `mustSave` is true. It drops their windows, so they get no deliveries
  * and no snapshots. Their next read loads the window with everything that they missed (decision 150).
  * That load costs more than the deliveries would have, but it moves the work out of the peak.
  */

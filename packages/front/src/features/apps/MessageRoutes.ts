@@ -76,7 +76,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
         ...idField,
         text: `Plain text of at most ${AppMessages.textMax} characters`,
         url: "The page that it leads to",
-        custom: `The app's own fields: a JSON object of at most ${CustomFields.bytesMax} bytes`,
+        custom: `Custom fields: a JSON object of at most ${CustomFields.bytesMax} bytes`,
         idempotency_key:
           "A later request with the same key for this account gets the first message, and notifies nobody"
       },

@@ -30,7 +30,7 @@ export const AppMessage = entity("AppMessage", "What an app has told one of its 
   app_name: Text,
   text: about(Text, "Plain text"),
   url: orNull(Url),
-  custom: about(orNull(map(Anything)), "The app's own fields, as it sent them")
+  custom: about(orNull(map(Anything)), "Custom fields, as the app sent them")
 }))
 
 const shared = () => ({

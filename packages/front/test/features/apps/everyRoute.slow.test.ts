@@ -118,7 +118,7 @@ it.live(
       for (const [kind, tokens] of Object.entries(yield* wrongTokens(client))) {
         const isAppeal = ({ access }: Operation) =>
           kind === "suspended" && access.kind !== "open" && access.alsoAdmits === "lockedOut"
-        // Each route gets each kind of fault. The tokens of a kind take turns, since all pairs would take a minute.
+        // Each route gets each kind of fault. The tokens of a kind alternate, since all pairs would take a minute.
         const calls = [...routes, ...streams].filter((route) => !isAppeal(route))
         yield* Effect.forEach(calls, (route, n) => {
           const [name, token, status, error] = tokens[n % tokens.length]!

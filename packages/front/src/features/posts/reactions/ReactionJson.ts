@@ -50,7 +50,7 @@ export const marksOf = (shortcodes: ReadonlyArray<string>): ReadonlyArray<string
   ...shortcodes.map(markOf)
 ]
 
-/** Returns where a head has the `me` of a reaction, or -1. An app's own fields, after `content`, may look the same. */
+/** Returns where a head has the `me` of a reaction, or -1. Custom fields, after `content`, may look the same. */
 export const meAt = (head: string, name: string): number => {
   const at = head.indexOf(markOf(name))
   return at < head.indexOf(',"content":') ? at : -1
