@@ -10,7 +10,7 @@ const introduction =
 Where each [background job](background-jobs.md) runs. The single process is both front and runner.
 `
 
-const sectionOf = ([heading, jobs]) =>
+const sectionOf = ([heading, jobs]: [string, Record<string, string>]) =>
   `## ${heading}\n\n| job | purpose |\n|---|---|\n` +
   Object.entries(jobs).map(([name, purpose]) => `| \`${name}\` | ${purpose} |\n`).join("")
 

@@ -131,7 +131,8 @@ describe("compression", () => {
     }
     assert.deepStrictEqual([...fields].filter((name) => /token|secret|password|ticket|invit/i.test(name)), [])
     const lines = [...routes.map(({ pattern }) => `GET ${pattern}`).toSorted(), ...[...fields].toSorted()]
-    await expect(lines.map((line) => `${line}\n`).join("")).toMatchFileSnapshot("compressed.txt")
+    const heading = '# Generated from the routes by "npm test -- http/compression -u". Do not edit.'
+    await expect([heading, ...lines].map((line) => `${line}\n`).join("")).toMatchFileSnapshot("compressed.txt")
   })
 
   it.live("of a front's answers changes only their encoding, and stops under overload", () =>
