@@ -14,9 +14,12 @@ const programs = {
   cluster: fileOf("scripts/src/localCluster.ts")
 }
 
+/** The file of the command `rookery`: the bundle, if `npm test` has built one. */
+export const rookery = (): string => process.env["ROOKERY_PROGRAM"] ?? programs.rookery
+
 /**
- * Uses the bundle if `npm test` has built one. `startByNpm` and `shell` always run the sources. So does the
- * single process with arguments, since only `npm start` has its usage text.
+ * Uses the bundle if there is one. Commands of npm always run the sources. So does the single process with arguments,
+ * since only `npm start` has its usage text.
  */
 const commandOf = (name: keyof typeof programs, args: ReadonlyArray<string>): ReadonlyArray<string> => {
   const bundle = process.env["ROOKERY_PROGRAM"]
@@ -64,17 +67,10 @@ export const start = (
   env: Readonly<Record<string, string>>
 ): Effect.Effect<Program, never, Scope.Scope> => startCommand(process.execPath, commandOf(name, args), env)
 
-/** Starts a program through npm, as a person does. */
-export const startByNpm = (
-  script: string,
-  args: ReadonlyArray<string>,
-  env: Readonly<Record<string, string>>
-): Effect.Effect<Program, never, Scope.Scope> => startCommand("npm", ["run", script, "--", ...args], env)
-
-type Environment = Readonly<Record<string, string | undefined>>
+export type Environment = Readonly<Record<string, string | undefined>>
 
 /** Where and as whom a command runs. By default in the checkout, as this user. */
-interface Place {
+export interface Place {
   readonly cwd?: string
   readonly uid?: number | undefined
 }

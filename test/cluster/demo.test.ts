@@ -2,8 +2,14 @@
 import { assert, it } from "@effect/vitest"
 import { Effect, Schedule } from "effect"
 import { readdirSync } from "node:fs"
+import * as Manual from "../docs/Manual.ts"
+import * as Steps from "../docs/Steps.ts"
 import { makeCall } from "../web/Seed.ts"
 import * as Program from "./Program.ts"
+
+/** What the README's command passes to `rookery`. Through npm it would run the sources, which start much more slowly. */
+const { scripts } = JSON.parse(Manual.read("package.json"))
+const args = scripts[Steps.demo.replace("npm run ", "")].split("bootstrap.mjs rookery ")[1].split(" ")
 
 const scope = "read write admin:read"
 
@@ -13,7 +19,7 @@ it.live(
     Effect.scoped(Effect.gen(function*() {
       const [dataDir, temporary] = [yield* Program.folder, yield* Program.folder]
       const real = { DATA_DIR: dataDir, DATABASE_URL: "postgres://127.0.0.1:1/real", INSTANCE_TITLE: "Real" }
-      const demo = yield* Program.start("rookery", ["demo"], { ...real, PORT: "0", TMPDIR: temporary })
+      const demo = yield* Program.start("rookery", args, { ...real, PORT: "0", TMPDIR: temporary })
       const [, url, username, password] = yield* demo.says(
         /is running at (http:\S+)[^]*?Username: (\S+)\s+Password: (\S+)\n/,
         120_000

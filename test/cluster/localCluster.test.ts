@@ -1,11 +1,13 @@
 /**
- * Tests `npm run cluster` without npm: it starts servers and members, accepts operator commands, and leaves no
+ * Tests `npm run cluster`: it starts servers and members, accepts operator commands, and leaves no
  * processes behind.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Schedule } from "effect"
 import { readFile } from "node:fs/promises"
 import { join } from "node:path"
+import * as Steps from "../docs/Steps.ts"
+import * as Terminal from "../docs/Terminal.ts"
 import * as Program from "./Program.ts"
 
 interface ClusterFile {
@@ -56,7 +58,8 @@ describe("the local cluster", () => {
         const dataDir = yield* Program.folder
         const env = { DATA_DIR: dataDir }
         const cli = (...args: ReadonlyArray<string>) => Program.run("rookery", args, env)
-        const cluster = yield* startCluster(dataDir, 2)
+        const cluster = yield* Terminal.start(Steps.cluster, env)
+        yield* cluster.says(/The cluster runs\./, 90_000)
         const entry = yield* readCluster(dataDir)
         assert.deepStrictEqual(entry.members.map(({ kind, number }) => `${kind} ${number}`).sort(), [
           "front 1",

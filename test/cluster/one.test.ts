@@ -4,6 +4,8 @@ import { Effect, Schedule } from "effect"
 import { mkdir, readdir } from "node:fs/promises"
 import { createServer } from "node:net"
 import { join } from "node:path"
+import * as Steps from "../docs/Steps.ts"
+import * as Terminal from "../docs/Terminal.ts"
 import { ask, makeToken, startOne } from "./One.ts"
 import * as Program from "./Program.ts"
 
@@ -165,7 +167,7 @@ describe("the single process", () => {
     "stops in order when npm gets the signal, as from a service manager or a script",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        const npm = yield* Program.startByNpm("start", [], { DATA_DIR: yield* Program.folder, PORT: "0" })
+        const npm = yield* Terminal.start(Steps.start, { DATA_DIR: yield* Program.folder, PORT: "0" })
         const [, url] = yield* npm.says(/is running at (http:\S+)/, 120_000)
         assert.strictEqual(
           yield* Effect.promise(() => fetch(`${url}/health`).then((response) => response.text())),
@@ -186,7 +188,7 @@ describe("the single process", () => {
       const refused = yield* Program.run("one", ["--port", "9000"], {})
       assert.strictEqual(refused.code, 2)
       assert.match(refused.output, /"--port" is not understood[^]*PORT=9000 npm start/)
-      const none = yield* (yield* Program.startByNpm("start", ["--fronts", "0"], {})).ended
+      const none = yield* (yield* Terminal.start("npm start -- --fronts 0")).ended
       assert.include(none.output, "between 1 and 32")
       const help = yield* Program.run("one", ["--help"], {})
       assert.deepStrictEqual([help.code, help.stdout.includes("DATA_DIR=")], [0, true])

@@ -1,6 +1,4 @@
-/**
- * Tests `npm run cluster` without npm: three cells that look like one server, and whose links an operator can cut.
- */
+/** Tests the README's `npm run cluster`: three cells that look like one server, and whose links an operator can cut. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect, Schedule } from "effect"
@@ -8,6 +6,8 @@ import { readFile } from "node:fs/promises"
 import { join } from "node:path"
 import * as Program from "../cluster/Program.ts"
 import { preparePostgres } from "../cluster/Templates.ts"
+import * as Steps from "../docs/Steps.ts"
+import * as Terminal from "../docs/Terminal.ts"
 import { startTestBrowser } from "../web/Browser.ts"
 import { meetAcrossCells } from "./AcrossCells.ts"
 
@@ -64,7 +64,7 @@ describe("the local cells", () => {
           )
         const names = ["east", "west", "south"]
         for (const name of names) yield* preparePostgres(join(dataDir, "cells", name, "postgres"))
-        const cluster = yield* Program.start("cluster", ["--latency-ms", "20"], { DATA_DIR: dataDir })
+        const cluster = yield* Terminal.start(`${Steps.cells} -- --latency-ms 20`, { DATA_DIR: dataDir })
         yield* cluster.says(/The cells run\./, startLimitMillis)
         const { datacenters, members, siteUrl } = yield* readCluster(dataDir)
         assert.deepStrictEqual(datacenters.map(({ name }) => name), names)

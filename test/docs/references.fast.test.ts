@@ -1,19 +1,17 @@
-/** Everything that the manual points to exists: pages, anchors, files, folders, decisions. */
+/** Everything that the manual points to exists: pages, anchors, files, folders, decisions, commands, routes. */
 import { assert, it } from "@effect/vitest"
-import { readdirSync, readFileSync } from "node:fs"
+import { readdirSync } from "node:fs"
 import { posix } from "node:path"
-import { fileURLToPath } from "node:url"
-
-const root = fileURLToPath(new URL("../../", import.meta.url))
-const read = (path) => readFileSync(root + path, "utf8")
+import { checkout, commandsOf, parse, read } from "./Manual.ts"
 
 const generated = /^(?:node_modules|dist|bench-results|\..*)$/
 
 /** Files, and folders with a slash at their end. */
 const pathsIn = (folder) =>
-  readdirSync(root + folder, { withFileTypes: true }).filter(({ name }) => !generated.test(name)).flatMap((entry) =>
-    entry.isDirectory() ? [`${folder}${entry.name}/`, ...pathsIn(`${folder}${entry.name}/`)] : [folder + entry.name]
-  )
+  readdirSync(posix.join(checkout, folder), { withFileTypes: true }).filter(({ name }) => !generated.test(name))
+    .flatMap((entry) =>
+      entry.isDirectory() ? [`${folder}${entry.name}/`, ...pathsIn(`${folder}${entry.name}/`)] : [folder + entry.name]
+    )
 
 const paths = pathsIn("")
 const known = new Set(paths)
@@ -75,4 +73,50 @@ it("the data model names every table", () => {
   const page = read("docs/development/data-model.md")
   const isNamed = (table) => page.includes(`\`${table}\``)
   assert.deepStrictEqual(broken(["packages/store/src/db/schema.sql"], tablesOf, isNamed), [])
+})
+
+/** Every route, command and flag. test/releases keeps the list current. */
+const names = read("test/releases/names.txt").split("\n")
+const manual = pages.filter((page) => page !== "CHANGELOG.md")
+
+const codeOf = (page) => {
+  const { blocks, inline } = parse(read(page))
+  return [...inline, ...blocks.filter(({ language }) => language === "sh").flatMap(({ text }) => commandsOf(text))]
+}
+
+it("commands of rookery, their flags, and scripts of npm exist", () => {
+  const callsOf = (page) =>
+    codeOf(page).flatMap((code) =>
+      matches(code, /(?:^|npx |npm run (?:--silent )?|exec front1 |\$\(|&& |\| )(rookery [^|&;)>]{1,300})/g)
+    )
+  const exists = (call) => {
+    const words = call.split(" ").slice(1).filter((word) => word !== "--")
+    let command = "rookery"
+    for (const word of words) {
+      if (!/^[a-z]/.test(word) || !names.some((name) => name.startsWith(`command ${command} `))) break
+      command += ` ${word}`
+    }
+    const flags = words.filter((word) => word.startsWith("--") && !["--help", "--version"].includes(word))
+    return (command === "rookery" || names.includes(`command ${command}`)) &&
+      flags.every((flag) => names.includes(`flag ${command} ${flag.split("=")[0]}`))
+  }
+  assert.deepStrictEqual(broken(manual, callsOf, exists), [])
+  const scriptsOf = (page) => codeOf(page).flatMap((code) => matches(code, /npm run (?:--silent )?([a-z:]{1,40})/g))
+  const { scripts } = JSON.parse(read("package.json"))
+  assert.deepStrictEqual(broken(manual, scriptsOf, (script) => script in scripts), [])
+})
+
+it("requests to the API have routes", () => {
+  const requestsOf = (page) =>
+    codeOf(page).flatMap((code) => matches(code, /^([A-Z]{3,6} \/(?:api|oauth)\/[^\s?]{1,200})/g))
+  const named = (kind) => names.filter((name) => name.startsWith(`${kind} `)).map((name) => name.slice(kind.length + 1))
+  const streams = named("stream").map((name) => `GET /api/v1/streaming/${name.replaceAll(":", "/")}`)
+  const routes = [...named("route"), ...streams].map((route) => route.split("/"))
+  const exists = (request) => {
+    const parts = request.split("/")
+    return routes.some((route) =>
+      route.length === parts.length && route.every((one, at) => ["*", parts[at]].includes(one))
+    )
+  }
+  assert.deepStrictEqual(broken(manual, requestsOf, exists), [])
 })

@@ -5,19 +5,8 @@ import { requireServer } from "@rookery/cluster/internal/servers/Debian"
 import { Effect } from "effect"
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import * as Program from "../cluster/Program.ts"
-
-const fileOf = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url))
-
-/** The commands in the shell blocks of a section, without their comments. */
-export const commandsIn = (page: string, heading: string): ReadonlyArray<string> => {
-  const section = readFileSync(fileOf(`docs/operations/${page}`), "utf8").split(`\n## ${heading}\n`)[1]
-  assert.isDefined(section, `${page} has the section "${heading}"`)
-  return section.split("\n## ")[0]!.split("```sh\n").slice(1)
-    .flatMap((block) => block.split("```")[0]!.replaceAll("\\\n", "").trim().split("\n"))
-    .map((line) => line.split(" #")[0]!.trim())
-}
+import * as Terminal from "../docs/Terminal.ts"
 
 /** The child processes of one, on Linux. */
 export const childrenOf = (pid: number): ReadonlyArray<number> =>
@@ -27,14 +16,13 @@ export const makeOperator = Effect.gen(function*() {
   yield* Effect.all([requireServer("redis-server"), requireServer("nats-server")])
   const folder = yield* Program.folder
   const port = yield* findFreePort
-  const program = process.env["ROOKERY_PROGRAM"] ?? fileOf("cluster/src/rookery.ts")
   // Only the ports differ from the manual, and a busy machine must not shed load.
   const common = { ROOKERY_COMMAND: "npx rookery", OPS_PORT: "0", REQUEST_WAIT_MILLIS_MAX: "0" }
 
   const type = (line: string, more: Record<string, string> = {}) => {
-    const script = `exec env ${line.replace("npx rookery", `'${process.execPath}' '${program}'`)}`
+    const command = line.replace("npx rookery", `'${process.execPath}' '${Program.rookery()}'`)
     const env = { ...common, ...!line.includes("DATA_DIR=") && { PORT: `${port}` }, ...more }
-    return Program.startCommand("/bin/sh", ["-c", script], env, { cwd: folder })
+    return Terminal.start(command, env, { cwd: folder })
   }
   const run = Effect.fnUntraced(function*(line: string, code = 0, more: Record<string, string> = {}) {
     const ended = yield* (yield* type(line, more)).ended

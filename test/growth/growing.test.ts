@@ -12,15 +12,17 @@ import { request } from "node:http"
 import { join } from "node:path"
 import { preparePostgres } from "../cluster/Templates.ts"
 import { call, until } from "../datacenters/People.ts"
+import { commandsIn } from "../docs/Manual.ts"
+import * as Steps from "../docs/Steps.ts"
 import { makeCommunity } from "./Community.ts"
-import { childrenOf, commandsIn, makeOperator } from "./Operator.ts"
+import { childrenOf, makeOperator } from "./Operator.ts"
 
 const restarts = Number(process.env["ROOKERY_RESTARTS"] ?? 2)
 
-const plainStart = commandsIn("install.md", "The package").at(-1)!
-const [startFronts] = commandsIn("cluster.md", "More cores")
-const [growB, startB, listCells, growC, startC] = commandsIn("cells.md", "Add a cell")
-const [backUp, restore] = commandsIn("backup.md", "A site of cells")
+const plainStart = Steps.startInstalled
+const [startFronts] = commandsIn("docs/operations/cluster.md", "More cores")
+const [growB, startB, listCells, growC, startC] = commandsIn("docs/operations/cells.md", "Add a cell")
+const [backUp, restore] = commandsIn("docs/operations/backup.md", "A site of cells")
   .map((line) => `npx ${line.split(" $BACKUPS")[0]} site.backup`)
 
 /** Registers an app on a new connection, from another address of this machine. Each address may do so five times. */

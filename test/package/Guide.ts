@@ -6,6 +6,8 @@ import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import type { Browser } from "playwright-core"
 import * as Program from "../cluster/Program.ts"
+import * as Manual from "../docs/Manual.ts"
+import * as Terminal from "../docs/Terminal.ts"
 import { startTestBrowser } from "../web/Browser.ts"
 import { plainPath } from "./Install.ts"
 
@@ -62,21 +64,19 @@ export const followTheGuide = Effect.fnUntraced(function*(folder: string) {
   assert.isBelow(lines.length, 250)
 
   const [PORT, sitePort] = [`${yield* findFreePort}`, `${yield* findFreePort}`]
-  const guide = readFileSync(join(own, "docs/api/example.md"), "utf8")
-    .replaceAll(/\b(?:8080|3000)\b/g, (port) => port === "8080" ? PORT : sitePort)
-  const [first, ...others] = guide.split("```sh\n").slice(1).map((block) => block.split("```")[0]!)
-  const env = { PATH: plainPath, PORT, DATA_DIR: yield* Program.folder, npm_config_prefer_offline: "true" }
-  const terminal = Effect.fnUntraced(function*(commands: string, ready: RegExp) {
-    // The last command keeps running. It takes the place of the shell, so that it gets the signal.
-    const typed = commands.trimEnd().split("\n")
-    const script = [...typed.slice(0, -1), `exec env ${typed.at(-1)}`].join("\n")
-    const program = yield* Program.startCommand("/bin/sh", ["-e", "-c", script], env, { cwd: folder })
-    yield* Effect.addFinalizer(() => Effect.andThen(Effect.sync(() => program.kill("SIGTERM")), program.ended))
-    yield* program.says(ready, PATIENCE_MS)
-    return program
+  const guide = Manual.open(join(own, "docs/api/example.md"), {
+    ":8080": `:${PORT}`,
+    ":3000": `:${sitePort}`,
+    "=3000": `=${sitePort}`
   })
-  yield* terminal(first!, /is running at/)
-  const site = yield* terminal(others.join(""), /Recipes is at/)
+  const env = { PATH: plainPath, PORT, DATA_DIR: yield* Program.folder }
+  const server = yield* Terminal.start(guide.take("1. Start Rookery"), env, { cwd: folder })
+  yield* server.says(/is running at/, PATIENCE_MS)
+  const second = yield* Terminal.open(env, { cwd: folder })
+  yield* second.type(guide.take("2. Tell it about the site"))
+  const site = yield* second.start(guide.take("3. Generate the client, and start the site"))
+  yield* site.says(/Recipes is at/, PATIENCE_MS)
+  guide.assertAllTaken()
 
   const url = `http://127.0.0.1:${sitePort}`
   const browser = yield* startTestBrowser

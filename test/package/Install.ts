@@ -1,4 +1,4 @@
-/** Makes the npm package and installs it, with the commands that people use. */
+/** Makes the npm package and installs it, for benches. Tests type the commands of the manual instead. */
 import { execFile } from "node:child_process"
 import { mkdir } from "node:fs/promises"
 import { delimiter, join } from "node:path"
@@ -34,7 +34,7 @@ export const makeRepository = async (folder: string): Promise<string> => {
   return `git+${pathToFileURL(folder).href}`
 }
 
-/** Installs a tarball or a git URL into the new folder `folder`. */
+/** Installs a tarball into the new folder `folder`. */
 export const install = async (source: string, folder: string, ...options: ReadonlyArray<string>): Promise<void> => {
   await mkdir(folder)
   await run(

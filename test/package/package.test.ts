@@ -30,8 +30,10 @@ import { inject } from "vitest"
 import { ask } from "../cluster/One.ts"
 import { typeAt, upload } from "../cluster/Pictures.ts"
 import * as Program from "../cluster/Program.ts"
+import * as Steps from "../docs/Steps.ts"
+import * as Terminal from "../docs/Terminal.ts"
 import { followTheGuide } from "./Guide.ts"
-import { checkout, install, makeRepository, pack, plainPath } from "./Install.ts"
+import { checkout, makeRepository, plainPath } from "./Install.ts"
 
 const NOBODY = 65_534
 const INSTALL_MS = 900_000
@@ -73,6 +75,11 @@ const installation = (folder, [command, ...first], uid) => {
   })
   return { home, run, serve }
 }
+
+/** Types commands in the checkout. */
+const type = (...commands) =>
+  Effect.flatMap(Terminal.open({ PATH: plainPath }), (terminal) => terminal.type(commands.join("\n")))
+    .pipe(Effect.scoped, Effect.runPromise)
 
 const filesIn = (folder) =>
   readdirSync(folder, { recursive: true, encoding: "utf8" }).sort().map((path) =>
@@ -136,7 +143,10 @@ describe("the tarball", () => {
   const own = join(folder, "node_modules/rookery")
   const { home, run, serve } = installation(folder, [bin], process.getuid() === 0 ? NOBODY : undefined)
 
-  beforeAll(async () => install(await pack(top), folder, "--ignore-scripts"), INSTALL_MS)
+  beforeAll(
+    () => type(Steps.pack.replaceAll("../my-server", `'${folder}'`), `${Steps.installPacked} --ignore-scripts`),
+    INSTALL_MS
+  )
 
   it("has built code and notices, and no sources, tests or development tools", async () => {
     assert.deepStrictEqual(filesIn(own).filter((file) => /\.tsx? |(^|\/)test\/|\.env /.test(file)), [])
@@ -252,16 +262,20 @@ describe("the tarball", () => {
 
 describe("a git URL", () => {
   const folder = join(top, "from-git")
-  const { run, serve } = installation(folder, ["npx", "--no", "--", "rookery"], undefined)
+  const [npx, rookery, ...start] = Steps.startInstalled.split(" ")
+  const { run, serve } = installation(folder, [npx, "--no", "--", rookery], undefined)
 
-  beforeAll(async () => install(await makeRepository(join(top, "repository")), folder), INSTALL_MS)
+  beforeAll(async () => {
+    const url = await makeRepository(join(top, "repository"))
+    await type(`mkdir '${folder}' && cd '${folder}'`, Steps.installFromGit.replace("git+file:///path/to/checkout", url))
+  }, INSTALL_MS)
 
   it.live(
     "gives a server that knows its commit, names its own command, and stops with npx",
     () =>
       Effect.scoped(Effect.gen(function*() {
         assert.match(yield* run(["--version"]), /\(build [0-9a-f]{7,} of /)
-        const { stop, url } = yield* serve(["start"], RUNNING)
+        const { stop, url } = yield* serve(start, RUNNING)
         yield* firstVisit(url)
         // The output ends only when the server has ended too.
         const { output } = yield* stop

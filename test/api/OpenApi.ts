@@ -1,18 +1,15 @@
-/** What somebody does who builds on Rookery: tries the reference, and generates a client. One server does for all. */
-import { assert, it } from "@effect/vitest"
+/** Follows docs/api/openapi.md: tries the reference, and generates a client. */
+import { assert } from "@effect/vitest"
 import { Effect } from "effect"
-import { readFileSync, symlinkSync, writeFileSync } from "node:fs"
+import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import sharp from "sharp"
-import { makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
+import { checkout, type Page, read } from "../docs/Manual.ts"
+import * as Terminal from "../docs/Terminal.ts"
+import { plainPath } from "../package/Install.ts"
 import { startTestBrowser } from "../web/Browser.ts"
-
-const root = fileURLToPath(new URL("../..", import.meta.url))
-
-/** A workspace of its own, since the generator needs TypeScript 5. */
-const tools = join(root, "test/api/generator")
+import type { Reader } from "./Pages.ts"
 
 const tryTheReference = async (browser, url, token) => {
   const page = await browser.newPage({ viewport: { width: 1280, height: 1400 } })
@@ -52,13 +49,6 @@ const tryTheReference = async (browser, url, token) => {
   assert.deepStrictEqual(problems, [])
 }
 
-const run = (cwd, args, env = {}) =>
-  Effect.gen(function*() {
-    const { code, output } = yield* (yield* Program.startCommand(process.execPath, args, env, { cwd })).ended
-    assert.strictEqual(code, 0, output)
-    return output
-  })
-
 /** Each of these must be an error of types. */
 const mistakes = `
 // @ts-expect-error
@@ -71,31 +61,29 @@ await rookery.POST("/api/v1/lists", { body: {} })
 data[0]!.id satisfies number
 `
 
-/** Runs the program of the manual, with types from the server's document. */
-const useTheClient = Effect.fnUntraced(function*(url, token) {
+const useTheClient = Effect.fnUntraced(function*(page: Page, url: string, token: string) {
   const folder = yield* Program.folder
-  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"))
-  const blocks = readFileSync(join(root, "docs/api/openapi.md"), "utf8").split("```ts\n").slice(1)
-  const program = blocks.map((block) => block.split("```")[0]).join("")
+  // npm keeps to the versions of a project, so that no new release of these tools changes the test.
+  writeFileSync(join(folder, "package.json"), read("test/api/generator/package.json"))
+  const terminal = yield* Terminal.open({ PATH: plainPath, TOKEN: token }, { cwd: folder })
+  yield* terminal.type(page.take("Generate a client"))
+
+  const program = [page.take("Generate a client", "ts"), page.take("Generate a client", "ts")].join("\n")
   const picture = sharp({ create: { width: 64, height: 64, channels: 3, background: "teal" } })
   yield* Effect.promise(() => picture.toFile(join(folder, "avatar.png")))
-  writeFileSync(join(folder, "program.mts"), program.replace("http://127.0.0.1:8080", url))
+  writeFileSync(join(folder, "program.mts"), program)
   writeFileSync(join(folder, "mistakes.mts"), program + mistakes)
-  const generator = join(tools, "node_modules/openapi-typescript/bin/cli.js")
-  yield* run(folder, [generator, `${url}/api/x/openapi.json`, "--output", "rookery.d.ts"])
-  const strictly = ["--noEmit", "--strict", "--skipLibCheck", "--module", "nodenext", "--types", "node"]
-  yield* run(folder, [join(root, "node_modules/typescript/bin/tsc"), ...strictly, "mistakes.mts"])
-  const output = yield* run(folder, ["program.mts"], { TOKEN: token })
-  assert.include(output, "maria <p>Hello</p>")
+  const [node, modules] = [`'${process.execPath}'`, `'${join(checkout, "node_modules")}'`]
+  const strictly = `--noEmit --strict --skipLibCheck --module nodenext --types node --typeRoots ${modules}/@types`
+  yield* terminal.run(`${node} ${modules}/typescript/bin/tsc ${strictly} mistakes.mts`)
+  const output = yield* terminal.run(`${node} program.mts`)
+  assert.include(output, "ada <p>Hello</p>")
   assert.include(output, `de ${url}/media/`)
 })
 
-it.live("a developer tries the reference, and uses a generated client", () =>
-  Effect.scoped(Effect.gen(function*() {
-    const DATA_DIR = yield* Program.folder
-    const { url } = yield* startOne(DATA_DIR)
-    const token = yield* makeToken({ DATA_DIR }, "maria")
-    const browser = yield* startTestBrowser
-    yield* Effect.promise(() => tryTheReference(browser, url, token))
-    yield* useTheClient(url, token)
-  })), 300_000)
+export const build = Effect.fnUntraced(function*(page: Page, { terminal, url }: Reader) {
+  const token = (yield* terminal.run(page.inline("accounts token").replace("NAME", "ada"))).trim()
+  const browser = yield* startTestBrowser
+  yield* Effect.promise(() => tryTheReference(browser, url, token))
+  yield* useTheClient(page, url, token)
+})
