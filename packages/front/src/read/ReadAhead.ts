@@ -22,8 +22,10 @@ export const of = <E>(skeleton: SkeletonRead<E>): SkeletonRead<E> => {
       })
     }
     const from = maxId === undefined ? 0 : first.ids.indexOf(maxId) + 1
-    const isKnown = from > 0 && sinceId <= first.sinceId &&
-      (from + limit <= first.ids.length || (first.isAll && sinceId === first.sinceId))
-    return isKnown ? Effect.succeed(first.ids.slice(from, from + limit)) : skeleton(query)
+    if (from === 0) return skeleton(query)
+    const next = first.ids.slice(from, from + limit)
+    const end = next.findIndex((id) => id <= sinceId)
+    if (end !== -1) return Effect.succeed(next.slice(0, end))
+    return next.length === limit || (first.isAll && sinceId >= first.sinceId) ? Effect.succeed(next) : skeleton(query)
   }
 }

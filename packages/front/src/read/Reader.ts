@@ -175,8 +175,8 @@ export const make = (
   const hideRepeats = <E>(timeline: Timeline<E>, items: ReadonlyArray<Hydrated>) =>
     RepeatedReposts.hide(
       items,
-      (maxId, limit) =>
-        Effect.map(fillVisible(timeline, { maxId, sinceId: 0n, minId: 0n, limit }), (older) => older.items)
+      (maxId, limit, sinceId = 0n) =>
+        Effect.map(fillVisible(timeline, { maxId, sinceId, minId: 0n, limit }), (older) => older.items)
     )
 
   /** Whether a repost is a repeat depends on the visible entries below it. So this rule runs on filled pages. */

@@ -1,5 +1,7 @@
 /** Tests that pages are full although the viewer may not see some posts, against a plain list. */
 import { assert, describe, inject, it } from "@effect/vitest"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as Limits from "@rookery/domain/internal/Limits"
 import type { PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
@@ -113,6 +115,34 @@ describe("a page", () => {
       )
       assert.deepStrictEqual([page.items.length, reads], [20, 1])
       assert.isBelow(hydrations, 80)
+    }))
+
+  it.effect("looks for repeats only back to the reposted post, also if that one's clock was ahead", () =>
+    Effect.gen(function*() {
+      const at = (minute: number, millis = 0) => Snowflake.floorAt(Date.UTC(2026, 0, 1, 0, minute) + millis)
+      const ids = Array.from({ length: 500 }, (_, n) => at(n + 1))
+      const readWith = Effect.fnUntraced(function*(reposts: ReadonlyMap<bigint, bigint>) {
+        const counts = { reads: 0, hydrations: 0 }
+        const posts = (requested: ReadonlyArray<bigint>) => {
+          counts.hydrations += requested.length
+          return Effect.succeed(requested.map((id) => hydrated(id, reposts.get(id))))
+        }
+        const reader = Reader.make({ posts }, { of: () => Effect.succeed(new Map()) }, {})
+        const skeleton = ReadAhead.of((part) => {
+          counts.reads++
+          return Effect.succeed(plain(ids, part))
+        })
+        const query = { maxId: undefined, sinceId: 0n, minId: 0n, limit: 20 }
+        const { items } = yield* reader.page(undefined, query, skeleton, "home")
+        return { ...counts, isShown: items.some(({ rendered }) => rendered.id === at(490)) }
+      })
+      const repostOf = (post: bigint, ...others: Array<bigint>) =>
+        readWith(new Map([at(490), ...others].map((id) => [id, post])))
+
+      assert.deepStrictEqual(yield* repostOf(at(485, 30_000)), { reads: 1, hydrations: 20, isShown: true })
+      assert.deepStrictEqual(yield* repostOf(at(475, 30_000)), { reads: 1, hydrations: 25, isShown: true })
+      assert.isFalse((yield* repostOf(at(460))).isShown)
+      assert.isFalse((yield* repostOf(at(460, Limits.clockSkewMillisMax), at(460))).isShown)
     }))
 
   it.effect("says where to continue if too many posts are hidden to fill it", () =>
