@@ -3,6 +3,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
 import { Effect, Layer, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
 import { inject } from "vitest"
 import { type AccountRow, AccountStore } from "../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../src/author/AuthorStore.ts"
@@ -135,3 +136,13 @@ export const follow = (follower: AccountRow, followee: AccountRow, following = t
       claimMillis: 60_000
     })
   })
+
+/** Runs `effect` in a transaction. Returns its result, and the number of its index scans of these tables. */
+export const withLookups = Effect.fnUntraced(function*(tables: ReadonlyArray<string>, effect) {
+  const sql = yield* SqlClient.SqlClient
+  const scans = sql`
+    SELECT sum(pg_stat_get_xact_numscans(indexrelid))::int AS count FROM pg_index
+    WHERE indrelid::regclass::text IN ${sql.in(tables)}`
+  const [[before], result, [after]] = yield* sql.withTransaction(Effect.all([scans, effect, scans]))
+  return [result, after.count - before.count]
+})

@@ -10,7 +10,8 @@ import type { NotificationFilter } from "./NotificationTypes.ts"
 const { numberOf } = Notification
 
 /** The kinds that merge, the most personal first. */
-const ranking = (["mention", "quote", "status", "update", "quoted_update"] as const).map(numberOf)
+const merging = ["mention", "quote", "status", "update", "quoted_update"] as const
+const ranking = merging.map(numberOf)
 
 const rankOf = (kind: string): string => `array_position(ARRAY[${ranking.join(", ")}]::smallint[], ${kind})`
 
@@ -34,15 +35,29 @@ const mergedKind = (sql: SqlClient.SqlClient, filter: NotificationFilter): State
       AND (${filter.includeFiltered} OR ${sql.literal(`${rankOf("k")} > ${rankOf("n.kind")}`)})
     ORDER BY ${sql.literal(rankOf("k"))} LIMIT 1)`
 
-/** Condition: `n` stands for one of the filter's kinds. */
-export const matches = (sql: SqlClient.SqlClient, filter: NotificationFilter): Statement.Fragment =>
-  sql`(n.kind = ANY(${wanted(filter)}) OR (n.merged IS NOT NULL AND ${mergedKind(sql, filter)} IS NOT NULL))`
+/**
+ * Whether every merged notification matches by its own kind, as in a list without a filter. The statement then leaves
+ * out the merged kinds, since Postgres sets up their lookups on every call, even if no row needs them.
+ */
+const wantsAllThatMerge = ({ kinds }: NotificationFilter): boolean => merging.every((kind) => kinds.includes(kind))
+
+/**
+ * Condition: `n` stands for one of the filter's kinds. Its first part decides for most rows. Postgres checks cheap
+ * conditions first, and would otherwise look up the sender and the post of every notification of another kind.
+ */
+export const matches = (sql: SqlClient.SqlClient, filter: NotificationFilter): Statement.Fragment => {
+  const isOwnKind = sql`n.kind = ANY(${wanted(filter)})`
+  return wantsAllThatMerge(filter)
+    ? isOwnKind
+    : sql`((${isOwnKind} OR n.merged IS NOT NULL) AND (${isOwnKind} OR ${mergedKind(sql, filter)} IS NOT NULL))`
+}
 
 /**
  * A join to `notifications n` that gives `asked (kind, object)`: what a matching notification shows as. As
  * `quoted_update`, it is about the owner's quote instead of the edited post.
  */
-export const asAsked = (sql: SqlClient.SqlClient, filter: NotificationFilter): Statement.Fragment => sql`
+export const asAsked = (sql: SqlClient.SqlClient, filter: NotificationFilter): Statement.Fragment =>
+  wantsAllThatMerge(filter) ? sql`CROSS JOIN LATERAL (SELECT n.kind, n.object) asked` : sql`
     CROSS JOIN LATERAL (
       SELECT kind, CASE WHEN kind <> n.kind AND kind = ${sql.literal(`${numberOf("quoted_update")} THEN ${ownQuote}`)}
         ELSE n.object END AS object

@@ -56,52 +56,54 @@ const keyOf = (
 }) THEN n.group_key
     ELSE 'ungrouped-' || n.id END`
 
-const inGroup = (sql: SqlClient.SqlClient, account: AccountId, includeFiltered: boolean): Statement.Fragment =>
-  sql`n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed AND (${includeFiltered} OR NOT n.filtered)`
+/** `n` is in the group of `reps`. An ungrouped notification needs no lookup. */
+const inGroup = (sql: SqlClient.SqlClient, account: AccountId): Statement.Fragment =>
+  sql`NOT starts_with(reps.key, 'ungrouped-') AND n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed`
 
-/** So many notifications of a group are checked for its count. A lookup for each of a hundred thousand costs too much. */
+/**
+ * So many notifications of a group are checked for its count and its samples. A lookup for each of a hundred thousand
+ * costs too much.
+ */
 const checkedMax = 100
 
 /**
- * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`. The samples and the
- * count leave out people whom the owner blocked or muted, and those whom their policy filtered, unless
- * `includeFiltered`. The page begins at the id `from`.
+ * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`, which must be visible.
+ * The samples and the count leave out people whom the owner blocked or muted, and those whom their policy filtered,
+ * unless `includeFiltered`. The page begins at the id `from`.
  */
 const described = (
   sql: SqlClient.SqlClient,
   account: AccountId,
   from: Statement.Fragment,
   includeFiltered: boolean
-): Statement.Fragment => sql`
+): Statement.Fragment => {
+  const isIncluded = sql`(${includeFiltered} OR NOT n.filtered)`
+  return sql`
     SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", newest.sample,
-      greatest(whole.count - hidden.count, 1) AS count,
-      page."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt",
+      greatest(whole.count - newest.hidden, 1) AS count,
+      whole."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt",
       ${sql.literal(emojiColumn("reps", "newest.sample[1]"))}
     FROM reps
     CROSS JOIN LATERAL (
-      SELECT coalesce(max(n.id), reps.id) AS "newestId", count(*) AS count FROM notifications n
-      WHERE ${inGroup(sql, account, includeFiltered)}
+      SELECT coalesce(max(n.id) FILTER (WHERE ${isIncluded}), reps.id) AS "newestId",
+        count(*) FILTER (WHERE ${isIncluded}) AS count,
+        coalesce(min(n.id) FILTER (WHERE n.id >= ${from}), reps.id) AS "pageMinId"
+      FROM notifications n WHERE ${inGroup(sql, account)}
     ) whole
     CROSS JOIN LATERAL (
-      SELECT count(*) AS count FROM (
-        SELECT * FROM notifications n WHERE ${
-          inGroup(sql, account, includeFiltered)
-        } ORDER BY n.id DESC LIMIT ${checkedMax}
-      ) n WHERE NOT ${sql.literal(allowedCondition)}
-    ) hidden
-    CROSS JOIN LATERAL (
-      SELECT coalesce(array_agg(s.from_account ORDER BY s.id DESC), ARRAY[reps.from_account]) AS sample FROM (
-        SELECT n.id, n.from_account FROM notifications n
-        WHERE n.account = ${account} AND n.group_key = reps.key AND ${sql.literal(visibleCondition)}
-          AND (${includeFiltered} OR NOT n.filtered)
-        ORDER BY n.id DESC LIMIT ${samplesMax}
-      ) s
+      SELECT count(*) FILTER (WHERE NOT is_allowed) AS hidden, coalesce(
+        (array_agg(from_account ORDER BY id DESC) FILTER (WHERE is_allowed))${sql.literal(`[1:${samplesMax}]`)},
+        ARRAY[reps.from_account]) AS sample
+      FROM (
+        SELECT n.id, n.from_account, n.id = reps.id OR ${
+          sql.literal(allowedCondition)
+        } AS is_allowed FROM notifications n
+        WHERE whole.count > 1 AND ${inGroup(sql, account)} AND ${isIncluded}
+        ORDER BY n.id DESC LIMIT ${checkedMax}
+      ) checked
     ) newest
-    CROSS JOIN LATERAL (
-      SELECT coalesce(min(n.id), reps.id) AS "pageMinId" FROM notifications n
-      WHERE n.account = ${account} AND n.group_key = reps.key AND NOT n.dismissed AND n.id >= ${from}
-    ) page
     ORDER BY reps.id DESC`
+}
 
 /** How many groups the walk remembers, to pass their other notifications without a lookup. */
 const rememberedMax = 200
@@ -119,27 +121,30 @@ const walk = (
 ) => {
   const key = keyOf(sql, grouped)
   const matches = matchesFilter(sql, account, filter)
-  const step = (further: Statement.Fragment): Statement.Fragment => sql`
-      SELECT one.*, coalesce(newest.id, one.id) AS head FROM (
-        SELECT n.id, ${key} AS key, asked.kind, asked.object, n.from_account, n.created_at
-        FROM notifications n ${MergedKinds.asAsked(sql, filter)}
-        WHERE ${matches} AND n.id > ${above} AND n.id < ${below} AND ${further}
-        ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
-      ) one LEFT JOIN LATERAL (
-        SELECT n.id FROM notifications n
-        WHERE ${matches} AND n.group_key = one.key AND n.id > one.id ORDER BY n.id DESC LIMIT 1
-      ) newest ON true`
-  const isNext = sql`
-    n.id ${sql.literal(upwards ? ">" : "<")} walk.id AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads))`
+  // From the top, the first notification of a group is its head.
+  const newer = !upwards && below === idMax && limit <= rememberedMax ? sql`NULL` : sql`(
+      SELECT n.id FROM notifications n
+      WHERE ${matches} AND n.group_key = one.key AND n.id > one.id ORDER BY n.id DESC LIMIT 1)`
+  const [start, further] = upwards
+    ? [above, sql`n.id > walk.id AND n.id < ${below}`]
+    : [below, sql`n.id < walk.id AND n.id > ${above}`]
   const remembered = sql.literal(`[1:${rememberedMax}]`)
+  // The first row is only the bound. Postgres sets up each copy of `matches` on every call, so there are few.
   return sql`
-      WITH RECURSIVE walk AS (
-        SELECT step.*, ARRAY[step.key] AS seen, ARRAY[step.head] AS heads, (step.id = step.head)::int AS found
-        FROM (${step(sql`true`)}) step
+      WITH RECURSIVE walk (id, key, kind, object, from_account, created_at, head, seen, heads, found) AS (
+        SELECT ${start}::bigint, NULL::text, NULL::smallint, NULL::bigint, NULL::bigint, NULL::timestamptz, NULL::bigint,
+          '{}'::text[], '{}'::bigint[], 0
         UNION ALL
         SELECT step.*, (step.key || walk.seen)${remembered}, (step.head || walk.heads)${remembered},
           walk.found + (step.id = step.head)::int
-        FROM walk CROSS JOIN LATERAL (${step(isNext)}) step
+        FROM walk CROSS JOIN LATERAL (
+          SELECT one.*, coalesce(${newer}, one.id) AS head FROM (
+            SELECT n.id, ${key} AS key, asked.kind, asked.object, n.from_account, n.created_at
+            FROM notifications n ${MergedKinds.asAsked(sql, filter)}
+            WHERE ${further} AND ((${key}) <> ALL(walk.seen) OR n.id = ANY(walk.heads)) AND ${matches}
+            ORDER BY n.id ${sql.literal(upwards ? "ASC" : "DESC")} LIMIT 1
+          ) one OFFSET 0
+        ) step
         WHERE walk.found < ${limit}
       ), reps AS MATERIALIZED (SELECT id, key, kind, object, from_account, created_at FROM walk WHERE id = head)`
 }

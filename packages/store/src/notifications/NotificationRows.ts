@@ -2,6 +2,7 @@
 import type { AccountId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
 import type { SqlClient, Statement } from "effect/sql"
+import { hasRow } from "../db/Lookups.ts"
 import { int2s } from "../db/Statement.ts"
 import { hearsGroupOf } from "../groups/GroupSql.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
@@ -64,6 +65,14 @@ const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.o
   SELECT FROM conversation_mutes q
   WHERE q.account = n.account AND q.thread = coalesce(p.conversation, p.id) AND q.created_at <= n.created_at)))`
 
+const isActiveMute = "notifications AND (expires_at IS NULL OR expires_at > now())"
+
+/** The SQL function `hears` for the two people of `n`. A call would set up these lookups again for each row. */
+const hearsSender = `(NOT is_remote(n.account) AND ${hasRow("authors", "account = n.from_account AND NOT disabled")}
+  AND NOT ${hasRow("blocks", "account = n.account AND target = n.from_account")}
+  AND NOT ${hasRow("blocks", "account = n.from_account AND target = n.account")}
+  AND NOT ${hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)})`
+
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
@@ -75,7 +84,7 @@ export const allowedCondition = `CASE
     Notification.numberOf(Notification.ownKinds[0])
   } THEN shows_own_notification(n.account, n.kind, -n.object)
   WHEN n.object < 0 THEN shows_staff_notification(n.account, n.kind, -n.object, n.from_account)
-  ELSE (n.account = n.from_account OR hears(n.account, n.from_account)) AND ${hasObject} END`
+  ELSE (n.account = n.from_account OR ${hearsSender}) AND ${hasObject} END`
 
 /** The person may see `n` in their list. */
 export const visibleCondition = `NOT n.dismissed AND ${allowedCondition}`

@@ -255,6 +255,34 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       assert.strictEqual((yield* list(ann!)).length, 3)
     }))
 
+  it.effect("check each sender once for the first page of groups, and hide the same senders as `hears`", () =>
+    Effect.gen(function*() {
+      const [store, sql] = [yield* NotificationStore, yield* SqlClient.SqlClient]
+      const [ann, ...fans] = yield* people(9)
+      const [popular, other] = [yield* post(ann), yield* post(ann)]
+      for (const fan of fans) yield* like(fan, popular.id)
+      yield* like(fans[0], other.id)
+      const groups = store.groups(ann.id, all, newest, groupable)
+      assert.strictEqual((yield* Database.withLookups(["authors"], groups))[1], fans.length + 1)
+      assert.deepStrictEqual(yield* Database.withLookups(["authors"], list(ann, { kinds: ["follow"] })), [[], 0])
+
+      const [blocked, blocking, muted, suspended, stillHeard, mutedBefore, ...rest] = fans
+      yield* sql`
+        INSERT INTO blocks (account, target, account_no, target_no)
+        VALUES (${ann.id}, ${blocked.id}, ${ann.no}, ${blocked.no}), (${blocking.id}, ${ann.id}, ${blocking.no}, ${ann.no})`
+      const mute = ({ id, no }, notifications, expiresAt = null) => sql`
+        INSERT INTO mutes (account, target, account_no, target_no, notifications, expires_at)
+        VALUES (${ann.id}, ${id}, ${ann.no}, ${no}, ${notifications}, ${expiresAt})`
+      yield* Effect.all([mute(muted, true), mute(stillHeard, false), mute(mutedBefore, true, new Date(0))])
+      yield* Database.suspend(suspended)
+      const heard = [stillHeard, mutedBefore, ...rest].map(({ id }) => id).toReversed()
+      assert.deepStrictEqual((yield* groups).map(({ count, sample }) => [count, sample]), [[heard.length, heard]])
+      const byFunction = yield* sql`
+        SELECT from_account AS id FROM notifications n WHERE account = ${ann.id} AND hears(account, from_account)
+        ORDER BY n.id DESC`
+      assert.deepStrictEqual(byFunction.map(({ id }) => id), heard)
+    }))
+
   it.effect(`are paged so that each group appears once, however groups interleave (seed ${seed})`, () =>
     Effect.gen(function*() {
       const random = Seeded.make(seed)
