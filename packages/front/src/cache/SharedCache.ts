@@ -30,6 +30,8 @@ export interface Options<V> {
   /** Encodes a value as JSON data. */
   readonly schema: Schema.Codec<V, unknown>
   readonly freshMillis: number
+  /** For a result whose cost grows with the server: how long a front keeps this value, if longer than `freshMillis`. */
+  readonly keptMillisOf?: (value: V) => number
   readonly load: (key: string) => Effect.Effect<V, StoreError>
 }
 
@@ -51,7 +53,7 @@ const nothingShared: Lookup = { result: undefined, lease: undefined }
 
 export const make = <V>(
   { isSaving, results }: Sharing,
-  { freshMillis, load, name, schema }: Options<V>
+  { freshMillis, keptMillisOf, load, name, schema }: Options<V>
 ): Effect.Effect<SharedCache<V>> => {
   const json = Schema.fromJsonString(schema)
   const encode = Schema.encodeSync(json)
@@ -63,6 +65,10 @@ export const make = <V>(
   const copyOf = (key: string, staleMillis: number): V | undefined => {
     const slot = copies.find(key, performance.now() - staleMillis)
     return slot === -1 ? undefined : copies.valueAt(slot)
+  }
+  const keep = (key: string, value: V, text: string, ageMillis: number): void => {
+    const millis = Math.max(freshMillis, keptMillisOf?.(value) ?? 0)
+    copies.set(key, value, sizeOf(key, text), performance.now() + millis - ageMillis)
   }
   const count = (source: "loaded" | "shared" | "stale", value: V): V => {
     Metrics.sharedResults.at(name, source).value++
@@ -76,7 +82,7 @@ export const make = <V>(
       () => lease === undefined ? Effect.void : Effect.ignore(lease.release)
     )
     const text = encode(value)
-    copies.set(key, value, sizeOf(key, text), performance.now() + freshMillis)
+    keep(key, value, text, 0)
     if (lease !== undefined) yield* Effect.ignore(lease.save(text))
     return count("loaded", value)
   })
@@ -93,9 +99,7 @@ export const make = <V>(
     const found = yield* lookUp(key)
     const { lease, result } = found
     const shared = result && Option.getOrUndefined(decode(result.text))
-    if (result !== undefined && shared !== undefined) {
-      copies.set(key, shared, sizeOf(key, result.text), performance.now() + freshMillis - result.ageMillis)
-    }
+    if (result !== undefined && shared !== undefined) keep(key, shared, result.text, result.ageMillis)
     const known = copyOf(key, graceMillis)
     if (lease !== undefined || found === nothingShared || known === undefined) return yield* loadAndShare(key, lease)
     return count(copyOf(key, 0) === undefined ? "stale" : "shared", known)

@@ -45,6 +45,22 @@ describe("an expensive result", () => {
       assert.deepStrictEqual([yield* Fiber.join(loading), yield* yield* front(hour, Effect.succeed(3))], [2, 2])
     }).pipe(inRedis()))
 
+  it.live("is kept longer if it says that it was costly", () =>
+    Effect.gen(function*() {
+      let loads = 0
+      const cache = yield* SharedCache.make(
+        { results: yield* SharedResults, isSaving: () => false },
+        {
+          name: "test",
+          schema: Schema.Int,
+          freshMillis: 0,
+          keptMillisOf: (value) => value < 2 ? 0 : hour,
+          load: () => Effect.sync(() => ++loads)
+        }
+      )
+      assert.deepStrictEqual(yield* Effect.replicateEffect(Effect.delay(cache("key"), 5), 4), [1, 2, 2, 2])
+    }).pipe(inRedis()))
+
   it.live("is the last good copy if it cannot be loaded", () =>
     Effect.gen(function*() {
       yield* yield* front(0, Effect.succeed(1))

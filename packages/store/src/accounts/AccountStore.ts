@@ -5,7 +5,6 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
 import * as GroupCreation from "../groups/GroupCreation.ts"
-import { isPerson } from "../groups/GroupSql.ts"
 import { activityOf } from "../instance/Activity.ts"
 import * as SecondFactorState from "../logIn/SecondFactorState.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
@@ -19,6 +18,11 @@ import { directory, type DirectoryQuery } from "./Directory.ts"
 import * as EmailSql from "./EmailSql.ts"
 
 export * from "./AccountTypes.ts"
+
+const totalsOfAuthors = `
+  SELECT count(*) AS accounts, coalesce(sum(statuses), 0)::bigint AS posts,
+    count(*) FILTER (WHERE last_status_at > (SELECT now() - interval '30 days')) AS active
+  FROM authors WHERE NOT is_remote(account)`
 
 /** Normalises a username for comparison: NFKC, lower case. */
 export const usernameKey = (username: string): string => storable(username).normalize("NFKC").toLowerCase()
@@ -153,14 +157,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     )
   }
 
-  /** Counts this datacenter's own accounts. */
+  /** Counts this datacenter's own people. The few other accounts are subtracted, since a lookup for each is slow. */
   const totals = Effect.map(
     sql<{ accounts: bigint; posts: bigint; activeMonth: bigint }>`
-      SELECT count(*) AS accounts, coalesce(sum(statuses), 0)::bigint AS posts,
-        count(*) FILTER (WHERE last_status_at > now() - interval '30 days') AS "activeMonth"
-      FROM authors w
-      WHERE NOT is_remote(account) AND ${sql.literal(isPerson("w.account"))}
-        AND NOT EXISTS (SELECT FROM sign_ups u WHERE u.account = w.account AND u.pending)`,
+      SELECT everybody.accounts - others.accounts AS accounts, everybody.posts - others.posts AS posts,
+        everybody.active - others.active AS "activeMonth"
+      FROM (${sql.literal(totalsOfAuthors)}) everybody, (
+        ${sql.literal(totalsOfAuthors)}
+        AND account = ANY(ARRAY(SELECT account FROM groups UNION ALL SELECT account FROM sign_ups WHERE pending))
+      ) others`,
     ([row]) => ({
       accounts: Number(row!.accounts),
       posts: Number(row!.posts),

@@ -135,6 +135,25 @@ layer(Database.layer, { excludeTestServices: true })("AccountStore", (it) => {
       assert.deepStrictEqual([after.accounts, after.posts], [before.accounts - 1, before.posts - 3])
     }))
 
+  it.effect("leaves groups and pending sign-ups out of the totals, without a lookup for each person", () =>
+    Effect.gen(function*() {
+      const [accounts, sql] = [yield* AccountStore, yield* SqlClient.SqlClient]
+      const before = yield* accounts.totals
+      const [group, pending, approved] = yield* people(20)
+      for (const author of [group, pending, approved]) yield* post(author)
+      yield* sql`INSERT INTO groups (account, private, joining) VALUES (${group.id}, false, 'open')`
+      yield* sql`
+        INSERT INTO sign_ups (account, approved, confirmed, username)
+        VALUES (${pending.id}, false, true, 'a'), (${approved.id}, true, true, 'b')`
+      const [after, lookups] = yield* Database.withLookups(["groups", "sign_ups"], accounts.totals)
+      assert.deepStrictEqual(after, {
+        accounts: before.accounts + 18,
+        posts: before.posts + 1,
+        activeMonth: before.activeMonth + 1
+      })
+      assert.isAtMost(lookups, 2)
+    }))
+
   it.effect("counts the posts and new accounts of each week, before and after the sweep has counted them", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient

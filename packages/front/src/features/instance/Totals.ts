@@ -7,6 +7,8 @@ import type * as InstanceJson from "./InstanceJson.ts"
 
 /** Minimum time between two counts, in milliseconds. */
 const freshMillis = 30_000
+/** Counting takes time for each account, so a large server counts less often: with a million, every ten minutes. */
+const millisPerAccount = 0.6
 
 export type Totals = Effect.Effect<InstanceJson.Totals, StoreError>
 export type Activity = Effect.Effect<ReadonlyArray<WeekActivity>, StoreError>
@@ -19,7 +21,13 @@ const ActivitySchema = Schema.Array(
 /** Total numbers of people and posts. */
 export const make = (accounts: AccountStore["Service"], sharing: SharedCache.Sharing): Effect.Effect<Totals> =>
   Effect.map(
-    SharedCache.make(sharing, { name: "totals", schema: TotalsSchema, freshMillis, load: () => accounts.totals }),
+    SharedCache.make(sharing, {
+      name: "totals",
+      schema: TotalsSchema,
+      freshMillis,
+      keptMillisOf: (totals) => totals.accounts * millisPerAccount,
+      load: () => accounts.totals
+    }),
     (cache) => cache("now")
   )
 
@@ -29,6 +37,13 @@ export const makeActivity = (
   sharing: SharedCache.Sharing
 ): Effect.Effect<Activity> =>
   Effect.map(
-    SharedCache.make(sharing, { name: "activity", schema: ActivitySchema, freshMillis, load: () => accounts.activity }),
+    SharedCache.make(sharing, {
+      name: "activity",
+      schema: ActivitySchema,
+      freshMillis,
+      keptMillisOf: (weeks) =>
+        weeks.reduce((sum, week) => sum + week.logins + week.registrations, 0) * millisPerAccount,
+      load: () => accounts.activity
+    }),
     (cache) => cache("now")
   )
