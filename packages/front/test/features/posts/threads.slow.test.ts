@@ -1,6 +1,7 @@
 /** The order of replies, and pages of long threads. */
 import { assert, it } from "@effect/vitest"
 import * as Replies from "@rookery/domain/internal/posts/Replies"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as ManyReplies from "@rookery/testkit/internal/ManyReplies"
 import { Effect } from "effect"
 import * as ThreadPages from "../../../src/features/posts/threads/ThreadPages.ts"
@@ -45,9 +46,13 @@ it.live("replies come depth first below the author's thread, in pages of any siz
       const moreOwn = yield* reply(ann, own)
       const toB = yield* reply(bob, b)
       const expected = idsOf([own, moreOwn, a, toA, toOwn, b, toB])
+      const ancestorQueries = Metrics.postgresOperations.at("PostStore.ancestors")
+      const before = ancestorQueries.value
       assert.deepStrictEqual(yield* replies(ann), [expected])
+      assert.strictEqual(ancestorQueries.value, before, "a post that replies to none has no ancestors to look for")
       for (const size of [1, 2, 3]) assert.deepStrictEqual((yield* replies(ann, `page_size=${size}`)).flat(), expected)
       assert.deepStrictEqual(idsOf((yield* pages(ann, "", toA.id))[0].ancestors), idsOf([root, a]))
+      assert.strictEqual(ancestorQueries.value, before + 1)
 
       yield* client.ok("DELETE", `/api/v1/statuses/${a.id}`, { token: bob.token })
       yield* client.ok("POST", `/api/v1/accounts/${cat.id}/block`, { token: ann.token })

@@ -96,10 +96,10 @@ const hiddenAmong = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery,
 
 /** Reads the ids of the replies from the cursor on, here and from the owner of the thread. */
 const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { after, from }: Cursor, size: number) {
-  const { author, id } = query.post
+  const { author, id, replyTo } = query.post
   const wanted = { author, from, size }
   const [ancestors, own] = yield* Effect.all([
-    from === 0n ? deps.posts.ancestors(id, ownerLimits.ancestorsMax) : Effect.succeed([]),
+    from === 0n && replyTo !== null ? deps.posts.ancestors(id, ownerLimits.ancestorsMax) : Effect.succeed([]),
     deps.posts.branches(id, wanted)
   ], { concurrency: 2 })
   const { isPartial, value } = yield* deps.reader.owners.thread(
