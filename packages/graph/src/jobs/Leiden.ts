@@ -180,8 +180,19 @@ const choose = (tally: Tally, gains: Float64Array, best: number, own: number, ra
   return own
 }
 
+/** Room for the edges of a smaller graph. */
+type Room = Omit<WeightedRows, "starts">
+
+/**
+ * Each graph is made from the one before, so two rooms serve them all in turn. The first graphs are nearly as large as
+ * the whole one, and new arrays for each would pile up until the next garbage collection.
+ */
+const makeRooms = (edges: number): ReadonlyArray<Room> =>
+  Array.from({ length: 2 }, () => ({ nodes: new Int32Array(edges), weights: new Int32Array(edges) }))
+
 /** Makes each part one node. `part` has the numbers 0 to `parts` - 1. */
-const aggregate = ({ rows, strengths, total }: Level, part: Int32Array, parts: number): Level => {
+const aggregate = (level: Level, part: Int32Array, parts: number, { nodes, weights }: Room): Level => {
+  const { rows, strengths, total } = level
   const firsts = new Uint32Array(parts + 1)
   for (const group of part) firsts[group + 1]!++
   for (let i = 0; i < parts; i++) firsts[i + 1]! += firsts[i]!
@@ -189,8 +200,6 @@ const aggregate = ({ rows, strengths, total }: Level, part: Int32Array, parts: n
   const members = new Int32Array(part.length)
   for (let node = 0; node < part.length; node++) members[next[part[node]!]!++] = node
   const starts = new Uint32Array(parts + 1)
-  const nodes = new Int32Array(rows.nodes.length)
-  const weights = new Int32Array(rows.nodes.length)
   const tally = makeTally(parts)
   let length = 0
   for (let group = 0; group < parts; group++) {
@@ -209,20 +218,26 @@ const aggregate = ({ rows, strengths, total }: Level, part: Int32Array, parts: n
     starts[group + 1] = length
   }
   return {
-    rows: { starts, nodes: nodes.slice(0, length), weights: weights.slice(0, length) },
+    rows: { starts, nodes: nodes.subarray(0, length), weights: weights.subarray(0, length) },
     strengths: sumUp(strengths, part).slice(0, parts),
     total
   }
 }
 
 /** Runs the algorithm once, starting from `community`. Returns better communities. */
-const improve = (whole: Level, community: Int32Array, random: Random, report: (share: number) => void): Int32Array => {
+const improve = (
+  whole: Level,
+  community: Int32Array,
+  rooms: ReadonlyArray<Room>,
+  random: Random,
+  report: (share: number) => void
+): Int32Array => {
   const size = count(whole)
   let level = whole
   let current = community.slice()
   /** The node of `level` that has each original node. */
   const nodeOf = identity(size)
-  while (true) {
+  for (let depth = 0;; depth++) {
     const done = 1 - count(level) / size
     moveNodes(level, current, random, (visits) => report(done + 0.5 * (1 - done) * (1 - 2 ** (-visits / count(level)))))
     const communities = renumber(current)
@@ -235,7 +250,7 @@ const improve = (whole: Level, community: Int32Array, random: Random, report: (s
     const following = new Int32Array(parts)
     for (let node = 0; node < part.length; node++) following[part[node]!] = current[node]!
     for (let node = 0; node < size; node++) nodeOf[node] = part[nodeOf[node]!]!
-    level = aggregate(level, part, parts)
+    level = aggregate(level, part, parts, rooms[depth % 2]!)
     current = following
     report(1 - count(level) / size)
   }
@@ -270,9 +285,10 @@ export const leiden = (rows: WeightedRows, seed: number, report: (share: number)
   }
   const level: Level = { rows, strengths, total: strengths.reduce((sum, strength) => sum + strength, 0) }
   const random = makeRandom(seed)
+  const rooms = makeRooms(rows.nodes.length)
   let community = identity(strengths.length)
   for (let pass = 0; pass < passes; pass++) {
-    community = improve(level, community, random, (share) => report((pass + share) / passes))
+    community = improve(level, community, rooms, random, (share) => report((pass + share) / passes))
   }
   const communities = renumber(community)
   sortBySize(community, communities)

@@ -120,6 +120,6 @@ export const undirected = ({ followees, followers }: WholeGraph): WeightedRows =
     }
     starts[node + 1] = length
   }
-  // Copies instead of views, so that the unused rest is freed.
-  return { starts, nodes: nodes.slice(0, length), weights: weights.slice(0, length) }
+  // The rest was never written, so the system has given it no memory. Copies would double the peak.
+  return { starts, nodes: nodes.subarray(0, length), weights: weights.subarray(0, length) }
 }

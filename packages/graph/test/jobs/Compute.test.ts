@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { execFileSync } from "node:child_process"
+import { onTestFinished, vi } from "vitest"
 import { compute } from "../../src/jobs/Compute.ts"
 import { leiden } from "../../src/jobs/Leiden.ts"
 import { pageRank } from "../../src/jobs/PageRank.ts"
@@ -195,4 +196,18 @@ describe("compared with igraph", () => {
       assert.isAtLeast(result.modularity, 0.99 * expected.modularity)
     })
   }
+})
+
+it("communities need room for only two more graphs, however many steps they take", () => {
+  const random = Seeded.make(1)
+  const rows = undirected(fromEdges([Int32Array.from({ length: 200_000 }, () => 1 + random.int(2_000))]))
+  let made = 0
+  const construct = (target, args) => {
+    if (args[0] > rows.nodes.length / 10) made++
+    return new target(...args)
+  }
+  vi.stubGlobal("Int32Array", new Proxy(Int32Array, { construct }))
+  onTestFinished(() => void vi.unstubAllGlobals())
+  leiden(rows, 1)
+  assert.strictEqual(made, 4, "nodes and weights of two graphs")
 })
