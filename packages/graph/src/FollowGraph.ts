@@ -2,7 +2,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect, Exit } from "effect"
+import { Effect, Exit, Fiber } from "effect"
 import * as ActorLists from "./ActorLists.ts"
 import * as CommonFollows from "./CommonFollows.ts"
 import * as FollowLists from "./FollowLists.ts"
@@ -67,10 +67,12 @@ export const make = (bytesMax: number, actors = ActorLists.none, elsewhere?: Rem
       run = published
       return yield* others === undefined ? store.popular(popularMax) : RemoteLists.popular(store, others, popularMax)
     })
-    const popular = yield* Effect.cachedWithTTL(
+    const cachedPopular = yield* Effect.cachedWithTTL(
       findPopular,
       (exit) => Exit.isSuccess(exit) ? popularLife(exit.value.length) : 0
     )
+    // The search goes on if its question times out. Otherwise each question on a large server would start it in vain.
+    const popular = Effect.flatMap(Effect.forkDetach(cachedPopular), Fiber.join)
     const viewerOf = ({ hidden, no }: Asker) => Viewer.make(lists, no, hidden)
 
     return {

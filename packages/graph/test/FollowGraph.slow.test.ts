@@ -1,8 +1,9 @@
 /** Compares the answers of the graph with a model that tries everything. */
 import { assert, describe, it } from "@effect/vitest"
 import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
+import { GraphStore } from "@rookery/store/internal/graph/GraphStore"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
-import { Effect } from "effect"
+import { Effect, Fiber, Latch } from "effect"
 import * as FollowGraph from "../src/FollowGraph.ts"
 import { bounds } from "../src/Suggestions.ts"
 import * as Model from "./Model.ts"
@@ -177,5 +178,24 @@ describe("the follow graph equals the model", () => {
       }
       const graph = yield* Effect.provide(FollowGraph.make(bytesMax), Model.layerOf(model, new Map([[1, [3]]])))
       assert.deepStrictEqual((yield* graph.suggest({ no: 1, hidden: new Set() }, [], 10)).map(({ no }) => no), [4])
+    })))
+
+  it.effect("goes on looking for the most followed accounts when the question that began it has given up", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const model: Model.Model = { follows: [new Set(), new Set(), new Set()], facts: [0, 8, 8] }
+      const [started, finished] = [yield* Latch.make(), yield* Latch.make()]
+      let searches = 0
+      const popular = () =>
+        Effect.gen(function*() {
+          searches++
+          yield* Effect.andThen(started.open, finished.await)
+          return [{ no: 2, share: 1 }]
+        })
+      const store = { ...yield* Effect.provide(Effect.service(GraphStore), Model.layerOf(model)), popular }
+      const graph = yield* Effect.provideService(FollowGraph.make(bytesMax), GraphStore, store)
+      const suggest = graph.suggest({ no: 1, hidden: new Set() }, [], 10)
+      const first = yield* Effect.forkChild(suggest)
+      yield* Effect.all([started.await, Fiber.interrupt(first), finished.open])
+      assert.deepStrictEqual([(yield* suggest).map(({ no }) => no), searches], [[2], 1])
     })))
 })

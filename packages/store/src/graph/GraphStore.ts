@@ -2,7 +2,7 @@
 import { facts } from "@rookery/domain/internal/graph/FollowVisibility"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Context, Effect } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type Statement } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
@@ -98,17 +98,31 @@ const nothing = new Uint32Array(0)
 /** Latest posts of each hashtag that `authorsOf` reads. */
 const postsPerTag = 50
 
+/**
+ * The CTEs `top (account, followers)` and `total (follows)`, about the people among the authors that match `condition`.
+ * `top` has twice `limit`, because some may not be suggested. Groups are taken out afterwards, and accounts are joined
+ * later, since a lookup for every author would take seconds.
+ */
+const mostFollowed = (sql: SqlClient.SqlClient, condition: string, limit: number): Statement.Fragment => sql`
+    WITH counts AS NOT MATERIALIZED (
+      SELECT account, followers + followers_elsewhere AS followers FROM authors
+      WHERE followers + followers_elsewhere > 0 AND ${sql.literal(condition)}
+    ), top AS MATERIALIZED (
+      SELECT account, followers::float8 FROM (
+        SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit}::int + (SELECT count(*) FROM groups)
+      ) c WHERE ${sql.literal(isPerson("c.account"))} ORDER BY c.followers DESC LIMIT ${2 * limit}
+    ), total AS MATERIALIZED (
+      SELECT ((SELECT sum(followers) FROM counts) - (
+        SELECT coalesce(sum(followers), 0) FROM counts WHERE account = ANY(ARRAY(SELECT account FROM groups))
+      ))::float8 AS follows
+    )`
+
 /** What other datacenters ask about the accounts of this one. Those that hide their follows are left out. */
 const forOthers = (sql: SqlClient.SqlClient) => {
   const isShown = sql.literal("NOT a.remote AND NOT a.hide_collections AND a.disabled_at IS NULL")
   const ownPopular = (limit: number) => sql<MostFollowed["accounts"][number] & Pick<MostFollowed, "follows">>`
-    WITH counts AS (
-      SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors
-      WHERE followers + followers_elsewhere > 0 AND NOT is_remote(account) AND ${
-        sql.literal(isPerson("authors.account"))
-      }
-    ), top AS MATERIALIZED (SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit})
-    SELECT a.id, t.followers, (SELECT sum(followers) FROM counts) AS follows FROM top t JOIN accounts a ON a.id = t.account
+    ${mostFollowed(sql, "NOT is_remote(account)", limit)}
+    SELECT a.id, t.followers, (TABLE total) AS follows FROM top t JOIN accounts a ON a.id = t.account
     WHERE a.discoverable AND a.disabled_at IS NULL ORDER BY t.followers DESC, a.id LIMIT ${limit}`
   return {
     ...operations("GraphStore", {
@@ -166,16 +180,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       int8s(ids)
     }) AND NOT a.remote AND NOT a.hide_collections AND NOT a.locked AND a.disabled_at IS NULL`
 
-  /**
-   * Finds the top first, since a join with all accounts would take too long. Twice as many, because some may not be
-   * suggested.
-   */
   const popular = (limit: number) => sql<PopularAccount>`
-    WITH counts AS (
-      SELECT account, (followers + followers_elsewhere)::float8 AS followers FROM authors
-      WHERE followers + followers_elsewhere > 0 AND ${sql.literal(isPerson("authors.account"))}
-    ), top AS MATERIALIZED (SELECT * FROM counts ORDER BY followers DESC LIMIT ${2 * limit})
-    SELECT a.no, t.followers / (SELECT sum(followers) FROM counts) AS share FROM top t JOIN accounts a ON a.id = t.account
+    ${mostFollowed(sql, "true", limit)}
+    SELECT a.no, t.followers / (TABLE total) AS share FROM top t JOIN accounts a ON a.id = t.account
     WHERE a.discoverable AND a.disabled_at IS NULL ORDER BY t.followers DESC, a.no LIMIT ${limit}`
 
   /** The published run of the whole-graph job. Communities change with it. */
