@@ -117,7 +117,7 @@ export const make = (runner: Needs, outbox: Pick<OutboxStore["Service"], "splitF
     }))
     const finish = () => {
       const left = deliveries.filter(({ hasFailed }) => hasFailed)
-      if (left.length === 0) return runner.finishOutboxRow(outboxId)
+      if (left.length === 0) return Effect.sync(() => runner.finishOutboxRowLater(outboxId))
       const rows = left.map(({ of, progress }) => ({ postId: of.post.id, progress }))
       return outbox.splitForRetry(outboxId, rows, runner.settings.retryMillis)
     }

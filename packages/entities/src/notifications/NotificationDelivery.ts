@@ -23,7 +23,7 @@ export type Needs =
   & ActorClients
   & NotificationSignal
   & Pick<TimelineMemory, "guard" | "shards">
-  & Pick<OutboxClaims, "finishOutboxRow" | "releaseOutboxRow">
+  & Pick<OutboxClaims, "finishOutboxRow" | "finishOutboxRowLater" | "releaseOutboxRow">
 
 /** Rows in one claim, and shards that get messages in parallel. */
 const rowsMax = 512
@@ -136,7 +136,11 @@ export const deliverMany = (
         }
       )
     return Effect.forEach(shards, deliverToShard, { concurrency: shardsAtOnce, discard: true }).pipe(
-      Effect.andThen(() => hasFailed ? runner.releaseOutboxRow(outboxId, reached) : runner.finishOutboxRow(outboxId)),
+      Effect.andThen(() =>
+        hasFailed
+          ? runner.releaseOutboxRow(outboxId, reached)
+          : Effect.sync(() => runner.finishOutboxRowLater(outboxId))
+      ),
       Effect.catch(logFailure)
     )
   })

@@ -2,7 +2,7 @@
 import * as Batcher from "@rookery/protocol/internal/Batcher"
 import { type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect, Latch, type Scope } from "effect"
+import { Array as Arrays, Effect, Latch, type Scope } from "effect"
 import type { Settings } from "../Settings.ts"
 
 /** Maximum rows that one query claims. After an outage of other datacenters, thousands arrive together. */
@@ -16,6 +16,12 @@ const deletedMax = 1_000
  * lasts.
  */
 const deleteWaitMillis = 50
+
+/** The same for rows that nobody waits for. It is the store's limit. */
+const deletedLaterMax = 10_000
+
+/** How long a runner that stops tries to delete those, in milliseconds. */
+const stopMillisMax = 1_000
 
 /** Maximum rows that the store releases in one write. */
 const releasedMax = 512
@@ -34,6 +40,13 @@ export interface OutboxClaims {
   /** Deletes a finished row. */
   readonly finishOutboxRow: (outboxId: bigint) => Effect.Effect<void, StoreError>
   /**
+   * Has a finished row deleted within half of `sweepMillis`, together with all others of that time. For posts and likes:
+   * a commit for each of them would cost half as much as the write itself. After a crash, their work is repeated.
+   */
+  readonly finishOutboxRowLater: (outboxId: bigint) => void
+  /** Deletes the rows of `finishOutboxRowLater` now. */
+  readonly deleteFinishedOutboxRows: Effect.Effect<void, StoreError>
+  /**
    * Releases a row, with the shards that it has reached. It can be claimed again after `retryMillis`; the wait doubles
    * each time.
    */
@@ -43,6 +56,32 @@ export interface OutboxClaims {
   /** Opened when there are rows that no runner processes. */
   readonly outboxDue: Latch.Latch
 }
+
+const makeLateDeletions = Effect.fnUntraced(function*(outbox: OutboxStore["Service"], waitMillis: number) {
+  const finished = new Set<bigint>()
+  const logFailure = (error: unknown) => Effect.logDebug("outbox rows are left until their claims expire", error)
+  const complete = (ids: ReadonlyArray<bigint>) =>
+    Effect.ensuring(outbox.complete(ids), Effect.sync(() => ids.forEach((id) => finished.delete(id))))
+  const batches = yield* Batcher.make({
+    batchMax: deletedLaterMax,
+    waitMillis,
+    send: (ids: ReadonlyArray<bigint>) =>
+      Effect.as(Effect.catch(complete(ids.filter((id) => finished.has(id))), logFailure), ids)
+  })
+  const deleteNow = Effect.suspend(() =>
+    Effect.forEach(Arrays.chunksOf([...finished], deletedLaterMax), complete, { discard: true })
+  )
+  yield* Effect.addFinalizer(() =>
+    deleteNow.pipe(Effect.interruptible, Effect.timeout(stopMillisMax), Effect.catch(logFailure))
+  )
+  return {
+    finishOutboxRowLater: (id: bigint): void => {
+      finished.add(id)
+      batches.add(id)
+    },
+    deleteFinishedOutboxRows: deleteNow
+  }
+})
 
 export const make = (settings: Settings): Effect.Effect<OutboxClaims, never, OutboxStore | Scope.Scope> =>
   Effect.gen(function*() {
@@ -78,6 +117,7 @@ export const make = (settings: Settings): Effect.Effect<OutboxClaims, never, Out
           )
         }),
       finishOutboxRow: deletions.request,
+      ...yield* makeLateDeletions(outbox, settings.sweepMillis / 2),
       releaseOutboxRow: (id, progress) => releases.request({ id, progress }),
       driving,
       outboxDue: Latch.makeUnsafe(false)

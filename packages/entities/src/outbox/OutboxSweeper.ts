@@ -102,7 +102,7 @@ const makeGained = ({ directory: { shardCount } }: Needs, sharding: Sharding.Sha
 
 /**
  * Releases the claims on rows of gained shards. If this runner already processes such a row, the next claim notices it
- * and does nothing.
+ * and does nothing. Those that it has finished are deleted first, or they would be processed again.
  */
 const makeTakeover = (runner: Needs, sharding: Sharding.Sharding["Service"]) => {
   const gained = makeGained(runner, sharding)
@@ -110,6 +110,7 @@ const makeTakeover = (runner: Needs, sharding: Sharding.Sharding["Service"]) => 
   return Effect.gen(function*() {
     pending = [...pending, ...gained()]
     if (pending.length === 0) return
+    yield* runner.deleteFinishedOutboxRows
     yield* (yield* OutboxStore).releaseClaims(pending)
     pending = []
     wake(runner)

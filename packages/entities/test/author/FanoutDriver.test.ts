@@ -55,6 +55,7 @@ const makeRunner = (lost: () => number, visibility: number | null = null) => {
       Effect.sync(() => void invalidated.push(post.id, ...parents)),
     authorsPosted: (posts: ReadonlyArray<NewPost>) => Effect.sync(() => void posted.push(...posts)),
     finishOutboxRow: (id: bigint) => Effect.sync(() => void finished.push(id)),
+    finishOutboxRowLater: (id: bigint) => void finished.push(id),
     releaseOutboxRow: (id: bigint, progress: Uint8Array) => Effect.sync(() => void released.push({ id, progress }))
   } as unknown as Runner
   return { runner, released, finished, offered, reached, invalidated, posted }

@@ -14,7 +14,7 @@ it.effect("the notifications of a batch are repeated only for the shards that di
       directory: { shardCount: 3, shardOf: Number, timelineShardId: String },
       shards: new Map(),
       actors: { timelineShard: (shard) => ({ Notify: () => notify(shard) }) },
-      finishOutboxRow: () => Effect.sync(() => log.push("deleted")),
+      finishOutboxRowLater: () => log.push("deleted"),
       releaseOutboxRow: (_, reached) => Effect.sync(() => progress = reached)
     }
     const notifications = [1n, 2n, 3n, 1n].map((account, i) => ({ account, accountNo: Number(account), id: BigInt(i) }))
