@@ -90,6 +90,7 @@ import formattingStaysOff from "./migrations/0114_formatting_stays_off.ts"
 import reactions from "./migrations/0115_reactions.ts"
 import filesStayOff from "./migrations/0116_files_stay_off.ts"
 import appFields from "./migrations/0117_app_fields.ts"
+import shortConditions from "./migrations/0118_short_conditions.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -181,7 +182,8 @@ const migrations = {
   "0114_formatting_stays_off": formattingStaysOff,
   "0115_reactions": reactions,
   "0116_files_stay_off": filesStayOff,
-  "0117_app_fields": appFields
+  "0117_app_fields": appFields,
+  "0118_short_conditions": shortConditions
 }
 
 const table = "rookery_migrations"

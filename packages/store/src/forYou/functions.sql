@@ -35,15 +35,19 @@ CREATE FUNCTION engagement_posted()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
-  BEGIN
-    INSERT INTO engagements (account, post_id, kind)
-    SELECT * FROM (SELECT NEW.author, coalesce(NEW.repost_of, NEW.reply_to),
-        CASE WHEN NEW.repost_of IS NULL THEN 3 ELSE 2 END * CASE WHEN NEW.deleted_at IS NULL THEN 1 ELSE -1 END
-      WHERE NEW.id >= ((date_part('epoch', now()) * 1000)::bigint - 1735862400000) << 22 OR NEW.deleted_at IS NOT NULL) AS e (account, post_id, kind) WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22 AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
-    RETURN NULL;
-  END $function$;
+BEGIN
+  IF TG_OP = 'INSERT' AND (NOT is_open(NEW.visibility) OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on'
+    OR (NEW.repost_of IS NULL AND NEW.reply_to_author = NEW.author)) THEN RETURN NULL; END IF;
+  INSERT INTO engagements (account, post_id, kind)
+  SELECT * FROM (SELECT NEW.author, coalesce(NEW.repost_of, NEW.reply_to),
+      CASE WHEN NEW.repost_of IS NULL THEN 3 ELSE 2 END * CASE WHEN NEW.deleted_at IS NULL THEN 1 ELSE -1 END
+    WHERE NEW.id >= ((date_part('epoch', now()) * 1000)::bigint - 1735862400000) << 22 OR NEW.deleted_at IS NOT NULL) AS e (account, post_id, kind)
+  WHERE e.post_id >= ((date_part('epoch', now()) * 1000)::bigint - 1736899200000) << 22
+    AND (e.kind < 0 OR NOT EXISTS (SELECT FROM server_options WHERE name = 'for_you' AND value = 'false'));
+  RETURN NULL;
+END $function$;
 CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
-CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION engagement_posted();
+CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.repost_of IS NOT NULL OR new.reply_to_author IS NOT NULL) EXECUTE FUNCTION engagement_posted();
 
 -- Logs a like that is taken back.
 CREATE FUNCTION engagement_unliked()

@@ -21,6 +21,7 @@ DECLARE
   target bigint := NEW.parts ->> 'group';
   task smallint := CASE WHEN TG_OP = 'INSERT' THEN 0 WHEN NEW.deleted_at IS NOT NULL THEN 1 ELSE 2 END;
 BEGIN
+  IF TG_OP = 'INSERT' AND (target IS NULL OR NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
   IF is_in_private_group(NEW.visibility, NEW.parts) AND task = 1 THEN
     UPDATE media SET group_id = target WHERE id IN (SELECT (m ->> 'id')::bigint FROM jsonb_array_elements(NEW.media) m);
   ELSIF is_in_private_group(NEW.visibility, NEW.parts) THEN
@@ -37,7 +38,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version)) EXECUTE FUNCTION group_post_changed();
-CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION group_post_changed();
+CREATE TRIGGER group_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_changed();
 
 -- Narrows a post that an earlier version writes to a private group, or edits there.
 CREATE FUNCTION group_post_kept_private()
@@ -47,6 +48,7 @@ AS $function$
 DECLARE
   target bigint;
 BEGIN
+  IF TG_OP = 'INSERT' AND (NEW.text !~ '^\s*[@\uff20]' OR NEW.parts -> 'group' IS NOT NULL) THEN RETURN NEW; END IF;
   IF NEW.parts -> 'group' IS NULL THEN
     SELECT g.account INTO target
     FROM jsonb_array_elements(NEW.mentions) m JOIN groups g ON g.account = (m ->> 'id')::bigint AND g.private
@@ -61,7 +63,7 @@ BEGIN
   NEW.mentions := NULL;
   RETURN NEW;
 END $function$;
-CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND new.text ~ '^\s*[@\uff20]'::text AND (new.parts -> 'group'::text) IS NULL) EXECUTE FUNCTION group_post_kept_private();
+CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
 CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
 
 -- Whether a person is in a group, and neither suspended, frozen nor deleted.
@@ -251,6 +253,7 @@ DECLARE
   change integer := CASE WHEN NEW.parts -> 'group' IS NOT NULL AND NEW.deleted_at IS NULL AND is_open(NEW.visibility) THEN 1 ELSE -1 END;
   target bigint := CASE change WHEN 1 THEN NEW.parts ELSE OLD.parts END ->> 'group';
 BEGIN
+  IF TG_OP = 'INSERT' AND change <> 1 THEN RETURN NULL; END IF;
   IF current_setting('rookery.repartitioning', true) = 'on' THEN RETURN NULL; END IF;
   WITH taken AS (
     DELETE FROM group_counts WHERE group_id = target
@@ -261,7 +264,7 @@ BEGIN
   SELECT target, coalesce(sum(posts), 0) + change, greatest(max(last_post), coalesce(NEW.id, OLD.id)) FROM taken;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility)) EXECUTE FUNCTION group_post_counted();
+CREATE TRIGGER group_post_counted AFTER INSERT ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL) EXECUTE FUNCTION group_post_counted();
 CREATE TRIGGER group_post_recounted AFTER UPDATE OF deleted_at, parts ON posts FOR EACH ROW WHEN (((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) <> ((new.parts -> 'group'::text) IS NOT NULL AND new.deleted_at IS NULL AND is_open(new.visibility))) EXECUTE FUNCTION group_post_counted();
 CREATE TRIGGER group_post_uncounted AFTER DELETE ON posts FOR EACH ROW WHEN ((old.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND is_open(old.visibility)) EXECUTE FUNCTION group_post_counted();
 

@@ -15,12 +15,13 @@ CREATE FUNCTION link_queued()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
+  IF TG_OP = 'INSERT' AND is_message(NEW.visibility, NEW.parts) THEN RETURN NULL; END IF;
   INSERT INTO link_jobs (post_id, author, version) VALUES (NEW.id, NEW.author, NEW.version)
   ON CONFLICT (post_id) DO UPDATE SET version = NEW.version, attempts = 0, queued_at = now(), due_at = now();
   RETURN NULL;
 END $function$;
 CREATE TRIGGER link_edited AFTER UPDATE OF edited_at ON posts FOR EACH ROW WHEN (new.edited_at IS DISTINCT FROM old.edited_at AND NOT is_message(new.visibility, new.parts) AND (strpos(new.text, '://'::text) > 0 OR (new.parts -> 'card'::text) IS NOT NULL)) EXECUTE FUNCTION link_queued();
-CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0 AND NOT is_message(new.visibility, new.parts)) EXECUTE FUNCTION link_queued();
+CREATE TRIGGER link_published AFTER INSERT ON posts FOR EACH ROW WHEN (strpos(new.text, '://'::text) > 0) EXECUTE FUNCTION link_queued();
 
 -- Keeps a card's picture while a post has it, and records the links of public posts for trends.
 CREATE FUNCTION card_changed()

@@ -17,21 +17,25 @@ const pairsOf = (rows: ReadonlyArray<PublishRow>, named: (row: PublishRow) => Re
       values.push(storable(value))
     }
   })
-  return { ords: int8s(ords), values: texts(values) }
+  return { ords: int8s(ords), values: texts(values), isEmpty: ords.length === 0 }
 }
 
 /** SQL for the column `mentions`, from the people in the rows `n`. */
 export const mentionsOf =
   "jsonb_agg(jsonb_build_object('id', n.account::text, 'username', n.username) ORDER BY n.account)"
 
-/** CTEs after `accepted`: `named_people`, `named_of`, and the inserted rows of mentions and tags. */
+const nobody = `
+  named_people AS (SELECT NULL::bigint AS post_id, NULL::bigint AS account WHERE false),
+  named_of AS (SELECT NULL::bigint AS post_id, NULL::jsonb AS mentions WHERE false)`
+
+/** CTEs after `accepted`: `named_people`, `named_of`, and the inserted rows of mentions and tags, if there are any. */
 export const insertMentionsAndTags = (
   sql: SqlClient.SqlClient,
   rows: ReadonlyArray<PublishRow>
 ): Statement.Fragment => {
   const people = pairsOf(rows, (row) => row.draft.mentions ?? [])
   const tags = pairsOf(rows, (row) => Feeds.tagsWithText({ text: textOf(row), parts: row.draft.parts }))
-  return sql`
+  const mentioning = people.isEmpty ? sql.literal(nobody) : sql`
     named_people AS MATERIALIZED (
       SELECT DISTINCT a.id AS post_id, k.id AS account, k.username
       FROM unnest(${people.ords}, ${people.values}) AS m (ord, key)
@@ -41,7 +45,8 @@ export const insertMentionsAndTags = (
       SELECT n.post_id, ${sql.literal(mentionsOf)} AS mentions FROM named_people n GROUP BY n.post_id
     ), mentioning AS (
       INSERT INTO post_mentions (account, post_id) SELECT account, post_id FROM named_people
-    ), tagging AS (
+    )`
+  return tags.isEmpty ? sql`${mentioning}` : sql`${mentioning}, tagging AS (
       INSERT INTO post_tags (post_id, tag, author, visibility)
       SELECT a.id, t.tag, a.author, a.visibility FROM unnest(${tags.ords}, ${tags.values}) AS t (ord, tag)
       JOIN accepted a ON a.ord = t.ord

@@ -29,6 +29,7 @@ CREATE FUNCTION private_mentioned()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
+  IF TG_OP = 'INSERT' AND NOT is_followers_only(NEW.visibility) THEN RETURN NULL; END IF;
   IF TG_OP = 'UPDATE' THEN
     DELETE FROM private_mentions d USING jsonb_array_elements(OLD.mentions) m
     WHERE d.account = (m->>'id')::bigint AND d.author = OLD.author AND d.post_id = OLD.id;
@@ -39,7 +40,7 @@ BEGIN
   END IF;
   RETURN NULL;
 END $function$;
-CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (is_followers_only(new.visibility) AND new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
+CREATE TRIGGER private_mentioned AFTER INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION private_mentioned();
 CREATE TRIGGER private_mentioned_anew AFTER UPDATE OF mentions, deleted_at ON posts FOR EACH ROW WHEN (is_followers_only(new.visibility) AND (new.mentions IS NOT NULL OR old.mentions IS NOT NULL)) EXECUTE FUNCTION private_mentioned();
 
 -- Takes private posts out of the counters again, since one cached number serves every viewer.
@@ -50,6 +51,7 @@ AS $function$
 DECLARE
   change integer := CASE WHEN TG_OP = 'INSERT' THEN 1 ELSE -1 END;
 BEGIN
+  IF TG_OP = 'INSERT' AND (NEW.deleted_at IS NOT NULL OR current_setting('rookery.quiet', true) IS NOT DISTINCT FROM 'on') THEN RETURN NULL; END IF;
   IF TG_OP = 'INSERT' AND NEW.repost_of IS NOT NULL THEN
     UPDATE reposts SET private = true WHERE account = NEW.author AND post_id = NEW.repost_of AND wrapper = NEW.id;
   END IF;
@@ -63,4 +65,4 @@ BEGIN
   RETURN NULL;
 END $function$;
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
-CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NULL AND current_setting('rookery.quiet'::text, true) IS DISTINCT FROM 'on'::text) EXECUTE FUNCTION uncount_private();
+CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility)) EXECUTE FUNCTION uncount_private();

@@ -48,6 +48,14 @@ layer(Database.layer, { excludeTestServices: true })("a migrated database", (it)
       assert.deepStrictEqual([triggers.length, sent.length], [0, 0])
     }))
 
+  it.effect("has short conditions in the triggers on new posts, since every statement parses them again", () =>
+    Effect.gen(function*() {
+      const long = yield* (yield* SqlClient.SqlClient)`
+        SELECT tgname::text, length(tgqual::text) FROM pg_trigger
+        WHERE tgrelid = 'posts'::regclass AND tgtype & 4 <> 0 AND length(tgqual::text) > 900`
+      assert.deepStrictEqual(long, [])
+    }))
+
   it.effect("adds new columns of posts also to the copy of a partition that is being archived", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
