@@ -1,9 +1,9 @@
 /**
  * Keeps `post_search` and `tags` up to date, in steps of one transaction each.
  *
- * Posts do not become visible in id order, but the delay is at most the duration of a transaction. So each step checks
- * all posts since `Limits.overlapMillis` ago again, and skips those that are indexed. Edits and deletions come from
- * `post_changes`, up to the oldest open transaction.
+ * Posts do not become visible in id order, but the delay is at most the duration of a transaction. So each run
+ * begins `Limits.overlapMillis` ago. It passes over the posts whose transactions had ended before its previous run, and
+ * looks up only the others in the index. Edits and deletions come from `post_changes`, up to the oldest open transaction.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
@@ -32,6 +32,7 @@ interface Progress {
   /** Milliseconds since 1970, by the database's clock. */
   readonly now: number
   readonly oldestOpen: string
+  readonly hasChanges: boolean
   readonly hasBacklog: boolean
 }
 
@@ -42,6 +43,7 @@ const lockProgress = (sql: SqlClient.SqlClient) =>
       SELECT posts_to AS "postsTo", changes_from::text AS "changesFrom",
         (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS now,
         ${sql.literal(OpenTransactions.oldest)}::text AS "oldestOpen",
+        EXISTS (SELECT FROM post_changes WHERE arrived >= changes_from) AS "hasChanges",
         ${sql.literal(hasBacklog)} AS "hasBacklog"
       FROM search_progress FOR UPDATE SKIP LOCKED`,
     ([row]) => row
@@ -53,11 +55,17 @@ interface Look {
   readonly missing: ReadonlyArray<bigint> | null
 }
 
-/**
- * Reads the next posts above `from`. Most recent posts are indexed already, so only the missing ones are read
- * completely.
- */
-const newPosts = (sql: SqlClient.SqlClient, from: bigint) =>
+/** What a complete run has found: the index has every post of the transactions below `before`. */
+interface Checked {
+  readonly before: string
+  /** The progress that the run left. If it is lower later, the index is being rebuilt, or a failover has lost rows. */
+  readonly postsTo: bigint
+}
+
+const nothingChecked: Checked = { before: "0", postsTo: 0n }
+
+/** Reads the next posts above `from` that are not checked yet. Only those that the index lacks are read completely. */
+const newPosts = (sql: SqlClient.SqlClient, from: bigint, { before }: Checked) =>
   Effect.gen(function*() {
     const [look] = yield* sql<Look>`
       SELECT count(*) AS posts, max(id) AS last, array_agg(id) FILTER (
@@ -65,15 +73,16 @@ const newPosts = (sql: SqlClient.SqlClient, from: bigint) =>
       ) AS missing
       FROM (
         SELECT id, deleted_at IS NULL AND repost_of IS NULL AND ${sql.literal(isIndexedHere)} AS is_live
-        FROM posts p WHERE id > ${from} ORDER BY id LIMIT ${stepMax}
+        FROM posts p WHERE id > ${from} AND (arrived < ${before}::text::xid8) IS NOT TRUE ORDER BY id LIMIT ${stepMax}
       ) p`
     const rows = yield* rowsOf(sql, look!.missing ?? [])
     return { rows, isFull: look!.posts === BigInt(stepMax), last: look!.last ?? from }
   })
 
 /** Returns the current state of changed posts, and the last transaction that was covered. */
-const changedPosts = (sql: SqlClient.SqlClient, { changesFrom, oldestOpen }: Progress) =>
+const changedPosts = (sql: SqlClient.SqlClient, { changesFrom, hasChanges, oldestOpen }: Progress) =>
   Effect.gen(function*() {
+    if (!hasChanges) return { rows: [], isFull: false, changesTo: oldestOpen }
     const changes = yield* sql<{ id: bigint; arrived: string }>`
       SELECT post_id AS id, arrived::text AS arrived FROM post_changes
       WHERE arrived >= ${changesFrom}::text::xid8 AND arrived < ${oldestOpen}::text::xid8
@@ -92,18 +101,25 @@ interface Step extends IndexProgress {
   readonly last: bigint
   /** Whether rows of an earlier version wait to be indexed again. */
   readonly hasBacklog?: boolean
+  /** The oldest open transaction at its start, and the progress that it saved. */
+  readonly checked?: Checked
 }
 
 /**
  * Indexes posts above `from`, or above the saved progress if that is higher. Returns undefined while another process is
  * indexing.
  */
-const step = (sql: SqlClient.SqlClient, from: bigint): Effect.Effect<Step | undefined, SqlError.SqlError> =>
+const step = (
+  sql: SqlClient.SqlClient,
+  from: bigint,
+  known: { checked: Checked }
+): Effect.Effect<Step | undefined, SqlError.SqlError> =>
   sql.withTransaction(Effect.gen(function*() {
     const progress = yield* lockProgress(sql)
     if (progress === undefined) return undefined
+    if (progress.postsTo < known.checked.postsTo) known.checked = nothingChecked
     const start = larger(from, progress.postsTo)
-    const fresh = yield* newPosts(sql, start)
+    const fresh = yield* newPosts(sql, start, known.checked)
     const changed = yield* changedPosts(sql, progress)
     const rows = withoutRepeats([...fresh.rows, ...changed.rows])
     yield* replace(sql, rows)
@@ -111,7 +127,13 @@ const step = (sql: SqlClient.SqlClient, from: bigint): Effect.Effect<Step | unde
     const settled = Snowflake.floorAt(Math.floor(progress.now) - Limits.overlapMillis)
     const postsTo = larger(progress.postsTo, isFull && last < settled ? last : settled)
     yield* sql`UPDATE search_progress SET posts_to = ${postsTo}, changes_from = ${changed.changesTo}::text::xid8`
-    return { posts: rows.length, more: changed.isFull || isFull, last, hasBacklog: progress.hasBacklog }
+    return {
+      posts: rows.length,
+      more: changed.isFull || isFull,
+      last,
+      hasBacklog: progress.hasBacklog,
+      checked: { before: progress.oldestOpen, postsTo }
+    }
   }))
 
 const larger = (a: bigint, b: bigint): bigint => a > b ? a : b
@@ -136,19 +158,25 @@ const reindex = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<boolea
  * Repeats steps until nothing is left, and then continues reindexing. The caller's `run` executes each step. Returns
  * undefined if another process is indexing.
  */
-export const index = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<IndexProgress | undefined, E> =>
-  Effect.gen(function*() {
+export const index = <E>(sql: SqlClient.SqlClient, run: Run<E>): Effect.Effect<IndexProgress | undefined, E> => {
+  const known = { checked: nothingChecked }
+  return Effect.gen(function*() {
     let posts = 0
     let from = 0n
+    let before: string | undefined
     for (let i = 0; i < stepsMax; i++) {
-      const made = yield* run(step(sql, from))
+      const made = yield* run(step(sql, from, known))
       if (made === undefined) return i === 0 ? undefined : { posts, more: true }
       posts += made.posts
       from = made.last
-      if (!made.more) return { posts, more: made.hasBacklog === true && (yield* reindex(sql, run)) }
+      before ??= made.checked!.before
+      if (made.more) continue
+      known.checked = { before, postsTo: made.checked!.postsTo }
+      return { posts, more: made.hasBacklog === true && (yield* reindex(sql, run)) }
     }
     return { posts, more: true }
   })
+}
 
 /**
  * Replaces the transaction ids of another server after a restore. Changes that are not indexed yet get small ids, which

@@ -142,6 +142,24 @@ layer(Database.layer, { excludeTestServices: true })("search of posts", (it) => 
       yield* eventuallyAnswers(found(ann!, "quince"), [post.id])
     }))
 
+  it.effect("looks up a recent post in the index only once, unless the index is rebuilt", () =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [ann] = yield* people(1)
+      // It stays recent, however slow the machine is.
+      const { id } = yield* postAt(ann!, Date.now() + hour, "okapi")
+      yield* catchUp
+      const isLeftOut = Effect.gen(function*() {
+        yield* sql`DELETE FROM post_search WHERE post_id = ${id}`
+        yield* catchUp
+        return (yield* found(ann!, "okapi")).length === 0
+      })
+      yield* eventuallyAnswers(isLeftOut, true)
+      yield* sql`UPDATE search_progress SET posts_to = 0`
+      yield* catchUp
+      assert.deepStrictEqual(yield* found(ann!, "okapi"), [id])
+    }))
+
   it.effect("indexes posts that become visible after younger ones, and edits that were not committed yet", () =>
     Effect.gen(function*() {
       const sql = yield* SqlClient.SqlClient
