@@ -34,8 +34,11 @@ export interface Overload {
  * arrived meanwhile.
  */
 const measureMillis = 20
-/** After this many measurements without a request, the next ones are `restMillis` apart. */
-const quietMeasurementsMax = 50
+/**
+ * A quiet front measures only every `restMillis`, since waking up costs more than the measurement. It is quiet while it
+ * has at most this many requests in that time, and is busy for at most this share of it.
+ */
+const quiet = { requestsMax: 20, busyMax: 0.25 }
 const restMillis = 1_000
 /** How long a level lasts after the load has fallen, in milliseconds, so that it does not change all the time. */
 const holdMillis = 3_000
@@ -157,7 +160,7 @@ export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.
     const lineFor = makeLog()
     let last = performance.now()
     let lastUse = performance.eventLoopUtilization()
-    let quietMeasurements = 0
+    let recent = { since: last, use: lastUse, requests: 0 }
     let pauseMillis = measureMillis
     const measure = () => {
       const now = performance.now()
@@ -168,7 +171,11 @@ export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.
       if (line !== undefined) run(line)
       last = now
       lastUse = use
-      if (++quietMeasurements > quietMeasurementsMax && !state.isSaving()) measureEvery(restMillis)
+      if (pauseMillis !== restMillis && now - recent.since < restMillis) return
+      const busyShare = performance.eventLoopUtilization(use, recent.use).utilization
+      const needsWatch = recent.requests > quiet.requestsMax || busyShare > quiet.busyMax || state.isSaving()
+      recent = { since: now, use, requests: 0 }
+      measureEvery(needsWatch ? measureMillis : restMillis)
     }
     let timer = setInterval(measure, pauseMillis)
     const measureEvery = (millis: number): void => {
@@ -180,8 +187,7 @@ export const make = (waitMillisMax: number, levelsByHand: LevelsByHand): Effect.
       timer = setInterval(measure, millis)
     }
     const mustDecide = (running: number): boolean => {
-      quietMeasurements = 0
-      measureEvery(measureMillis)
+      if (++recent.requests > quiet.requestsMax) measureEvery(measureMillis)
       return state.mustDecide(running)
     }
     yield* Effect.addFinalizer(() => Effect.sync(() => clearInterval(timer)))

@@ -1,4 +1,5 @@
 import { afterEach, assert, beforeEach, describe, it, vi } from "@effect/vitest"
+import { Effect, Stream } from "effect"
 import { backlog } from "../../src/admission/Admission.ts"
 import type { Level } from "../../src/admission/Levels.ts"
 import * as Overload from "../../src/admission/Overload.ts"
@@ -135,3 +136,18 @@ describe("the level of overload", () => {
     assert.deepStrictEqual([state.level(), served()], ["normal", ["core", "normal", "extra"]])
   })
 })
+
+it.live("a front measures once a second while it has few requests, and often as soon as it has many", () =>
+  Effect.gen(function*() {
+    const timers = yield* Effect.acquireRelease(
+      Effect.sync(() => vi.spyOn(globalThis, "setInterval")),
+      (spy) => Effect.sync(() => spy.mockRestore())
+    )
+    const pause = () => timers.mock.lastCall[1]
+    const overload = yield* Overload.make(100, Stream.never)
+    while (pause() !== 1_000) yield* Effect.delay(Effect.sync(() => overload.mustDecide(0)), 125)
+    for (let i = 0; i < 8; i++) overload.mustDecide(0)
+    assert.strictEqual(pause(), 1_000)
+    for (let i = 0; i < 20; i++) overload.mustDecide(i)
+    assert.strictEqual(pause(), 20)
+  }).pipe(Effect.scoped))
