@@ -22,14 +22,21 @@ export const postsChanged = (bus: Bus["Service"], ids: ReadonlyArray<PostId>): E
 
 /**
  * Announces that the accounts `by` have changed their likes, reposts or votes of these posts. Ends when the bus has the
- * message, so that an answer to them cannot overtake it.
+ * message, so that an answer to them cannot overtake it. With `likes`, fronts can keep their copies.
  */
-export type Interacted = (ids: ReadonlyArray<PostId>, by: ReadonlyArray<AccountId>) => Effect.Effect<void>
+export type Interacted = (
+  ids: ReadonlyArray<PostId>,
+  by: ReadonlyArray<AccountId>,
+  likes?: (typeof BusMessages.PostChanged.Type)["likes"]
+) => Effect.Effect<void>
 
 export const makeInteracted = (bus: Bus["Service"]): Interacted => {
   const barrier = Effect.asVoid(Barrier.make(bus))
-  return (ids, by) =>
-    Effect.andThen(send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: by.map(String) }), barrier)
+  return (ids, by, likes) =>
+    Effect.andThen(
+      send(bus, { _tag: "PostChanged", postIds: ids.map(String), by: by.map(String), ...likes && { likes } }),
+      barrier
+    )
 }
 
 /** Announces an edit or a deletion. `parents` are posts whose counters changed with it. */

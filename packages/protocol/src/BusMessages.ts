@@ -10,11 +10,17 @@ import * as Tolerant from "./Tolerant.ts"
  * Posts were edited or deleted, or their counters changed. Cached renderings of them are stale. If `event` is set, it
  * happened to the first post, and open streams of lists must show it. `by` has the accounts whose likes, reposts,
  * bookmarks or votes changed with it. Processes of older versions leave it out: then it may be anybody.
+ *
+ * `likes` comes from a commit of likes that began after `since`, in milliseconds since 1970. `counts` has an entry for each
+ * post: its number of likes if nothing else changed and no like was taken back, otherwise null.
  */
 export const PostChanged = Schema.Struct({
   _tag: Schema.tag("PostChanged"),
   postIds: Schema.Array(Schema.String),
   by: Schema.optionalKey(Schema.Array(Schema.String)),
+  likes: Schema.optionalKey(
+    Schema.Struct({ since: Schema.Number, counts: Schema.Array(Schema.NullOr(Schema.Number)) })
+  ),
   event: Schema.optionalKey(Schema.Struct({ kind: Schema.Literals(["edit", "delete"]), accountId: Schema.String }))
     // An event of an unknown kind is left out. The posts are stale all the same.
     .pipe(Schema.catchDecoding(() => Effect.succeedNone))

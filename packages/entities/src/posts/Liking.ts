@@ -37,6 +37,12 @@ const outcomeOf = (one: Admitted, state: Liked["state"]): Liked | "gone" => {
   return counters === undefined ? "gone" : { counters, state, post: needsPost(one) ? copy?.post : undefined }
 }
 
+/** Returns the likes of each post of a commit, or null unless that number is all that changed, and has not fallen. */
+const risenLikes = (batch: ReadonlyArray<Admitted>, { posts }: CommittedLikes): ReadonlyArray<number | null> => {
+  const unliked = new Set(batch.filter(({ like }) => !like.liked).map(({ like }) => like.postId))
+  return Array.from(posts, ([id, { hasReactions, likes }]) => hasReactions === true || unliked.has(id) ? null : likes)
+}
+
 export const make = (
   runner: Needs,
   owners: PostOwners.PostOwners
@@ -49,10 +55,14 @@ export const make = (
       runner.runFork(NotificationDelivery.deliverMany(runner, announced.outboxId, announced.notifications))
     }
     const commit = Effect.fnUntraced(function*(batch: ReadonlyArray<Admitted>) {
+      const since = Date.now()
       const committed = yield* posts.commitLikes(batch.map(({ like }) => like))
       for (const { owner } of batch) PostOwners.setCounters(owner, committed.posts.get(owner.id))
       const accounts = new Set(batch.map(({ like }) => like.account))
-      yield* runner.interacted([...committed.posts.keys()], [...accounts])
+      yield* runner.interacted([...committed.posts.keys()], [...accounts], {
+        since,
+        counts: risenLikes(batch, committed)
+      })
       deliver(committed)
       const lacking = new Set(batch.filter((one) => needsPost(one) && !one.owner.copy).map(({ owner }) => owner))
       if (lacking.size > 0) {

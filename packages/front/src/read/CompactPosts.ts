@@ -112,12 +112,23 @@ export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedP
   ) {
     return rendered
   }
-  const packed = PostBytes.pack(rendered.post, rendered.username)
-  if (packed === undefined) return rendered
-  const { groupNo, head, id } = rendered
+  return packedOf(rendered, rendered.post, rendered.head) ?? rendered
+}
+
+const packedOf = ({ groupNo, id, username }: StatusJson.RenderedPost, post: Post, head: string) => {
+  const packed = PostBytes.pack(post, username)
+  if (packed === undefined) return undefined
   return groupNo === undefined
     ? new CompactPost(id, joined(packed, head), packed.length)
     : new CompactGroupPost(id, joined(packed, head), packed.length, groupNo)
+}
+
+/** Returns the rendering of `post`, which differs from that of `rendered` only in its number of likes. */
+export const withLikes = (rendered: StatusJson.RenderedPost, post: Post): StatusJson.RenderedPost | undefined => {
+  const head = StatusJson.headWithLikes(rendered.head, post.likes)
+  return rendered instanceof CompactPost
+    ? packedOf(rendered, post, head)
+    : { ...rendered, post, head, hasInteractions: StatusJson.hasInteractions(post) }
 }
 
 /** Reused memory, large enough for nearly all posts. */

@@ -14,6 +14,7 @@ import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import * as CachedLikes from "../cache/CachedLikes.ts"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
@@ -64,6 +65,9 @@ export interface Hydration {
     nos: ReadonlyArray<number>
   ) => Effect.Effect<ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>, StoreError>
   readonly dropPost: (id: bigint) => void
+  /** Updates the likes of a cached post, or drops it. */
+  readonly likesRose: CachedLikes.CachedLikes["rose"]
+  readonly dropPostUnlessEqual: CachedLikes.CachedLikes["dropUnlessEqual"]
   readonly dropAccount: (id: bigint) => void
   /** Drops an account by its local number. */
   readonly dropAccountNo: (no: number) => void
@@ -172,7 +176,9 @@ export const make = (
     const postCaches: Array<Cache<bigint, StatusJson.RenderedPost>> = []
     const makeCache = (source: RemotePosts.PostSource) =>
       Effect.tap(makePosts(source, accounts, addresses, limits), (made) => Effect.sync(() => postCaches.push(made)))
-    const posts = yield* remotePosts.addTo(yield* makeCache(ownPosts(stores.posts)), makeCache)
+    const own = yield* makeCache(ownPosts(stores.posts))
+    const posts = yield* remotePosts.addTo(own, makeCache)
+    const likes = CachedLikes.make(own, posts, remotePosts.isRemote)
     const withAuthors = (outer: ReadonlyArray<StatusJson.RenderedPost | undefined>, inner: Targets) => {
       const nos: Array<number> = []
       for (const rendered of inner.values()) addAccountsOf(rendered, nos)
@@ -213,7 +219,9 @@ export const make = (
       accounts: accounts.all,
       fillAccountsDuring: accounts.fillAccountsDuring,
       isUnavailable: posts.unavailablePosts.has,
-      dropPost: posts.invalidate,
+      dropPost: likes.drop,
+      likesRose: likes.rose,
+      dropPostUnlessEqual: likes.dropUnlessEqual,
       dropAccountNo: accounts.invalidate,
       published: (post) => accounts.change(post.authorNo, (account) => RenderedAccounts.afterPost(account, post)),
       dropAccount: accounts.invalidateId,
@@ -225,7 +233,7 @@ export const make = (
         dropFrom<number, RenderedAccounts.RenderedAccount>(accounts, ({ json, row }) => has(json) && row.no)
       },
       clear: () => {
-        posts.clear()
+        likes.clear()
         accounts.clear()
       },
       revalidatePosts: posts.revalidate

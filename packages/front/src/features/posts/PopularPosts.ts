@@ -23,7 +23,7 @@ export interface PopularPosts {
 }
 
 /**
- * How long a post is cached, in milliseconds. Every like and vote changes the post and drops it from the other caches,
+ * How long a post is cached, in milliseconds. Every vote, reaction and reply drops the post from the other caches,
  * so a popular post would be read again for each of them. The old copy only serves to check visibility, which hardly
  * ever changes. The answer is checked again.
  */

@@ -65,7 +65,13 @@ export const removed = (deps: Needs, post: Post): void => {
   deps.hydration.dropAccountNo(post.authorNo)
 }
 
-/** A like was set or taken back, or a vote was cast. */
+/** The actor's message has usually updated the cached post by now. `post` is the actor's answer. */
+export const liked = (deps: Needs, me: Account, post: Post): void => {
+  deps.hydration.dropPostUnlessEqual(post)
+  deps.interactions.drop(me.id)
+}
+
+/** A like was taken back, or a vote was cast. */
 export const interacted = (deps: Needs, me: Account, id: PostId): void => {
   deps.hydration.dropPost(id)
   deps.interactions.drop(me.id)
@@ -96,8 +102,12 @@ export const listener = ({ hydration, interactions }: Needs): Invalidations.List
     hydration.revalidatePosts()
     interactions.clear()
   },
-  PostChanged: ({ by, postIds }) => {
-    for (const id of postIds) hydration.dropPost(BigInt(id))
+  PostChanged: ({ by, likes, postIds }) => {
+    postIds.forEach((id, i) => {
+      const count = likes?.counts[i] ?? null
+      if (count === null) hydration.dropPost(BigInt(id))
+      else hydration.likesRose(BigInt(id), count, likes!.since)
+    })
     if (by === undefined) interactions.clear()
     else for (const account of by) interactions.drop(BigInt(account))
   },

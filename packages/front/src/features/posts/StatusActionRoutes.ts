@@ -33,7 +33,8 @@ const decodeReblog = Input.decoder(Schema.Struct({
 
 /** Answers with the post as it is after a like. */
 const likedAnswer = (deps: Needs, me: Account, before: Hydrated, { post, state }: LikedPost) => {
-  PostChanges.interacted(deps, me, post.id)
+  if (state?.liked === true) PostChanges.liked(deps, me, post)
+  else PostChanges.interacted(deps, me, post.id)
   // The committed state lacks the emoji.
   const committed = state && !post.reactions ? new Map([[post.id, { ...emptyState, ...state }]]) : undefined
   return deps.hydration.fromPost(post, before).pipe(

@@ -144,6 +144,8 @@ interface Named {
   readonly optional: object | undefined
 }
 
+const likesKey = `,"favourites_count":`
+
 /** Constant parts of the JSON, in order. */
 const pieces = {
   id: Buffer.from(`{"id":"`),
@@ -157,7 +159,7 @@ const pieces = {
   ofUri: Buffer.from("/statuses/"),
   replies: Buffer.from(`","replies_count":`),
   reposts: Buffer.from(`,"reblogs_count":`),
-  likes: Buffer.from(`,"favourites_count":`),
+  likes: Buffer.from(likesKey),
   quotes: Buffer.from(`,"quotes_count":`),
   editedAt: Buffer.from(`,"edited_at":`),
   content: Buffer.from(`,"content":`),
@@ -239,6 +241,12 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   if (named.optional !== undefined) JsonBytes.json(`,${JSON.stringify(named.optional).slice(1, -1)}`)
   JsonBytes.bytes(pieces.account)
   return JsonBytes.finish()
+}
+
+/** Replaces the number of likes in a head. No text can contain its key, since quotation marks are escaped there. */
+export const headWithLikes = (head: string, likes: number): string => {
+  const from = head.indexOf(likesKey) + likesKey.length
+  return `${head.slice(0, from)}${likes}${head.slice(head.indexOf(",", from))}`
 }
 
 /** `application`, which only the author sees, must follow the viewer state. `poll` has one place in all tails. */
