@@ -60,6 +60,10 @@ const rateLimits: Setting<RequestLimits.RequestLimits> = {
 
 const limiting = {
   rateLimits,
+  concurrencyLimits: boolean("CONCURRENCY_LIMITS", {
+    fallback: true,
+    doc: "Whether a client's connections and concurrent requests are limited"
+  }),
   rateLimitExempt: list("RATE_LIMIT_EXEMPT", (item) => isNetwork(item) || isAccount(item), {
     countMax: 256,
     allowed: "at most 256 IP addresses, networks such as 10.0.0.0/8, usernames and account ids, separated by commas",

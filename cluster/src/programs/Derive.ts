@@ -175,9 +175,9 @@ const mailOf = (configuration: Configuration): FrontSettings["mail"] => {
 export const videoWorkFolder = (configuration: Configuration): string =>
   resolve(configuration.videoWorkFolder || tmpdir())
 
-/** `RATE_LIMITS=off` lifts these too. The limits of the whole front, and those of bytes, still bound its memory. */
-const clientLimits = ({ rateLimits }: Configuration) =>
-  Object.values(rateLimits).some((allowance) => allowance !== undefined) ? {} : {
+/** Without these, the limits of the whole front, and those of bytes, still bound its memory. */
+const clientLimits = ({ concurrencyLimits }: Configuration) =>
+  concurrencyLimits ? {} : {
     connectionsPerAddressMax: Infinity,
     newConnectionsPerAddressMax: Infinity,
     requestsPerAddressMax: Infinity,

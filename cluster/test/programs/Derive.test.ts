@@ -3,9 +3,9 @@ import * as Load from "@rookery/config/internal/Load"
 import { ConfigProvider, Effect } from "effect"
 import * as Derive from "../../src/programs/Derive.ts"
 
-const limitsWith = (RATE_LIMITS: string) =>
+const limitsWith = (env: Record<string, string>) =>
   Effect.map(
-    Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromEnv({ env: { RATE_LIMITS } }))),
+    Effect.provide(Load.load, ConfigProvider.layer(ConfigProvider.fromEnv({ env }))),
     (loaded) => {
       const { limits } = Derive.front(loaded, "front")
       return [
@@ -17,8 +17,8 @@ const limitsWith = (RATE_LIMITS: string) =>
     }
   )
 
-it.effect("RATE_LIMITS=off also lifts the limits of a client's connections and concurrent requests", () =>
+it.effect("only CONCURRENCY_LIMITS lifts the limits of a client's connections and concurrent requests", () =>
   Effect.gen(function*() {
-    assert.deepStrictEqual(yield* limitsWith("write=off"), [1_000, 200, 128, 32])
-    assert.deepStrictEqual(yield* limitsWith("off"), [Infinity, Infinity, Infinity, Infinity])
+    assert.deepStrictEqual(yield* limitsWith({ RATE_LIMITS: "off" }), [1_000, 200, 128, 32])
+    assert.deepStrictEqual(yield* limitsWith({ CONCURRENCY_LIMITS: "false" }), [Infinity, Infinity, Infinity, Infinity])
   }))
