@@ -34,6 +34,8 @@ export const features = {
   replyRules: 2,
   /** Merges into the custom fields of posts, and replicates those of accounts. */
   customFields: 2,
+  /** Reads the rankings of "For you" from their unlogged table, and the seen posts from their parts. */
+  unloggedRankings: 2,
   /** Passes on the emoji of a like, to runners and to other datacenters. */
   reactions: 2,
   /** Takes the keys and creates the accounts of an app that spreads them over cells. */

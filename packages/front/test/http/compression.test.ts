@@ -28,9 +28,11 @@ const decoded = (encoding: keyof typeof decoders, bytes: Uint8Array): string => 
 /** Unlike `fetch`, it sends only these headers, and returns the bytes as they came. */
 const raw = ({ base }: Client, path: string, sent: IncomingHttpHeaders, method = "GET") =>
   Effect.callback<{ status: number; headers: IncomingHttpHeaders; bytes: Buffer }>((resume) => {
-    request(base + path, { method, headers: sent }, async (answer) => {
-      const bytes = Buffer.concat(await answer.toArray())
-      resume(Effect.succeed({ status: answer.statusCode!, headers: answer.headers, bytes }))
+    request(base + path, { method, headers: sent }, (answer) => {
+      const { headers, statusCode } = answer
+      resume(
+        Effect.promise(async () => ({ status: statusCode!, headers, bytes: Buffer.concat(await answer.toArray()) }))
+      )
     }).on("error", (error) => resume(Effect.die(error))).end()
   })
 

@@ -38,10 +38,10 @@ export const allTables = `SELECT oid, relname FROM pg_class WHERE ${
 
 /**
  * Leaves out Effect's list of running processes, the unfinished copy of a month that is being archived, and the note
- * that a backup of this database exists.
+ * that a backup of this database exists. Unlogged tables may be lost at any time, and a replica cannot read them.
  */
-const dataTables =
-  `${allTables} AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup)$'`
+const dataTables = `${allTables} AND relpersistence = 'p'
+  AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup)$'`
 
 export interface Table {
   readonly name: string

@@ -91,6 +91,7 @@ import reactions from "./migrations/0115_reactions.ts"
 import filesStayOff from "./migrations/0116_files_stay_off.ts"
 import appFields from "./migrations/0117_app_fields.ts"
 import shortConditions from "./migrations/0118_short_conditions.ts"
+import forYouLessWal from "./migrations/0119_for_you_less_wal.ts"
 import { ensurePartitions, schemaLock } from "./Partitions.ts"
 
 const migrations = {
@@ -183,7 +184,8 @@ const migrations = {
   "0115_reactions": reactions,
   "0116_files_stay_off": filesStayOff,
   "0117_app_fields": appFields,
-  "0118_short_conditions": shortConditions
+  "0118_short_conditions": shortConditions,
+  "0119_for_you_less_wal": forYouLessWal
 }
 
 const table = "rookery_migrations"

@@ -581,11 +581,20 @@ CREATE TABLE for_you_lists (
   account bigint NOT NULL,
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
   created_at timestamp with time zone DEFAULT now() NOT NULL,
-  entries text NOT NULL
+  entries text NOT NULL,
+  placed bigint[]
 ) WITH (toast_tuple_target=8160);
 ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_lists ADD CONSTRAINT for_you_lists_pkey PRIMARY KEY (account, id);
 CREATE INDEX for_you_lists_age ON for_you_lists USING btree (created_at);
+
+CREATE UNLOGGED TABLE for_you_rankings (
+  account bigint NOT NULL,
+  id bigint NOT NULL,
+  entries text NOT NULL
+) WITH (toast_tuple_target=8160);
+ALTER TABLE for_you_rankings ADD CONSTRAINT for_you_rankings_account_id_fkey FOREIGN KEY (account, id) REFERENCES for_you_lists(account, id) ON DELETE CASCADE;
+ALTER TABLE for_you_rankings ADD CONSTRAINT for_you_rankings_pkey PRIMARY KEY (account, id);
 
 CREATE TABLE for_you_seen (
   account bigint NOT NULL,
@@ -593,6 +602,14 @@ CREATE TABLE for_you_seen (
 );
 ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_seen ADD CONSTRAINT for_you_seen_pkey PRIMARY KEY (account);
+
+CREATE TABLE for_you_seen_parts (
+  account bigint NOT NULL,
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  post_ids bigint[] NOT NULL
+) WITH (fillfactor=70);
+ALTER TABLE for_you_seen_parts ADD CONSTRAINT for_you_seen_parts_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE for_you_seen_parts ADD CONSTRAINT for_you_seen_parts_pkey PRIMARY KEY (account, id);
 
 CREATE TABLE for_you_tuning (
   one boolean DEFAULT true NOT NULL,

@@ -9,6 +9,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { int4s, int8s, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { isOpen, isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
+import { allHereSql } from "../releases/FeatureLevelStore.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import { communityPosts } from "../trends/TrendStore.ts"
 import * as TuningSql from "./TuningSql.ts"
@@ -59,7 +60,15 @@ export interface StoredList {
   readonly id: bigint
   /** The front decides the format. */
   readonly entries: string
+  /**
+   * The posts that have their places, in order. A list that has them keeps its entries out of the WAL. After a crash, a
+   * failover or a restore of Postgres, they are {@link lostEntries}.
+   */
+  readonly placed?: ReadonlyArray<bigint> | null
 }
+
+/** Earlier versions take this for an empty list. */
+export const lostEntries = "[]"
 
 /** `newest` reads this many posts, and returns at most that many. */
 const newestRead = 2_000
@@ -92,7 +101,10 @@ const choicesOf = ({ languages, less, strangers }: ChoicesRow): Choices => ({
 })
 
 const history = (sql: SqlClient.SqlClient, reader: AccountId) => sql<History>`
-  SELECT coalesce((SELECT post_ids FROM for_you_seen WHERE account = ${reader}), '{}') AS seen,
+  SELECT (
+      ARRAY(SELECT unnest(post_ids) FROM (SELECT post_ids FROM for_you_seen_parts WHERE account = ${reader} ORDER BY id DESC) p)
+        || (SELECT post_ids FROM for_you_seen WHERE account = ${reader})
+    )[:${seenMax}::int] AS seen,
     ARRAY(SELECT post_id FROM likes WHERE account = ${reader} ORDER BY id DESC LIMIT ${likedMax}) AS liked`
 
 const start = (sql: SqlClient.SqlClient, reader: AccountId, no: number) =>
@@ -133,27 +145,48 @@ const addShowLess = (sql: SqlClient.SqlClient, reader: AccountId, { author, post
     trim(sql, "for_you_less", reader, Controls.showLessMax)
   )
 
-const markSeen = (sql: SqlClient.SqlClient, reader: AccountId, postIds: ReadonlyArray<bigint>) => sql`
-  INSERT INTO for_you_seen AS s (account, post_ids) VALUES (${reader}, ${int8s(postIds)})
-  ON CONFLICT (account) DO UPDATE SET post_ids = excluded.post_ids || ARRAY(
-    SELECT id FROM unnest(s.post_ids) id WHERE id >= ${idBefore(postAgeMillisMax)} AND id <> ALL(excluded.post_ids)
-    LIMIT ${seenMax - postIds.length})`
+const marking = (sql: SqlClient.SqlClient, reader: AccountId, postIds: ReadonlyArray<bigint>) =>
+  sql`for_you_mark_seen(${reader}, ${int8s(postIds)}, ${idBefore(postAgeMillisMax)}, ${seenMax}::int)`
 
-const addList = (sql: SqlClient.SqlClient, reader: AccountId, entries: string, seen: ReadonlyArray<bigint>) =>
+type Ids = ReadonlyArray<bigint>
+
+const addList = (sql: SqlClient.SqlClient, reader: AccountId, entries: string, seen: Ids, placed: Ids) =>
   Effect.map(
     sql<{ id: bigint }>`
-      WITH marked AS (${seen.length === 0 ? sql`SELECT` : markSeen(sql, reader, seen)}), trimmed AS (${
-        trim(sql, "for_you_lists", reader, listsMax - 1)
-      })
-      INSERT INTO for_you_lists (account, entries) VALUES (${reader}, ${entries}) RETURNING id`,
+      WITH given AS MATERIALIZED (
+        SELECT ${entries}::text AS entries, ${placed.length > 0} AND ${
+          allHereSql(sql, "unloggedRankings")
+        } AS is_unlogged
+      ), trimmed AS (${trim(sql, "for_you_lists", reader, listsMax - 1)}), list AS (
+        INSERT INTO for_you_lists (account, entries, placed)
+        SELECT ${reader}::bigint, CASE WHEN is_unlogged THEN ${lostEntries} ELSE entries END,
+          CASE WHEN is_unlogged THEN ${int8s(placed)} END
+        FROM given RETURNING account, id
+      ), ranked AS (INSERT INTO for_you_rankings SELECT account, id, entries FROM list, given WHERE is_unlogged)
+      SELECT id FROM list${seen.length === 0 ? sql`` : sql`, ${marking(sql, reader, seen)}`}`,
     ([row]) => row!.id
   )
 
 const lists = (sql: SqlClient.SqlClient, reader: AccountId, id: bigint | undefined) => sql<StoredList>`
-  SELECT id, entries FROM for_you_lists WHERE account = ${reader} AND id BETWEEN ${id ?? 0n} AND ${
-    id ?? Snowflake.idMax
-  }
-  ORDER BY id DESC`
+  SELECT id, coalesce(r.entries, l.entries) AS entries, l.placed
+  FROM for_you_lists l LEFT JOIN for_you_rankings r USING (account, id)
+  WHERE account = ${reader} AND id BETWEEN ${id ?? 0n} AND ${id ?? Snowflake.idMax} ORDER BY id DESC`
+
+const replaceList = (sql: SqlClient.SqlClient, reader: AccountId, list: StoredList, entries: string, placed: Ids) =>
+  (list.placed ?? null) === null
+    ? sql`
+      UPDATE for_you_lists SET entries = ${entries}
+      WHERE account = ${reader} AND id = ${list.id} AND entries IN (${list.entries}, ${entries}) RETURNING 1`
+    : sql`
+      WITH ranked AS (
+        INSERT INTO for_you_rankings AS r
+        SELECT account, id, ${entries} FROM for_you_lists WHERE account = ${reader} AND id = ${list.id} FOR NO KEY UPDATE
+        ON CONFLICT (account, id) DO UPDATE SET entries = excluded.entries
+        WHERE r.entries IN (${list.entries}, excluded.entries) RETURNING account, id
+      )
+      UPDATE for_you_lists l SET placed = ${
+        int8s(placed)
+      } FROM ranked r WHERE (l.account, l.id) = (r.account, r.id) RETURNING 1`
 
 const newest = (sql: SqlClient.SqlClient, newAccountMillis: number, share: Share.Share) => sql<{ id: bigint }>`
   SELECT id FROM (
@@ -235,19 +268,14 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
           postId ?? Snowflake.idMax
         }`),
     /** Stores a list, marks its first page as seen, and returns the list's id. */
-    addList: (reader: AccountId, entries: string, seen: ReadonlyArray<bigint>): Sql<bigint> =>
-      addList(sql, reader, entries, seen),
+    addList: (reader: AccountId, entries: string, seen: Ids, placed: Ids = []): Sql<bigint> =>
+      addList(sql, reader, entries, seen, placed),
     /** Returns one list, or all. Newest first. */
     lists: (reader: AccountId, id?: bigint): Sql<ReadonlyArray<StoredList>> => lists(sql, reader, id),
     /** Returns false if the list has changed since it was read. */
-    replaceList: (reader: AccountId, list: StoredList, entries: string): Sql<boolean> =>
-      Effect.map(
-        sql`
-          UPDATE for_you_lists SET entries = ${entries}
-          WHERE account = ${reader} AND id = ${list.id} AND entries IN (${list.entries}, ${entries}) RETURNING 1`,
-        (rows) => rows.length > 0
-      ),
-    markSeen: (reader: AccountId, postIds: ReadonlyArray<bigint>) => Effect.asVoid(markSeen(sql, reader, postIds)),
+    replaceList: (reader: AccountId, list: StoredList, entries: string, placed?: Ids): Sql<boolean> =>
+      Effect.map(replaceList(sql, reader, list, entries, placed ?? list.placed ?? []), (rows) => rows.length > 0),
+    markSeen: (reader: AccountId, postIds: Ids) => Effect.asVoid(sql`SELECT FROM ${marking(sql, reader, postIds)}`),
     /** Leaves out the pairs of accounts that are suspended or hide their follows. */
     engagers: (pairs: Pairs): Sql<ReadonlyArray<Engager>> => engagers(sql, pairs),
     areRelatedPostsTied: TuningSql.areRelatedPostsTied(sql),

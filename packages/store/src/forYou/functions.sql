@@ -60,3 +60,33 @@ AS $function$
     RETURN NULL;
   END $function$;
 CREATE TRIGGER engagement_unliked AFTER DELETE ON likes FOR EACH ROW EXECUTE FUNCTION engagement_unliked();
+
+-- Adds posts to those that a reader has seen. They are kept in parts, so that a write changes only the newest one. A new
+-- part deletes those that have only posts below the id `oldest`, or are not needed for the latest `most` posts.
+CREATE FUNCTION for_you_mark_seen(reader bigint, marked bigint[], oldest bigint, most integer)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  part_size CONSTANT integer := 100;
+  added bigint[];
+BEGIN
+  IF NOT processes_have_level(2) THEN
+    INSERT INTO for_you_seen AS s (account, post_ids) VALUES (reader, marked)
+    ON CONFLICT (account) DO UPDATE SET post_ids = marked || ARRAY(
+      SELECT id FROM unnest(s.post_ids) id WHERE id >= oldest AND id <> ALL(marked) LIMIT most - cardinality(marked));
+    RETURN;
+  END IF;
+  added := ARRAY(
+    SELECT post FROM unnest(marked) post
+    WHERE post NOT IN (SELECT unnest(post_ids) FROM for_you_seen_parts WHERE account = reader));
+  IF added = '{}' THEN RETURN; END IF;
+  UPDATE for_you_seen_parts SET post_ids = added || post_ids
+  WHERE account = reader AND id = (SELECT max(id) FROM for_you_seen_parts WHERE account = reader)
+    AND cardinality(post_ids) < part_size;
+  IF FOUND THEN RETURN; END IF;
+  DELETE FROM for_you_seen WHERE account = reader AND oldest > ALL(post_ids);
+  DELETE FROM for_you_seen_parts WHERE account = reader AND (oldest > ALL(post_ids) OR id <= (
+    SELECT id FROM for_you_seen_parts WHERE account = reader ORDER BY id DESC OFFSET most / part_size LIMIT 1));
+  INSERT INTO for_you_seen_parts (account, post_ids) VALUES (reader, added);
+END $function$;

@@ -79,6 +79,25 @@ export const decode = (text: string): ReadonlyArray<Entry> =>
     thread: BigInt(thread ?? id)
   }))
 
+export const placedIds = (entries: ReadonlyArray<Entry>): ReadonlyArray<bigint> =>
+  entries.flatMap(({ id, state }) => state === "placed" ? [id] : [])
+
+/** Keeps the place of a post of which nothing else is known any more. Without a source, no page shows it. */
+export const placeholder = (id: bigint): Entry => ({
+  id,
+  signals: {},
+  factor: 1,
+  followee: 0,
+  kind: 0,
+  state: "placed",
+  isEarlier: false,
+  isStranger: false,
+  author: 0,
+  thread: id
+})
+
+export const isPlaceholder = ({ signals }: Entry): boolean => Object.keys(signals).length === 0
+
 /** An entry with only the sources that the reader may know now. */
 export interface Revealed extends Entry {
   readonly item: Hydrated

@@ -42,7 +42,8 @@ export const explain = (
     if (refusal !== undefined) return absent(refusal)
     if ((yield* Reader.admitted(deps, reader, [id])).length === 0) return absent("hidden")
     const lists = yield* deps.forYou.lists(reader.me.id)
-    const listed = lists.flatMap(({ entries }) => Entries.decode(entries)).find((entry) => entry.id === id)
+    const listed = lists.flatMap(({ entries }) => Entries.decode(entries))
+      .find((entry) => entry.id === id && !Entries.isPlaceholder(entry))
     let entry = listed
     if (entry === undefined) {
       if (Reader.ageOf(reader, id) > Score.postAgeMillisMax) return absent("too_old")

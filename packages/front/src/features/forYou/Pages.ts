@@ -6,6 +6,7 @@ import * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { decodeIds, encodeIds } from "@rookery/protocol/internal/Recommendations"
+import { lostEntries, type StoredList } from "@rookery/store/internal/forYou/ForYouStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -112,9 +113,19 @@ const personalPage = Effect.fnUntraced(function*(deps: Needs, reader: Reader.Rea
     ),
     rankMillisMax
   )
-  return page?.pageOf(
-    page.isEmpty ? 0n : yield* deps.forYou.addList(reader.me.id, Entries.encode(page.entries), page.seen)
-  )
+  if (page === undefined || page.isEmpty) return page?.pageOf(0n)
+  const { entries, pageOf, seen } = page
+  return pageOf(yield* deps.forYou.addList(reader.me.id, Entries.encode(entries), seen, Entries.placedIds(entries)))
+})
+
+/** Continues a list whose entries Postgres has lost, with a new search that leaves out the posts before `offset`. */
+const rankAgain = Effect.fnUntraced(function*(deps: Needs, reader: Reader.Reader, list: StoredList, offset: number) {
+  const before = (list.placed ?? []).slice(0, offset)
+  const places = before.map(Entries.placeholder)
+  if (before.length >= Pipeline.listMax) return places
+  const found = yield* Sources.find(deps, reader)
+  if (found === undefined) return yield* Effect.fail(unavailable())
+  return [...places, ...found.all.filter(({ id }) => !before.includes(id))]
 })
 
 /** Undefined if another request has placed entries of the list meanwhile. */
@@ -123,12 +134,14 @@ const laterPage = Effect.fnUntraced(
     const [list] = yield* deps.forYou.lists(reader.me.id, listId)
     if (list === undefined) return yield* Effect.fail(listGone)
     // A front of release 0.3 may have sent entries that had no place yet.
-    const known = Entries.decode(list.entries)
-      .map((entry, at): Entries.Entry => at < offset ? Object.assign(entry, { state: "placed" }) : entry)
+    const known = list.entries === lostEntries
+      ? yield* rankAgain(deps, reader, list, offset)
+      : Entries.decode(list.entries)
+        .map((entry, at): Entries.Entry => at < offset ? Object.assign(entry, { state: "placed" }) : entry)
     const { entries, pageOf, seen } = yield* cut(deps, reader, known, offset, wanted)
-    if (entries !== known && !(yield* deps.forYou.replaceList(reader.me.id, list, Entries.encode(entries)))) {
-      return undefined
-    }
+    const isStored = entries === known ||
+      (yield* deps.forYou.replaceList(reader.me.id, list, Entries.encode(entries), Entries.placedIds(entries)))
+    if (!isStored) return undefined
     if (seen.length > 0) yield* deps.forYou.markSeen(reader.me.id, seen)
     return pageOf(list.id)
   }

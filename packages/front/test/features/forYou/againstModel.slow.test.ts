@@ -99,7 +99,7 @@ it.live("For you never has a post that the model hides, and names only followees
       const read = Effect.fnUntraced(function*(reader: Someone) {
         const me = BigInt(reader.id)
         const list = random.chance(0.6) ? lists.get(reader) : undefined
-        if (list?.next === undefined) yield* sql`DELETE FROM for_you_seen WHERE account = ${me}`
+        if (list?.next === undefined) yield* sql`DELETE FROM for_you_seen_parts WHERE account = ${me}`
         const { body, headers } = yield* list?.next === undefined
           ? firstPage(client, reader, random.pick([3, 40]))
           : client.call("GET", list.next.replace("limit=3", "limit=40"), { token: reader.token })
