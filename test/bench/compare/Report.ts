@@ -12,7 +12,7 @@ const percentMax = 5
 
 export const totalOf = ({ micros }: Costs): number => Object.values(micros).reduce((sum, one) => sum + one, 0)
 
-const median = (values: ReadonlyArray<number>): number => {
+export const median = (values: ReadonlyArray<number>): number => {
   const sorted = [...values].sort((a, b) => a - b)
   const middle = sorted.length >> 1
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2

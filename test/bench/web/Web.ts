@@ -1,6 +1,6 @@
 /**
- * Measures the web app in a real browser: Lighthouse's scores of a public post, and the memory of a tab after a long
- * scroll.
+ * Measures the web app in a real browser: the first post on a slow network, Lighthouse's scores of a public post, and
+ * the memory of a tab after a long scroll.
  */
 import { requireServer } from "@rookery/cluster/internal/servers/Debian"
 import { Effect } from "effect"
@@ -9,7 +9,8 @@ import * as Program from "../../cluster/Program.ts"
 import { logIn, startBrowser } from "../../web/Browser.ts"
 import { seed, type Seeded } from "../../web/Seed.ts"
 import { say } from "../cluster/BenchCluster.ts"
-import { type Bench, type BenchOptions, type Report, whole } from "../harness/Bench.ts"
+import { type Bench, type BenchOptions, partsOf, type Report, whole } from "../harness/Bench.ts"
+import * as FirstPost from "./FirstPost.ts"
 import { type Audit, audit, categories } from "./Lighthouse.ts"
 
 const postsDefault = 5_000
@@ -105,7 +106,7 @@ const report = ({ failed, scores, scriptBytes }: Audit, heap: Awaited<ReturnType
   data: { scores, failed, scriptBytes, heap }
 })
 
-const measure = Effect.fnUntraced(function*(options: BenchOptions) {
+const measureApp = Effect.fnUntraced(function*(options: BenchOptions) {
   const posts = whole(options, "posts", postsDefault)
   const one = yield* Program.start("one", [], { DATA_DIR: yield* Program.folder, PORT: "0", RATE_LIMITS: "off" })
   const [, url] = yield* one.says(/is running at (http:\S+)/, 120_000)
@@ -119,11 +120,31 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   yield* say("scrolling through them")
   const browser = yield* startBrowser
   return report(audited, yield* Effect.promise(() => measureMemory(browser, url!)))
+}, Effect.scoped)
+
+const parts = ["first-post", "app"] as const
+
+const measure = Effect.fnUntraced(function*(options: BenchOptions) {
+  const reports: Array<Report> = []
+  for (const part of partsOf(options, parts)) {
+    reports.push(yield* part === "app" ? measureApp(options) : FirstPost.measure(options))
+  }
+  return {
+    tables: reports.flatMap((one) => one.tables),
+    charts: [],
+    goals: reports.flatMap((one) => one.goals),
+    data: Object.assign({}, ...reports.map((one) => one.data))
+  } satisfies Report
 })
 
 export const web: Bench = {
   name: "web",
-  about: "the web app in Chromium: Lighthouse's scores of a public post, and memory after a long scroll",
-  options: { posts: `posts to scroll through (${postsDefault})` },
-  run: (options) => Effect.scoped(measure(options))
+  about: "the web app in Chromium: the first post on a slow network, Lighthouse's scores, memory after a long scroll",
+  options: {
+    parts: "first-post, or app: Lighthouse and memory (both)",
+    checkout: "folder of an earlier checkout, whose first post is measured too, in alternating runs",
+    loads: `loads of each page for the first post (${FirstPost.loadsDefault})`,
+    posts: `posts to scroll through (${postsDefault})`
+  },
+  run: measure
 }
