@@ -5,6 +5,15 @@
 import { defineConfig } from "vite"
 import { emojiPlugin } from "./src/emoji/EmojiPlugin.ts"
 
+/**
+ * Each group is one script with all that its modules import, except what the group before has. Otherwise every module
+ * that two pages share would be a request of its own. `src/browser.ts` says why there are two.
+ */
+const groups = [
+  { name: "browser", test: (id: string) => id.endsWith("/web/src/browser.ts") },
+  { name: "app", test: (id: string) => ["/shell/App.tsx", "/timelines/StartPage.tsx"].some((end) => id.endsWith(end)) }
+]
+
 export default defineConfig(({ command, isSsrBuild = false }) => ({
   base: "/",
   plugins: [emojiPlugin],
@@ -25,11 +34,12 @@ export default defineConfig(({ command, isSsrBuild = false }) => ({
     rolldownOptions: {
       input: isSsrBuild
         ? "src/server.tsx"
-        : { browser: "src/browser.tsx", boot: "src/boot.ts", worker: "src/offline/worker.ts" },
+        : { browser: "src/browser.ts", boot: "src/boot.ts", worker: "src/offline/worker.ts" },
       // A service worker controls only the folder that it comes from.
       output: {
         entryFileNames: ({ name }) =>
-          isSsrBuild ? "server.js" : name === "worker" ? "worker.js" : "assets/[name]-[hash].js"
+          isSsrBuild ? "server.js" : name === "worker" ? "worker.js" : "assets/[name]-[hash].js",
+        ...!isSsrBuild && { codeSplitting: { groups } }
       },
       // Then `boot.ts` needs no imports, and can run before the first paint.
       optimization: { inlineConst: { mode: "all", pass: 2 } }

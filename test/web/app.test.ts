@@ -134,6 +134,34 @@ describe("reading", () => {
     await close()
   })
 
+  it("begins before the app's code is there, asks for nothing twice, and misses no post until the stream opens", async () => {
+    const { close, page, problems } = await visitAs(site(), "omar", "/about", { viewport: { width: 390, height: 844 } })
+    await page.goto("about:blank")
+    // What the app does after seconds would come earlier or later, depending on the machine.
+    await page.addInitScript(`{
+      const set = setTimeout
+      setTimeout = (run, millis, ...more) => millis >= 2000 ? 0 : set(run, millis, ...more)
+    }`)
+    const asked: Array<string> = []
+    page.on("request", (request) => asked.push(request.url().slice(site().url.length)))
+    const held = Promise.withResolvers<void>()
+    await page.route("**/assets/app-*.js", (route) => held.promise.then(() => route.continue()))
+    const firstPage = "/api/v1/timelines/home?limit=40"
+    await Promise.all([page.waitForResponse(site().url + firstPage), page.goto("/", { waitUntil: "commit" })])
+    await arriveInHome(site(), "omar", [await write("lena", "While the app loads")])
+    const badges = ["notifications/unread_count", "conversations"].map((path) => page.waitForResponse(new RegExp(path)))
+    held.resolve()
+    await Promise.all([page.getByRole("button", { name: "1 new post" }).waitFor(), ...badges])
+    await page.locator("main .post:visible").first().waitFor()
+
+    assert.lengthOf(asked.filter((address) => address.endsWith(".js")), 3, asked.join())
+    assert.deepStrictEqual(asked.filter((one, i) => one.startsWith("/api/") && asked.indexOf(one) < i), [])
+    const ofHome = asked.filter((address) => address.startsWith(firstPage)).map((address) => address.split("=", 2)[1])
+    assert.deepStrictEqual(ofHome, ["40", "40&since_id"])
+    assert.deepStrictEqual(problems, [])
+    await close()
+  })
+
   it("keeps no offline copy of a post that the server says is gone", async () => {
     const id = await write("lena", "A mistake")
     const { close, page } = await visit(site(), "/about", withWorker)

@@ -12,7 +12,7 @@ const root = join(import.meta.dirname, "..")
 /** Vite's own addresses start with this. It is no path of the front or of the app. */
 const base = "/_vite/"
 
-const assets: Assets = { boot: "/src/boot.ts", script: "/src/browser.tsx", styles: [], preloads: [], fonts: [] }
+const assets: Assets = { boot: "/src/boot.ts", script: "/src/browser.ts", styles: [], preloads: [], fonts: [] }
 
 const readerOf = (front: string): ReadPublic => async (address) => {
   const response = await fetch(front + address)
@@ -72,7 +72,7 @@ export const start = async (port: number, front: string): Promise<DevServer> => 
     logLevel: "warn",
     plugins: [react(), pagesPlugin(front)],
     // Otherwise Vite finds the libraries of each page only when it is opened, and then reloads it.
-    optimizeDeps: { entries: ["src/browser.tsx"] },
+    optimizeDeps: { entries: ["src/browser.ts"] },
     server: { host: "127.0.0.1", port, strictPort: true, proxy: { [`^(?!${base})`]: { target: front, ws: true } } }
   })
   await vite.listen()

@@ -17,10 +17,7 @@ const types: Readonly<Record<string, string>> = {
 
 /** Vite's list of the files that it made, by source file. */
 type Manifest = Readonly<
-  Record<
-    string,
-    { readonly file: string; readonly css?: ReadonlyArray<string>; readonly imports?: ReadonlyArray<string> }
-  >
+  Record<string, { readonly file: string; readonly name?: string; readonly css?: ReadonlyArray<string> }>
 >
 
 interface WebFile {
@@ -55,13 +52,14 @@ const makeFind = (files: ReadonlyMap<string, Uint8Array>) => (path: string, acce
 
 /** Returns the addresses of scripts and styles that every page needs. */
 const entriesOf = (manifest: Manifest) => {
-  const browser = manifest["src/browser.tsx"]!
-  const preloads = (browser.imports ?? []).map((name) => `/${manifest[name]!.file}`)
+  const browser = manifest["src/browser.ts"]!
+  // `vite.config.ts` gives this name.
+  const app = Object.values(manifest).find(({ name }) => name === "app")!
   return {
     boot: `/${manifest["src/boot.ts"]!.file}`,
     script: `/${browser.file}`,
     styles: (browser.css ?? []).map((file) => `/${file}`),
-    preloads
+    preloads: [`/${app.file}`]
   }
 }
 

@@ -2,9 +2,10 @@
  * Counts the characters of a text as people do, and as Mastodon does. The API checks the limits with it, and the web
  * app shows how many are left.
  */
+import { countCharacters, cut } from "./Characters.ts"
 import * as TextTokens from "./TextTokens.ts"
 
-const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" })
+export { cut }
 
 /** Every URL counts as this many characters, whatever its length. */
 export const charactersPerUrl = 23
@@ -55,20 +56,6 @@ const isSmall = (text: string, max: number, bytesMax: number, moreBytes = 0): bo
 /** Whether `text` has at most `max` characters as a person counts them, and no excessive size for that. */
 export const fits = (text: string, max: number): boolean =>
   isSmall(text, max, bytesMaxOfText(max)) && hasAtMost(text, max)
-
-/** Returns the first `max` characters as a person counts them. Unlike `slice`, it cuts no emoji or accent in two. */
-export const cut = (text: string, max: number): string => {
-  if (text.length <= max) return text
-  let characters = 0
-  for (const { index } of segmenter.segment(text)) if (++characters > max) return text.slice(0, index)
-  return text
-}
-
-const countCharacters = (text: string): number => {
-  let characters = 0
-  for (const _ of segmenter.segment(text)) characters++
-  return characters
-}
 
 const urlPlaceholder = "x".repeat(charactersPerUrl)
 

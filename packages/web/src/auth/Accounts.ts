@@ -97,8 +97,10 @@ export const remove = (id: string): void => {
 
 export const useAccounts = (): Stored => useSyncExternalStore(subscribe, current, () => none)
 
+const inUse = ({ accounts, current: id }: Stored): SignedIn | undefined => accounts.find((one) => one.id === id)
+
 /** Returns the account in use. Undefined if nobody is logged in. */
-export const useMe = (): SignedIn | undefined => {
-  const { accounts, current: id } = useAccounts()
-  return accounts.find((account) => account.id === id)
-}
+export const useMe = (): SignedIn | undefined => inUse(useAccounts())
+
+/** The same outside of components. */
+export const currentAccount = (): SignedIn | undefined => inUse(current())

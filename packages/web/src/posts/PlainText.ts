@@ -3,7 +3,7 @@
  * entities.
  */
 import { flattened } from "@rookery/domain/internal/formatting/FlatHtml"
-import * as TextLength from "@rookery/domain/internal/text/TextLength"
+import * as Characters from "@rookery/domain/internal/text/Characters"
 import { withoutQuoteLink } from "../quotes/Quoted.ts"
 
 const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" }
@@ -17,7 +17,7 @@ export const plainText = (html: string): string =>
 /** Returns the beginning of a text in one line. It ends at a word, with "…", if the text is longer than `lengthMax`. */
 export const excerpt = (html: string, lengthMax: number): string => {
   const text = plainText(html).replaceAll(/\s+/g, " ").trim()
-  const cut = TextLength.cut(text, lengthMax)
+  const cut = Characters.cut(text, lengthMax)
   if (cut === text) return text
   const end = cut.lastIndexOf(" ")
   return `${end > cut.length / 2 ? cut.slice(0, end) : cut}…`

@@ -18,6 +18,7 @@ import { Icon, type IconName } from "../parts/Icon.tsx"
 import { Logo } from "../parts/Logo.tsx"
 import { pathOfAccount } from "../posts/Addresses.ts"
 import { SearchBox } from "../search/SearchBox.tsx"
+import { useHasBegun } from "../streaming/useLive.ts"
 import { Trends } from "../trends/Trends.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords, type Words } from "../words/Words.ts"
@@ -95,6 +96,7 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
   const isShutOut = useIsShutOut()
   const logIn = useLogInPath()
   const { data: groups = [] } = useQuery({ ...myGroupsQuery(useApi()), enabled: me !== undefined })
+  const isLive = useHasBegun()
   const items = me === undefined ? visitorMenu(words, isShutOut, logIn) : memberMenu(words, me, groups.length > 0)
   return (
     <nav className="menu" aria-label={words.mainMenu}>
@@ -115,9 +117,9 @@ const Menu = ({ path }: { readonly path: string }): ReactNode => {
         >
           <Icon name={icon} />
           <span>{label}</span>
-          {target === notificationsPath && <UnreadNotifications />}
+          {isLive && target === notificationsPath && <UnreadNotifications />}
           {target === groupsPath && <UnreadGroups />}
-          {target === messagesPath && <UnreadChats />}
+          {isLive && target === messagesPath && <UnreadChats />}
         </a>
       ))}
       {me !== undefined && <StaffItem path={path} />}

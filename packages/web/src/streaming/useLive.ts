@@ -2,7 +2,7 @@
  * Receives new posts, edits, deletions, reactions, messages and notifications while the page is visible. All of them use one
  * connection.
  */
-import { type QueryClient, type QueryFilters, useQueryClient } from "@tanstack/react-query"
+import { type QueryClient, type QueryFilters, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { useEffect } from "react"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
@@ -14,7 +14,7 @@ import { reloadMessages } from "../conversations/Queries.ts"
 import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
-import { catchUp } from "../timelines/CatchUp.ts"
+import { catchUp, catchUpWithOpening } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
 import { addWaiting } from "../timelines/Waiting.ts"
 import { listen } from "./Stream.ts"
@@ -72,6 +72,17 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
   }
 }
 
+const begunKey = ["live"]
+
+/** After so long without a connection, the app reads without it. */
+const beginMillisMax = 2_000
+
+/**
+ * Whether the stream has begun, or is late. What it keeps current loads again when it begins, so a reader that can wait
+ * for this saves a request.
+ */
+export const useHasBegun = (): boolean => useQuery({ queryKey: begunKey, queryFn: skipToken }).data === true
+
 export const useLive = (token: string): void => {
   const queries = useQueryClient()
   useEffect(() => {
@@ -79,16 +90,25 @@ export const useLive = (token: string): void => {
     const api = makeApiWithoutCopies(token)
     let stop: (() => void) | undefined
     let hiddenAt = Infinity
-    const loadMissed = (): Promise<boolean> => {
+    const loadMissed = (hasJustOpened = false): Promise<boolean> => {
       reloadNotifications(queries)
       void reloadMessages(queries)
-      return catchUp(api, queries, home)
+      return hasJustOpened ? catchUpWithOpening(api, queries) : catchUp(api, queries, home)
+    }
+    const begin = (): void => void queries.setQueryData(begunKey, true)
+    const timer = setTimeout(begin, navigator.onLine && !document.hidden ? beginMillisMax : 0)
+    let isStart = navigator.onLine
+    const onOpen = (): Promise<boolean> => {
+      const loading = loadMissed(isStart)
+      isStart = false
+      begin()
+      return loading
     }
     const update = (): void => {
       stop?.()
       stop = document.hidden || !navigator.onLine
         ? undefined
-        : listen(token, loadMissed, (event) => receive(queries, event))
+        : listen(token, onOpen, (event) => receive(queries, event))
       // The reader may have used another device during a break.
       if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
       hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity
@@ -103,6 +123,7 @@ export const useLive = (token: string): void => {
     }
     return () => {
       stop?.()
+      clearTimeout(timer)
       ending.abort()
     }
   }, [queries, token])

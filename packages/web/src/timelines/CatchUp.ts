@@ -2,6 +2,7 @@
 import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { loadedPosts } from "../api/Cache.ts"
+import type { Cursor } from "../api/Pages.ts"
 import { home, pageSizeOf, readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
 import { groupOf } from "../groups/Group.ts"
 import { openingKey } from "./Opening.ts"
@@ -11,6 +12,13 @@ import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
 const whenOpened = (queries: QueryClient) =>
   Promise.allSettled([queries.getQueryCache().find({ queryKey: openingKey })?.promise ?? Promise.resolve()])
 
+const readNewest = async (api: Api, queries: QueryClient, name: TimelineName, cursor?: Cursor): Promise<boolean> => {
+  if (loadedPosts(queries, name) === undefined) return true
+  const page = await readTimeline(api, name, cursor).catch(() => undefined)
+  if (page !== undefined) addNewestPage(queries, name, page.items)
+  return page !== undefined
+}
+
 /**
  * Reads the newest page of a timeline that is loaded. The address has no cursor, so this also renews the copy that the
  * service worker keeps. Returns whether it worked.
@@ -18,10 +26,14 @@ const whenOpened = (queries: QueryClient) =>
 export const catchUp = async (api: Api, queries: QueryClient, name: TimelineName): Promise<boolean> => {
   // Home may be opening with posts from before this call.
   await whenOpened(queries)
-  if (loadedPosts(queries, name) === undefined) return true
-  const page = await readTimeline(api, name, undefined).catch(() => undefined)
-  if (page !== undefined) addNewestPage(queries, name, page.items)
-  return page !== undefined
+  return readNewest(api, queries, name)
+}
+
+/** The same for a home that has just opened. It asks only for newer posts, which mostly are none. */
+export const catchUpWithOpening = async (api: Api, queries: QueryClient): Promise<boolean> => {
+  await whenOpened(queries)
+  const id = queries.getQueryData<{ readonly newestLoaded: string | undefined }>(openingKey)?.newestLoaded
+  return readNewest(api, queries, home, id === undefined ? undefined : { since_id: id })
 }
 
 /**

@@ -50,12 +50,12 @@ const open = async (api: Api, queries: QueryClient, account: string) => {
   startWith(queries, home, below)
   addWaiting(queries, home, above, hasGap)
   queries.setQueryData(awayKey, missedDuringBreak({ items: above, hasGap }, account, place?.at ?? 0, Date.now()))
-  return { newestRead: place?.newestRead }
+  return { newestRead: place?.newestRead, newestLoaded: newest.items[0]?.id }
 }
 
 /**
  * Fills the home timeline, the waiting posts and the summary of a break. Its own result is the newest post that was
- * read before.
+ * read before, and the newest that home had.
  */
 export const openingQuery = (api: Api, account: string) =>
   queryOptions({ queryKey: openingKey, queryFn: ({ client }) => open(api, client, account), staleTime: Infinity })

@@ -1,18 +1,13 @@
-/** Shows the app in the reader's language: the chosen one, or else the first of the browser's that the app has. */
-import { firstKnown } from "@rookery/domain/internal/words/Languages"
+/** Shows the app in the reader's language. */
 import { type ReactNode, useEffect } from "react"
+import { preferredLanguage } from "../start/Translations.ts"
 import { languageKey } from "../StorageKeys.ts"
 import { withRegion } from "./Grammar.ts"
-import { type Language, languages, type Locale, LocaleContext } from "./Words.ts"
-
-const preferred = (): Language => {
-  const { code } = firstKnown([localStorage.getItem(languageKey) ?? "", ...navigator.languages])
-  return languages.find((language) => language.code === code)!
-}
+import { languages, type Locale, LocaleContext } from "./Words.ts"
 
 /** Returns the locale for the preferred language. Dates and numbers follow the browser's region, such as `en-GB`. */
 export const loadLocale = async (): Promise<Locale> => {
-  const language = preferred()
+  const language = languages.find(({ code }) => code === preferredLanguage())!
   return { code: withRegion(language.code), direction: language.direction, words: await language.load() }
 }
 

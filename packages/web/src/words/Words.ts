@@ -1,6 +1,7 @@
 /** The language of the app. English is always loaded; the others load when somebody uses them. */
 import * as Languages from "@rookery/domain/internal/words/Languages"
 import { createContext, useContext } from "react"
+import { translations } from "../start/Translations.ts"
 import { en, type Words } from "./en.ts"
 
 export type { Words } from "./en.ts"
@@ -15,11 +16,7 @@ export interface Language {
 
 const loaders: Readonly<Record<Languages.Language["code"], Language["load"]>> = {
   en: () => Promise.resolve(en),
-  de: () => import("./de.ts").then(({ de }) => de),
-  es: () => import("./es.ts").then(({ es }) => es),
-  ar: () => import("./ar.ts").then(({ ar }) => ar),
-  ja: () => import("./ja.ts").then(({ ja }) => ja),
-  zh: () => import("./zh.ts").then(({ zh }) => zh)
+  ...translations
 }
 
 export const languages: ReadonlyArray<Language> = Languages.languages.map((one) => ({

@@ -1,0 +1,113 @@
+/** The app in the browser. It replaces the page from the server with the same content, and takes over from there. */
+import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query"
+import { MastoHttpError } from "masto"
+import { type ReactNode, StrictMode, useEffect, useEffectEvent, useLayoutEffect, useState } from "react"
+import { createRoot } from "react-dom/client"
+import { ApiContext, useApi } from "../api/ApiContext.ts"
+import { shareFreshCopies } from "../api/Freshness.ts"
+import { isSignedIn, remove, type SignedIn, useMe } from "../auth/Accounts.ts"
+import { useFreshProfiles } from "../auth/useFreshProfiles.ts"
+import { AddressContext } from "../logIn/Return.ts"
+import { navigate, useEntry } from "../navigation/History.ts"
+import { handleKeys } from "../navigation/Keys.ts"
+import { handleLinks } from "../navigation/Links.ts"
+import { NoSuchPage } from "../navigation/MissingPage.tsx"
+import { Pages } from "../navigation/Pages.tsx"
+import { OfflineNote } from "../offline/OfflineNote.tsx"
+import { Dialogs } from "../parts/Dialogs.tsx"
+import { Messages, say } from "../parts/Messages.tsx"
+import { findRoute, loadPage } from "../Routes.ts"
+import { sessionOf } from "../start/Session.ts"
+import { useLive } from "../streaming/useLive.ts"
+import { loadLocale, LocaleProvider } from "../words/Locale.tsx"
+import { type Locale, useWords } from "../words/Words.ts"
+import { Shell } from "./Shell.tsx"
+
+/** The server's error for a suspended or frozen person, and the only page that works for them. */
+const lockedOut = "Your login is currently disabled"
+const sanctionsPath = "/settings/sanctions"
+
+/** Logs out when the server refuses the token, for example after a new password, and leads a suspended person to why. */
+const useRefusals = (queries: QueryClient, me: SignedIn | undefined): void => {
+  const words = useWords()
+  const onError = useEffectEvent((error: unknown) => {
+    if (!(error instanceof MastoHttpError)) return
+    if (error.statusCode === 401 && me !== undefined && isSignedIn(me)) {
+      remove(me.id)
+      say(words.loggedOut(me.acct))
+    } else if (error.message === lockedOut && location.pathname !== sanctionsPath) navigate(sanctionsPath)
+  })
+  useEffect(() =>
+    queries.getQueryCache().subscribe((event) => {
+      if (event.type === "updated" && event.action.type === "error") onError(event.action.error)
+    }), [queries])
+}
+
+/**
+ * The form for posts, their menu, their page and the search load this long after the start. Then they open at once,
+ * also without a network.
+ */
+const formMillis = 2_000
+
+const Live = ({ token }: { readonly token: string }): ReactNode => {
+  useLive(token)
+  useFreshProfiles()
+  const api = useApi()
+  const queries = useQueryClient()
+  useEffect(() => {
+    const load = () =>
+      Promise.allSettled([
+        ...["/write", "/@name/1", "/search"].map((path) => loadPage(findRoute(path)!.route)),
+        import("../posts/PostMenu.tsx"),
+        import("../write/Queries.ts").then(({ preferencesQuery }) => queries.prefetchQuery(preferencesQuery(api)))
+      ])
+    const timer = setTimeout(() => void load(), formMillis)
+    return () => clearTimeout(timer)
+  }, [api, queries])
+  return null
+}
+
+/** The app for one account, or for a visitor. */
+const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
+  const { path, search } = useEntry()
+  const [{ api, queries, token }] = useState(() => sessionOf(me?.token))
+  useRefusals(queries, me)
+  useEffect(() => shareFreshCopies(queries), [queries])
+  return (
+    <QueryClientProvider client={queries}>
+      <ApiContext value={api}>
+        {token !== undefined && <Live token={token} />}
+        <AddressContext value={path + search}>
+          <Shell path={path}>
+            <Pages missing={<NoSuchPage />} />
+          </Shell>
+        </AddressContext>
+        <Dialogs />
+        <OfflineNote />
+        <Messages />
+      </ApiContext>
+    </QueryClientProvider>
+  )
+}
+
+const App = ({ locale }: { readonly locale: Locale }): ReactNode => {
+  const me = useMe()
+  useEffect(handleLinks, [])
+  // `boot.ts` has hidden the server's page, which the app has replaced now.
+  useLayoutEffect(() => void delete document.documentElement.dataset["member"], [])
+  useEffect(handleKeys, [])
+  return (
+    <LocaleProvider locale={locale}>
+      <Session key={me?.token} me={me} />
+    </LocaleProvider>
+  )
+}
+
+export const showApp = async (): Promise<void> => {
+  const locale = await loadLocale()
+  createRoot(document.getElementById("app")!).render(
+    <StrictMode>
+      <App locale={locale} />
+    </StrictMode>
+  )
+}

@@ -1,0 +1,48 @@
+/** The API and the cache of the account in use. Each account has its own, and so has a visitor. */
+import { type DehydratedState, hydrate, QueryClient } from "@tanstack/react-query"
+import { MastoHttpError } from "masto"
+import type { Api } from "../api/Api.ts"
+import { makeApi } from "../api/ApiContext.ts"
+
+export interface Session {
+  /** Undefined for a visitor. */
+  readonly token: string | undefined
+  readonly api: Api
+  readonly queries: QueryClient
+}
+
+/** Pages in memory keep their lists for as long. */
+const unusedMillis = 3_600_000
+
+/** Whether another attempt would get the same answer. */
+const isFinal = (error: Error): boolean =>
+  !navigator.onLine || (error instanceof MastoHttpError && error.statusCode === 404)
+
+const makeQueries = (): QueryClient =>
+  new QueryClient({
+    defaultOptions: {
+      queries: {
+        // Without a network, the service worker answers with what was loaded before.
+        networkMode: "always",
+        gcTime: unusedMillis,
+        staleTime: 30_000,
+        retry: (failures, error) => failures < 1 && !isFinal(error),
+        refetchOnWindowFocus: false,
+        refetchOnReconnect: ({ state }) => state.data === undefined
+      }
+    }
+  })
+
+/** Returns what the server has read for this page. Visitors see the same, so nothing needs to load again. */
+const fromServer = (): Partial<DehydratedState> =>
+  JSON.parse(document.getElementById("state")?.textContent || "{}") as Partial<DehydratedState>
+
+let last: Session | undefined
+
+/** Returns the same session until the token changes. Only one is kept, so a switch or a log-out drops what was read. */
+export const sessionOf = (token: string | undefined): Session => {
+  if (last !== undefined && last.token === token) return last
+  const queries = makeQueries()
+  if (token === undefined) hydrate(queries, fromServer())
+  return last = { token, api: makeApi(token), queries }
+}
