@@ -52,8 +52,10 @@ const useReadMarker = (list: GroupPages, show: Show): void => {
       show !== "all" || newest === undefined ||
       !isNewer(newest, queries.getQueryData(readMarkerQuery(api).queryKey) ?? "0")
     ) return
-    api.v1.markers.create({ notifications: { lastReadId: newest } }).then(() => {
+    api.v1.markers.create({ notifications: { lastReadId: newest } }).then(async () => {
       queries.setQueryData(readMarkerQuery(api).queryKey, newest)
+      // A first count that is under way would not start again, and may be from before the marker.
+      await queries.cancelQueries({ queryKey: unreadQuery(api).queryKey })
       return queries.invalidateQueries({ queryKey: unreadQuery(api).queryKey })
     }, () => {})
   }, [api, newest, queries, show])
