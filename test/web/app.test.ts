@@ -7,6 +7,7 @@ import { readdirSync, readFileSync } from "node:fs"
 import type { Locator, Response, WebSocketRoute } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { logIn } from "./Browser.ts"
+import * as FirstVisit from "./FirstVisit.ts"
 import { arriveInHome, callAs, postWith, runSql, soon, until, useSite, visit, visitAs, withWorker } from "./Site.ts"
 
 const site = useSite()
@@ -17,29 +18,9 @@ const write = async (name: string, status: string, more: object = {}): Promise<s
 /** Pixels from the top of the screen. */
 const topOf = async (post: Locator): Promise<number> => (await post.boundingBox())!.y
 
-/** Most compressed bytes of JavaScript that the first visit of a post loads. */
-const scriptBytesMax = 130_000
-
 describe("the first visit", () => {
-  it("loads little JavaScript, and shows the same post before and after it has started", async () => {
-    const { close, page, problems } = await visit(site(), "about:blank")
-    const sizes: Array<Promise<number>> = []
-    page.on(
-      "response",
-      (response) =>
-        response.url().endsWith(".js") &&
-        sizes.push(response.request().sizes().then(({ responseBodySize }) => responseBodySize))
-    )
-    await page.goto(`/@marta/${site().seeded.posts[0]}`)
-    await page.locator(".post-main .action-like").waitFor()
-    await page.waitForLoadState("networkidle")
-    const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0)
-    console.log(`first visit: ${Math.round(bytes / 1_000)} kB of compressed JavaScript`)
-    assert.isAtMost(bytes, scriptBytesMax)
-    assert.strictEqual(await page.getByText("Does anybody know what is nesting").count(), 1)
-    assert.deepStrictEqual(problems, [])
-    await close()
-  })
+  it("loads little JavaScript, and shows the same post before and after it has started", () =>
+    FirstVisit.asVisitor(site()))
 
   it("gets only the texts about sanctions from the server's catalogue", async () => {
     const client = `${await ensureBuilt(() => {})}/client`
@@ -134,33 +115,8 @@ describe("reading", () => {
     await close()
   })
 
-  it("begins before the app's code is there, asks for nothing twice, and misses no post until the stream opens", async () => {
-    const { close, page, problems } = await visitAs(site(), "omar", "/about", { viewport: { width: 390, height: 844 } })
-    await page.goto("about:blank")
-    // What the app does after seconds would come earlier or later, depending on the machine.
-    await page.addInitScript(`{
-      const set = setTimeout
-      setTimeout = (run, millis, ...more) => millis >= 2000 ? 0 : set(run, millis, ...more)
-    }`)
-    const asked: Array<string> = []
-    page.on("request", (request) => asked.push(request.url().slice(site().url.length)))
-    const held = Promise.withResolvers<void>()
-    await page.route("**/assets/app-*.js", (route) => held.promise.then(() => route.continue()))
-    const firstPage = "/api/v1/timelines/home?limit=40"
-    await Promise.all([page.waitForResponse(site().url + firstPage), page.goto("/", { waitUntil: "commit" })])
-    await arriveInHome(site(), "omar", [await write("lena", "While the app loads")])
-    const badges = ["notifications/unread_count", "conversations"].map((path) => page.waitForResponse(new RegExp(path)))
-    held.resolve()
-    await Promise.all([page.getByRole("button", { name: "1 new post" }).waitFor(), ...badges])
-    await page.locator("main .post:visible").first().waitFor()
-
-    assert.lengthOf(asked.filter((address) => address.endsWith(".js")), 3, asked.join())
-    assert.deepStrictEqual(asked.filter((one, i) => one.startsWith("/api/") && asked.indexOf(one) < i), [])
-    const ofHome = asked.filter((address) => address.startsWith(firstPage)).map((address) => address.split("=", 2)[1])
-    assert.deepStrictEqual(ofHome, ["40", "40&since_id"])
-    assert.deepStrictEqual(problems, [])
-    await close()
-  })
+  it("begins before the app's code is there, asks for nothing twice, and misses no post until the stream opens", () =>
+    FirstVisit.asMember(site()))
 
   it("keeps no offline copy of a post that the server says is gone", async () => {
     const id = await write("lena", "A mistake")

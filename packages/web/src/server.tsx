@@ -69,5 +69,8 @@ export const makeRenderer = (assets: Assets): RenderPage => async (path, search,
   const { head, location, status } = prepared
   if (location !== undefined) return { status, type: html, body: "", location }
   const app = await appOf({ path, query, match, prepared, queries, api })
-  return { status, type: html, body: documentOf({ assets, server, head, app, state: scriptJson(dehydrate(queries)) }) }
+  // The start page shows nothing to a member until the scripts are there, and the font would delay them.
+  const early = path === "/" ? { ...assets, fonts: [] } : assets
+  const state = scriptJson(dehydrate(queries))
+  return { status, type: html, body: documentOf({ assets: early, server, head, app, state }) }
 }

@@ -1,6 +1,6 @@
 /** A reaction is a like with an emoji. Its name is the emoji itself, or the shortcode of a custom one. */
 import * as CustomEmoji from "../community/CustomEmoji.ts"
-import * as TextLength from "../text/TextLength.ts"
+import * as Characters from "../text/Characters.ts"
 
 /** Most different reactions to one post. Datacenters decide apart, so together they can accept a few more. */
 export const kindsMax = 20
@@ -16,7 +16,7 @@ const emojiLengthMax = 20
 
 /** One character that has only parts of emoji. Digits are such parts, but need a keycap. */
 const isEmoji = (text: string): boolean =>
-  text.length <= emojiLengthMax && TextLength.cut(text, 1) === text &&
+  text.length <= emojiLengthMax && Characters.cut(text, 1) === text &&
   !/[^\p{Extended_Pictographic}\p{Emoji_Component}]/u.test(text) &&
   /\p{Extended_Pictographic}|\p{RI}|\u20e3/u.test(text)
 

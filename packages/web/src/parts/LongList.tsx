@@ -14,6 +14,8 @@ interface LongListProps<T> {
   readonly children: (item: T, index: number) => ReactElement
   /** Whether the last change of `items` was above the screen. The list then scrolls by as much. */
   readonly shift?: boolean
+  /** The usual height of an item, in pixels. Without it, the list first renders as if they had 40. */
+  readonly itemSize?: number
   readonly onScroll?: () => void
   readonly onScrollEnd?: () => void
   readonly ref?: Ref<WindowVirtualizerHandle>

@@ -69,9 +69,7 @@ export const documentOf = ({ app, assets, head, server, state }: DocumentParts):
   assets.styles.map((file) => link("stylesheet", file)).join("") +
   (server.theme === undefined ? "" : link("stylesheet", server.theme.style)) +
   assets.fonts.map((file) => link("preload", file, ' as="font" type="font/woff2" crossorigin')).join("") +
-  link("modulepreload", assets.script) +
-  // They are large, and would delay the styles and the first reads.
-  assets.preloads.map((file) => link("modulepreload", file, ' fetchpriority="low"')).join("") +
+  [assets.script, ...assets.preloads].map((file) => link("modulepreload", file)).join("") +
   `<script type="module" src="${assets.script}"></script>` +
   preview(head, server.title) +
   (head.isHidden === true ? meta("robots", "noindex") : link("canonical", head.canonical)) +

@@ -22,6 +22,8 @@ interface PostListProps {
 /** The page's title covers 56 pixels. A post that shows only its buttons below that has been read. */
 const coveredPixels = 100
 
+const usualPostPixels = 180
+
 const CaughtUp = ({ post }: { readonly post: Post }): ReactNode => {
   const { code, words } = useLocale()
   return (
@@ -61,6 +63,7 @@ export const PostList = ({ newestRead, onTopPost, rows }: PostListProps): ReactN
     <LongList
       ref={list}
       items={rows}
+      itemSize={usualPostPixels}
       shift={useChangedAbove(rows, top)}
       onScroll={() => setTop(findTop())}
       onScrollEnd={noteTop}
