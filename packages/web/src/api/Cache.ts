@@ -186,13 +186,13 @@ export const findPost = (queries: QueryClient, id: string): Post | undefined => 
 }
 
 /** Replaces the posts of a timeline. Older ones load from the last of them on, so nothing is missing. */
-export const startWith = (queries: QueryClient, name: TimelineName, posts: Array<Post>): void => {
+export const startWith = (queries: QueryClient, name: TimelineName, posts: Array<Post>, isPartial?: true): void => {
   const queryKey = ["posts", name]
   const last = posts.at(-1)
   // A page that is loading would bring the earlier posts back.
   void queries.cancelQueries({ queryKey, exact: true })
   queries.setQueryData<Timeline>(queryKey, {
-    pages: [{ items: posts, next: last && { max_id: last.id } }],
+    pages: [{ items: posts, next: last && { max_id: last.id }, ...isPartial && { isPartial } }],
     pageParams: [undefined]
   })
 }

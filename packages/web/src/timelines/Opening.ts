@@ -47,7 +47,7 @@ const open = async (api: Api, queries: QueryClient, account: string) => {
     : { above: [], below: newest.items, hasGap: false }
   forgetParents(queries)
   await loadParents(api, queries, below)
-  startWith(queries, home, below)
+  startWith(queries, home, below, newest.isPartial)
   addWaiting(queries, home, above, hasGap)
   queries.setQueryData(awayKey, missedDuringBreak({ items: above, hasGap }, account, place?.at ?? 0, Date.now()))
   return { newestRead: place?.newestRead, newestLoaded: newest.items[0]?.id }
