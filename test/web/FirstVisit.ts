@@ -5,7 +5,8 @@ import { arriveInHome, callAs, type Site, visit, visitAs } from "./Site.ts"
 /** Most compressed bytes of JavaScript that the first visit of a post loads. */
 const scriptBytesMax = 130_000
 
-export const asVisitor = async (site: Site): Promise<void> => {
+/** Returns the problems of the page, as does `asMember`. */
+export const asVisitor = async (site: Site): Promise<ReadonlyArray<string>> => {
   const { close, page, problems } = await visit(site, "about:blank")
   const sizes: Array<Promise<number>> = []
   page.on(
@@ -21,11 +22,11 @@ export const asVisitor = async (site: Site): Promise<void> => {
   console.log(`first visit: ${Math.round(bytes / 1_000)} kB of compressed JavaScript`)
   assert.isAtMost(bytes, scriptBytesMax)
   assert.strictEqual(await page.getByText("Does anybody know what is nesting").count(), 1)
-  assert.deepStrictEqual(problems, [])
   await close()
+  return problems
 }
 
-export const asMember = async (site: Site): Promise<void> => {
+export const asMember = async (site: Site): Promise<ReadonlyArray<string>> => {
   const { close, page, problems } = await visitAs(site, "omar", "/about", { viewport: { width: 390, height: 844 } })
   await page.goto("about:blank")
   // What the app does after seconds would come earlier or later, depending on the machine.
@@ -51,6 +52,6 @@ export const asMember = async (site: Site): Promise<void> => {
   assert.deepStrictEqual(asked.filter((one, i) => one.startsWith("/api/") && asked.indexOf(one) < i), [])
   const ofHome = asked.filter((address) => address.startsWith(firstPage)).map((address) => address.split("=", 2)[1])
   assert.deepStrictEqual(ofHome, ["40", "40&since_id"])
-  assert.deepStrictEqual(problems, [])
   await close()
+  return problems
 }

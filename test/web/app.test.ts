@@ -19,8 +19,9 @@ const write = async (name: string, status: string, more: object = {}): Promise<s
 const topOf = async (post: Locator): Promise<number> => (await post.boundingBox())!.y
 
 describe("the first visit", () => {
-  it("loads little JavaScript, and shows the same post before and after it has started", () =>
-    FirstVisit.asVisitor(site()))
+  it("loads little JavaScript, and shows the same post before and after it has started", async () => {
+    assert.deepStrictEqual(await FirstVisit.asVisitor(site()), [])
+  })
 
   it("gets only the texts about sanctions from the server's catalogue", async () => {
     const client = `${await ensureBuilt(() => {})}/client`
@@ -115,8 +116,9 @@ describe("reading", () => {
     await close()
   })
 
-  it("begins before the app's code is there, asks for nothing twice, and misses no post until the stream opens", () =>
-    FirstVisit.asMember(site()))
+  it("begins before the app's code is there, asks for nothing twice, and misses no post until the stream opens", async () => {
+    assert.deepStrictEqual(await FirstVisit.asMember(site()), [])
+  })
 
   it("keeps no offline copy of a post that the server says is gone", async () => {
     const id = await write("lena", "A mistake")
