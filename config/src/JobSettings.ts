@@ -37,6 +37,6 @@ export const graph = {
   graphFollowsMax: integer("GRAPH_FOLLOWS_MAX", 1_000, 1_000_000_000, {
     fallback: 20_000_000,
     doc:
-      "Maximum number of follows for which a runner computes influence and communities. The job needs up to 70 MB of memory per million"
+      "Maximum number of follows for which a runner computes influence and communities. Allow 80 MB of memory per million"
   })
 }

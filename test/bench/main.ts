@@ -4,7 +4,7 @@ import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
 import { archive } from "./archive/Archive.ts"
 import { backup } from "./backup/Backup.ts"
-import { barePostsChild, runBarePostsChild } from "./baselines/BarePosts.ts"
+import { bareFeedChild, runBareFeedChild } from "./baselines/BareFeed.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
 import { cells } from "./cells/Cells.ts"
@@ -16,6 +16,7 @@ import { fanout } from "./fanout/Fanout.ts"
 import { runners } from "./fanout/Runners.ts"
 import { feed } from "./feed/Feed.ts"
 import { reactions } from "./feed/Reactions.ts"
+import { figures } from "./figures/Figures.ts"
 import { forYou } from "./forYou/ForYou.ts"
 import { gossip } from "./gossip/Gossip.ts"
 import { graphJobs } from "./graphJobs/GraphJobs.ts"
@@ -48,7 +49,7 @@ import { video } from "./video/Video.ts"
 import { watch } from "./watch/Watch.ts"
 import { web } from "./web/Web.ts"
 
-const benches: ReadonlyArray<Bench> = [
+const single: ReadonlyArray<Bench> = [
   fanout,
   runners,
   largeAuthor,
@@ -87,6 +88,7 @@ const benches: ReadonlyArray<Bench> = [
 ]
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
+const benches = [...single, figures(single, root)]
 
 const measure = async (bench: Bench, args: ReadonlyArray<string>, signal: AbortSignal): Promise<number> => {
   const options = parse(bench, args, root)
@@ -106,7 +108,7 @@ const measure = async (bench: Bench, args: ReadonlyArray<string>, signal: AbortS
 const start = async (name: string | undefined, args: ReadonlyArray<string>): Promise<number> => {
   if (name === loadChild) return runLoadChild()
   if (name === bareChild) return runBareChild()
-  if (name === barePostsChild) return runBarePostsChild()
+  if (name === bareFeedChild) return runBareFeedChild()
   if (name === surgeChild) return runSurgeChild()
   if (name === clientChild) return runClientChild()
   if (name === uploadChild) return runUploadChild()

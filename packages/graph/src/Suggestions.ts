@@ -7,7 +7,7 @@
  *   Follow Service at Twitter", 2013).
  * - Many people follow them. This matters only as long as the first two say little.
  *
- * Only follows that the viewer may learn about count. docs/operations/benchmarks.md has the measured quality.
+ * Only follows that the viewer may learn about count. The bench `relations` measures the quality.
  *
  * Followees of followees alone find little when people follow few others, hence the walk. Long lists are sampled
  * evenly, which bounds the work. In the bench `relations`, points for following the viewer or for influence found no

@@ -33,7 +33,8 @@ const shown = `p.id, p.text, p.spoiler, p.sensitive, p.visibility, p.language, p
 const around = `JOIN accounts a ON a.id = p.author JOIN authors w ON w.account = p.author
   JOIN readers r ON r.account = p.author LEFT JOIN post_counts c ON c.post_id = p.id`
 
-const home = `SELECT ${shown} FROM (
+/** The first page of the home timeline of the account `$1`. */
+export const home = `SELECT ${shown} FROM (
     SELECT e.* FROM (
       SELECT followee AS author FROM follows WHERE follower = $1 AND active UNION ALL SELECT $1
     ) f CROSS JOIN LATERAL (
@@ -74,13 +75,12 @@ const measureWay = (sql: PgClient.PgClient, way: (typeof ways)[number], options:
     return { name: way.name, readsPerSecond, latency: Histogram.summary(latency) }
   })
 
+export const connect = (url: Redacted.Redacted) =>
+  PgClient.make({ url, maxConnections: clients, startupParameters: { jit: "off" } })
+
 export const measureLateral = (options: LateralOptions): Effect.Effect<Array<LateralFigure>, unknown> =>
   Effect.scoped(Effect.gen(function*() {
-    const sql = yield* PgClient.make({
-      url: Redacted.make(options.postgresUrl),
-      maxConnections: clients,
-      startupParameters: { jit: "off" }
-    })
+    const sql = yield* connect(Redacted.make(options.postgresUrl))
     return yield* Effect.forEach(ways, (way) => measureWay(sql, way, options))
   })).pipe(Effect.provide(Reactivity.layer))
 

@@ -26,6 +26,7 @@ export const cells: Bench = {
   about: "WAL and rows of one cell, by table, when more cells share the same posts and likes",
   options: {
     cells: "numbers of cells in this process, separated by commas (1,3,4,16)",
+    people: "people in all cells together (3000)",
     followers: "mean number of an author's followers (200)",
     parts: "spread; local: all people in one of 4 cells; real: 3 clusters; pages: CPU time of remote posts; " +
       "rows: WAL of a remote row in a full cell (all)"
@@ -34,7 +35,7 @@ export const cells: Bench = {
     const [chosen, counts] = [partsOf(options, parts), countsOf(options)]
     const scaled = (amount: number): number => Math.ceil(amount * options.scale)
     const workload = Workload.make({
-      people: 3_000,
+      people: Math.max(scaled(500), whole(options, "people", 3_000)),
       authors: scaled(500),
       posts: scaled(1_000),
       meanFollowers: whole(options, "followers", 200),

@@ -27,7 +27,7 @@ const smallShare = 0.005
 
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`
 const sizeOf = (run: Run): number => run.written.length
-const logOf = (run: Run): ByTable => mean(run.written.map(({ log }) => log))
+export const logOf = (run: Run): ByTable => mean(run.written.map(({ log }) => log))
 const imagesOf = (run: Run): ByTable => mean(run.written.map(({ images }) => images))
 /** All that a cell writes if the run is one interval between two checkpoints. */
 const walOf = (run: Run): ByTable => ({
@@ -37,7 +37,7 @@ const walOf = (run: Run): ByTable => ({
   "page images of these": total(mean(run.renewed.map(({ images }) => images)))
 })
 const rowsOf = (run: Run): ByTable => mean(run.written.map(({ insertedRows }) => insertedRows))
-const keptOf = (run: Run): ByTable => mean(run.kept)
+export const keptOf = (run: Run): ByTable => mean(run.kept)
 const average = (values: ReadonlyArray<number>): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
 const atMost = (what: string, share: number, goal: number): Goal => ({
@@ -139,7 +139,7 @@ const pageTable = ({ local, remote }: PageCosts): Table => ({
   rows: [...local.map((micros, i) => [`${i + 1}`, micros, remote[i]!]), ["mean", average(local), average(remote)]]
 })
 
-export const of = (results: Results): Report => {
+export const of = (results: Results): Report<Results> => {
   const { local, pages, real, rows, spread } = results
   const single = spread.find((run) => sizeOf(run) === 1)
   return {

@@ -1,5 +1,5 @@
 /** Sends the requests of a workload, each to a front of its person's cell. */
-import { Array as Arrays, Effect } from "effect"
+import { Array as Arrays, Effect, Schedule } from "effect"
 import { awaitQuiet, awaitSum, type Cell } from "./Cell.ts"
 import type { Person } from "./Population.ts"
 import { likesPerPost, type Post } from "./Workload.ts"
@@ -11,6 +11,9 @@ import { likesPerPost, type Post } from "./Workload.ts"
 const wave = 250
 
 const pauseMillis = 30
+
+/** A wave can keep the one process so busy that a cell answers another too late. A repeated like counts once. */
+const likeAgain = { times: 5, schedule: Schedule.spaced("1 second") }
 
 const send = ({ cell, token }: Person, method: string, path: string, json?: object) =>
   Effect.tryPromise(async (signal) => {
@@ -49,7 +52,7 @@ export const play = Effect.fnUntraced(
     const likes = posts.flatMap((post) => post.likers.map((liker) => ({ liker, post: made.get(post)! })))
     yield* inWaves(
       likes,
-      ({ liker, post }) => send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`)
+      ({ liker, post }) => Effect.retry(send(people[liker]!, "POST", `/api/v1/statuses/${post}/favourite`), likeAgain)
     )
     const own = "WHERE NOT is_remote(post_id)"
     yield* awaitSum(cells, "likes", likesPerPost * posts.length, `SELECT sum(likes) AS n FROM post_counts ${own}`)

@@ -7,7 +7,7 @@ import { isRealistic } from "../feed/Feed.ts"
 import { type Bench, type BenchOptions, partsOf, rates, whole } from "../harness/Bench.ts"
 import { otherCheckout } from "../neighbours/Server.ts"
 import * as Data from "./Data.ts"
-import { clientsReport } from "./Report.ts"
+import { type ClientsData, clientsReport } from "./Report.ts"
 import { parts as usualParts, type Run, run, runBare } from "./Run.ts"
 import * as Wire from "./Wire.ts"
 import { wireReport } from "./WireReport.ts"
@@ -37,7 +37,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     runs: [] as Array<Run>,
     wire: [] as Array<Wire.WireRun>
   }))
-  const bare = { name: "a bare server with one batched INSERT", runs: [] as Array<Run> }
+  const bare = { name: "a bare server", runs: [] as Array<Run> }
   for (let round = 0; round < Math.max(1, whole(options, "rounds", full.rounds)); round++) {
     // The checkouts alternate in running first, so slow changes of the machine affect both.
     for (const { checkout, name, runs, wire } of round % 2 === 0 ? all : all.toReversed()) {
@@ -48,7 +48,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     }
     if (parts.includes("bare")) {
       yield* say(`round ${round + 1}: ${bare.name}`)
-      bare.runs.push(yield* runBare(data, warmSeconds, options))
+      bare.runs.push(yield* runBare(data, { connections, parts, warmSeconds }, options))
     }
   }
   const usual = clientsReport([...all, bare].filter(({ runs }) => runs.length > 0))
@@ -56,7 +56,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   return { ...usual, tables: [...usual.tables, ...bytes.tables], goals: [...usual.goals, ...bytes.goals] }
 })
 
-export const clients: Bench = {
+export const clients: Bench<ClientsData> = {
   name: "clients",
   about: "one process, closed loop: home reads with 1 to 1,024 connections, posts, likes, quotes, and the idle server",
   options: {

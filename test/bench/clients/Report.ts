@@ -5,12 +5,17 @@ import { format, type Table } from "../harness/Table.ts"
 import * as LoneWrites from "./LoneWrites.ts"
 import type { Phase } from "./Phases.ts"
 import type { Run } from "./Run.ts"
+import type { WireRun } from "./Wire.ts"
 
 /** The runs of one checkout. */
 export interface Runs {
   readonly name: string
   readonly runs: ReadonlyArray<Run>
+  readonly wire?: ReadonlyArray<WireRun>
 }
+
+/** This checkout is the first, and the bare server the last. */
+export type ClientsData = ReadonlyArray<Runs>
 
 /** Throughput may be this much below that of fewer connections, since runs vary as much. */
 const noise = 0.1
@@ -109,7 +114,7 @@ const neverFalls = (runs: Runs): Goal => {
 }
 
 /** `all` begins with this checkout. */
-export const clientsReport = (all: ReadonlyArray<Runs>): Report => {
+export const clientsReport = (all: ClientsData): Report<ClientsData> => {
   const reading = all.filter((runs) => readsOf(runs).length > 0)
   return {
     tables: [...all.map(phaseTable), LoneWrites.table(all), idleTable(all)].filter(({ rows }) => rows.length > 0),

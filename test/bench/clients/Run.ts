@@ -2,7 +2,7 @@
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Effect } from "effect"
-import * as BarePosts from "../baselines/BarePosts.ts"
+import * as BareFeed from "../baselines/BareFeed.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { homeOf, type Request } from "../load/Requests.ts"
@@ -85,9 +85,21 @@ export const run = Effect.fnUntraced(function*(data: Data, plan: RunPlan, option
   return { phases, idle: { ...cost, ...yield* IdlePosts.measure(port, data, seed) } } satisfies Run
 }, Effect.scoped)
 
-/** Sends the same posts to the bare server. */
-export const runBare = Effect.fnUntraced(function*(data: Data, warmSeconds: number, options: BenchOptions) {
-  const server = yield* BarePosts.start(yield* data.copy)
-  const { post } = writesOf(server.port, data.people, Seeded.make(options.seed))
-  return { phases: [yield* phasesOf(server, data, options, warmSeconds).writes("posts", post)] } satisfies Run
+/** Sends the same reads, posts and likes to the bare server. */
+export const runBare = Effect.fnUntraced(function*(data: Data, plan: Omit<RunPlan, "checkout">, options: BenchOptions) {
+  const { people } = data
+  const server = yield* BareFeed.start({ url: yield* data.copy, people })
+  const measure = phasesOf(server, data, options, plan.warmSeconds)
+  const random = Seeded.make(options.seed)
+  const homes = people.map(({ token }) => homeOf(server.port, token))
+  const anyHome = (): Request => random.pick(homes)
+  const { like, post } = writesOf(server.port, people, random)
+  const phases: Array<Phase> = []
+  if (plan.parts.includes("reads")) {
+    yield* measure.warmUp(anyHome)
+    for (const connections of plan.connections) phases.push(yield* measure.reads(connections, anyHome))
+  }
+  phases.push(yield* measure.writes("posts", post))
+  if (plan.parts.includes("likes")) phases.push(yield* measure.writes("likes", like))
+  return { phases } satisfies Run
 }, Effect.scoped)

@@ -46,6 +46,11 @@ const resultOf = (traffic: Traffic, { at: beganAt, change, from, kind, to }: Ste
 
 type Result = ReturnType<typeof resultOf>
 
+export interface FailoverData {
+  readonly plan: Plan
+  readonly results: ReadonlyArray<Result>
+}
+
 /** If a change was made several times, the plot shows the worst one. */
 const chartOf = (kind: Kind, results: ReadonlyArray<Result>): Chart => ({
   name: kind,
@@ -105,7 +110,7 @@ export const failoverReport = (
   steps: ReadonlyArray<Step>,
   traffic: Traffic,
   warnedAt: ReadonlyArray<number>
-): Report => {
+): Report<FailoverData> => {
   const results = steps.map((step) => resultOf(traffic, step))
   const frozenAt = steps.find(({ change }) => change === "frozen")!.at
   const noticedMillis = (warnedAt.find((at) => at > frozenAt) ?? Infinity) - frozenAt

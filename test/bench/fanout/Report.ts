@@ -14,6 +14,11 @@ export interface FanoutResult {
   readonly figure: PublishFigure
 }
 
+export interface FanoutData {
+  readonly rookery: FanoutResult
+  readonly redis: ReadonlyArray<RedisFigure> | undefined
+}
+
 const goalPerSecond = 500_000
 const thousands = (value: number): string => Math.round(value).toLocaleString("en-GB")
 
@@ -63,7 +68,7 @@ const besideRedis = (perSecond: number, figures: ReadonlyArray<RedisFigure>): Go
   }
 }
 
-export const fanoutReport = (result: FanoutResult, redis: RedisBaseline | undefined): Report => {
+export const fanoutReport = (result: FanoutResult, redis: RedisBaseline | undefined): Report<FanoutData> => {
   const perSecond = result.figure.deliveries / result.figure.totalSeconds
   const bars = [{ name: "Rookery", deliveriesPerSecond: perSecond }, ...redis?.figures ?? []]
   return {

@@ -11,6 +11,11 @@ import * as Replay from "./Replay.ts"
 import * as Report from "./Report.ts"
 import * as Scale from "./Scale.ts"
 
+export interface ForYouData {
+  readonly replay: Replay.Replayed | undefined
+  readonly scale: unknown
+}
+
 const full = { accounts: 100_000, engagements: 5_000_000, readers: 1_000, rate: 100, samples: 5_000, followers: 100 }
 
 const nothingToAsk =
@@ -39,7 +44,7 @@ const runScale = (options: BenchOptions) => {
   return Effect.scoped(Scale.measure(options, size, whole(options, "rate", full.rate), whole(options, "runners", 1)))
 }
 
-export const forYou: Bench = {
+export const forYou: Bench<ForYouData> = {
   name: "for-you",
   about: "the ranked timeline: hit rate in a replay; first pages over HTTP, compared with SQL; memory; cost of a like",
   options: {

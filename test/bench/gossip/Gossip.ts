@@ -22,6 +22,12 @@ interface GossipFigure {
   readonly fanouts: number
 }
 
+export interface GossipData {
+  readonly figures: ReadonlyArray<GossipFigure>
+  readonly bare: ReadonlyArray<Bare.BareFigure>
+  readonly digests: ReadonlyArray<Digests.DigestFigure>
+}
+
 const topology = Datacenters.make(
   ["north", "south", "west"].map((name, i) => ({ name, machines: { first: 100 * i, last: 100 * i + 99 } })),
   "north"
@@ -170,7 +176,7 @@ const run = (options: BenchOptions) =>
     }
   })
 
-export const gossip: Bench = {
+export const gossip: Bench<GossipData> = {
   name: "gossip",
   about: "announcements of other datacenters applied per second, compared with plain inserts; digests of a day",
   options: {

@@ -34,22 +34,22 @@ export interface Costs {
   readonly micros: Readonly<Record<string, number>>
 }
 
-export interface Report {
+export interface Report<Data = unknown> {
   readonly tables: ReadonlyArray<Table>
   readonly charts: ReadonlyArray<Chart>
   readonly goals: ReadonlyArray<Goal>
   /** All measured data for other programs. Must be valid as JSON. */
-  readonly data: unknown
+  readonly data: Data
   /** CPU time of the run, for `compare`. */
   readonly costs?: Costs
 }
 
-export interface Bench {
+export interface Bench<Data = unknown> {
   readonly name: string
   readonly about: string
   /** The bench's own options, each with its meaning and default. */
   readonly options: Readonly<Record<string, string>>
-  readonly run: (options: BenchOptions) => Effect.Effect<Report, unknown, Scope.Scope>
+  readonly run: (options: BenchOptions) => Effect.Effect<Report<Data>, unknown, Scope.Scope>
 }
 
 /** Returns a whole number from the bench's own options. Throws `RangeError` if the value is invalid. */

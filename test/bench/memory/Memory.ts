@@ -46,7 +46,7 @@ const prepare = Effect.fnUntraced(function*(options: BenchOptions) {
     seed: options.seed
   })
   const runner = yield* cluster.startRunner()
-  const front = yield* cluster.startFront()
+  const front = yield* cluster.startFront({ env: { WEB_APP: "false" } })
   const member = yield* Member.join(cluster.postgresUrl)
   const account = (i: number) => ({ id: loaded.ids[i]!, no: loaded.nos[i]! })
   const followers = GraphGenerator.followerCounts(graph)

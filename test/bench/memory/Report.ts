@@ -2,11 +2,17 @@
 import type { Report } from "../harness/Bench.ts"
 import type { Unit } from "./Unit.ts"
 
+export interface MemoryData {
+  readonly units: ReadonlyArray<Unit>
+  /** Mean length of the timelines. */
+  readonly entries: number
+}
+
 /**
  * The goals apply to RSS without V8's free pages, since all items share those. "held" leaves out native memory and what
  * malloc cannot use. A follower is too small to measure by RSS.
  */
-const judged = ({ hasNoRss, held, rss }: Unit): number => hasNoRss === true ? held : rss
+export const judged = ({ hasNoRss, held, rss }: Unit): number => hasNoRss === true ? held : rss
 
 const row = (unit: Unit) => {
   const { count, goal = "", hasNoRss, held, isBaseline, rss, rssWithFree, what } = unit
@@ -22,7 +28,7 @@ const goalOf = (unit: Unit) =>
     isMet: judged(unit) > 0 ? judged(unit) <= unit.goal : undefined
   }]
 
-export const memoryReport = (units: ReadonlyArray<Unit>, entries: number): Report => ({
+export const memoryReport = (units: ReadonlyArray<Unit>, entries: number): Report<MemoryData> => ({
   tables: [{
     title: `Bytes each; timelines had ${Math.round(entries)} entries on average`,
     columns: ["what", "measured over", "held", "RSS", "RSS with V8's free pages", "goal"],

@@ -89,8 +89,19 @@ const goalsOf = (runs: ReadonlyArray<Run>): Array<Goal> => {
   ]
 }
 
+export interface MillionData {
+  readonly people: number
+  readonly ageHours: number
+  readonly indexedShare: number
+  readonly checkouts: ReadonlyArray<Runs>
+}
+
 /** `checkouts` begins with this one. */
-export const millionReport = (people: number, ageHours: number, checkouts: ReadonlyArray<Runs>): Report => ({
+export const millionReport = (
+  people: number,
+  ageHours: number,
+  checkouts: ReadonlyArray<Runs>
+): Report<MillionData> => ({
   tables: tablesOf(checkouts).filter(({ rows }) => rows.length > 0),
   charts: [],
   goals: goalsOf(checkouts[0]!.visits),

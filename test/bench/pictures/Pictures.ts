@@ -35,7 +35,7 @@ const measure = (sample: Sample) => Effect.scoped(Effect.flatten(ChildTask.start
 
 export const pictures: Bench = {
   name: "pictures",
-  about: "CPU time and memory of converting large pictures",
+  about: "CPU time and memory of converting large pictures. HEIC needs heif-enc",
   options: {},
   run: () =>
     Effect.gen(function*() {

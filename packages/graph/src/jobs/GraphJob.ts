@@ -35,7 +35,7 @@ class TooManyFollows extends Data.TaggedError("TooManyFollows")<{ readonly follo
   override get message(): string {
     return `there are more than ${
       this.followsMax.toLocaleString("en-US")
-    } follows (GRAPH_FOLLOWS_MAX): raise the limit if runners have 70 bytes of free memory ` +
+    } follows (GRAPH_FOLLOWS_MAX): raise the limit if runners have 80 bytes of free memory ` +
       `for each follow, or compute the scores elsewhere with "rookery graph export" and "rookery graph import-scores"`
   }
 }

@@ -1,0 +1,80 @@
+/** The arithmetic of capacity.md: what a service needs, from assumptions and published figures. */
+import { type Lookup, markdownTable, rounded } from "./Format.ts"
+import { measuredCells } from "./Runs.ts"
+
+/** For each daily user at the peak. */
+const peak = { reads: 0.002, posts: 0.0002, streams: 0.1 }
+/** The peak is this many times the mean. */
+const peakFactor = 3
+const post = { followers: 200, likes: 3 }
+/** Cores are half busy at the peak, and indexes are as large as the rows. */
+const [reserve, withIndexes] = [2, 2]
+const secondsOfYear = 365 * 86_400
+/** The share of all posts that somebody in a cell follows, among 60 cells with random follows. */
+const followedShare = 0.79
+/** Dollars a month. */
+const prices = { core: 30, storedTerabyte: 300, sentTerabyte: 10 }
+
+const sizes = [
+  { name: "10,000", users: 1e4, cells: 1 },
+  { name: "1 million", users: 1e6, cells: 1 },
+  { name: "150 million, in 60 cells", users: 150e6, cells: 60 }
+]
+
+const inBytes = (bytes: number, per = ""): string => {
+  const step = Math.max(0, Math.min(4, Math.floor(Math.log10(bytes) / 3)))
+  return rounded(bytes / 1_000 ** step, { symbol: `${["B", "kB", "MB", "GB", "TB"][step]}${per}`, digits: 2 })
+}
+
+const plain = (value: number, symbol = ""): string => rounded(value, { symbol, digits: 2 })
+
+const columnOf = ({ baseline, value }: Lookup, { cells, users }: (typeof sizes)[number]): Record<string, string> => {
+  const [reads, posts] = [users * peak.reads, users * peak.posts]
+  const requests = reads + posts * (1 + post.likes)
+  const cores = {
+    server: reserve * requests * value("million", "serverCpu") / 1e3,
+    postgres: reserve * requests * value("million", "postgresCpu") / 1e3,
+    fanout: reserve * posts * post.followers * value("fanout", "cpu") / 1e6
+  }
+  const memory = 1e3 * users * (value("memory", "timeline") + peak.streams * value("memory", "stream"))
+  const keptBytes = cells === 1 ? baseline("cells", "kept") : measuredCells * value("cells", "kept")
+  const growth = withIndexes * keptBytes * posts / peakFactor * secondsOfYear
+  const sent = 1e3 * reads * value("clients", "pageBytes")
+  const remoteRows = followedShare * posts * (cells - 1) / cells
+  const ofCell = (text: string): string => cells === 1 ? "" : text
+  const dollars = prices.core * (cores.server + cores.postgres + cores.fanout) +
+    (prices.storedTerabyte * growth + prices.sentTerabyte * sent / peakFactor * secondsOfYear / 12) / 1e12
+  return {
+    "requests per second at the peak": plain(requests),
+    "cores for Rookery: requests and deliveries": plain(cores.server + cores.fanout),
+    "cores for Postgres": plain(cores.postgres),
+    "memory for timelines and streams": inBytes(memory),
+    "growth of the databases in a year": inBytes(growth),
+    "sent to clients at the peak": inBytes(sent, "/s"),
+    "dollars a month for cores, traffic and a year's data": plain(dollars),
+    "remote rows per second in each cell": ofCell(plain(remoteRows)),
+    "links that must write these at once": ofCell(plain(Math.ceil(remoteRows / value("gossip", "rows")))),
+    "their WAL, with Postgres' defaults": ofCell(inBytes(remoteRows * baseline("cells", "rowWal"), "/s")),
+    "with [other settings](postgres.md#wal-of-a-busy-server)": ofCell(
+      inBytes(remoteRows * value("cells", "rowWal"), "/s")
+    )
+  }
+}
+
+export const estimates = (lookup: Lookup): string => {
+  const columns = sizes.map((size) => columnOf(lookup, size))
+  return [
+    `- At the peak, 1,000 daily users cause ${1e3 * peak.reads} reads and ${
+      1e3 * peak.posts
+    } posts a second, and keep ${1e3 * peak.streams} streams open. The peak is ${peakFactor} times the mean.`,
+    `- A post goes to ${post.followers} timelines and gets ${post.likes} likes. A request costs what it does [with a million people](benchmarks.md#a-million-people).`,
+    "- Cores are as fast as the measured ones, and half busy at the peak. Indexes take as much space as rows. Nothing is archived.",
+    `- Among 60 cells, each needs rows for ${100 * followedShare} % of the others' posts, as with random follows.`,
+    `- A month costs $${prices.core} for a core, $${prices.storedTerabyte} for a TB in three copies, and $${prices.sentTerabyte} for a sent TB.`,
+    "",
+    markdownTable(
+      ["daily users", ...sizes.map(({ name }) => name)],
+      Object.keys(columns[0]!).map((row) => [row, ...columns.map((column) => column[row]!)])
+    )
+  ].join("\n")
+}

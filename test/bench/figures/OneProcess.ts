@@ -1,0 +1,128 @@
+/** The published figures of the one-process program: with 2,000 people, with a million, and in a browser. */
+import type { Effect } from "effect"
+import type { Phase } from "../clients/Phases.ts"
+import type { ClientsData } from "../clients/Report.ts"
+import type { MillionData } from "../million/Report.ts"
+import type * as FirstPost from "../web/FirstPost.ts"
+import { type Figure, one, type Run, type Unit, unit } from "./Run.ts"
+
+const phaseOf = (server: ClientsData[number] | undefined, name: string): Phase =>
+  one(server?.runs[0]?.phases, (phase) => phase.name === name)
+
+const besideBare = (what: string, as: Unit, name: string, of: (phase: Phase) => number): Figure<ClientsData> => ({
+  what,
+  unit: as,
+  of: ([own]) => of(phaseOf(own, name)),
+  baseline: { what: "bare", of: ([, bare]) => of(phaseOf(bare, name)) }
+})
+
+const rate = ({ perSecond }: Phase): number => perSecond
+const cpuMillis = ({ micros }: Phase): number => (micros["server"]! + micros["postgres"]!) / 1_000
+
+/** `asking` is how the client accepts encodings. */
+const pagesFor = ([own]: ClientsData, asking: string) =>
+  one(own?.wire?.[0]?.reads, ({ connections, name }) => name === asking && connections > 1)
+
+const clientsParts = "--parts reads,posts,likes,lone-posts,lone-likes,compression,bare --connections 32"
+
+export const clients = {
+  section: "One process",
+  method:
+    "2,000 people each follow 100 others and have 50 posts. 32 connections read pages of 20 posts, or 64 write, " +
+    "each waiting for its response.\nLone writes come 8 a second, and their CPU time includes Postgres and all " +
+    "background work. The bare server is `node:http` with an SQL join for each timeline\nand one batched statement " +
+    "for posts or likes. It has no rules, search, notifications or delivery. Memory excludes Postgres.",
+  command: `clients ${clientsParts} --seconds 8 --warm 8`,
+  trial: `clients ${clientsParts} --scale 0.25 --seconds 1 --warm 1`,
+  seconds: 320,
+  figures: {
+    reads: besideBare("home timelines per second", unit(), "reads", rate),
+    posts: besideBare("posts per second, each to 100 followers", unit(), "posts", rate),
+    likes: besideBare("likes per second", unit(), "likes", rate),
+    memory: besideBare("memory after the reads", unit("MB"), "reads", ({ residentBytes }) => residentBytes / 1e6),
+    firstReads: {
+      what: "first home timelines per second after a start",
+      unit: unit(),
+      of: ([own]) => rate(phaseOf(own, "first reads"))
+    },
+    compressedReads: {
+      what: "compressed home timelines per second, with 64 connections",
+      unit: unit(),
+      of: (data) => rate(pagesFor(data, "browser")),
+      baseline: { what: "not compressed", of: (data) => rate(pagesFor(data, "nothing")) }
+    },
+    pageBytes: {
+      what: "size of such a page",
+      unit: unit("kB"),
+      of: (data) => pagesFor(data, "browser").bodyBytes / 1_000,
+      baseline: { what: "not compressed", of: (data) => pagesFor(data, "nothing").bodyBytes / 1_000 }
+    },
+    lonePost: {
+      what: "CPU time of a lone post",
+      unit: unit("ms"),
+      of: ([own]) => cpuMillis(phaseOf(own, "lone-posts"))
+    },
+    loneLike: {
+      what: "CPU time of a lone like",
+      unit: unit("ms"),
+      of: ([own]) => cpuMillis(phaseOf(own, "lone-likes"))
+    }
+  }
+} satisfies Run<ClientsData>
+
+const visitsOf = ({ checkouts }: MillionData) => checkouts[0]!.visits[0]!
+
+/** The highest rate that the server sustained, or else the lowest that was tried. */
+const bestStep = (data: MillionData) => {
+  const { steps } = visitsOf(data)
+  return steps.findLast(({ isSustained }) => isSustained) ?? steps[0]!
+}
+
+export const million = {
+  section: "A million people",
+  method: "One process has 1,000,000 people, 20 million follows and 3 million posts. Visits arrive at fixed rates: " +
+    "home, notifications, a thread, a like, sometimes a post.\n1 % of the people make 30 % of them. The database is " +
+    "in the file cache, which does not count as memory, and only the newest 3 % of the posts are searchable.",
+  command: "million --parts visits --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
+  trial: "million --parts visits --scale 0.005 --rates 20 --seconds 2 --warm 1",
+  seconds: 170,
+  loadingSeconds: 900,
+  figures: {
+    rate: {
+      what: "requests per second: the highest tried with p99 under 100 ms",
+      unit: unit("", 3),
+      of: (data) => bestStep(data).isSustained ? bestStep(data).rate : 0
+    },
+    serverCpu: {
+      what: "CPU time of such a request in Rookery",
+      unit: unit("ms"),
+      of: (data) => bestStep(data).micros["server"]! / 1_000
+    },
+    postgresCpu: { what: "in Postgres", unit: unit("ms"), of: (data) => bestStep(data).micros["postgres"]! / 1_000 },
+    memory: {
+      what: "memory with Postgres",
+      unit: unit("MB"),
+      of: (data) => Math.max(...visitsOf(data).steps.map(({ megabytes }) => megabytes.server + megabytes.postgres))
+    },
+    start: {
+      what: "from the start to the first home timeline",
+      unit: unit("s"),
+      of: (data) => visitsOf(data).startSeconds
+    }
+  }
+} satisfies Run<MillionData>
+
+export const web = {
+  section: "The web app",
+  method: "Chromium loads a member's home with an empty cache, at 1.6 Mbit/s and 150 ms of latency (median of three).",
+  command: "web --parts first-post",
+  trial: "web --parts first-post --loads 1",
+  seconds: 80,
+  figures: {
+    firstPost: {
+      what: "until the first post is on screen",
+      unit: unit("s"),
+      of: ({ firstPost }) => one(firstPost, ({ page }) => page === "member: home").shownMillis / 1_000
+    }
+  }
+} satisfies Run<Effect.Success<ReturnType<typeof FirstPost.measure>>["data"]>

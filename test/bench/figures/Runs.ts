@@ -1,0 +1,183 @@
+/**
+ * All published figures, and the runs that measure them. Together they must end within 20 minutes on two slow cores, so
+ * a figure belongs here only if it helps somebody to choose or to size a server.
+ */
+import * as Cells from "../cells/Report.ts"
+import { total } from "../cells/Usage.ts"
+import type { Change, FailoverData } from "../failover/Report.ts"
+import type { FanoutData } from "../fanout/Report.ts"
+import type { ForYouData } from "../forYou/ForYou.ts"
+import type { GossipData } from "../gossip/Gossip.ts"
+import { judged, type MemoryData } from "../memory/Report.ts"
+import { clients, million, web } from "./OneProcess.ts"
+import { type Figure, one, type Run, unit } from "./Run.ts"
+
+const fanout = {
+  section: "Delivery and memory",
+  method: "Two runners deliver posts with about 400 followers to 10,000 timelines in memory. The time includes each " +
+    "post's commit. Redis has 2,000 timelines of 800 entries, which favours it.",
+  command: "fanout --readers 10000 --seconds 5 --warm 15 --redis-timelines 2000",
+  trial: "fanout --readers 2000 --seconds 1 --redis-timelines 1000",
+  seconds: 110,
+  figures: {
+    deliveries: {
+      what: "deliveries per second",
+      unit: unit(),
+      of: ({ rookery: { figure } }) => figure.deliveries / figure.totalSeconds,
+      baseline: {
+        what: "Redis sorted sets",
+        of: ({ redis = [] }) =>
+          Math.max(...redis.filter(({ name }) => name.startsWith("ZADD")).map((way) => way.deliveriesPerSecond))
+      }
+    },
+    cpu: {
+      what: "CPU time of a delivery, with Postgres",
+      unit: unit("µs"),
+      of: ({ rookery: { figure } }) => 1e6 * total({ ...figure.cpu, client: 0 }) / figure.deliveries
+    }
+  }
+} satisfies Run<FanoutData>
+
+const kilobytesOf = (...labels: ReadonlyArray<string>) => ({ units }: MemoryData): number =>
+  labels.reduce((sum, label) => sum + judged(one(units, (item) => item.label === label)), 0) / 1_000
+
+const memory = {
+  section: "Delivery and memory",
+  method:
+    "Memory is what 6,000 full timelines and 5,000 sockets add to a runner and a front, after garbage collection.",
+  command: "memory --scale 0.1 --readers 6000 --sockets 5000",
+  trial: "memory --scale 0.1",
+  seconds: 130,
+  figures: {
+    timeline: {
+      what: "memory of a home timeline",
+      unit: unit("kB"),
+      of: kilobytesOf("timeline"),
+      baseline: { what: "a Redis sorted set", of: kilobytesOf("timeline: Redis sorted set") }
+    },
+    stream: {
+      what: "memory of an idle WebSocket",
+      unit: unit("kB"),
+      of: kilobytesOf("WebSocket on the front", "person in Session"),
+      baseline: { what: "a bare `ws` server", of: kilobytesOf("WebSocket: bare ws") }
+    }
+  }
+} satisfies Run<MemoryData>
+
+const stepsOf = ({ results }: FailoverData, ...changes: ReadonlyArray<Change>) =>
+  results.filter(({ change }) => changes.includes(change))
+
+const slowestIn = (...changes: ReadonlyArray<Change>) => (data: FailoverData): number =>
+  Math.max(...stepsOf(data, ...changes).map(({ slowest }) => slowest))
+
+const failover = {
+  section: "Failures",
+  method: "1,000 people send 50 requests a second through HAProxy to two fronts, while two or three runners change.",
+  command: "failover --only runner",
+  trial: "failover --only runner --scale 0.2",
+  seconds: 90,
+  figures: {
+    planned: {
+      what: "slowest request while a runner is added or drained",
+      unit: unit("ms"),
+      of: slowestIn("added", "drained"),
+      baseline: { what: "no change", of: slowestIn("no change") }
+    },
+    killed: { what: "when one is killed", unit: unit("ms"), of: slowestIn("killed") },
+    frozen: { what: "when one freezes", unit: unit("ms"), of: slowestIn("frozen", "continued") },
+    errors: {
+      what: "failed requests in all of these",
+      unit: unit("", 3),
+      of: ({ results }) => results.reduce((sum, { errors }) => sum + errors.length, 0)
+    }
+  }
+} satisfies Run<FailoverData>
+
+/** The number of cells among which one is measured. */
+export const measuredCells = 4
+
+const ofPost = (what: string, of: typeof Cells.logOf): Figure<Cells.Results> => {
+  const among = (count: number) => ({ posts, spread }: Cells.Results) =>
+    total(of(one(spread, ({ written }) => written.length === count))) / posts
+  return { what, unit: unit("bytes"), of: among(measuredCells), baseline: { what: "a single database", of: among(1) } }
+}
+
+/** `interval` is the index of 5 or 30 minutes. */
+const walOfRow = (compression: string, interval: 0 | 1) => ({ rows }: Cells.Results): number =>
+  one(rows, ({ setting }) => setting === compression).inserted[interval]!
+
+const cells = {
+  section: "Cells",
+  method:
+    `1,500 people are spread over ${measuredCells} cells in one process. A post has about 200 followers in random cells, ` +
+    "and gets 3 likes. The WAL of a remote row is that of a full table, whose authors post evenly, so it errs high.",
+  command: `cells --scale 0.2 --people 1500 --cells 1,${measuredCells} --parts spread,rows`,
+  trial: `cells --scale 0.02 --people 200 --cells 1,${measuredCells} --parts spread,rows`,
+  seconds: 100,
+  figures: {
+    wal: ofPost("WAL of a post and its likes in each cell, without page images", Cells.logOf),
+    kept: ofPost("what each cell keeps of them, without indexes", Cells.keptOf),
+    rowWal: {
+      what: "WAL of a remote row, with `pglz` and a checkpoint every 30 minutes",
+      unit: unit("bytes"),
+      of: walOfRow("pglz", 1),
+      baseline: { what: "Postgres' defaults", of: walOfRow("off", 0) }
+    }
+  }
+} satisfies Run<Cells.Results>
+
+const gossip = {
+  section: "Cells",
+  method: "A link's rate counts from the received bytes to the commit.",
+  command: "gossip --announcements 30000 --million 1000",
+  trial: "gossip --scale 0.1 --million 1000",
+  seconds: 50,
+  figures: {
+    rows: {
+      what: "remote posts that one link stores per second",
+      unit: unit(),
+      of: ({ figures }) => one(figures, (way) => way.origins === 1 && way.messages === 10).announcementsPerSecond,
+      baseline: {
+        what: "plain `INSERT`s of as many rows",
+        of: ({ bare }) => one(bare, ({ connections }) => connections === 1).postsPerSecond
+      }
+    }
+  }
+} satisfies Run<GossipData>
+
+const replayOf = (file: string, what: string, method = ""): Run<ForYouData> => ({
+  section: "Ranking",
+  method,
+  command: `for-you --events DATA/${file} --samples 2000`,
+  trial: `for-you --events DATA/${file} --samples 300`,
+  seconds: 40,
+  figures: {
+    hits: {
+      what,
+      unit: unit("%", 3),
+      of: ({ replay }) => replay!.rankers[0]!.rate,
+      baseline: {
+        what: "the best of four simple rankers",
+        of: ({ replay }) => replay!.rankers.slice(1).toSorted((a, b) => b.rate.mean - a.rate.mean)[0]!.rate
+      }
+    }
+  }
+})
+
+export const runs = {
+  clients,
+  million,
+  web,
+  fanout,
+  memory,
+  failover,
+  cells,
+  gossip,
+  twitter: replayOf(
+    "twitter-links-2010-events.txt.gz",
+    "links shared on Twitter in 2010",
+    `How often "For you" has a person's next item among its first 20, with 95 % intervals, in public data from the ` +
+      "repository `slingling/MS-HGAT`. It has no follows, and Twitter's has many bots, so this is only a regression check."
+  ),
+  android: replayOf("android-slow-events.txt.gz", "the set Android, 136 times as fast, like a small community")
+}

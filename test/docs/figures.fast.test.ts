@@ -1,0 +1,77 @@
+/** The published figures. After a change of their table or texts, `npm test -- test/docs/figures -u` rewrites the pages. */
+import { assert, expect, it } from "@effect/vitest"
+import { Effect } from "effect"
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import * as Measure from "../bench/figures/Measure.ts"
+import { pagesOf, publishedFile } from "../bench/figures/Pages.ts"
+import { pick } from "../bench/figures/Results.ts"
+import { runs } from "../bench/figures/Runs.ts"
+import { temporaryFolder } from "../bench/harness/TemporaryFolder.ts"
+
+const root = fileURLToPath(new URL("../../", import.meta.url))
+const read = (path) => readFileSync(root + path, "utf8")
+const machine = { cpu: "Xeon", cores: 2, memoryGiB: 24, system: "Linux 6.1", node: "v24.1.0" }
+
+it("the pages show the published figures, and these belong to the runs of the table", async () => {
+  const published = JSON.parse(read(publishedFile))
+  for (const [name, { command, figures }] of Object.entries(published.runs)) {
+    assert.strictEqual(command, runs[name].command, "its arguments have changed, so measure it again")
+    assert.sameMembers(Object.keys(figures), Object.keys(runs[name].figures))
+  }
+  for (const [path, text] of Object.entries(pagesOf(published, read))) {
+    await expect(text).toMatchFileSnapshot(root + path)
+  }
+})
+
+it("the estimates follow from the figures", () => {
+  const figures = (run) =>
+    Object.fromEntries(Object.keys(run.figures).map((key) => [key, { value: 2, baseline: 1_000 }]))
+  const all = Object.entries(runs).map(([name, run]) => [name, { command: run.command, figures: figures(run) }])
+  const pages = pagesOf({ origin: "A machine", runs: Object.fromEntries(all) }, read)
+  assert.notInclude(Object.values(pages).join(), "not measured")
+  // A million users send 2,800 requests a second, of 2 ms each, to cores that are half busy.
+  assert.include(pages["docs/operations/capacity.md"], "| cores for Postgres | 0.11 | 11 | 1,700 |")
+  // They write 67 posts a second on average, of 1,000 bytes and as much in indexes.
+  assert.include(pages["docs/operations/capacity.md"], "| growth of the databases in a year | 42 GB | 4.2 TB |")
+})
+
+it("a figure that a result lacks is named, and the others are published", () => {
+  const data = { figures: [{ origins: 1, messages: 10, announcementsPerSecond: 12_345 }], bare: [] }
+  const { problems, published } = pick(runs, { gossip: { command: "gossip", version: "1.0", machine, data } })
+  assert.deepStrictEqual(problems, ["gossip, baseline of rows: Error: the result does not have it"])
+  assert.include(pagesOf(published, read)["docs/operations/benchmarks.md"], "per second | 12,000 | not measured (")
+})
+
+it("results of different machines or versions are not mixed", () => {
+  const result = { command: "", version: "1.0", machine, data: [] }
+  for (const other of [{ version: "1.1" }, { machine: { ...machine, cpu: "EPYC" } }]) {
+    assert.throws(() => pick(runs, { gossip: result, web: { ...result, ...other } }), "cannot be mixed")
+  }
+})
+
+it.live("runs go on after one that fails or hangs, and its earlier result is gone", () =>
+  Effect.gen(function*() {
+    const folder = yield* temporaryFolder
+    const script = join(folder, "bench.cjs")
+    writeFileSync(
+      script,
+      `const [, , , name, , out] = process.argv
+      if (name === "hangs") setInterval(() => {}, 1000)
+      else if (name === "fails") process.exitCode = 1
+      else require("node:fs").writeFileSync(out + "/" + name + "-now.json", '{ "data": 7 }')`
+    )
+    writeFileSync(join(folder, "fails.json"), JSON.stringify({ command: "fails" }))
+    const jobs = ["fails", "hangs", "works"].map((name) => (
+      { name, command: name, args: [name], secondsMax: name === "hangs" ? 0.1 : 600 }
+    ))
+    const ended = yield* Measure.measure(jobs, { script, root, version: "1.0", folder })
+    assert.deepStrictEqual(ended.map(({ outcome }) => outcome), [
+      "failed with code 1",
+      "stopped after 0.1 s",
+      "measured"
+    ])
+    assert.deepStrictEqual(Measure.kept(jobs, folder), { works: { command: "works", version: "1.0", data: 7 } })
+    assert.deepStrictEqual(Measure.kept([{ name: "works", command: "works --seconds 1" }], folder), {})
+  }))
