@@ -1,16 +1,14 @@
 /** Tests the "For you" timeline as clients see it. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Score from "@rookery/domain/internal/forYou/Score"
-import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as TuningJob from "@rookery/graph/internal/forYou/TuningJob"
 import * as Sweep from "@rookery/store/internal/db/Sweep"
-import * as ForYouStore from "@rookery/store/internal/forYou/ForYouStore"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Level } from "../../../src/admission/Levels.ts"
 import { problems } from "../../fixtures/Contract.ts"
-import { firstPage, nextOf, options, path, people, type Ranked, rest } from "../../fixtures/ForYou.ts"
-import { type Client, eventually, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
+import { callsOf, firstPage, nextOf, options, path, people, type Ranked, rest } from "../../fixtures/ForYou.ts"
+import { eventually, type Someone, withFront, withFronts } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import { computeTrends } from "../../fixtures/SearchAndTrends.ts"
 
@@ -18,27 +16,6 @@ const ids = (list: ReadonlyArray<{ id: string }>) => list.map(({ id }) => id)
 
 /** The operator has set the weight of `popular`. */
 const scoring: Score.Settings = { ...Score.defaults, automatic: ["fade", "similar_likes", "related_posts"] }
-
-const callsOf = (client: Client) => {
-  const explain = ({ token }: Someone, { id }: { id: string }) =>
-    eventually(client.call("GET", `${path}/explain?status_id=${id}`, { token }), ({ status }) => status !== 503)
-      .pipe(Effect.map(({ body }) => body))
-  return {
-    explain,
-    /** Waits for these sources, since the runner reads the latest engagement for a limited time. */
-    hasSources: (reader: Someone, post: { id: string }, sources: ReadonlyArray<string>) =>
-      eventually(
-        explain(reader, post),
-        (found) => found.sources.map((one: Ranked["for_you"]) => one.source).sort().join() === sources.toSorted().join()
-      ),
-    act: (verb: string, { id }: { id: string }, ...who: ReadonlyArray<Someone>) =>
-      Effect.forEach(who, ({ token }) => client.ok("POST", `/api/v1/statuses/${id}/${verb}`, { token })),
-    relate: ({ token }: Someone, verb: string, ...others: ReadonlyArray<Someone>) =>
-      Effect.forEach(others, ({ id }) => client.ok("POST", `/api/v1/accounts/${id}/${verb}`, { token })),
-    profile: ({ token }: Someone, json: object) =>
-      client.ok("PATCH", "/api/v1/accounts/update_credentials", { token, json })
-  }
-}
 
 describe("For you", () => {
   it.live("has posts of every source, says why, and reveals no hidden like", () =>
@@ -297,55 +274,6 @@ describe("For you", () => {
         assert.sameMembers(inUse, ["popular 4", "related_posts 0", "similar_likes 0"])
       }), { ...options, settings: { forYou: given } })
   })
-
-  it.live("continues a list whose ranking Postgres has lost, and stores all as 0.4 does while that runs", () =>
-    withFront((client) =>
-      Effect.gen(function*() {
-        const sql = yield* SqlClient.SqlClient
-        const { explain, hasSources, relate } = callsOf(client)
-        const { ada, bob, me } = yield* people(0, "me", "ada", "bob")
-        yield* relate(me, "follow", ada, bob)
-        const posts = yield* Effect.forEach([1, 2, 3, 4, 5, 6, 7, 8], (n) => client.post(n % 2 ? ada : bob, `${n}`))
-        for (const post of posts) yield* hasSources(me, post, ["followed_account"])
-        const get = (address: string) => client.call("GET", address, { token: me.token })
-        // A crash leaves an unlogged table empty.
-        const lose = sql`DELETE FROM for_you_rankings RETURNING 1`
-        const readLosing = Effect.fnUntraced(function*(query: string) {
-          const first = yield* get(`${path}?limit=2&${query}`)
-          assert.isNotEmpty(yield* lose)
-          const second = yield* get(nextOf(first.headers)!)
-          assert.deepStrictEqual(ids((yield* get(nextOf(first.headers)!)).body), ids(second.body), "a retry")
-          assert.notStrictEqual((yield* explain(me, first.body[0])).reason, "no_source")
-          assert.lengthOf(yield* lose, 1)
-          const pages = [first.body, second.body, ...yield* rest([client], me, nextOf(second.headers))]
-          assert.deepStrictEqual(pages.map(({ length }) => length), [2, 2, 2, 2], query)
-          assert.sameMembers(ids(pages.flat()), ids(posts), query)
-        })
-        for (const query of ["mark_seen=false", "earlier=true", "earlier=true"]) yield* readLosing(query)
-
-        yield* sql`DELETE FROM for_you_seen_parts`
-        yield* sql`INSERT INTO machine_leases (machine, holder, marked_holder, expires_at)
-          VALUES (900, '0.4', '0.4', millis_of(now()) + 600000)`
-        const first = yield* firstPage(client, me, 2)
-        const [stored] = yield* sql<{ entries: string; seen: ReadonlyArray<bigint> }>`
-          SELECT entries, post_ids AS seen FROM for_you_lists JOIN for_you_seen USING (account) ORDER BY id DESC LIMIT 1`
-        assert.sameMembers(JSON.parse(stored!.entries).map(([id]: [string]) => id), ids(posts))
-        assert.deepStrictEqual(stored!.seen.map(String), ids(first.body))
-        yield* sql`DELETE FROM machine_leases WHERE machine = 900`
-        const later = (yield* rest([client], me, nextOf(first.headers))).flat()
-        assert.sameMembers(ids([...first.body, ...later]), ids(posts))
-        assert.deepStrictEqual((yield* firstPage(client, me)).body, [], "seen posts count in both forms")
-
-        const store = yield* ForYouStore.make
-        const [reader, newest] = [AccountId.make(BigInt(bob.id)), BigInt(posts[7].id)]
-        const marks = Array.from({ length: 2_400 }, (_, i) => newest + BigInt(i))
-        for (let at = 0; at < marks.length; at += 50) {
-          yield* store.markSeen(reader, marks.slice(at, at + 50).toReversed())
-        }
-        yield* store.markSeen(reader, marks.slice(-50))
-        assert.deepStrictEqual((yield* store.history(reader)).seen, marks.slice(-ForYouStore.seenMax).toReversed())
-        assert.lengthOf(yield* sql`SELECT 1 FROM for_you_seen_parts WHERE account = ${reader}`, 21)
-      }), options))
 
   it.live("pages on any front without repeats or gaps, follows the reader's controls, and can be turned off", () =>
     withFronts(2, (clients) =>
