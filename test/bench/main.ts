@@ -4,7 +4,6 @@ import { dirname } from "node:path"
 import { fileURLToPath } from "node:url"
 import { archive } from "./archive/Archive.ts"
 import { backup } from "./backup/Backup.ts"
-import { bareFeedChild, runBareFeedChild } from "./baselines/BareFeed.ts"
 import { bareChild, runBareChild } from "./baselines/BareServer.ts"
 import { redis } from "./baselines/Redis.ts"
 import { cells } from "./cells/Cells.ts"
@@ -108,7 +107,6 @@ const measure = async (bench: Bench, args: ReadonlyArray<string>, signal: AbortS
 const start = async (name: string | undefined, args: ReadonlyArray<string>): Promise<number> => {
   if (name === loadChild) return runLoadChild()
   if (name === bareChild) return runBareChild()
-  if (name === bareFeedChild) return runBareFeedChild()
   if (name === surgeChild) return runSurgeChild()
   if (name === clientChild) return runClientChild()
   if (name === uploadChild) return runUploadChild()

@@ -13,9 +13,6 @@ import * as ChildServer from "../harness/ChildServer.ts"
 import type { Person } from "../load/Plan.ts"
 import * as LateralSql from "./LateralSql.ts"
 
-/** `main.ts` runs this server when it gets this name. */
-export const bareFeedChild = "child:bare-feed"
-
 interface Plan {
   readonly url: string
   readonly people: ReadonlyArray<Person>
@@ -82,11 +79,12 @@ const serve = Effect.fnUntraced(function*({ people, url }: Plan, onListening: (p
   })
 }, Effect.scoped)
 
-/** A failure is an unhandled rejection, which prints its cause and ends the process. */
-export const runBareFeedChild = (): Promise<number> =>
-  ChildServer.serve((plan: Plan, onListening) => {
+if (process.argv[1] === import.meta.filename) {
+  // A failure is an unhandled rejection, which prints its cause and ends the process.
+  void ChildServer.serve((plan: Plan, onListening) => {
     void Effect.runPromise(Effect.provide(serve(plan, onListening), Reactivity.layer))
   })
+}
 
 /** Starts the server until the scope ends. It reads Rookery's tables in the database of `url`, and writes its own. */
-export const start = (plan: Plan) => ChildServer.start(bareFeedChild, plan)
+export const start = (plan: Plan) => ChildServer.start("the bare server", plan, {}, import.meta.filename)

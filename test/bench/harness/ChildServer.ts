@@ -17,15 +17,19 @@ export const serve = (listen: (plan: never, onListening: (port: number) => void)
     process.once("message", (plan) => listen(plan as never, (port) => process.send!(port)))
   })
 
-/** Starts the child `name`, and waits until it listens. It is killed when the scope closes. */
+/**
+ * Starts the child `name`, and waits until it listens. It is killed when the scope closes. `main.ts` loads all benches,
+ * so a child whose whole memory counts needs a `script` of its own.
+ */
 export const start = (
   name: string,
   plan: Serializable,
-  env: Readonly<Record<string, string>> = {}
+  env: Readonly<Record<string, string>> = {},
+  script = main
 ): Effect.Effect<ChildServer, Error, Scope.Scope> =>
   Effect.acquireRelease(
     Effect.sync(() =>
-      fork(main, [name], { env: { ...process.env, ...env }, stdio: ["ignore", "inherit", "inherit", "ipc"] })
+      fork(script, [name], { env: { ...process.env, ...env }, stdio: ["ignore", "inherit", "inherit", "ipc"] })
     ),
     (child) => Effect.sync(() => child.kill("SIGKILL"))
   ).pipe(Effect.flatMap((child) =>
