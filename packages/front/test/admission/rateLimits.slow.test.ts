@@ -216,7 +216,7 @@ describe("wrong tokens", () => {
         const ann = yield* client.signUp("ann")
         const address = from("203.0.113.1")
         assert.strictEqual((yield* me(client, ann.token, address)).status, 200)
-        const lookUps = vi.spyOn(yield* OAuthStore, "tokens")
+        const lookUps = vi.spyOn(yield* OAuthStore, "callers")
         const guess = Effect.suspend(() => me(client, randomBytes(32).toString("base64url"), address))
         assert.deepStrictEqual(statusesOf(yield* repeat(5, guess)), [401, 401, 401, 429, 429])
         assert.strictEqual(lookUps.mock.calls.length, 4, "the first token over the limit is the last look-up")

@@ -37,7 +37,7 @@ export const tokens = (sql: SqlClient.SqlClient, hashes: ReadonlyArray<string>):
     (rows) => rows.map(tokenOf)
   )
 
-/** Valid tokens, and the accounts and relations of those that belong to people. */
+/** Valid tokens, the accounts of their owners, and the relations of those who have few. */
 export interface Callers {
   readonly tokens: ReadonlyArray<TokenInUse>
   readonly accounts: ReadonlyArray<AccountRow>
@@ -50,30 +50,37 @@ interface CallerRow extends TokenRow, AccountRows.Row {
   readonly reasons: ReadonlyArray<Omit<ViewerRelations.Reason, "id"> & { readonly id: string | null }> | null
 }
 
+/**
+ * Somebody with more relations gets none here. They are read for each token, also if a front has them already, and an
+ * account can have any number of tokens.
+ */
+export const relationsMax = 64
+const limit = `LIMIT ${relationsMax + 1}`
+
 const selectCallers = `
   SELECT ${tokenColumns}, own.*, (
     SELECT json_agg(json_build_object('no', r.no, 'bits', r.bits, 'languages', r.languages, 'id', r.id::text))
-    FROM (SELECT t.account AS viewer) i CROSS JOIN LATERAL (${ViewerRelations.limitedReasons}) r
+    FROM (SELECT t.account AS viewer) i CROSS JOIN LATERAL (${ViewerRelations.reasons(limit)} ${limit}) r
   ) AS reasons
   FROM oauth_tokens t LEFT JOIN LATERAL (${AccountRows.selectAccounts} WHERE a.id = t.account LIMIT 1) own ON true`
 
+const relationsOf = (viewer: AccountId, reasons: NonNullable<CallerRow["reasons"]>): BlocksAndMutesRow =>
+  ViewerRelations.rowOf(
+    viewer,
+    reasons.map((one) => ({ ...one, id: one.id === null ? null : AccountId.make(BigInt(one.id)) }))
+  )
+
 const callersOf = (rows: ReadonlyArray<CallerRow>): Callers => {
-  const found = {
-    tokens: [] as Array<TokenInUse>,
-    accounts: [] as Array<AccountRow>,
-    relations: [] as Array<BlocksAndMutesRow>
-  }
+  const found: Array<TokenInUse> = []
+  const accounts = new Map<AccountId, AccountRow>()
+  const relations: Array<BlocksAndMutesRow> = []
   for (const { account, appId, createdAt, owner, reasons, scopes, tokenHash, usedAt, ...own } of rows) {
-    found.tokens.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner }))
-    if (account === null || own.id !== account) continue
-    found.accounts.push(AccountRows.accountOf(own))
-    const withIds = (reasons ?? []).map((one) => ({
-      ...one,
-      id: one.id === null ? null : AccountId.make(BigInt(one.id))
-    }))
-    found.relations.push(ViewerRelations.rowOf(own.id, withIds))
+    found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner }))
+    if (account === null || own.id !== account || accounts.has(account)) continue
+    accounts.set(account, AccountRows.accountOf(own))
+    if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))
   }
-  return found
+  return { tokens: found, accounts: [...accounts.values()], relations }
 }
 
 export const callers = (sql: SqlClient.SqlClient, hashes: ReadonlyArray<string>): Sql<Callers> =>

@@ -2,8 +2,11 @@
 import { assert, it } from "@effect/vitest"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import { relationsMax } from "@rookery/store/internal/auth/TokenRows"
+import { importAccounts } from "@rookery/store/internal/graph/BulkImport"
 import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import * as Secrets from "../../../src/features/auth/Secrets.ts"
 import { counterOf } from "../../fixtures/CounterOf.ts"
 import { withFronts } from "../../fixtures/FrontFixture.ts"
@@ -43,4 +46,14 @@ it.live("one query loads the token, the account and the relations, as the three 
           relations: [relations]
         })
       }
+
+      yield* importAccounts(
+        Array.from({ length: relationsMax + 1 }, (_, i) => ({ id: BigInt(i + 1), shard: 1, username: `blocked${i}` }))
+      )
+      const sql = yield* SqlClient.SqlClient
+      yield* sql`
+        INSERT INTO blocks (account, account_no, target, target_no)
+        SELECT a.id, a.no, b.id, b.no FROM accounts a, accounts b WHERE a.username = 'dan' AND b.username LIKE 'blocked%'`
+      const { accounts, relations } = yield* oauth.callers([Secrets.digest(dan.token)])
+      assert.deepStrictEqual([accounts.length, relations], [1, []], "with many relations")
     })))
