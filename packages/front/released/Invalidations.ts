@@ -30,10 +30,14 @@ export interface InvalidationTargets extends Pick<Deps, "blocksAndMutes" | "hydr
   readonly sendFiltersChanged: (account: bigint) => void
 }
 
+/** A program's own caches cannot update likes, so they drop the post. */
+const withLikes = (hydration: Deps["hydration"]): Deps["hydration"] =>
+  Object.create(hydration, { likesRose: { value: (id: bigint) => hydration.dropPost(id) } }) as Deps["hydration"]
+
 /** @public */
 export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Effect<void, never, Scope.Scope> =>
   Invalidations.listen(bus, [
-    PostChanges.listener({ hydration: to.hydration, interactions }),
+    PostChanges.listener({ hydration: withLikes(to.hydration), interactions }),
     AccountChanges.listener(to),
     AuthChanges.listener(to),
     RelationChanges.listener(to),

@@ -44,6 +44,7 @@ const callsAfter = (delivery: object) =>
 describe("Invalidations.listen with one record of targets", () => {
   const cases: ReadonlyArray<readonly [message: object, calls: ReadonlyArray<string>]> = [
     [{ _tag: "PostChanged", postIds: ["1", "2"] }, ["hydration.dropPost(1)", "hydration.dropPost(2)"]],
+    [{ _tag: "PostChanged", postIds: ["1"], likes: { since: 0, counts: [3] } }, ["hydration.dropPost(1)"]],
     [
       { _tag: "PostChanged", postIds: ["1"], event: { kind: "edit", accountId: "7" } },
       ["hydration.dropPost(1)", "listStreams.changed(edit,7,1)"]
