@@ -25,6 +25,8 @@ const batchMax = 8
  * runner.
  */
 const restFactor = 9
+/** Writes share one `completeBelow` for this long. An older one only makes the next load read a little more. */
+const boundMillis = 5_000
 
 /**
  * Returns the id below which all fan-outs are finished, and no open transaction can add posts. Read it BEFORE copying
@@ -71,10 +73,9 @@ const dirtyWindows = (runner: Needs): Array<DirtyWindow> => {
 const isResident = (runner: Needs, { resident, shard }: DirtyWindow): boolean =>
   runner.shards.get(shard.shard) === shard && shard.byNo.get(resident.readerNo) === resident
 
-const saveBatch = (runner: Needs, batch: ReadonlyArray<DirtyWindow>) =>
+const saveBatch = (runner: Needs, batch: ReadonlyArray<DirtyWindow>, below: bigint) =>
   Effect.gen(function*() {
     const snapshots = yield* SnapshotStore
-    const below = yield* completeBelow(runner.now())
     // Without its locks, this runner may have missed deliveries.
     if (!runner.guard.trusted()) return
     const copies = batch
@@ -90,9 +91,11 @@ const saveBatch = (runner: Needs, batch: ReadonlyArray<DirtyWindow>) =>
 export const save = (runner: Needs) =>
   Effect.gen(function*() {
     const dirty = dirtyWindows(runner)
+    let bound = { below: 0n, readAt: Number.NEGATIVE_INFINITY }
     for (let at = 0; at < dirty.length; at += batchMax) {
       const startedAt = runner.now()
-      yield* saveBatch(runner, dirty.slice(at, at + batchMax))
+      if (startedAt - bound.readAt > boundMillis) bound = { below: yield* completeBelow(startedAt), readAt: startedAt }
+      yield* saveBatch(runner, dirty.slice(at, at + batchMax), bound.below)
       yield* Jobs.progress
       yield* Effect.sleep(restFactor * (runner.now() - startedAt))
     }
