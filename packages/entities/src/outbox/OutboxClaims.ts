@@ -20,7 +20,7 @@ const deleteWaitMillis = 50
 /** The same for rows that nobody waits for. It is the store's limit. */
 const deletedLaterMax = 10_000
 
-/** How long a runner that stops tries to delete those, in milliseconds. */
+/** How long a runner that stops, or gives up a shard, tries to delete those, in milliseconds. */
 const stopMillisMax = 1_000
 
 /** Maximum rows that the store releases in one write. */
@@ -46,6 +46,8 @@ export interface OutboxClaims {
   readonly finishOutboxRowLater: (outboxId: bigint) => void
   /** Deletes the rows of `finishOutboxRowLater` now. */
   readonly deleteFinishedOutboxRows: Effect.Effect<void, StoreError>
+  /** The same before another runner takes over, which would repeat their work. It gives up soon. */
+  readonly handOverOutboxRows: Effect.Effect<void>
   /**
    * Releases a row, with the shards that it has reached. It can be claimed again after `retryMillis`; the wait doubles
    * each time.
@@ -71,15 +73,15 @@ const makeLateDeletions = Effect.fnUntraced(function*(outbox: OutboxStore["Servi
   const deleteNow = Effect.suspend(() =>
     Effect.forEach(Arrays.chunksOf([...finished], deletedLaterMax), complete, { discard: true })
   )
-  yield* Effect.addFinalizer(() =>
-    deleteNow.pipe(Effect.interruptible, Effect.timeout(stopMillisMax), Effect.catch(logFailure))
-  )
+  const handOver = deleteNow.pipe(Effect.interruptible, Effect.timeout(stopMillisMax), Effect.catch(logFailure))
+  yield* Effect.addFinalizer(() => handOver)
   return {
     finishOutboxRowLater: (id: bigint): void => {
       finished.add(id)
       batches.add(id)
     },
-    deleteFinishedOutboxRows: deleteNow
+    deleteFinishedOutboxRows: deleteNow,
+    handOverOutboxRows: handOver
   }
 })
 

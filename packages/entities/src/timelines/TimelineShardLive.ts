@@ -11,6 +11,7 @@ import { Effect, Stream } from "effect"
 import { Entity, Sharding } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Modes from "../author/Modes.ts"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as FrontFeeds from "../streaming/FrontFeeds.ts"
 import * as SessionTable from "../streaming/SessionTable.ts"
@@ -22,7 +23,11 @@ import * as PublicTimelineCache from "./PublicTimelineCache.ts"
 import * as RunnerDeliveries from "./RunnerDeliveries.ts"
 import * as TimelineReads from "./TimelineReads.ts"
 
-type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
+type Needs =
+  & Runtime
+  & TimelineMemory
+  & Pick<ActorClients, "directory">
+  & Partial<Pick<OutboxClaims, "handOverOutboxRows">>
 
 /** Creates the windows of this shard. The runner holds them while the actor lives. */
 const acquire = (runner: Needs, shardNo: number) =>
@@ -57,6 +62,8 @@ export const TimelineShardLive = (runner: Needs, openFeed = FrontFeeds.make(runn
       const { entityId, shardId } = yield* Entity.CurrentAddress
       const { homePage, newestOf } = yield* TimelineStore
       const publicTimelineStore = yield* PublicTimelineStore
+      // This actor lives for as long as the runner has the shard.
+      yield* Effect.addFinalizer(() => runner.handOverOutboxRows ?? Effect.void)
       const shard = yield* acquire(runner, runner.directory.shardOf(entityId))
 
       const whenTrusted = onlyIf(runner.guard.trusted, untrusted)

@@ -19,6 +19,8 @@ it.effect("the rows of half a second share one deletion, and a runner that stops
       yield* claims.deleteFinishedOutboxRows
       yield* TestClock.adjust(1_000)
       claims.finishOutboxRowLater(10n)
+      yield* claims.handOverOutboxRows
+      claims.finishOutboxRowLater(11n)
     }).pipe(Effect.scoped, Effect.provideService(OutboxStore, { complete }))
-    assert.deepStrictEqual(deletions, [[9n], [10n]])
+    assert.deepStrictEqual(deletions, [[9n], [10n], [11n]])
   }))
