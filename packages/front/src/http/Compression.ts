@@ -1,12 +1,11 @@
 /** Compresses pages, and the answers of the API that Compressible.ts allows. */
 import { Effect } from "effect"
 import { promisify } from "node:util"
-import { brotliCompressSync, constants, gzip, gzipSync } from "node:zlib"
+import { brotliCompressSync, constants, gzip, gzipSync, zstdCompressSync } from "node:zlib"
 import type { Answer } from "./Answer.ts"
 import * as BufferPool from "./BufferPool.ts"
 import * as Compressible from "./Compressible.ts"
 import type { Request, Route } from "./Route.ts"
-import * as Zstd from "./Zstd.ts"
 
 type Asking = Pick<Request, "headers">
 
@@ -22,18 +21,19 @@ const varying = "Accept-Encoding"
 const vary = ["vary", varying]
 
 const fastest = {
+  zstd: { params: { [constants.ZSTD_c_compressionLevel]: 1 } },
   br: { params: { [constants.BROTLI_PARAM_QUALITY]: 0, [constants.BROTLI_PARAM_LGWIN]: 18 } },
   gzip: { level: constants.Z_BEST_SPEED }
 }
 
 /**
- * All three make a page of posts about equally small, but Brotli takes twice as long as zstd, and gzip four times.
- * They run on this thread: handing a page to another one costs more CPU time than compressing it.
+ * All three make a page of posts about equally small, but gzip takes more than twice as long. They run on this thread:
+ * handing a page to another one costs more CPU time than compressing it.
  */
 const encoders = {
-  zstd: Zstd.make(bytesMax),
-  br: (body: Uint8Array): Uint8Array => brotliCompressSync(body, fastest.br),
-  gzip: (body: Uint8Array): Uint8Array => gzipSync(body, fastest.gzip)
+  zstd: (body: Answer["body"]): Uint8Array => zstdCompressSync(body, fastest.zstd),
+  br: (body: Answer["body"]): Uint8Array => brotliCompressSync(body, fastest.br),
+  gzip: (body: Answer["body"]): Uint8Array => gzipSync(body, fastest.gzip)
 }
 
 const cheapestFirst = ["zstd", "br", "gzip"] as const
@@ -72,10 +72,8 @@ export const gzipped = (request: Asking, answer: Answer): Effect.Effect<Answer> 
 const withWeakTag = (headers: ReadonlyArray<string>): ReadonlyArray<string> =>
   headers.map((value, at) => at % 2 === 1 && headers[at - 1] === "etag" && value[0] === '"' ? `W/${value}` : value)
 
-const isWorthIt = ({ body, status, stream }: Answer): boolean => {
-  const size = Buffer.byteLength(body)
-  return status === 200 && stream === undefined && size >= bytesMin && size <= bytesMax
-}
+const isWorthIt = ({ body, status, stream }: Answer): boolean =>
+  status === 200 && stream === undefined && body.length >= bytesMin && body.length <= bytesMax
 
 /** Returns a function that turns a route's answer into what the client gets. While `isBusy`, it saves the CPU time. */
 export const forApi = (isOn: boolean, isBusy: () => boolean) => {
@@ -90,10 +88,10 @@ export const forApi = (isOn: boolean, isBusy: () => boolean) => {
     if (encoding === undefined) return { ...answer, headers: all }
     const plain = { ...answer, headers: withWeakTag(all) }
     if (!isWorthIt(answer) || isBusy() || Compressible.hasTicket(answer.body)) return plain
-    const bytes = typeof answer.body === "string" ? Buffer.from(answer.body) : answer.body
-    const body = encoders[encoding](bytes)
-    if (body.length >= bytes.length) return plain
-    if (answer.isPooled === true) BufferPool.release(bytes)
-    return { ...plain, body, isPooled: true, headers: [...plain.headers, "content-encoding", encoding] }
+    const body = encoders[encoding](answer.body)
+    if (body.length >= Buffer.byteLength(answer.body)) return plain
+    const { isPooled, ...rest } = plain
+    if (isPooled === true && typeof answer.body !== "string") BufferPool.release(answer.body)
+    return { ...rest, body, headers: [...plain.headers, "content-encoding", encoding] }
   }
 }
