@@ -110,7 +110,11 @@ const refused = {
     "Zeitleiste",
     "Widerspruch",
     "Favorit",
+    "gelikt",
+    " liken",
     " Likes ",
+    " Likes,",
+    " Likes.",
     '"Likes'
   ],
   es: ["etiquetas", "dirección de contacto", "cifras en vivo", "línea de tiempo", "favorito"],

@@ -48,10 +48,10 @@ export const forYou = {
     hitRate: "Trefferquote",
     popularity: "Nur beliebte Beiträge",
     about:
-      "Wie oft ein Beitrag unter den ersten 20 einer Person war, kurz bevor sie ihn gelikt, geteilt oder beantwortet hat.",
+      "Wie oft ein Beitrag unter den ersten 20 einer Person war, kurz bevor sie ihn mit „Gefällt mir“ markiert, geteilt oder beantwortet hat.",
     trials: "Geprüfte Interaktionen",
     none:
-      "Noch nichts gemessen. Der Server lernt stündlich, sobald etablierte Konten Beiträge gelikt, geteilt oder beantwortet haben.",
+      "Noch nichts gemessen. Der Server lernt stündlich, sobald etablierte Konten Beiträge mit „Gefällt mir“ markiert, geteilt oder beantwortet haben.",
     source: "Quelle",
     weight: "Gewicht",
     origin: "Festgelegt durch",
@@ -59,10 +59,10 @@ export const forYou = {
     sources: {
       followed_account: "Von gefolgten Konten",
       followed_hashtag: "Mit gefolgten Hashtags",
-      followees_engaged: "Von gefolgten Konten gelikt"
+      followees_engaged: "Gefällt gefolgten Konten"
     }
   },
   ownerSwitch: "„Für dich“ anbieten",
   ownerHint:
-    "Eine sortierte Timeline neben der chronologischen. Sie nutzt Likes, geteilte Beiträge und Antworten der letzten Tage."
+    "Eine sortierte Timeline neben der chronologischen. Sie nutzt „Gefällt mir“, geteilte Beiträge und Antworten der letzten Tage."
 }

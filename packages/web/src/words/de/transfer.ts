@@ -6,7 +6,7 @@ const number = counted("de", { other: "#" })
 export const transfer = {
   title: "Importieren",
   hint:
-    "Wähle eine Datei aus einem Export von Rookery oder Mastodon: gefolgte, blockierte oder stummgeschaltete Personen, Listen, Lesezeichen oder Likes. Auch Rookerys Dateien mit Hashtags, Notizen und Filtern gehen. Bevor sich etwas ändert, siehst du, was passieren wird.",
+    "Wähle eine Datei aus einem Export von Rookery oder Mastodon: gefolgte, blockierte oder stummgeschaltete Personen, Listen, Lesezeichen oder „Gefällt mir“-Angaben. Auch Rookerys Dateien mit Hashtags, Notizen und Filtern gehen. Bevor sich etwas ändert, siehst du, was passieren wird.",
   choose: "Datei auswählen",
   contents: {
     follows:
@@ -27,7 +27,10 @@ export const transfer = {
     mute: counted("de", { one: "# Person stummschalten", other: "# Personen stummschalten" }),
     list: counted("de", { one: "# Person in Listen aufnehmen", other: "# Personen in Listen aufnehmen" }),
     bookmark: counted("de", { other: "# Lesezeichen setzen" }),
-    like: counted("de", { one: "# Beitrag liken", other: "# Beiträge liken" }),
+    like: counted("de", {
+      one: "# Beitrag mit „Gefällt mir“ markieren",
+      other: "# Beiträge mit „Gefällt mir“ markieren"
+    }),
     hashtag: counted("de", { one: "# Hashtag folgen", other: "# Hashtags folgen" }),
     note: counted("de", { one: "# Notiz hinzufügen", other: "# Notizen hinzufügen" }),
     filter: counted("de", { other: "# Filter hinzufügen" })
@@ -70,7 +73,7 @@ export const transfer = {
     profile:
       "Diese Datei enthält dein Profil. Es lässt sich nicht importieren: Fülle es unter Einstellungen → Profil aus.",
     other:
-      "Diese JSON-Datei lässt sich nicht importieren. Das geht mit Likes, Lesezeichen, Filtern, gefolgten Hashtags und Notizen."
+      "Diese JSON-Datei lässt sich nicht importieren. Das geht mit „Gefällt mir“-Angaben, Lesezeichen, Filtern, gefolgten Hashtags und Notizen."
   },
   unusable: {
     spreadsheet: "Das ist ein ZIP-Archiv oder eine Arbeitsmappe. Entpacke die Datei oder speichere sie als CSV.",
