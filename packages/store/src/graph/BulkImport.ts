@@ -10,6 +10,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { usernameKey } from "../accounts/AccountStore.ts"
 import { float8s, int2s, int4s, int8s, operation, storable, texts } from "../db/Statement.ts"
+import { isGroup } from "../groups/GroupSql.ts"
 import { stored } from "../posts/AudienceSql.ts"
 import type { StoreError } from "../StoreError.ts"
 
@@ -64,8 +65,8 @@ export interface UnusableName {
 }
 
 /**
- * Returns those of the usernames that an import must leave alone. Only imports create accounts without an e-mail
- * address and a password. If one gets either, becomes a moderator or is locked, somebody has taken it over.
+ * Returns those of the usernames that an import must leave alone: groups, and accounts that somebody uses. An imported
+ * account has been taken over if it gets an email address or a password, becomes a moderator or is locked.
  * At most 10,000.
  */
 export const unusableNames = (usernames: ReadonlyArray<string>): Import<ReadonlyArray<UnusableName>> => {
@@ -76,7 +77,8 @@ export const unusableNames = (usernames: ReadonlyArray<string>): Import<Readonly
       sql<UnusableName>`
       SELECT username, CASE WHEN remote THEN 'remote' ELSE 'person' END AS reason FROM accounts
       WHERE username_key = ANY(${keys})
-        AND (remote OR email IS NOT NULL OR password_hash IS NOT NULL OR admin OR role IS NOT NULL OR locked)
+        AND (remote OR email IS NOT NULL OR password_hash IS NOT NULL OR admin OR role IS NOT NULL OR locked
+          OR ${sql.literal(isGroup("accounts.id"))})
       UNION ALL
       SELECT key, 'deleted' FROM retired_usernames WHERE key = ANY(${keys})
       ORDER BY username`

@@ -1,6 +1,7 @@
 import { assert, layer } from "@effect/vitest"
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
+import { SqlClient } from "effect/sql"
 import { AccountStore } from "../../src/accounts/AccountStore.ts"
 import { AuthorStore } from "../../src/author/AuthorStore.ts"
 import * as BulkImport from "../../src/graph/BulkImport.ts"
@@ -23,6 +24,17 @@ layer(Database.layer, { excludeTestServices: true })("bulk import", (it) => {
       yield* (yield* AccountStore).remove(first[0]!.id)
       const third = yield* BulkImport.importAccounts(wanted(names))
       assert.sameDeepMembers([...third], first.slice(1))
+    }))
+
+  it.effect("leaves a group alone, whose followers would be its members", () =>
+    Effect.gen(function*() {
+      const [id, other] = [Database.newId(), Database.newId()]
+      yield* BulkImport.importAccounts([{ id, shard: 7, username: "club" }, { id: other, shard: 7, username: "free" }])
+      yield* (yield* SqlClient.SqlClient)`INSERT INTO groups (account, private, joining) VALUES (${id}, true, 'open')`
+      assert.deepStrictEqual(yield* BulkImport.unusableNames(["club", "free"]), [{
+        username: "club",
+        reason: "person"
+      }])
     }))
 
   it.effect("creates thousands of edges at once within the time of one operation, in a database without statistics", () =>
