@@ -174,7 +174,8 @@ const comeBack = async (school: School, page: Page, teacher: Page, link: string)
 
 /** Opens a page for a visitor, and returns its text. */
 const shownAt = async (page: Page, path: string, expected: string): Promise<string> => {
-  await page.goto(path)
+  // The server's page has the text too. The app replaces it, and is empty until it has asked the API.
+  await page.goto(path, { waitUntil: "networkidle" })
   await sees(page, expected)
   assert.notMatch(await page.content(), /I am Ada|chapter three/, path)
   return page.getByRole("main").innerText()

@@ -35,7 +35,12 @@ it.live("the modules of each release still work for its programs", ({ skip }) =>
 
 /** A module, a text in its file today, what replaces that, and the line that must then be found. */
 const edits = [
-  ["domain/text/TextLength", "const cut = (text: string, max: number", "$&, end: string", "cut: required end"],
+  [
+    "domain/text/TextLength",
+    "export { cut }",
+    "export { cutTo as cut }\nconst cutTo = (text: string, max: number, end: string) => cut(text, max) + end",
+    "cut: required end"
+  ],
   ["front/routes/markers", "const routes = (deps: Needs", "$& & { added: number }", "routes(deps): required added"],
   ["front/routes/lists", "interface Needs extends Pick<Deps, ", `$&"tables" | `, "routes(deps): required tables"],
   ["front/oauth/Secrets", /const digest = .*/, "const digest = (_: string) => 1", "digest(): changed string to number"],

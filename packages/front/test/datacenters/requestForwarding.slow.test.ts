@@ -58,7 +58,12 @@ describe("an account at the fronts of other datacenters", () => {
           assert.strictEqual(page.body[0].id, JSON.parse(inPieces.text).id)
           assert.include(page.headers.get("link")!, 'rel="next"')
           const head = yield* south.client.call("HEAD", "/api/v1/timelines/home?limit=1", { token: ann.token })
-          assert.strictEqual(head.headers.get("content-length"), String(page.text.length))
+          assert.strictEqual(head.headers.get("content-length"), page.headers.get("content-length"))
+          const plain = yield* south.client.call("HEAD", "/api/v1/timelines/home?limit=1", {
+            token: ann.token,
+            headers: { "accept-encoding": "identity" }
+          })
+          assert.strictEqual(plain.headers.get("content-length"), String(page.text.length))
           yield* west.client.ok("PATCH", "/api/v1/accounts/update_credentials", {
             token: ann.token,
             multipart: { display_name: "Änn" }
