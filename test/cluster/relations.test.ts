@@ -147,8 +147,9 @@ describe("relations", () => {
         const feeds = yield* Effect.forEach(fans, listen)
         // After this post the authors have loaded their followers, and each further follow updates them.
         yield* Effect.forEach(stars, (star) => publish(star))
+        // A post that is still being delivered may also reach somebody who follows after it.
         const first = (star: typeof stars[number]) =>
-          Effect.forEach(fans, (fan) => Effect.andThen(follow(fan, star), publish(star)))
+          Effect.forEach(fans, (fan) => quiet.pipe(Effect.andThen(follow(fan, star)), Effect.andThen(publish(star))))
         const posts = yield* Effect.forEach(stars, first, { concurrency: "unbounded" })
         yield* quiet
         const due = fans.map((_, n) => posts.flatMap((ofStar) => ofStar.slice(n)).map((post): bigint => post.id))

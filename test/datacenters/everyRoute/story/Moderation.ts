@@ -1,5 +1,8 @@
 /** Reports and sanctions. The reporter, the reported and the staff are in different cells. */
+import { assert, vi } from "@effect/vitest"
+import { SqlClient } from "effect/sql"
 import type { Json } from "../Answers.ts"
+import { patience } from "../Background.ts"
 import { refused } from "../Stage.ts"
 import { type Cast, emailOf, idOf, password, post, upload } from "./Cast.ts"
 
@@ -43,7 +46,13 @@ export const reports = async (
   await servers.run("keyword-flags")
   await post(fay, "Cheap plumage")
   await settle()
-  await servers.run("keyword-flags")
+  // A round does nothing within half a second of the last one.
+  await vi.waitFor(async () => {
+    await servers.run("keyword-flags")
+    const flagged = await servers.inAll(SqlClient.SqlClient.use((sql) => sql`SELECT FROM reports WHERE automatic`))
+    assert.isNotEmpty(flagged.flat())
+  }, { ...patience, interval: 100 })
+  await settle()
   await staff("GET x/admin/reports")
   await max(`DELETE x/admin/keywords/${keyword.id}`)
 }
