@@ -72,33 +72,43 @@ export const clients = {
 
 const visitsOf = ({ checkouts }: MillionData) => checkouts[0]!.visits[0]!
 
-/** The highest rate that the server sustained, or else the lowest that was tried. */
-const bestStep = (data: MillionData) => {
+/** The highest rate at which no request failed, or else the lowest that was tried. */
+const busiestStep = (data: MillionData) => {
   const { steps } = visitsOf(data)
-  return steps.findLast(({ isSustained }) => isSustained) ?? steps[0]!
+  return steps.findLast(({ failures }) => Object.keys(failures).length === 0) ?? steps[0]!
 }
+
+const calmestStep = (data: MillionData) => visitsOf(data).steps[0]!
 
 export const million = {
   section: "A million people",
   method: "One process has 1,000,000 people, 20 million follows and 3 million posts. Visits arrive at fixed rates: " +
-    "home, notifications, a thread, a like, sometimes a post.\n1 % of the people make 30 % of them. The database is " +
-    "in the file cache, which does not count as memory, and only the newest 3 % of the posts are searchable.",
+    "home, notifications, a thread, a like, sometimes a post.\n1 % of the people make 30 % of them. The database has " +
+    "8 GB. What the system does not keep of it in its file cache, which does not count as memory, comes from disk. " +
+    "Only the newest 3 % of the posts are searchable.\nThe rate rises until p99 is over 100 ms twice in a row.",
   command: "million --parts visits --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
   trial: "million --parts visits --scale 0.005 --rates 20 --seconds 2 --warm 1",
   seconds: 170,
   loadingSeconds: 900,
   figures: {
-    rate: {
-      what: "requests per second: the highest tried with p99 under 100 ms",
-      unit: unit("", 3),
-      of: (data) => bestStep(data).isSustained ? bestStep(data).rate : 0
+    median: {
+      what: "median latency at 125 requests a second",
+      unit: unit("ms"),
+      of: (data) => calmestStep(data).latency.p50
     },
+    p99: { what: "its p99", unit: unit("ms"), of: (data) => calmestStep(data).latency.p99 },
+    rate: {
+      what: "requests per second: the most that it answered without a failure",
+      unit: unit(),
+      of: (data) => busiestStep(data).perSecond
+    },
+    busyP99: { what: "their p99", unit: unit("ms"), of: (data) => busiestStep(data).latency.p99 },
     serverCpu: {
       what: "CPU time of such a request in Rookery",
       unit: unit("ms"),
-      of: (data) => bestStep(data).micros["server"]! / 1_000
+      of: (data) => busiestStep(data).micros["server"]! / 1_000
     },
-    postgresCpu: { what: "in Postgres", unit: unit("ms"), of: (data) => bestStep(data).micros["postgres"]! / 1_000 },
+    postgresCpu: { what: "in Postgres", unit: unit("ms"), of: (data) => busiestStep(data).micros["postgres"]! / 1_000 },
     memory: {
       what: "memory with Postgres",
       unit: unit("MB"),

@@ -65,7 +65,8 @@ const readme = (published: Published): string => {
       ["one process, 2,000 people", "Rookery", "a bare server"],
       inReadme.map((name) => rowOf(published, "clients", name, runs.clients.figures[name]))
     ),
-    `With a million people, requests per second: ${million("rate")}; memory with Postgres: ${million("memory")}.\n` +
+    `With a million people, most of whom come rarely, it needs ${million("memory")} with Postgres. ` +
+    `At 125 requests a second, the median latency is ${million("median")} and p99 is ${million("p99")}.\n` +
     "[Benchmarks](docs/operations/benchmarks.md) has the methods, and the figures of clusters."
   ].join("\n\n")
 }
