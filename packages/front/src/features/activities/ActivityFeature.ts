@@ -6,6 +6,7 @@ import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import type { Feature } from "../Feature.ts"
+import * as LevelGates from "../LevelGates.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { statusAnswer } from "../RouteSteps.ts"
@@ -21,7 +22,7 @@ const merge = (deps: Needs, levels: FeatureLevelStore["Service"]): Route =>
       const item = yield* deps.reader.one(me, id)
       if (item.rendered.authorNo !== me.no) return yield* Effect.fail(notFound())
       yield* deps.reader.checkAct(me, item)
-      if (!(yield* levels.allHere("customFields"))) return yield* Effect.fail(CustomInput.duringUpgrade)
+      yield* LevelGates.check(levels, "postCustomMerge")
       const post = yield* deps.calls.setParts(id, { by: me.id, parts: {}, mergeCustom })
       PostChanges.edited(deps, id)
       return yield* statusAnswer(deps, me, yield* deps.hydration.fromPost(post))

@@ -3,14 +3,12 @@ import * as CustomFields from "@rookery/domain/internal/posts/CustomFields"
 import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect, Result, Schema } from "effect"
-import { type ApiError, invalid, unavailable } from "../../http/Errors.ts"
+import { type ApiError, invalid } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 
 export const Custom = Schema.Union([Schema.Record(Schema.String, Schema.Unknown), Schema.String])
 
 export const decodeMerge = Input.decoder(Schema.Struct({ custom: Custom }))
-
-export const duringUpgrade = unavailable("This use of custom fields needs 0.5 or later in every process", 60)
 
 export const refusal = (reason: string): ApiError => invalid(`Validation failed: ${reason}`)
 

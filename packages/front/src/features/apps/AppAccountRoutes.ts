@@ -18,6 +18,7 @@ import * as AccountChanges from "../accounts/AccountChanges.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import * as CustomInput from "../activities/CustomInput.ts"
+import * as LevelGates from "../LevelGates.ts"
 import { anyAccount, found } from "../RouteSteps.ts"
 import { accountsPath, byServerKey } from "./AppAccess.ts"
 import { notForStaff } from "./AppTokens.ts"
@@ -131,10 +132,7 @@ interface CustomNeeds extends Needs {
 
 /** A datacenter of an earlier version would store the profile without the fields, and never get them. */
 const customOf = ({ levels }: CustomNeeds, given: typeof CustomInput.Custom.Type) =>
-  Effect.tap(
-    CustomInput.textOf(given),
-    () => Effect.filterOrFail(levels.allEverywhere("customFields"), (all) => all, () => CustomInput.duringUpgrade)
-  )
+  Effect.tap(CustomInput.textOf(given), LevelGates.check(levels, "accountCustomFields"))
 
 const mergeCustom = (deps: CustomNeeds): Route =>
   forServer(

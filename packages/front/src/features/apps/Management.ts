@@ -9,6 +9,7 @@ import { generateKeyPairSync } from "node:crypto"
 import { invalid } from "../../http/Errors.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import * as LevelGates from "../LevelGates.ts"
 import * as KeyFormat from "./KeyFormat.ts"
 
 type Store = AppStore["Service"]
@@ -30,19 +31,16 @@ interface Stores {
   readonly levels: FeatureLevelStore["Service"]
 }
 
-const requireSpreading = ({ levels }: Stores) =>
-  Effect.flatMap(levels.allEverywhere("appCells"), (isAllowed) =>
-    isAllowed ? Effect.void : refuse(
-      "Accounts can be spread over cells only when every process of every datacenter runs version 0.5 or later"
-    ))
-
 export const setSpreads = (stores: Stores, app: App, spreads: boolean, audit: AuditInfo) =>
-  Effect.andThen(spreads ? requireSpreading(stores) : Effect.void, stores.apps.setSpreads(app, spreads, audit))
+  Effect.andThen(
+    spreads ? LevelGates.check(stores.levels, "appCells") : Effect.void,
+    stores.apps.setSpreads(app, spreads, audit)
+  )
 
 /** Like `addApp`, with the option that spreads its accounts. */
 export const addAppWith = Effect.fnUntraced(
   function*(stores: Stores, name: string, spreads: boolean, audit: AuditInfo) {
-    if (spreads) yield* requireSpreading(stores)
+    if (spreads) yield* LevelGates.check(stores.levels, "appCells")
     const app = yield* addApp(stores.apps, name, audit)
     return spreads ? yield* stores.apps.setSpreads(app, true, audit) : app
   }

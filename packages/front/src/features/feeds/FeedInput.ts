@@ -11,6 +11,7 @@ import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import type { Request } from "../../http/Route.ts"
 import type { Identity } from "../auth/Identity.ts"
+import * as LevelGates from "../LevelGates.ts"
 
 export interface Needs {
   /** Programs of earlier releases pass none, and cannot start to use feeds. */
@@ -37,16 +38,6 @@ export const tagIn = ({ identity, params: [name = ""] }: Request): Effect.Effect
       Feeds.isName(name) ? Effect.succeed(Feeds.tagOf(app, name)) : refuse(`The name of a feed ${Feeds.nameRule}`)
   )
 
-/** Earlier processes would drop a post's feeds when they publish, edit or index it, and list feeds as hashtags. */
-export const requireLevel = ({ featureLevels }: Needs): Effect.Effect<void, ApiError | StoreError> =>
-  Effect.flatMap(
-    featureLevels?.allEverywhere("feeds") ?? Effect.succeed(false),
-    (isAllowed) =>
-      isAllowed
-        ? Effect.void
-        : refuse("Feeds work only when every process of every datacenter runs version 0.5 or later")
-  )
-
 const unchanged = Effect.succeed({})
 
 /** Returns the change of the parts of a new or edited post. `visibility` is the one that is stored. */
@@ -61,6 +52,6 @@ export const partsOf = (
     if (names.length === 0) return { feeds: null }
     const part = Feeds.partOf(yield* appOf(identity), names, visibility)
     if (Result.isFailure(part)) return yield* refuse(part.failure)
-    yield* requireLevel(deps)
+    yield* LevelGates.check(deps.featureLevels, "feeds")
     return { feeds: part.success }
   })

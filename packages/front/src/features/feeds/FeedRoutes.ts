@@ -11,6 +11,7 @@ import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
 import * as HashtagChanges from "../hashtags/HashtagChanges.ts"
+import * as LevelGates from "../LevelGates.ts"
 import { addressOf } from "../RouteSteps.ts"
 import * as FeedInput from "./FeedInput.ts"
 
@@ -37,7 +38,7 @@ const setFollowed = (deps: Needs, following: boolean) =>
     (request, me) =>
       Effect.gen(function*() {
         const tag = yield* FeedInput.tagIn(request)
-        if (following) yield* FeedInput.requireLevel(deps)
+        if (following) yield* LevelGates.check(deps.featureLevels, "feeds")
         const result = yield* deps.followedTags.set(me.id, tag, following)
         if (result._tag === "Full") {
           return yield* refuse(

@@ -7,11 +7,12 @@ import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, unavailable } from "../../http/Errors.ts"
+import { forbidden } from "../../http/Errors.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Request, type Route, withRateClass } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import type { Account } from "../auth/Identity.ts"
+import * as LevelGates from "../LevelGates.ts"
 import { checkSecondFactor } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import * as InvitationLink from "../signUp/InvitationLink.ts"
@@ -69,13 +70,11 @@ const linksIn = Effect.fnUntraced(function*(deps: Needs, request: Request, subje
 const end = ({ joining }: Needs, links: ReadonlyArray<Invitation>) =>
   Effect.forEach(links, ({ id }) => joining.store.invitations.revoke(id))
 
-const notYet = unavailable("Join links need version 0.5 on all processes and datacenters", 60)
-
 const create = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
   const { group, links, working } = yield* linksIn(deps, request, "make join link")
   if (working !== undefined) return working
   if (group.row.disabledAt !== null) return yield* Effect.fail(forbidden("This group is suspended"))
-  if (!(yield* deps.levels.allEverywhere("joinLinks"))) return yield* Effect.fail(notYet)
+  yield* LevelGates.check(deps.levels, "joinLinks")
   // If it is the caller's role on the server that lets people sign up, the staff's rule for second factors applies.
   const lowest = optionsOf(deps.settings).invitations_by
   const role = Roles.of(yield* anyAccount(deps, me.id))

@@ -12,6 +12,7 @@ import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import { megabyte } from "../files/AcceptedFiles.ts"
+import * as LevelGates from "../LevelGates.ts"
 import type { Detail } from "../logIn/passwords/NewPassword.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import { modeOf } from "../signUp/Joining.ts"
@@ -60,10 +61,13 @@ const fixed = (variable: string): Detail => ({
 })
 
 /** An earlier front that edits a message would make a mention of a name in its code. */
-const tooEarly: Detail = {
-  error: "ERR_INVALID",
-  description: "can be turned on once all processes and datacenters run 0.5 or later"
-}
+const formattingProblem = ({ featureLevels, settings }: Needs) =>
+  featureLevels === undefined || optionsOf(settings).formatting
+    ? Effect.undefined
+    : LevelGates.check(featureLevels, "formatting").pipe(
+      Effect.as(undefined),
+      Effect.catchTag("ApiError", ({ error }) => Effect.succeed<Detail>({ error: "ERR_INVALID", description: error }))
+    )
 
 const noAccount = (id: string): Detail => ({ error: "ERR_INVALID", description: `names ${id}, which is no account` })
 
@@ -107,13 +111,12 @@ const update = (deps: Needs) =>
       const isTooOpen = deps.instance.isSignUpLimited === true &&
         SignUp.admitsStrangers(options.change.sign_up ?? "closed")
       const isLengthFixed = deps.settings.isPostLengthFixed === true && options.change.post_characters_max !== undefined
-      const isTooEarly = options.change.formatting === true && !optionsOf(deps.settings).formatting &&
-        !(yield* deps.featureLevels?.allEverywhere("formatting") ?? Effect.succeed(true))
+      const tooEarly = options.change.formatting === true ? yield* formattingProblem(deps) : undefined
       const unknown = yield* unknownAmong(deps, options.change.suggested_accounts ?? [])
       const refused = [
         ...unknown.slice(0, 1).map((id) => ["suggested_accounts", [noAccount(id)]] as const),
         ...isLengthFixed ? [["post_characters_max", [fixed("POST_TEXT_MAX")]] as const] : [],
-        ...isTooEarly ? [["formatting", [tooEarly]] as const] : [],
+        ...tooEarly ? [["formatting", [tooEarly]] as const] : [],
         ...fileSizeProblems(deps, options.change.file_megabytes),
         ...isTooOpen ? [["sign_up", [fixed("REGISTRATIONS_OPEN")]] as const] : [],
         ...[...problems, ...overridden].map(({ detail, name }) => [fieldNames[name], [detail]] as const),

@@ -14,6 +14,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import type { Route } from "../../http/Route.ts"
 import type { Instance } from "../instance/Instance.ts"
+import * as LevelGates from "../LevelGates.ts"
 import { forRole } from "../moderation/AdminAccess.ts"
 import { anyAccount } from "../RouteSteps.ts"
 import { needsConfirmation } from "../signUp/Joining.ts"
@@ -109,11 +110,7 @@ const save = (deps: Needs): Route =>
       }
       const problem = problemOf(deps, change)
       if (problem !== undefined) return yield* Effect.fail(invalid(`Validation failed: ${problem}`))
-      if (!(yield* deps.featureLevels.allEverywhere("ownersMailServer"))) {
-        return yield* Effect.fail(
-          invalid("Mail can be set up here once all processes and datacenters run 0.5 or later")
-        )
-      }
+      yield* LevelGates.check(deps.featureLevels, "ownersMailServer")
       yield* deps.instance.store.saveMailServer(change, { by: me.id, reason: "" })
       return yield* shown(deps)
     }))

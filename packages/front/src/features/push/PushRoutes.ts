@@ -12,6 +12,7 @@ import * as Output from "../../http/Output.ts"
 import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
 import * as AddressRule from "../../outgoing/AddressRule.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import * as LevelGates from "../LevelGates.ts"
 import { idIn } from "../RouteSteps.ts"
 import * as PushInput from "./PushInput.ts"
 import * as PushSchemas from "./PushSchemas.ts"
@@ -30,8 +31,6 @@ interface Needs extends Pick<Deps, "settings"> {
 const path = "/api/v1/push/subscription"
 
 const severalDevices = invalid("Validation failed: endpoint: the account has several subscriptions, so name one")
-
-const tooEarly = invalid("An app's users can subscribe only when every process runs version 0.5 or later")
 
 const endpointField = { endpoint: "With the key of an app: which subscription, if the account has several" }
 
@@ -72,7 +71,7 @@ const subscribe = (needs: Needs): Route => {
   return personal("POST", path, "push", (request, me) =>
     Effect.gen(function*() {
       const { key } = request.identity!
-      if (key !== undefined && !(yield* needs.levels.allHere("appPush"))) return yield* Effect.fail(tooEarly)
+      if (key !== undefined) yield* LevelGates.check(needs.levels, "appPush")
       const { withToken, ...device } = yield* PushInput.deviceOf(request.fields, isAllowed)
       const { alerts = [], policy = "all" } = yield* PushInput.choicesOf(request.fields)
       const saved = yield* needs.push.subscribe({

@@ -4,8 +4,9 @@ import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import type { Locks } from "@rookery/store/internal/replies/ThreadStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import { type ApiError, invalid } from "../../http/Errors.ts"
+import type { ApiError } from "../../http/Errors.ts"
 import type { Hydrated } from "../../read/Hydration.ts"
+import * as LevelGates from "../LevelGates.ts"
 
 export type Thread = NonNullable<Hydrated["thread"]>
 
@@ -27,10 +28,6 @@ export interface Threads {
   readonly checkLevel: Effect.Effect<void, ApiError | StoreError>
 }
 
-export const notYet: ApiError = invalid(
-  "Replies can be limited once all processes and datacenters run version 0.5 or later"
-)
-
 /** For a reader that was made without this part. It sets no rules, and the commit still enforces those that exist. */
 export const none: Threads = {
   firstPostOf: ({ rendered }) => Effect.succeed(rendered.id),
@@ -40,7 +37,7 @@ export const none: Threads = {
   reloadLocks: Effect.void,
   check: () => Effect.void,
   checkRemote: () => Effect.void,
-  checkLevel: Effect.fail(notYet)
+  checkLevel: LevelGates.check(undefined, "replyRules")
 }
 
 /** Lets the status of a post tell the rules of its thread. A first post does so by itself. */

@@ -15,7 +15,8 @@ import { forbidden } from "../../http/Errors.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as RemotePosts from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
-import { notYet, type Threads } from "./Threads.ts"
+import * as LevelGates from "../LevelGates.ts"
+import type { Threads } from "./Threads.ts"
 
 type Needs = Pick<Deps, "follows" | "hydration" | "remotePosts" | "tables">
 type Store = ThreadStore["Service"]
@@ -118,7 +119,7 @@ export const make = Effect.fnUntraced(function*(deps: Needs) {
       const lockedBy = ((root ?? item).group === undefined ? noLocks : yield* locks.locksAmong([id])).get(id)
       return choices === undefined && lockedBy === undefined ? undefined : { choices, lockedBy }
     }),
-    checkLevel: Effect.flatMap(levels.allEverywhere("replyRules"), (has) => has ? Effect.void : Effect.fail(notYet))
+    checkLevel: LevelGates.check(levels, "replyRules")
   }
   return threads
 })

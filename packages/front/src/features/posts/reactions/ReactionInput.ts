@@ -10,6 +10,7 @@ import { type ApiError, invalid } from "../../../http/Errors.ts"
 import { refuse } from "../../../http/input/Checks.ts"
 import type { Fields } from "../../../http/input/Fields.ts"
 import * as Input from "../../../http/input/Input.ts"
+import * as LevelGates from "../../LevelGates.ts"
 import * as ReactionJson from "./ReactionJson.ts"
 
 export interface Needs extends Pick<Deps, "hydration" | "remotePosts" | "settings"> {
@@ -32,12 +33,10 @@ export const checkRoom = ({ reactions }: Post, name: string, addresses: Addresse
     ? Effect.void
     : refuse(`A post can have at most ${Reactions.kindsMax} different reactions. Choose one of those that it has`)
 
-const notYet = invalid("Reactions need Rookery 0.5 or later on every process and datacenter of this server")
-
 /** Returns the name of the emoji, unless it is certain that the post cannot get it. */
 export const admit = Effect.fnUntraced(function*(deps: Needs, input: Fields, id: PostId) {
   const name = yield* nameIn(input, deps.settings)
-  if (!(yield* deps.featureLevels.allEverywhere("reactions"))) return yield* Effect.fail(notYet)
+  yield* LevelGates.check(deps.featureLevels, "reactions")
   // Of a remote post, the commit may know only the reactions of people here.
   const [remote] = deps.remotePosts.isRemote(id) ? yield* deps.hydration.posts([id]) : []
   if (remote !== undefined) yield* checkRoom(remote.rendered.post, name, deps.settings)
