@@ -189,13 +189,21 @@ const add = Command.make(
       Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 4, maximum: 1_024 }))),
       Flag.withDefault(16),
       Flag.withDescription("how many of the 1,024 machine numbers it gets; each serves one process, or 16 in a cell")
+    ),
+    newSite: Flag.Boolean("new-site").pipe(
+      Flag.withDefault(false),
+      Flag.withDescription("none of them has data yet: look for no database, and split the username slots evenly")
     )
   },
-  (wanted) =>
-    Effect.flatMap(
-      AddDatacenters.add(wanted, FirstCell.findUsage),
-      (topology) => Console.log(describeAdded(wanted, topology))
-    )
+  Effect.fnUntraced(function*({ newSite, ...wanted }) {
+    if (newSite && (yield* AddDatacenters.readKnown(wanted.folder)).length > 0) {
+      return yield* new AdminError({
+        message: `${wanted.folder} has a topology already: use an empty folder, or leave out --new-site to add to it`
+      })
+    }
+    const topology = yield* AddDatacenters.add(wanted, newSite ? Effect.undefined : FirstCell.findUsage)
+    yield* Console.log(describeAdded(wanted, topology))
+  })
 ).pipe(Command.withDescription("Add cells or datacenters: write the topology, credentials and NATS configuration"))
 
 const grow = Command.make(

@@ -15,7 +15,7 @@ const newFolder = Effect.acquireRelease(
   (folder) => Effect.sync(() => rmSync(folder, { recursive: true, force: true }))
 )
 
-const add = (folder: string, names: ReadonlyArray<string>, more: Partial<AddDatacenters.Wanted> = {}) =>
+const add = (folder: string, names: ReadonlyArray<string>, more: Partial<AddDatacenters.Wanted> = {}, usage?: object) =>
   AddDatacenters.add({
     folder,
     names,
@@ -27,7 +27,7 @@ const add = (folder: string, names: ReadonlyArray<string>, more: Partial<AddData
     media: undefined,
     tls: undefined,
     ...more
-  })
+  }, Effect.succeed(usage))
 
 const filesIn = (folder: string) =>
   Object.fromEntries(
@@ -67,6 +67,29 @@ it.effect("a cell is added so that running processes can take it in, and a wrong
     rmSync(join(folder, "b/links.json"))
     assert.match((yield* Effect.flip(add(folder, ["d"]))).message, /must be the LINK_CREDENTIALS of b/)
   }))
+
+it.effect.each([
+  { range: [0, 63], used: [0, 63], a: [0, 63], b: [64, 127] },
+  { range: [0, 63], used: [0, 64], a: [0, 127], b: [128, 191] },
+  { range: [64, 127], used: [64, 70], a: [64, 127], b: [0, 63] },
+  { range: [64, 127], used: [63, 70], a: [0, 127], b: [128, 191] },
+  { range: [0, 1_023], used: [0, 3], a: [0, 63], b: [64, 127] },
+  { range: undefined, used: [0, 64], a: [0, 127], b: [128, 191] }
+])(
+  "a server with the range $range keeps the machine numbers $used that it has used",
+  ({ a, b, range, used }) =>
+    Effect.gen(function*() {
+      const folder = yield* newFolder
+      if (range !== undefined) {
+        const { datacenters: [first] } = yield* add(folder, ["a"])
+        const alone = { ...first, machines: { first: range[0], last: range[1] } }
+        writeFileSync(join(folder, "topology.json"), JSON.stringify({ datacenters: [alone] }))
+      }
+      const usage = { lowest: used[0], highest: used[1], highestActive: null, now: new Date() }
+      const { datacenters } = yield* add(folder, range === undefined ? ["a", "b"] : ["b"], {}, usage)
+      assert.deepStrictEqual(datacenters.map(({ machines }) => [machines.first, machines.last]), [a, b])
+    })
+)
 
 it.live(
   "a datacenter that was alone and an added one reach each other with the written files",

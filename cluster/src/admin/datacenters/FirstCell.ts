@@ -1,5 +1,6 @@
 /** Chooses the machine numbers of a server that was alone, so that it keeps all its ids when others are added. */
 import { load } from "@rookery/config/internal/Load"
+import { withoutPassword } from "@rookery/config/internal/Setting"
 import type * as Topology from "@rookery/config/internal/Topology"
 import { parts } from "@rookery/domain/internal/ids/IdGenerator"
 import { machineMax } from "@rookery/domain/internal/ids/Snowflake"
@@ -50,7 +51,17 @@ export const findUsage: Effect.Effect<Usage | undefined> = Effect.gen(function*(
   const configuration = yield* load
   const running = yield* Database.findRunning(configuration)
   if (running === undefined && !existsSync(Database.embeddedFolder(configuration.dataDir))) return undefined
-  return yield* readAt((running ?? (yield* Database.find(configuration, true))).url)
+  const database = running ?? (yield* Database.find(configuration, true))
+  const usage = yield* readAt(database.url)
+  if (usage !== undefined) {
+    yield* Console.warn(
+      `rookery: ${database.what} (${
+        withoutPassword(database.url)
+      }) has been used, so the first datacenter is taken to be that server, ` +
+        "and keeps its machine numbers and all username slots. For an unrelated site, use an empty folder and --new-site"
+    )
+  }
+  return usage
 }).pipe(
   Effect.scoped,
   Effect.catch((error) =>
