@@ -105,6 +105,13 @@ const serving = {
     doc: "Maximum size of a request body, in bytes. The default grows if POST_TEXT_MAX needs more"
   }),
   apiCompression: boolean("API_COMPRESSION", { fallback: true, doc: "Whether fronts compress API responses" }),
+  totalsSecondsMax: optional(
+    integer("TOTALS_SECONDS_MAX", 30, 86_400, {
+      fallback: 30,
+      doc: "Longest time for which the instance's totals and weekly activity are cached, in seconds"
+    }),
+    "30, or 0.6 for each 1,000 accounts if that is more"
+  ),
   requestWaitMillisMax: integer("REQUEST_WAIT_MILLIS_MAX", 0, 10_000, {
     fallback: 20,
     doc:

@@ -198,6 +198,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   mail: mailOf(configuration),
   accessLog: configuration.accessLog,
   compressesApi: configuration.apiCompression,
+  totalsSecondsMax: configuration.totalsSecondsMax,
   trustedProxies: configuration.trustedProxies,
   servesLocalMetrics: configuration.publicUrl === undefined && configuration.trustedProxies.length === 0,
   exemptAddresses: configuration.rateLimitExempt.filter(isAddress),

@@ -66,6 +66,8 @@ export interface FrontSettings extends Addresses {
   readonly accessLog?: "off" | "errors" | "all"
   /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
   readonly compressesApi?: boolean
+  /** Limits the time between two counts of the instance's totals, which otherwise grows with the server. */
+  readonly totalsSecondsMax?: number | undefined
   /** Addresses and networks without limits. */
   readonly exemptAddresses?: ReadonlyArray<string>
   /** Usernames and ids of accounts without rate limits. */
@@ -293,4 +295,4 @@ export const defaultLimits: FrontLimits = {
 }
 
 export const optionsOf = (settings: Pick<FrontSettings, "options">): Options.Options =>
-  settings.options?.() ?? Options.defaults
+  Options.completed(settings.options?.() ?? Options.defaults)

@@ -26,8 +26,8 @@ export const make = (
   Effect.gen(function*() {
     const sharing = { results: yield* SharedResults, isSaving: deps.overload.isSaving }
     const accounts = deps.remotePosts.discovery.accounts(deps.accounts)
-    const totals = yield* Totals.make(accounts, sharing)
-    const activity = yield* Totals.makeActivity(accounts, sharing)
+    const totals = yield* Totals.make(accounts, sharing, deps.settings.totalsSecondsMax)
+    const activity = yield* Totals.makeActivity(accounts, sharing, deps.settings.totalsSecondsMax)
     const needs = { ...deps, activity, featureLevels: yield* FeatureLevelStore, ids: yield* IdSource, totals }
     return {
       routes: [

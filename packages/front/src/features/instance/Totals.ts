@@ -10,6 +10,9 @@ const freshMillis = 30_000
 /** Counting takes time for each account, so a large server counts less often: with a million, every ten minutes. */
 const millisPerAccount = 0.6
 
+const keptMillis = (accounts: number, secondsMax: number): number =>
+  Math.min(accounts * millisPerAccount, secondsMax * 1_000)
+
 export type Totals = Effect.Effect<InstanceJson.Totals, StoreError>
 export type Activity = Effect.Effect<ReadonlyArray<WeekActivity>, StoreError>
 
@@ -19,13 +22,17 @@ const ActivitySchema = Schema.Array(
 )
 
 /** Total numbers of people and posts. */
-export const make = (accounts: AccountStore["Service"], sharing: SharedCache.Sharing): Effect.Effect<Totals> =>
+export const make = (
+  accounts: AccountStore["Service"],
+  sharing: SharedCache.Sharing,
+  secondsMax: number = Infinity
+): Effect.Effect<Totals> =>
   Effect.map(
     SharedCache.make(sharing, {
       name: "totals",
       schema: TotalsSchema,
       freshMillis,
-      keptMillisOf: (totals) => totals.accounts * millisPerAccount,
+      keptMillisOf: (totals) => keptMillis(totals.accounts, secondsMax),
       load: () => accounts.totals
     }),
     (cache) => cache("now")
@@ -34,7 +41,8 @@ export const make = (accounts: AccountStore["Service"], sharing: SharedCache.Sha
 /** The numbers of each of the last weeks. */
 export const makeActivity = (
   accounts: AccountStore["Service"],
-  sharing: SharedCache.Sharing
+  sharing: SharedCache.Sharing,
+  secondsMax: number = Infinity
 ): Effect.Effect<Activity> =>
   Effect.map(
     SharedCache.make(sharing, {
@@ -42,7 +50,7 @@ export const makeActivity = (
       schema: ActivitySchema,
       freshMillis,
       keptMillisOf: (weeks) =>
-        weeks.reduce((sum, week) => sum + week.logins + week.registrations, 0) * millisPerAccount,
+        keptMillis(weeks.reduce((sum, week) => sum + week.logins + week.registrations, 0), secondsMax),
       load: () => accounts.activity
     }),
     (cache) => cache("now")
