@@ -5,7 +5,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import * as Document from "../../src/features/openApi/Document.ts"
-import { hasContract } from "../fixtures/ContractFile.ts"
+import { useContract } from "../fixtures/ContractFile.ts"
 import { isAnswered, nameOf, operations, routed } from "../fixtures/ContractPaths.ts"
 import { type Client, eventually, settingsOf, withFront } from "../fixtures/FrontFixture.ts"
 import * as Receivers from "../fixtures/Receivers.ts"
@@ -88,7 +88,7 @@ describe("every list", () => {
     withFront((client) =>
       Effect.gen(function*() {
         const lists = yield* Lists.make(client)
-        const expected = hasContract ? [...ofContract, ...own] : [...new Set([...Object.keys(lists), ...own])]
+        const expected = useContract() ? [...ofContract, ...own] : [...new Set([...Object.keys(lists), ...own])]
         assert.sameMembers(Object.keys(lists), expected, "paging/Lists.ts must have a row for each list")
         for (const [name, list] of Object.entries(lists)) yield* check(client, name, list)
       }), { settings: Receivers.settings }), 120_000)
