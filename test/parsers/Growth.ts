@@ -1,4 +1,4 @@
-/** Measures how the time of a function grows with its input. */
+/** Measures how the CPU time of a function grows with its input. Time in which other processes run does not count. */
 import { setTimeout } from "node:timers/promises"
 
 type Call = () => unknown
@@ -14,14 +14,22 @@ const harmless = 1
 /** Minimum length of a measurement; short calls are repeated until then. Milliseconds. */
 const spanMin = 0.5
 const timesPerRound = 5
-/** Other work on the machine can disturb a round, so we repeat it after a pause (in milliseconds). */
+/** Garbage collection and cold processor caches can disturb a round, so we repeat it after a pause (in milliseconds). */
 const roundsMax = 12
 const pause = 50
 
+/** Of this thread, since the compiler and the garbage collector have others. */
+const cpuMillis = (): number => {
+  // Linux brings a running thread's time up to date only at a tick of the scheduler, or for this call.
+  process.cpuUsage()
+  const { system, user } = process.threadCpuUsage()
+  return (user + system) / 1_000
+}
+
 const timeOf = async (call: Call, times = 1): Promise<number> => {
-  const startedAt = performance.now()
+  const startedAt = cpuMillis()
   for (let i = 0; i < times; i++) await call()
-  return (performance.now() - startedAt) / times
+  return (cpuMillis() - startedAt) / times
 }
 
 const timesFor = async (call: Call): Promise<number> => {

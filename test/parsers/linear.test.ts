@@ -1,6 +1,6 @@
 /**
- * Tests that every parser takes linear time. This is the project's only test that measures time. A text that is eight
- * times as long may take twenty times as long. With quadratic time it would take 64 times as long.
+ * Tests that every parser takes linear time. This is the project's only test that measures CPU time. A text that is
+ * eight times as long may take twenty times as long. With quadratic time it would take 64 times as long.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { growthOf } from "./Growth.ts"

@@ -29,7 +29,7 @@ const setUp = Effect.fnUntraced(function*(client) {
   const [ann, ben] = yield* Effect.forEach(["ann", "ben"], client.signUp)
   const open = yield* Receivers.hook(client, owner, publicEvents)
   const all = yield* Receivers.hook(client, owner, Webhooks.events, { private: true })
-  /** Does something, and returns what each hook got for it. Of an event that came twice, the last counts. */
+  /** Does something, and returns what each hook got for it. Events arrive in any order, so no type may come twice. */
   const during = Effect.fnUntraced(function*(action) {
     const result = yield* action
     // It wakes the worker, which would otherwise take up to a second for each step.
@@ -40,6 +40,8 @@ const setUp = Effect.fnUntraced(function*(client) {
         for (const { body } of hook.requests.splice(0)) {
           assert.isUndefined(answerProblem(described, { status: 200, body }))
         }
+        const types = events.map(({ type }) => type)
+        assert.sameMembers(types, [...new Set(types)], "give each write its own step")
         return Object.fromEntries(events.map(({ data, type }) => [type, data]))
       }))
     return { result, toOpen, toAll }
@@ -189,7 +191,7 @@ it.live("events carry an app's ids, also after an erasure, and those of accounts
       const followed = yield* step(by(dan, "POST", `accounts/${cleo.id}/follow`))
       assert.deepInclude(followed.toAll["follow.created"].target_account, idsOf("user-1"))
 
-      const run = yield* by(cleo, "POST", "statuses", { status: "Ran", external_id: "run" })
+      const { result: run } = yield* step(by(cleo, "POST", "statuses", { status: "Ran", external_id: "run" }))
       const json = { status: "Fast", in_reply_to_id: run.id, external_id: "praise" }
       const { result: reply, toAll, toOpen } = yield* step(by(dan, "POST", "statuses", json))
       assert.deepInclude(toOpen["status.created"], { external_id: "praise", in_reply_to_external_id: "run" })
