@@ -2,8 +2,8 @@
  * `npm test [-- arguments]`: starts servers, runs the checks and the fast tier of tests, and cleans up.
  *
  * With vitest's arguments (a path, `-t name`) it runs only the matching tests with the servers that they need, and no
- * checks. A path finds the files of both tiers. `--slow` runs the slow tier instead, and `--cpu` prints the CPU time of
- * every file.
+ * checks. A path finds the files of all tiers. `--slow` and `--release` run those tiers instead. `--cpu` prints the CPU
+ * time of every file, and `--save-durations` records how long each took, which orders later runs.
  */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { Effect } from "effect"
@@ -14,6 +14,7 @@ import { fileURLToPath } from "node:url"
 import { parseCLI } from "vitest/node"
 import { report, runChecks, type StepResult } from "./testing/Checks.ts"
 import * as CpuTimes from "./testing/CpuTimes.ts"
+import * as Durations from "./testing/Durations.ts"
 import { killLeftovers, RUN_VARIABLE } from "./testing/Leftovers.ts"
 import { findTests, makeFinder, type Needs } from "./testing/Needs.ts"
 import { buildPrograms } from "./testing/Programs.ts"
@@ -23,11 +24,13 @@ import { type Tier, TIER_VARIABLE, tierOf } from "./testing/Tiers.ts"
 import { runVitest, type TestCount } from "./testing/VitestRun.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
-const [isSlow, showsAllTimes] = [process.argv.includes("--slow"), process.argv.includes("--cpu")]
-const args = process.argv.slice(2).filter((arg) => arg !== "--slow" && arg !== "--cpu")
+const OWN_FLAGS = ["--slow", "--release", "--cpu", "--save-durations"] as const
+const has = (flag: typeof OWN_FLAGS[number]): boolean => process.argv.includes(flag)
+const args = process.argv.slice(2).filter((arg) => !OWN_FLAGS.some((flag) => flag === arg))
 const { filter: filters } = parseCLI(["vitest", ...args])
-/** Undefined for both. */
-const tier: Tier | undefined = isSlow ? "slow" : filters.length === 0 ? "fast" : undefined
+/** Undefined for all. */
+const tier: Tier | undefined = (["slow", "release"] as const).find((name) => has(`--${name}`)) ??
+  (filters.length === 0 ? "fast" : undefined)
 const testsFor = (some: ReadonlyArray<string>): Array<string> =>
   findTests(root, some).filter((test) => tier === undefined || tierOf(test) === tier)
 
@@ -84,7 +87,7 @@ const runTests = Effect.fnUntraced(function*(folder: string) {
 
 /** The checks run beside the tests, in the time that these leave. */
 const runSteps = Effect.fnUntraced(function*(folder: string) {
-  const checks = args.length === 0 && !isSlow ? runChecks(root) : Effect.succeed<Array<StepResult>>([])
+  const checks = args.length === 0 && tier === "fast" ? runChecks(root) : Effect.succeed<Array<StepResult>>([])
   const [tests, results] = yield* Effect.all([runTests(folder), checks], { concurrency: 2 })
   return { count: tests, results: [...results, { name: "tests", isGood: tests.isGood }] }
 })
@@ -110,9 +113,10 @@ const main = Effect.gen(function*() {
   const { count, results } = yield* Effect.scoped(runSteps(folder))
   const left = yield* Effect.promise(() => killLeftovers(id, LEFTOVER_GRACE_MS))
   for (const { command, pid } of left) console.error(`still running: ${pid} ${command}`)
-  if (showsAllTimes || args.length === 0) {
-    console.log(`\n${CpuTimes.table(cpuFileIn(folder), showsAllTimes ? Infinity : COSTLIEST_SHOWN)}\n`)
+  if (has("--cpu") || args.length === 0) {
+    console.log(`\n${CpuTimes.table(cpuFileIn(folder), has("--cpu") ? Infinity : COSTLIEST_SHOWN)}\n`)
   }
+  if (has("--save-durations")) Durations.save(root, CpuTimes.read(cpuFileIn(folder)))
   conclude([...results, { name: "processes left behind", isGood: left.length === 0 }], count)
 }).pipe(
   Effect.scoped,
@@ -126,7 +130,9 @@ const main = Effect.gen(function*() {
 // vitest would ignore such a path, if another one matches.
 const unmatched = filters.filter((filter) => testsFor([filter]).length === 0)
 if (unmatched.length > 0) {
-  console.error(`No test file ${isSlow ? "of the slow tier " : ""}has this in its path: ${unmatched.join(", ")}`)
+  console.error(
+    `No test file ${tier === undefined ? "" : `of the ${tier} tier `}has this in its path: ${unmatched.join(", ")}`
+  )
   process.exit(1)
 }
 

@@ -4,7 +4,7 @@ import { globSync } from "node:fs"
 import { relative } from "node:path"
 import { fileURLToPath } from "node:url"
 import { findTests, makeFinder } from "../src/testing/Needs.ts"
-import { TIER_VARIABLE, tierOf } from "../src/testing/Tiers.ts"
+import { TIER_VARIABLE, tierOf, TIERS } from "../src/testing/Tiers.ts"
 
 const root = fileURLToPath(new URL("../..", import.meta.url))
 const testsOf = (tier) => findTests(root).filter((path) => tierOf(path) === tier)
@@ -17,15 +17,15 @@ const listedFor = (tier) => {
 }
 
 it("every test file runs in exactly one tier", () => {
-  const [fast, slow] = [listedFor("fast"), listedFor("slow")]
+  const listed = TIERS.map(listedFor)
   const all = globSync("**/*.{test,spec}.*", { cwd: root, exclude: ["**/node_modules", "**/dist"] })
-  assert.deepStrictEqual([...fast, ...slow].sort(), all.sort())
-  assert.deepStrictEqual(fast, testsOf("fast"))
+  assert.deepStrictEqual(listed.flat().sort(), all.sort())
+  assert.deepStrictEqual(listed, TIERS.map(testsOf))
 })
 
 it("the place of a file says its tier, unless its name does", () => {
-  const paths = ["cluster/test/a", "cluster/test/a.slow", "test/web/a", "test/web/a.fast"]
-  assert.deepStrictEqual(paths.map((path) => tierOf(`${path}.test.ts`)), ["fast", "slow", "slow", "fast"])
+  const paths = ["cluster/test/a", "cluster/test/a.slow", "test/web/a", "test/web/a.fast", "test/web/a.release"]
+  assert.deepStrictEqual(paths.map((path) => tierOf(`${path}.test.ts`)), ["fast", "slow", "slow", "fast", "release"])
 })
 
 it("the fast tier fetches only Redis, NATS and a browser", () => {

@@ -18,7 +18,7 @@ export const cpuSeconds = (): number => {
   return ticks.reduce((sum, field) => sum + Number(field), 0) / TICKS_PER_SECOND
 }
 
-interface FileTimes {
+export interface FileTimes {
   readonly path: string
   readonly cpuSeconds: number
   readonly wallSeconds: number
@@ -26,10 +26,12 @@ interface FileTimes {
 
 export const record = (file: string, times: FileTimes): void => appendFileSync(file, `${JSON.stringify(times)}\n`)
 
+export const read = (file: string): Array<FileTimes> =>
+  existsSync(file) ? readFileSync(file, "utf8").trimEnd().split("\n").map((line) => JSON.parse(line)) : []
+
 /** A table of the `count` test files that used the most CPU time. */
 export const table = (file: string, count: number): string => {
-  const lines = existsSync(file) ? readFileSync(file, "utf8").trimEnd().split("\n") : []
-  const all = lines.map((line): FileTimes => JSON.parse(line)).sort((a, b) => b.cpuSeconds - a.cpuSeconds)
+  const all = read(file).sort((a, b) => b.cpuSeconds - a.cpuSeconds)
   const cell = (seconds: number) => seconds.toFixed(1).padStart(7)
   return [
     "  CPU s  wall s  test file (without the shared servers)",

@@ -1,16 +1,15 @@
 /**
- * Every test file is in one of two tiers: `npm test` runs the fast one, and `npm run test:slow` the other.
+ * Every test file is in one of three tiers, which `npm test`, `npm run test:slow` and `npm run test:release` run.
  *
- * Tests beside the code of a workspace are fast, and those in the top folder `test` are slow. A name that ends with
- * `.slow.test.ts` or `.fast.test.ts` makes an exception.
+ * Tests beside the code of a workspace are fast, and those in the top folder `test` are slow. A name that ends with a
+ * tier, such as `.release.test.ts`, makes an exception.
  */
-export type Tier = "fast" | "slow"
+export const TIERS = ["fast", "slow", "release"] as const
+export type Tier = typeof TIERS[number]
 
 /** Environment variable that limits vitest to a tier. */
 export const TIER_VARIABLE = "ROOKERY_TEST_TIER"
 
 /** `path` starts at the project's root. */
-export const tierOf = (path: string): Tier => {
-  if (path.endsWith(".fast.test.ts")) return "fast"
-  return path.endsWith(".slow.test.ts") || path.startsWith("test/") ? "slow" : "fast"
-}
+export const tierOf = (path: string): Tier =>
+  TIERS.find((tier) => path.endsWith(`.${tier}.test.ts`)) ?? (path.startsWith("test/") ? "slow" : "fast")

@@ -1,39 +1,26 @@
 /**
- * Runs all vitest tests and counts the results. Test files that fail run a second time, alone. Tests that start
- * processes may miss a time limit when the machine is busy; a file that passes alone is reported as flaky, not as
- * failed.
+ * Runs all vitest tests and counts the results. A busy machine can cause a timeout, so a run whose only failures are
+ * timeouts repeats those files alone, and reports them as flaky. Any other failure is final.
  */
-import { Effect, Schema } from "effect"
+import { Effect } from "effect"
 import { randomInt } from "node:crypto"
+import { existsSync } from "node:fs"
 import { readFile } from "node:fs/promises"
-import { join, relative } from "node:path"
+import { join } from "node:path"
 import { run } from "./ChildProgram.ts"
+import { type Outcome, OUTCOME_VARIABLE } from "./OutcomeReporter.ts"
 
 export interface TestCount {
   readonly passed: number
-  /** A file that cannot run counts as one failed test. */
+  /** A file that cannot run counts as one failed test, and so does an error outside of tests. */
   readonly failed: number
   /** Skipped tests and `todo` tests. */
   readonly skipped: number
-  /** Files that failed and ran a second time. */
+  /** Files that timed out and ran a second time. */
   readonly reruns: number
 }
 
-/** The part of vitest's JSON report that this module reads. */
-const Report = Schema.Struct({
-  numPassedTests: Schema.Number,
-  numFailedTests: Schema.Number,
-  numPendingTests: Schema.Number,
-  numTodoTests: Schema.Number,
-  testResults: Schema.Array(Schema.Struct({
-    name: Schema.String,
-    status: Schema.String,
-    assertionResults: Schema.Array(Schema.Struct({ status: Schema.String }))
-  }))
-})
-type Report = typeof Report.Type
-
-const decodeReport = Schema.decodeUnknownSync(Schema.fromJsonString(Report))
+const REPORTER = join(import.meta.dirname, "OutcomeReporter.ts")
 
 /** Maximum failed files that run again. If more fail, the change is the likely cause, not the busy machine. */
 const REPEATED_MAX = 3
@@ -52,55 +39,37 @@ export const runVitest = Effect.fnUntraced(function*(
       const file = join(folder, `${name}.json`)
       const { code } = yield* run({
         script: "node_modules/vitest/vitest.mjs",
-        args: ["run", "--reporter=default", "--reporter=json", `--outputFile.json=${file}`, ...more],
+        args: ["run", "--reporter=default", `--reporter=${REPORTER}`, ...more],
         cwd: root,
-        env: { ...env, ROOKERY_SEED: seed },
+        env: { ...env, ROOKERY_SEED: seed, [OUTCOME_VARIABLE]: file },
         isShown: true
       })
-      return { code, report: yield* Effect.promise(() => readReport(file)) }
+      return { code, ...yield* Effect.promise(() => readOutcome(file)) }
     })
 
-  const { code, report: first } = yield* runOnce("vitest", args)
-  if (first === undefined) return { passed: 0, failed: 1, skipped: 0, reruns: 0, isGood: false }
-  const failed = first.testResults.filter(({ status }) => status === "failed").map(({ name }) => relative(root, name))
-  if (failed.length === 0 || failed.length > REPEATED_MAX || args.length > 0) return result(code, [first])
-  const again = yield* runOnce("again", [...failed, "--maxWorkers=1", "--isolate"])
-  const both = result(again.code, again.report === undefined ? [first] : [withoutFailed(first), again.report])
+  const first = yield* runOnce("vitest", args)
+  const failed = first.files.filter((file) => file.failed > 0)
+  const onlyTimeouts = first.strayErrors === 0 && failed.length > 0 && failed.every((file) => file.hasTimedOut)
+  if (!onlyTimeouts || failed.length > REPEATED_MAX || args.length > 0) return resultOf(first.code, first)
+  const paths = failed.map(({ path }) => path)
+  const again = yield* runOnce("again", [...paths, "--maxWorkers=1", "--isolate"])
+  const files = first.files.map((file) => again.files.find(({ path }) => path === file.path) ?? file)
+  const both = resultOf(again.code, { ...again, files })
   if (both.isGood) {
-    console.error(
-      `\nFlaky: these files failed, and passed when they ran alone with the same seed (${seed}). Find out why:`
-    )
-    for (const name of failed) console.error(`  ${name}`)
+    console.error(`\nFlaky: these files timed out, and passed alone with the same seed (${seed}). Find out why:`)
+    for (const path of paths) console.error(`  ${path}`)
   }
   return { ...both, reruns: failed.length }
 })
 
-/** Needs vitest's exit code too, since it also reports errors outside of tests. */
-const result = (code: number, reports: ReadonlyArray<Pick<Report, "testResults">>) => {
-  const count = countOf(reports)
-  return { ...count, reruns: 0, isGood: code === 0 && count.failed === 0 && count.passed > 0 }
+const resultOf = (code: number, { files, strayErrors }: Outcome): TestCount & { readonly isGood: boolean } => {
+  const sum = (key: "failed" | "passed" | "skipped"): number => files.reduce((total, file) => total + file[key], 0)
+  const [passed, failed] = [sum("passed"), sum("failed") + strayErrors]
+  return { passed, failed, skipped: sum("skipped"), reruns: 0, isGood: code === 0 && failed === 0 && passed > 0 }
 }
 
-const readReport = async (file: string): Promise<Report | undefined> => {
-  const text = await readFile(file, "utf8").catch(() => undefined)
-  if (text === undefined) console.error("vitest ended without a report")
-  return text === undefined ? undefined : decodeReport(text)
-}
-
-const withoutFailed = (report: Report): Pick<Report, "testResults"> => ({
-  testResults: report.testResults.filter(({ status }) => status !== "failed")
-})
-
-/** Counts the tests of several runs. */
-const countOf = (reports: ReadonlyArray<Pick<Report, "testResults">>): Omit<TestCount, "reruns"> => {
-  const files = reports.flatMap(({ testResults }) => testResults)
-  const count = (wanted: (status: string) => boolean) =>
-    files.reduce((sum, { assertionResults }) => sum + assertionResults.filter(({ status }) => wanted(status)).length, 0)
-  const passed = count((status) => status === "passed")
-  const failed = count((status) => status === "failed")
-  const broken =
-    files.filter(({ assertionResults, status }) =>
-      status === "failed" && assertionResults.every((test) => test.status !== "failed")
-    ).length
-  return { passed, failed: failed + broken, skipped: count((status) => status !== "passed" && status !== "failed") }
+const readOutcome = async (file: string): Promise<Outcome> => {
+  if (existsSync(file)) return JSON.parse(await readFile(file, "utf8"))
+  console.error("vitest ended without a report")
+  return { files: [], strayErrors: 1 }
 }
