@@ -7,14 +7,16 @@ import { Effect } from "effect"
 import * as Live from "../src/author/AuthorLive.ts"
 import * as AuthorState from "../src/author/AuthorState.ts"
 import * as NewPosts from "../src/author/NewPosts.ts"
+import * as LateDeletions from "./LateDeletions.ts"
 import type { Publishing } from "./Publishing.ts"
 
 /** @public */
 export const AuthorLive = (
-  runner: NewPosts.Needs,
+  given: LateDeletions.Optional<NewPosts.Needs>,
   publishing: Publishing,
   running: Map<AccountId, AuthorState.AuthorState> = new Map()
 ) => {
+  const runner = LateDeletions.supply(given)
   // Each post has its own row.
   const deliver = NewPosts.make(runner, { splitForRetry: (id, [one]) => runner.releaseOutboxRow(id, one!.progress) })
   const publish = Effect.fnUntraced(function*({ author, draft, requestKey }: NewPost) {

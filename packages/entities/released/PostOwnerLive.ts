@@ -4,10 +4,12 @@ import * as Liking from "../src/posts/Liking.ts"
 import * as Live from "../src/posts/PostOwnerLive.ts"
 import * as PostOwners from "../src/posts/PostOwners.ts"
 import type { InteractionBatches } from "./InteractionBatches.ts"
+import * as LateDeletions from "./LateDeletions.ts"
 
 /** @public */
-export const PostOwnerLive = (runner: Live.Needs & Liking.Needs, { vote }: InteractionBatches) =>
+export const PostOwnerLive = (given: LateDeletions.Optional<Live.Needs & Liking.Needs>, { vote }: InteractionBatches) =>
   Layer.unwrap(Effect.gen(function*() {
+    const runner = LateDeletions.supply(given)
     const owners = PostOwners.make()
     return Live.PostOwnerLive(runner, { owners, liking: yield* Liking.make(runner, owners), votes: vote })
   }))

@@ -8,13 +8,14 @@ import { Author } from "@rookery/protocol/internal/Author"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import { Effect } from "effect"
 import { Entity } from "effect/cluster"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import type { Authors } from "./Authors.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
 import * as ModeTransitions from "./ModeTransitions.ts"
 
-export const AuthorLive = (runner: FanoutDriver.Needs, running: Authors) =>
+export const AuthorLive = (runner: FanoutDriver.Needs & Pick<OutboxClaims, "withOutboxRow">, running: Authors) =>
   Author.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress

@@ -34,7 +34,7 @@ export type Needs =
   & Runtime
   & ActorClients
   & PostDelivery
-  & OutboxClaims
+  & Pick<OutboxClaims, "driving" | "finishOutboxRow" | "releaseOutboxRow">
   & Invalidations.PostInvalidations
   & Pick<TimelineMemory, "guard" | "shards">
 

@@ -13,11 +13,12 @@ import { kinds } from "@rookery/protocol/internal/DeliveryBatch"
 import type { Unavailable } from "@rookery/protocol/internal/Errors"
 import type { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { Effect, Exit } from "effect"
+import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import { shardMoves } from "../Unavailability.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
 
-export type Needs = FanoutDriver.Needs
+export type Needs = FanoutDriver.Needs & OutboxClaims
 
 export interface NewPost {
   readonly state: AuthorState.AuthorState

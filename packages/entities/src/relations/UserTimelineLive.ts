@@ -31,7 +31,7 @@ type Needs =
   & Runtime
   & ActorClients
   & TimelineMemory
-  & OutboxClaims
+  & Pick<OutboxClaims, "claimOutboxRow" | "finishOutboxRow">
   & GraphMemory
   & NotificationDelivery.NotificationSignal
 

@@ -1,4 +1,5 @@
 /** `AllFeatures` for programs that were written against a release. */
+import * as LaterStores from "@rookery/store/internal/releases/LaterStores"
 import { Effect } from "effect"
 import type { Deps } from "../../src/Deps.ts"
 import * as Live from "../../src/features/AllFeatures.ts"
@@ -15,5 +16,6 @@ export const make = Effect.fnUntraced(
     const groups = deps.groups ?? (yield* GroupLookupLive.make(deps))
     const features = yield* Live.make(withGroups<Deps>({ ...deps, groups }), host)
     return { ...features, isDenied: features.networkAccess.isDenied }
-  }
+  },
+  (made) => LaterStores.provide(made)
 )

@@ -1,4 +1,5 @@
 /** `Front` for programs that were written against a release. */
+import * as LaterStores from "@rookery/store/internal/releases/LaterStores"
 import * as Live from "../../src/Front.ts"
 import type { OtherDatacenters } from "../../src/OtherDatacenters.ts"
 import type { FrontSettings } from "../../src/Settings.ts"
@@ -13,4 +14,4 @@ export const othersOf = withRemotePosts<OtherDatacenters>
 
 /** @public */
 export const serve = (settings: FrontSettings, others: WithReleasedRemotePosts<OtherDatacenters>, ...rest: Rest) =>
-  Live.serve(settings, othersOf(others), ...rest)
+  LaterStores.provide(Live.serve(settings, othersOf(others), ...rest))

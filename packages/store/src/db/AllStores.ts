@@ -54,9 +54,8 @@ import { ConversionStore } from "../video/ConversionStore.ts"
 import { WebhookStore } from "../webhooks/WebhookStore.ts"
 import * as WorkSigns from "../WorkSigns.ts"
 
-/** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
-export const layer = Layer.mergeAll(
-  WorkSigns.layer,
+/** The stores alone. It starts no job. */
+export const stores = Layer.mergeAll(
   Layer.effect(AccountStore, AccountStore.make),
   Layer.effect(AppStore, AppStore.make),
   Layer.effect(StreamEventStore, StreamEventStore.make),
@@ -110,3 +109,6 @@ export const layer = Layer.mergeAll(
   Layer.effect(TrendStore, TrendStore.make),
   Layer.effect(PublicTimelineStore, PublicTimelineStore.make)
 )
+
+/** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
+export const layer = Layer.merge(WorkSigns.layer, stores)
