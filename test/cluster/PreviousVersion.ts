@@ -1,8 +1,8 @@
 /** Unpacks the previous version of Rookery from the git history, so that tests can run it beside this one. */
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
-import { cp, mkdir, readdir, symlink, writeFile } from "node:fs/promises"
-import { join } from "node:path"
+import { cp, mkdir, readdir, realpath, symlink, writeFile } from "node:fs/promises"
+import { basename, dirname, join, relative } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { isAtLeast, type Release, releases } from "../releases/Releases.ts"
@@ -19,7 +19,7 @@ export const hasCommit = (wanted: string) =>
   Effect.isSuccess(Effect.tryPromise(() => run("git", "cat-file", "-e", wanted)))
 
 /** It uses the libraries of this version, so nothing is downloaded. */
-const unpack = async (commit: string, folder: string, ...more: ReadonlyArray<string>) => {
+export const unpack = async (commit: string, folder: string, ...more: ReadonlyArray<string>) => {
   const archive = join(folder, "source.tar")
   await run("git", "archive", "--output", archive, commit, "package.json", "cluster", "config", "packages", ...more)
   await run("tar", "-xf", archive, "-C", folder)
@@ -48,11 +48,35 @@ const bundle = async ({ commit, start, version }: Release, folder: string) => {
   await writeFile(join(folder, start), `process.argv.push("start")\n${entry}`)
 }
 
+/** Bundles each entry file of a release without a bundler. Its modules still find files from their own places. */
+const bundleEntries = async ({ commit, start }: Release, folder: string) => {
+  await unpack(commit, folder, "tsconfig.base.json")
+  const { build } = await import("rolldown")
+  const entries = await realpath(join(folder, "cluster/src"))
+  const keepPlaces = (code: string, id: string) =>
+    code.replaceAll("import.meta.url", `new URL(${JSON.stringify(relative(entries, id))}, import.meta.url).href`)
+      .replaceAll(
+        "import.meta.dirname",
+        `(import.meta.dirname + ${JSON.stringify(`/${relative(entries, dirname(id))}`)})`
+      )
+  for (const name of ["rookery", basename(start, ".ts")]) {
+    await build({
+      input: join(entries, `${name}.ts`),
+      platform: "node",
+      external: ["sharp", "bufferutil", "utf-8-validate", /^@rookery\/web\//],
+      plugins: [{ name: "places", transform: { filter: { id: /\.ts$/, code: "import.meta." }, handler: keepPlaces } }],
+      output: { file: join(entries, `${name}.js`), codeSplitting: false, strictExecutionOrder: true, comments: false }
+    })
+    await writeFile(join(entries, `${name}.ts`), `import "./${name}.js"`)
+  }
+}
+
 /**
- * Returns a folder from which to start the programs of a release, without the web app. From 0.3 on they are bundled as
- * in the package, since the tests start each a dozen times, and a bundle starts with a third of the CPU time.
+ * Returns a folder from which to start the programs of a release, without the web app. They are bundled, since the tests
+ * start each a dozen times, and a bundle starts with a third of the CPU time.
  */
 export const programsOf = (release: Release) =>
-  isAtLeast(release.version, "0.3")
-    ? sharedFolder(`programs-${release.commit}`, (folder) => Effect.promise(() => bundle(release, folder)))
-    : checkoutOf(release.commit)
+  sharedFolder(
+    `programs-${release.commit}`,
+    (folder) => Effect.promise(() => (isAtLeast(release.version, "0.3") ? bundle : bundleEntries)(release, folder))
+  )

@@ -133,6 +133,51 @@ const features: Record<string, { since: Version; store: (context: Context) => Pr
       }
       return [...get(owner, `x/admin/webhooks/${id}`), delivers]
     }
+  },
+  "formatting, files and reactions": {
+    since: "0.5",
+    store: async ({ ivy, joe, send, upload }) => {
+      const file = await upload(ivy, "v2/media", { file: new File(["Page 1"], "notes.txt") })
+      const draft = { status: "**Read** this", content_type: "text/markdown", media_ids: [file.id] }
+      const { id, media_attachments } = await send(ivy, "POST v1/statuses", draft)
+      await send(joe, `PUT x/statuses/${id}/reaction`, { emoji: "🎉" })
+      return [
+        ...get(joe, `v1/statuses/${id}`, `x/statuses/${id}/reacted_by?emoji=🎉`),
+        ({ download }) => download(media_attachments[0].url)
+      ]
+    }
+  },
+  "reply rules, locks and join links": {
+    since: "0.5",
+    store: async ({ ivy, joe, owner, send }) => {
+      const group = await send(ivy, "POST x/groups", { username: "hedgers", visibility: "public", joining: "open" })
+      const path = `x/groups/${group.id}`
+      await send(ivy, `POST ${path}/link`)
+      await send(joe, `POST ${path}/join`)
+      const { id } = await send(ivy, "POST v1/statuses", { status: "Which hedge?", group_id: group.id })
+      const reply = await send(joe, "POST v1/statuses", { status: "None", in_reply_to_id: id })
+      await send(ivy, `PUT x/statuses/${reply.id}/hidden`)
+      await send(ivy, `PUT ${path}/locks/${id}`)
+      const limited = await send(ivy, "POST v1/statuses", { status: "Hush", reply_policy: "mentioned" })
+      return [
+        ...get(ivy, `${path}/link`),
+        ...get(joe, `v1/statuses/${id}`, `v1/statuses/${limited.id}`),
+        ...get(owner, `v1/statuses/${id}/context`)
+      ]
+    }
+  },
+  "feeds, activities, and custom fields of accounts": {
+    since: "0.5",
+    store: async ({ owner, send }) => {
+      const { id } = await send(owner, "POST x/admin/apps", { name: "Shop" })
+      const { secret } = await send(owner, `POST x/admin/apps/${id}/keys`, { kind: "server" })
+      await send(secret, "POST x/app/accounts", { external_id: "7", username: "seller" })
+      await send(secret, "PATCH x/app/accounts/7/custom", { custom: { stall: 4 } })
+      const seller = `${secret}:7`
+      await send(seller, "POST x/feeds/shop:1/follow")
+      await send(seller, "POST v1/statuses", { custom: { kilos: 2 }, activity_type: "offer", feeds: ["shop:1"] })
+      return get(seller, "x/followed_feeds", "x/feeds/shop:1/statuses?activity_type=offer")
+    }
   }
 }
 

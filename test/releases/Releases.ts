@@ -2,12 +2,13 @@
 
 const [first, single] = ["cluster/src/one.ts", "cluster/src/singleProcess.ts"]
 
-/** `schema` is the newest migration, and `start` the program behind `npm start`. */
+/** `schema` is the newest migration, `level` the feature level, and `start` the program behind `npm start`. */
 export const releases = [
-  { version: "0.1", commit: "b7adc1e4", schema: "0030_ends", start: first, hasBackup: false },
-  { version: "0.2", commit: "cfd37728", schema: "0053_account_moves", start: single, hasBackup: true },
-  { version: "0.3", commit: "86ea595e", schema: "0068_for_you", start: single, hasBackup: true },
-  { version: "0.4", commit: "c3778bd2", schema: "0097_webhooks", start: single, hasBackup: true }
+  { version: "0.1", commit: "b7adc1e4", schema: "0030_ends", level: 0, start: first, hasBackup: false },
+  { version: "0.2", commit: "cfd37728", schema: "0053_account_moves", level: 0, start: single, hasBackup: true },
+  { version: "0.3", commit: "86ea595e", schema: "0068_for_you", level: 0, start: single, hasBackup: true },
+  { version: "0.4", commit: "c3778bd2", schema: "0097_webhooks", level: 1, start: single, hasBackup: true },
+  { version: "0.5", commit: "c8e74767", schema: "0119_for_you_less_wal", level: 2, start: single, hasBackup: true }
 ] as const
 
 export type Release = typeof releases[number]

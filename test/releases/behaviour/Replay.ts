@@ -52,6 +52,7 @@ const normalised = (text: string, word: string): unknown =>
     if (typeof value !== "string") return value
     // Default avatars depend on the id.
     if (value.includes("/avatars/")) return "DEFAULT AVATAR"
+    if (value.includes("/media/")) return "MEDIA ADDRESS"
     if (key === "secret" || key === "code" || value.includes("/invite/")) return "SECRET"
     if (key === "id" || key === "access_token" || key === "group_key") return "ID"
     return /^\d{4}-\d\d-\d\dT/.test(value) ? "TIME" : value.replaceAll(/\d{10,20}/g, "ID")
@@ -68,10 +69,14 @@ export const replay = async (
   let scenario = "sign-up"
   const as = (token?: string): Send => async (step, request, body) => {
     const [method, path] = request.split(" ") as [string, string]
+    const isJson = body !== undefined && !(body instanceof FormData)
     const response = await fetch(new URL(path, `${url}/api/`), {
       method,
-      headers: { ...token && { authorization: `Bearer ${token}` }, ...body && { "content-type": "application/json" } },
-      ...body && { body: JSON.stringify(body) }
+      headers: {
+        ...token && { authorization: `Bearer ${token}` },
+        ...isJson && { "content-type": "application/json" }
+      },
+      ...body && { body: isJson ? JSON.stringify(body) : body }
     })
     const text = await response.text()
     if (step === undefined && !response.ok) throw new Error(`${request}: ${text}`)

@@ -1,4 +1,5 @@
 /** What the compiler reports about released modules, and why it may stay. An entry that no longer applies fails. */
+import type { Version } from "../Releases.ts"
 
 /**
  * Types that a program gets from today's code and passes on, so that they have all that today's functions need. A port
@@ -48,6 +49,8 @@ export const madeByRookery: ReadonlyArray<string> = [
 interface Exception {
   /** Matches lines of `Breaks.ts`. */
   readonly lines: RegExp
+  /** The last release for which it is accepted. By default, it is for all. */
+  readonly upTo?: Version
   readonly why: string
 }
 
@@ -58,8 +61,8 @@ const harmless: ReadonlyArray<Exception> = [
     why: "Kinds of notifications, mails, messages and errors are open sets. The earlier ones keep their meaning"
   },
   {
-    lines: /<2>: new case (?:"rookery\/(?:store|bus)\/\w+"|"effect\/cluster\/Sharding(?:Config)?"|SqlClient)$/,
-    why: "A process gets all stores from `AllStores.layer`, and its bus, database and cluster from layers as well"
+    lines: /^cluster\/programs\/member run\(serve\)\(others\)\S+<2>: new case /,
+    why: "`run` itself provides these services to `serve`"
   },
   {
     lines:
@@ -69,10 +72,6 @@ const harmless: ReadonlyArray<Exception> = [
   {
     lines: /<1>: (?:dropped unknown|changed unknown to \w+)$/,
     why: "0.2 gave errors the type `unknown`. They are passed on or logged as before"
-  },
-  {
-    lines: /^entities\/\w+ \w+\(runner\)(?:: required \w+|\.shards: changed Map<.+)$/,
-    why: "These are parts of the one record that `Runner.make` returns"
   },
   {
     lines: /^front\/features\/signUp\/StatusLink \w+\(argument 1\)\.joining\.store[.\w]*: required /,
@@ -152,6 +151,17 @@ const harmless: ReadonlyArray<Exception> = [
 
 /** These can break a program, and have no adapter. `docs/development/compatibility.md` names them. */
 const notKept: ReadonlyArray<Exception> = [
+  {
+    upTo: "0.3",
+    lines: /<2>: new case (?:"rookery\/(?:store|bus)\/\w+"|"effect\/cluster\/Sharding(?:Config)?"|SqlClient)$/,
+    why:
+      "Inner parts need further services. A program has them if it uses `AllStores.layer` and a process's other layers"
+  },
+  {
+    upTo: "0.3",
+    lines: /^entities\/\w+ \w+\(runner\)(?:: required \w+|\.shards: changed Map<.+)$/,
+    why: "Actors need further parts of the runner. A program has them if it uses `Runner.make`"
+  },
   {
     lines: /^web\/words\/\S+ \S+: removed \w+$|^web\/words\/.+\.wrongType: required /,
     why: "A text of the web app goes, or changes its arguments, with the screen that shows it"

@@ -17,7 +17,8 @@ const modulesOf = Effect.fnUntraced(function*({ commit }, skip) {
   return modulesIn(realpathSync(yield* checkoutOf(commit)))
 })
 
-const isBreak = (line) => !exceptions.some(({ lines }) => lines.test(line))
+const isBreakOf = ({ version }) => (line) =>
+  !exceptions.some(({ lines, upTo = version }) => isAtLeast(upTo, version) && lines.test(line))
 
 it.live("the modules of each release still work for its programs", ({ skip }) =>
   Effect.gen(function*() {
@@ -27,7 +28,9 @@ it.live("the modules of each release still work for its programs", ({ skip }) =>
     const unused = new Set(madeByRookery)
     const find = finder(program, (name) => (unused.delete(name), madeByRookery.includes(name)))
     const found = all.map(find)
-    const breaks = found.flatMap((lines, at) => lines.filter(isBreak).map((line) => `${promising[at].version} ${line}`))
+    const breaks = found.flatMap((lines, at) =>
+      lines.filter(isBreakOf(promising[at])).map((line) => `${promising[at].version} ${line}`)
+    )
     const stale = exceptions.filter(({ lines }) => !found.flat().some((line) => lines.test(line))).map(({ why }) => why)
     const problems = [...breaks, ...[...stale, ...unused].map((entry) => `no longer in Exceptions.ts: ${entry}`)]
     assert.isEmpty(problems, `\n${problems.join("\n")}\n`)
@@ -57,6 +60,6 @@ it.live("finds breaks that are made on purpose", ({ skip }) =>
       return [file, readFileSync(file, "utf8").replace(text, replacement)]
     }))
     using program = open(yield* Program.folder, filesOf(modules), edited)
-    const found = finder(program, (name) => madeByRookery.includes(name))(modules).filter(isBreak)
+    const found = finder(program, (name) => madeByRookery.includes(name))(modules).filter(isBreakOf(promising.at(-1)))
     assert.sameMembers(found, edits.map(([name, , , line]) => `${name} ${line}`))
   }), 300_000)
