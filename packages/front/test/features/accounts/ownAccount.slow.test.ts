@@ -5,7 +5,7 @@ import { makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect } from "effect"
 import { changesPerHour } from "../../../src/features/accounts/OwnAccountRoutes.ts"
 import { downloadsPerDay } from "../../../src/features/transfer/DownloadRoutes.ts"
-import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import { added } from "../../fixtures/Pictures.ts"
 import { nextMail, pathIn, type ReceivedMail, smtpSink } from "../../fixtures/SmtpSink.ts"
 import { unzip } from "../../fixtures/Unzip.ts"
@@ -252,7 +252,7 @@ describe("one's own account", () => {
         )
         // Bob no longer follows the person whom Cat answered.
         yield* eventually(home, (page) => page.length === 0)
-        yield* eventually(statusOf(client, ann), (status) => status === 401)
+        yield* atOnce(statusOf(client, ann), (status) => status === 401)
         assert.strictEqual((yield* logIn(client, "ann", old)).status, 400)
       })
     ))

@@ -5,7 +5,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Apps from "../../fixtures/Apps.ts"
-import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
 import * as Staff from "../../fixtures/Staff.ts"
@@ -44,7 +44,7 @@ it.live(
       const signed = { token: yield* Apps.sign(app.signing, "bob") }
       for (const who of [signed, signed, eve]) {
         assert.deepStrictEqual((yield* send(who, feed(soup, "/follow"))).body, { name: soup, following: true })
-        yield* shows(who, home)
+        assert.isEmpty(yield* ids(who, home))
       }
       assert.deepStrictEqual(yield* get(bob, "/api/x/followed_feeds"), [{ name: soup, following: true }])
       assert.isTrue((yield* get(bob, feed(soup))).following)
@@ -118,12 +118,18 @@ it.live(
       yield* send(bob, `/api/v1/accounts/${ann.id}/mute`)
       for (const path of [feed(soup, "/statuses"), home]) assert.isEmpty(yield* ids(bob, path))
       yield* send(bob, `/api/v1/accounts/${ann.id}/unmute`)
-      assert.isFalse((yield* send(bob, feed(soup, "/unfollow"))).body.following)
-      yield* shows(bob, home)
+      for (const following of [false, true, false]) {
+        assert.lengthOf(yield* ids(bob, home), following ? 0 : 2)
+        assert.strictEqual(
+          (yield* send(bob, feed(soup, following ? "/follow" : "/unfollow"))).body.following,
+          following
+        )
+        assert.deepStrictEqual(yield* ids(bob, home), following ? [inGroup.id, later.id] : [])
+      }
 
       yield* send(owner, "/api/x/admin/settings", { members_only: true }, "PATCH")
       const alone = client.call("GET", feed(soup, "/statuses"), { token: app.server.secret })
-      yield* eventually(alone, ({ status }) => status >= 400)
+      yield* atOnce(alone, ({ status }) => status >= 400)
       yield* shows(bob, feed(soup, "/statuses"), inGroup, later)
     }),
   120_000

@@ -5,7 +5,7 @@ import { awkwardName, openDocument, pdf, zip } from "@rookery/testkit/internal/f
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
-import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import { added, fetched, metadataOf, upload } from "../../fixtures/Pictures.ts"
@@ -150,7 +150,7 @@ it.live("a file needs a signed address unless everybody may read its post", () =
     const tries = yield* Effect.forEach([bobs, bare(bobs), sheet.url], (url) => statusAt(client, url))
     assert.deepStrictEqual(tries, [200, 404, 404])
     yield* group.ok(bob, "POST", "/leave")
-    yield* eventually(statusAt(client, bobs), (status) => status === 404)
+    yield* atOnce(statusAt(client, bobs), (status) => status === 404)
 
     yield* staff.suspend(ann)
     yield* eventually(statusAt(client, other.url), (status) => status === 404)

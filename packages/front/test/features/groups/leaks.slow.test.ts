@@ -3,6 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { Effect, References } from "effect"
 import { SqlClient } from "effect/sql"
 import type { Route } from "../../../src/http/Route.ts"
+import { drain } from "../../fixtures/Background.ts"
 import { routedWithPages } from "../../fixtures/ContractPaths.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
@@ -100,7 +101,7 @@ const story = Effect.fnUntraced(function*(client: Client, mails: ReadonlyArray<u
   for (const one of [ann, former, outsider]) {
     yield* as(one, "PATCH", "/api/x/email_preferences", { mentions: true, messages: true, digest: "daily" })
   }
-  yield* eventually(sql`SELECT FROM outbox`, (rows) => rows.length === 0)
+  yield* drain(sql, "outbox")
 
   yield* group.ok(teacher, "DELETE", `/members/${former.id}`)
   const seen = removed.map(({ received }) => received.length)
@@ -121,7 +122,7 @@ const story = Effect.fnUntraced(function*(client: Client, mails: ReadonlyArray<u
     yield* as(account.id === ann.id ? ann : loner, "DELETE", `/api/v1/statuses/${id}`)
   }
   yield* sql`UPDATE polls SET expires_at = now()`
-  yield* eventually(sql`SELECT FROM outbox`, (rows) => rows.length === 0)
+  yield* drain(sql, "outbox")
   const open = yield* client.post(ann, `Open #${searched}`)
   const ids = Groups.idsOf([first, poll, reply, quote, ...deleted])
 

@@ -9,8 +9,9 @@ import * as Replay from "@rookery/testkit/internal/Replay"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Cause, Effect, Record, References, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
+import { drain } from "../../fixtures/Background.ts"
 import * as ForYou from "../../fixtures/ForYou.ts"
-import { type Client, eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { type Client, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
 import * as AccountSteps from "./stories/AccountSteps.ts"
@@ -69,7 +70,7 @@ const play = Effect.fnUntraced(function*(story: Story) {
     for (const before = log.length; log.length === before;) {
       yield* steps[random.weighted(weights)][1](story, random.pick(activePeople(story)))
     }
-    yield* eventually(sql`SELECT FROM outbox`, (rows) => rows.length === 0)
+    yield* drain(sql, "outbox")
     yield* SearchAndTrends.index
     const share = step === stepsEach ? 1 : placesShare
     const checks = [visitor, ...activePeople(story)].flatMap((viewer) => checksOf(story, viewer, share))

@@ -7,9 +7,10 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { once } from "node:events"
 import type { ServerResponse } from "node:http"
+import { drain } from "../../fixtures/Background.ts"
 import { problems } from "../../fixtures/Contract.ts"
 import { withDatacenters } from "../../fixtures/DatacentersFixture.ts"
-import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import { outgoing, startSite } from "../../fixtures/LoopbackSite.ts"
 import * as Pictures from "../../fixtures/Pictures.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
@@ -40,7 +41,7 @@ const startNews = Effect.gen(function*() {
 const cardOf = (client: Client, id: string, viewer?: Someone) =>
   Effect.map(client.ok("GET", `/api/v1/statuses/${id}`, viewer && { token: viewer.token }), ({ card }) => card)
 
-const jobsDone = (sql: SqlClient.SqlClient) => eventually(sql`SELECT 1 FROM link_jobs`, (rows) => rows.length === 0)
+const jobsDone = (sql: SqlClient.SqlClient) => drain(sql, "link_jobs")
 
 /** Mastodon sends these as empty texts too. */
 const realProblems = (entity: string, value: unknown) =>
@@ -146,7 +147,7 @@ it.live("shows own posts and profiles as each viewer may see them now", () =>
       assert.deepStrictEqual([repost.body.card, repost.body.reblog.card.url], [null, open.url])
       assert.lengthOf(repost.text.match(/"card":/g)!, 2)
       yield* client.ok("POST", `/api/v1/accounts/${cat.id}/block`, { token: ann.token })
-      assert.deepStrictEqual(yield* eventually(seen(cat), ([, post]) => post === null), [null, null, null])
+      assert.deepStrictEqual(yield* atOnce(seen(cat), ([, post]) => post === null), [null, null, null])
       yield* client.ok("DELETE", `/api/v1/statuses/${open.id}`, { token: ann.token })
       assert.isNull(yield* cardOf(client, toOpen.id))
     }), options))

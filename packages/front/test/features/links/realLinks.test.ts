@@ -5,6 +5,7 @@ import { SqlClient } from "effect/sql"
 import type { RequestListener } from "node:http"
 import * as PageVisit from "../../../src/features/links/PageVisit.ts"
 import * as GuardedClient from "../../../src/outgoing/GuardedClient.ts"
+import { drain } from "../../fixtures/Background.ts"
 import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import { outgoing, startSite } from "../../fixtures/LoopbackSite.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
@@ -142,7 +143,7 @@ it.live("leads where the person linked, tries later links, and applies the reade
       assert.strictEqual((yield* edit(site.url("/story#three"))).card.url, site.url("/story#three"))
       yield* edit(`${site.url("/video")} ${site.url("/story")}`)
       yield* withCard(later, "A clip")
-      yield* eventually(sql`SELECT 1 FROM link_jobs`, (rows) => rows.length === 0)
+      yield* drain(sql, "link_jobs")
 
       const filter = (title: string, filter_action: string, keyword: string) =>
         client.ok("POST", "/api/v2/filters", {

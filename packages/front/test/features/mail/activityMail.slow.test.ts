@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from "node:fs"
 import { buffer } from "node:stream/consumers"
 import { type DefaultTreeAdapterMap, parse } from "parse5"
 import PostalMime, { type Email } from "postal-mime"
-import { type Client, eventually, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
+import { atOnce, type Client, eventually, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import { refusal, startMailServer } from "../../fixtures/MailServer.ts"
 import { makeApply } from "../../fixtures/SignUps.ts"
@@ -189,7 +189,7 @@ scenario(
     const mistake = yield* client.post(bob!, "@ann wrong person")
     yield* eventually(as(ann!, "GET", "/api/v1/notifications?types[]=mention"), ({ length }) => length === 2)
     yield* as(bob!, "PUT", `/api/v1/statuses/${mistake.id}`, { status: "wrong person" })
-    yield* eventually(as(ann!, "GET", `/api/v1/statuses/${mistake.id}`), ({ edited_at }) => edited_at !== null)
+    yield* atOnce(as(ann!, "GET", `/api/v1/statuses/${mistake.id}`), ({ edited_at }) => edited_at !== null)
 
     const mail = only(yield* during("11 minutes"))
     assert.strictEqual(mail.subject, "[Class 7b] bob mentioned you")
@@ -211,7 +211,7 @@ scenario(
     yield* client.post(bob!, "@ann and a pen", { ...inGroup, in_reply_to_id: first.id })
     yield* notified(ann!, 5)
     yield* as(bob!, "PUT", `/api/v1/statuses/${quote.id}`, { status: "well said" })
-    yield* eventually(as(ann!, "GET", `/api/v1/statuses/${quote.id}`), ({ edited_at }) => edited_at !== null)
+    yield* atOnce(as(ann!, "GET", `/api/v1/statuses/${quote.id}`), ({ edited_at }) => edited_at !== null)
     const mixed = only(yield* during("2 hours"))
     assert.deepStrictEqual([mixed.subject, mixed.references], ["bob quoted your post, and 1 more", undefined])
     assert.include(mixed.text, "> well said\n[Quotes a post]\n")

@@ -9,7 +9,7 @@ import * as CountCheck from "@rookery/testkit/internal/CountCheck"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Headline from "../../../src/features/notifications/Headline.ts"
-import { eventually, withFronts } from "../../fixtures/FrontFixture.ts"
+import { atOnce, eventually, withFronts } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import * as Pictures from "../../fixtures/Pictures.ts"
 import * as Streams from "../../fixtures/Streams.ts"
@@ -74,7 +74,7 @@ it.live("a reaction is a like with an emoji", () =>
 
       assert.deepStrictEqual([yield* reactedBy(cyd, "🎉"), yield* reactedBy(cyd, "❤")], [["bob"], ["cyd"]])
       yield* act(cyd, `accounts/${bob.id}/block`)
-      yield* eventually(reactedBy(cyd, "🎉"), ({ length }) => length === 0)
+      yield* atOnce(reactedBy(cyd, "🎉"), ({ length }) => length === 0)
       yield* act(ann, `accounts/${bob.id}/block`)
       assert.strictEqual((yield* react(bob, "👍")).status, 404)
       const undone = yield* first.ok("DELETE", `/api/x/statuses/${id}/reaction`, { token: bob.token })

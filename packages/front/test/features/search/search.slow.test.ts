@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { problems } from "../../fixtures/Contract.ts"
-import { type Client, eventually, type Reply, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, type Client, eventually, type Reply, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import { added } from "../../fixtures/Pictures.ts"
 import { index, limits } from "../../fixtures/SearchAndTrends.ts"
@@ -58,11 +58,11 @@ describe("search of posts", () => {
         assert.deepStrictEqual(yield* statuses(client, fan!, "kiwi"), ids([plain, made[2], made[1], made[0]]))
         assert.deepStrictEqual(yield* statuses(client, sam!, "kiwi"), ids(made.toReversed()))
         for (const one of [bea!, bob!, moe!]) {
-          yield* eventually(statuses(client, one, "kiwi"), (found) => found.length === 0)
+          yield* atOnce(statuses(client, one, "kiwi"), (found) => found.length === 0)
         }
         assert.deepStrictEqual((yield* search(client, undefined, { q: "kiwi" })).statuses, [])
         yield* act(client, fan!, ann!, "unfollow")
-        yield* eventually(statuses(client, fan!, "kiwi"), (found) => found.join() === made[0].id)
+        yield* atOnce(statuses(client, fan!, "kiwi"), (found) => found.join() === made[0].id)
       }), { limits }))
 
   it.live("returns every match once when paged by ids, by links or by offset, also after hidden posts", () =>
@@ -269,7 +269,7 @@ describe("search of people and tags", () => {
         yield* act(client, me!, robin!, "block")
         yield* act(client, robinson!, me!, "block")
         yield* act(client, me!, robina!, "mute")
-        yield* eventually(
+        yield* atOnce(
           searchAccounts("robin"),
           (found) => found.join() === ids([robin!, hood!, hood1!, robina!]).join()
         )
@@ -277,7 +277,7 @@ describe("search of people and tags", () => {
           robin!.id
         ])
         yield* act(client, me!, robinson!, "mute")
-        yield* eventually(searchAccounts("robinson"), (found) => found.join() === robinson!.id)
+        yield* atOnce(searchAccounts("robinson"), (found) => found.join() === robinson!.id)
         assert.strictEqual((yield* client.call("GET", "/api/v1/accounts/search?q=robin")).status, 401)
       }), { limits }))
 

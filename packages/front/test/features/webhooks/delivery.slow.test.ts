@@ -6,6 +6,7 @@ import * as WebhookReceiver from "@rookery/testkit/internal/servers/WebhookRecei
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { failuresInRowMax, perHook } from "../../../src/features/webhooks/WebhookWorker.ts"
+import { drain } from "../../fixtures/Background.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import { nextMail, smtpSink } from "../../fixtures/SmtpSink.ts"
@@ -130,7 +131,7 @@ it.live("the owner is told of a hook that a 410 has turned off", () =>
       gone.answer = answering(410)
       yield* Effect.forEach(["one", "two", "three"], (text) => client.post(owner, text))
       assert.include((yield* nextMail(sink.mails)).text, `/admin/webhooks?hook=${gone.id}`)
-      yield* eventually(sql`SELECT 1 FROM mails`, (rows) => rows.length === 0)
+      yield* drain(sql, "mails")
       assert.isEmpty(sink.mails)
       assert.isString((yield* gone.ok("GET")).shut_off_at)
       assert.strictEqual(yield* waiting, 1)

@@ -5,7 +5,7 @@ import * as Groups from "@rookery/testkit/internal/oracle/Groups"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"
-import { eventually } from "../../../fixtures/FrontFixture.ts"
+import { drain } from "../../../fixtures/Background.ts"
 import * as Streams from "../../../fixtures/Streams.ts"
 import { activePeople, filteredWord, send, type Story, topic, type Viewer } from "./Story.ts"
 
@@ -117,7 +117,7 @@ const markRead = Effect.fnUntraced(function*(story: Story, group: Groups.Group, 
 const removed = Effect.fnUntraced(function*(story: Story, account: bigint) {
   const sql = yield* SqlClient.SqlClient
   Groups.removeAccount(story.model, account)
-  yield* eventually(sql`SELECT FROM account_removals`, (rows) => rows.length === 0)
+  yield* drain(sql, "account_removals")
 })
 
 const deleteGroup = Effect.fnUntraced(function*(story: Story, group: Groups.Group, by: Viewer) {
