@@ -2,54 +2,69 @@
 import { PgClient } from "@effect/sql-pg"
 import { afterAll, assert, beforeAll, inject, vi } from "@effect/vitest"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
+import { accountsKey } from "@rookery/web/internal/StorageKeys"
 import { Effect, Exit, Redacted, Scope } from "effect"
-import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core"
+import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from "playwright-core"
 import { startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
 import { logIn, startTestBrowser } from "./Browser.ts"
-import { makeCall, seed, type Seeded } from "./Seed.ts"
+import { makeCall, type Seeded } from "./Seed.ts"
+import * as SeededData from "./SeededData.ts"
 
 export interface Site {
   readonly url: string
   readonly databaseUrl: string
   readonly seeded: Seeded
   readonly browser: Browser
+  /** The login of each person's last visit. */
+  readonly logins?: Map<string, Login>
 }
 
-/** Settings for tests: no limits, since all people share one address, trends at once, and webhooks to loopback. */
-const settings = {
-  WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1",
+type Login = Awaited<ReturnType<BrowserContext["storageState"]>>
+
+/**
+ * Tests of single features write and reload far faster than people, so they have no rate limits. They also get trends at
+ * once, and webhooks to loopback. At the lowest priority, other tests would leave conversions no CPU time.
+ */
+const forFeatures = {
   RATE_LIMITS: "off",
   TRENDS_MILLIS: "1000",
   TRENDS_ACCOUNTS_MIN: "2",
-  INSTANCE_TITLE: "Testville"
+  VIDEO_NICENESS: "0",
+  WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1"
 }
 
 const nobody: Seeded = { people: new Map(), posts: [] }
 
-type MoreSettings = Effect.Effect<Readonly<Record<string, string>>, unknown, Scope.Scope>
+interface Options {
+  /** A story about people has the default settings, and they log in at each visit. */
+  readonly isStory?: boolean
+  readonly isEmpty?: boolean
+  readonly more?: Effect.Effect<Readonly<Record<string, string>>, unknown, Scope.Scope>
+}
 
-/** At the lowest priority, other tests would leave conversions no CPU time. */
-const noMore: MoreSettings = Effect.succeed({ VIDEO_NICENESS: "0" })
-
-const start = Effect.fnUntraced(function*(isEmpty: boolean, more: MoreSettings) {
-  const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
-  const { url } = yield* startOne(yield* Program.folder, { ...settings, ...yield* more, DATABASE_URL: databaseUrl })
-  const browser = yield* startTestBrowser
-  return { url, databaseUrl, browser, seeded: isEmpty ? nobody : yield* Effect.promise(() => seed(url)) }
+const start = Effect.fnUntraced(function*({ isEmpty, isStory, more = Effect.succeed({}) }: Options) {
+  const dataDir = yield* Program.folder
+  const data = isEmpty
+    ? { databaseUrl: yield* TestCluster.database(inject("postgresUrl")), seeded: nobody }
+    : yield* SeededData.copyTo(dataDir)
+  const env = { INSTANCE_TITLE: "Testville", ...!isStory && forFeatures, ...yield* more }
+  const { url } = yield* startOne(dataDir, { ...env, DATABASE_URL: data.databaseUrl })
+  const site: Site = { ...data, url, browser: yield* startTestBrowser, ...!isStory && { logins: new Map() } }
+  return site
 })
 
-const startMillisMax = 120_000
+const startMillisMax = 240_000
 
 /**
  * Starts the server and the browser before the first test of the file, and stops them after the last. Call it outside
  * of tests.
  */
-export const useSite = ({ isEmpty = false, more = noMore } = {}): () => Site => {
+export const useSite = (options: Options = {}): () => Site => {
   const scope = Scope.makeUnsafe()
   let site: Site | undefined
   beforeAll(async () => {
-    site = await Effect.runPromise(Scope.provide(start(isEmpty, more), scope))
+    site = await Effect.runPromise(Scope.provide(start(options), scope))
   }, startMillisMax)
   afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
   return () => site!
@@ -104,15 +119,26 @@ export const visit = async (
   return { page, problems, close: () => context.close() }
 }
 
-/** Opens a page as a person of `People.ts`, who logs in first. */
+/** Leaves out drafts, places and choices. */
+const loginOf = async (page: Page): Promise<Login> => {
+  await until(page, `localStorage.getItem("${accountsKey}") !== null`)
+  const value = await page.evaluate<string>(`localStorage.getItem("${accountsKey}")`)
+  const origins = [{ origin: new URL(page.url()).origin, localStorage: [{ name: accountsKey, value }] }]
+  return { cookies: await page.context().cookies(), origins }
+}
+
+/** Opens a page as a person of `People.ts`, who logs in first unless the site has kept their login. */
 export const visitAs = async (
   site: Site,
   name: string,
   path: string,
   options?: BrowserContextOptions
 ): Promise<Visit> => {
+  const storageState = site.logins?.get(name)
+  if (storageState !== undefined) return visit(site, path, { ...options, storageState })
   const visited = await visit(site, `/log-in?${new URLSearchParams({ next: path }).toString()}`, options)
   await logIn(visited.page, name)
+  site.logins?.set(name, await loginOf(visited.page))
   return visited
 }
 

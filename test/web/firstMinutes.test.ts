@@ -162,7 +162,7 @@ it.live(
   () =>
     Effect.scoped(Effect.gen(function*() {
       const databaseUrl = yield* TestCluster.database(inject("postgresUrl"))
-      const { one, url } = yield* startOne(yield* Program.folder, { DATABASE_URL: databaseUrl, RATE_LIMITS: "off" })
+      const { one, url } = yield* startOne(yield* Program.folder, { DATABASE_URL: databaseUrl })
       const [setupLink] = yield* one.says(/http:\S+\/setup\?key=\S+/)
       const site = { url, databaseUrl, browser: yield* startTestBrowser, seeded: { people: new Map(), posts: [] } }
       yield* Effect.promise(() => play(site, new URL(setupLink)))

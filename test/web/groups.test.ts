@@ -5,7 +5,7 @@ import { audienceIs, choose, confirm, follow, isAccessible, press, sees, send, t
 import { makeCall } from "./Seed.ts"
 import { callAs, postWith, runSql, soon, useSite, visit, visitAs } from "./Site.ts"
 
-const site = useSite()
+const site = useSite({ isStory: true })
 
 const phone = { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true } as const
 

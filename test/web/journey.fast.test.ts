@@ -13,7 +13,7 @@ import { landscape } from "./Pictures.ts"
 import { password } from "./Seed.ts"
 import { hasTitle, postWith, until, useSite, type Visit, visit, visitAs, withWorker } from "./Site.ts"
 
-const site = useSite()
+const site = useSite({ isStory: true })
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true })
 const field = (page: Page) => page.getByLabel("Text of the post")

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core"
 import { seriousProblems } from "./Accessibility.ts"
 import { callAs, soon, useSite, visit, visitAs } from "./Site.ts"
 
-const site = useSite()
+const site = useSite({ isStory: true })
 
 const phone = {
   viewport: { width: 390, height: 800 },

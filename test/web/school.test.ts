@@ -242,7 +242,7 @@ it.live(
       const { mails, url: smtpUrl } = yield* smtpSink
       const { one, url } = yield* startOne(yield* Program.folder, {
         DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")),
-        RATE_LIMITS: "off",
+        // The owner's mail server is on loopback.
         WEBHOOK_ALLOWED_NETWORKS: "127.0.0.1"
       })
       const [setupLink] = yield* one.says(/http:\S+\/setup\?key=\S+/)

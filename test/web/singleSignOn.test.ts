@@ -13,6 +13,7 @@ let page: Page
 let provider: Effect.Success<ReturnType<typeof startModel>>
 
 const site = useSite({
+  isStory: true,
   isEmpty: true,
   more: Effect.gen(function*() {
     provider = yield* startModel(models.google, { "1001": { username: "Zoe Ray", email: "zoe@school.example" } })

@@ -6,7 +6,7 @@ import { seriousProblems } from "./Accessibility.ts"
 import { makeCall, password } from "./Seed.ts"
 import { callAs, useSite, visitAs } from "./Site.ts"
 
-const site = useSite()
+const site = useSite({ isStory: true })
 
 /** Reads the files of a ZIP archive by its central directory. */
 const unzip = (zip: Buffer): Map<string, Buffer> => {

@@ -10,7 +10,7 @@ import { portrait } from "./Pictures.ts"
 import { makeCall, password } from "./Seed.ts"
 import { hasTitle, postWith, soon, until, useSite, type Visit, visit, withWorker } from "./Site.ts"
 
-const site = useSite({ isEmpty: true })
+const site = useSite({ isEmpty: true, isStory: true })
 
 const phone = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true }
 
