@@ -21,9 +21,6 @@ const withServer = <A, E>(use: (server: Server) => Effect.Effect<A, E>) =>
   Effect.gen(function*() {
     const port = yield* findFreePort
     const fixture = yield* Fixture.make({
-      // An empty text stands for the default.
-      RATE_LIMITS: "",
-      RATE_LIMIT_EXEMPT: "",
       PASSWORD_GRANT: "true",
       PUBLIC_URL: `http://127.0.0.1:${port}`,
       MEDIA_FOLDER: yield* pictures,

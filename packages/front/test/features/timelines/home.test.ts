@@ -5,7 +5,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { type Client, eventually, type Reply, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
+import { atOnce, type Client, eventually, type Reply, type Someone, withFronts } from "../../fixtures/FrontFixture.ts"
 import { index, limits } from "../../fixtures/SearchAndTrends.ts"
 import * as Streams from "../../fixtures/Streams.ts"
 
@@ -130,7 +130,7 @@ describe("the home timeline", () => {
 
           // After a follow, replies to that person belong there too.
           yield* act(client, me!, `accounts/${sam!.id}/follow`)
-          yield* eventually(page(client, me!, "limit=40"), (ids) => ids.includes(answer))
+          yield* atOnce(page(client, me!, "limit=40"), (ids) => ids.includes(answer))
 
           // Followers get one live event, however often a repost is undone and repeated.
           const again: Array<string> = []

@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
-import { type Client, eventually, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, type Client, type Someone, withFront } from "../../fixtures/FrontFixture.ts"
 import { computeTrends, limits } from "../../fixtures/SearchAndTrends.ts"
 
 const ids = (list: ReadonlyArray<{ id: string }>): Array<string> => list.map((item) => item.id)
@@ -65,14 +65,14 @@ describe("trends", () => {
         assert.deepStrictEqual(posts.map((post: { favourited: boolean }) => post.favourited), [true, false])
         assert.deepStrictEqual(ids(yield* get("/api/v1/trends/statuses?limit=1&offset=1")), [second.id])
         yield* client.ok("POST", `/api/v1/accounts/${ann!.id}/block`, { token: sam!.token })
-        yield* eventually(get("/api/v1/trends/statuses", sam), (found) => ids(found).join() === second.id)
+        yield* atOnce(get("/api/v1/trends/statuses", sam), (found) => ids(found).join() === second.id)
         yield* client.ok("PUT", `/api/v1/statuses/${first.id}`, {
           token: ann!.token,
           json: { status: "#wave one", sensitive: true }
         })
         yield* client.ok("DELETE", `/api/v1/statuses/${second.id}`, { token: bob!.token })
         // The post disappears before the trends are computed again.
-        yield* eventually(get("/api/v1/trends/statuses"), (found) => found.length === 0)
+        yield* atOnce(get("/api/v1/trends/statuses"), (found) => found.length === 0)
         yield* computeTrends
         assert.deepStrictEqual(yield* get("/api/v1/trends/tags"), [])
       }), { limits }))

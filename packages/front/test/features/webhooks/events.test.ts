@@ -8,7 +8,7 @@ import { SqlClient } from "effect/sql"
 import { WebhookEvent } from "../../../src/features/webhooks/WebhookSchemas.ts"
 import * as Apps from "../../fixtures/Apps.ts"
 import { answerProblem } from "../../fixtures/Described.ts"
-import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
+import { atOnce, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import { makeApply } from "../../fixtures/SignUps.ts"
@@ -164,7 +164,7 @@ it.live("what visitors cannot see goes only to a private hook", () =>
       assert.strictEqual(toOpen["account.approved"].username, "dora")
 
       yield* choose({ members_only: true })
-      yield* eventually(client.call("GET", "/api/v1/timelines/public"), ({ status }) => status === 401)
+      yield* atOnce(client.call("GET", "/api/v1/timelines/public"), ({ status }) => status === 401)
       yield* secretly(client.post(ann, "for members"), "status.created")
     }),
     options
