@@ -8,10 +8,9 @@ export * from "../src/dependencies/OtherDatacenters.ts"
 
 /** @public */
 export const make = (...args: Parameters<typeof Live.make>) =>
-  Effect.map(Live.make(...args), (others) => ({
-    ...others,
-    connectFront: (settings: FrontSettings) =>
-      LaterStores.provide(Effect.gen(function*() {
-        return yield* others.connectFront(settings)
-      }))
-  }))
+  Effect.gen(function*() {
+    const linked = yield* Live.link(...args)
+    if (linked === undefined) return Live.alone
+    const others = yield* Live.connected(args[0], linked)
+    return { ...others, connectFront: (settings: FrontSettings) => LaterStores.provide(others.connectFront(settings)) }
+  })

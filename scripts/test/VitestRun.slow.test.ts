@@ -9,7 +9,7 @@ import { promisify } from "node:util"
 const root = join(import.meta.dirname, "../..")
 
 const prelude = `
-  import { skipWhenPassed } from "@rookery/testkit/internal/Skipping"
+  import { skipWhenPassed } from "@rookery/testkit/internal/runner/Skipping"
   import { existsSync, writeFileSync } from "node:fs"
   import { assert, it } from "vitest"
   const isFirst = !existsSync("ran")

@@ -105,7 +105,7 @@ export const gossipContext = (
   copies: Copies.RemotePostCache["Service"]
 ) => Effect.map(gossipParts(configuration, linked.datacenters), (parts) => ({ ...linked, ...parts, copies }))
 
-const connected = (configuration: Configuration, linked: TopologyWatch.Growing) =>
+export const connected = (configuration: Configuration, linked: TopologyWatch.Growing) =>
   Effect.gen(function*() {
     const addresses = yield* TopologyWatch.start(configuration, linked)
     const Gossip = yield* Effect.promise(() => import("@rookery/datacenters/internal/gossip/Gossip"))
@@ -128,7 +128,7 @@ const connected = (configuration: Configuration, linked: TopologyWatch.Growing) 
     }
   })
 
-const alone = {
+export const alone = {
   replication: Effect.succeed(Replication.none),
   refreshTrends: undefined,
   connectFront: () => FrontPorts.none

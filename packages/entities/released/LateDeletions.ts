@@ -16,7 +16,7 @@ export const finish = (runner: Finisher, outboxId: bigint): Effect.Effect<void> 
   )
 
 export const supply = <Given extends Finisher & Pick<Runtime, "runFork">>(runner: Given): Given & Parts => ({
-  finishOutboxRowLater: (outboxId) => void runner.runFork(finish(runner, outboxId)),
+  finishOutboxRowLater: (outboxId) => runner.runFork(finish(runner, outboxId)),
   deleteFinishedOutboxRows: Effect.void,
   handOverOutboxRows: Effect.void,
   ...runner

@@ -98,6 +98,8 @@ export const importProblem = (place: Place, specifier: string): string | undefin
   const allowed = PACKAGES[from]
   if (allowed === undefined) return `package ${from} has no rule`
   if (!allowed.includes(target)) return `${from} may not import ${target}`
+  // Adapters make the stores that a program of a release lacks.
+  if (place.isAdapter && specifier === "@rookery/store/internal/releases/LaterStores") return undefined
   if (isImplementation(specifier) && !SEES_IMPLEMENTATIONS.has(from)) {
     return `${from} may import the ports of ${target}, not an implementation`
   }

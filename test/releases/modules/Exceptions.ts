@@ -66,7 +66,7 @@ const harmless: ReadonlyArray<Exception> = [
   },
   {
     lines:
-      /^cluster\/(?:admin\/adminLayer with\w+|layers\/SearchAndTrends layer)\(\)<2>: (?:changed|new case) Exclude</,
+      /^(?:cluster\/admin\/adminLayer with\w+|(?:cluster\/layers\/SearchAndTrends|entities\/Entities) layer)\(\)<2>: (?:changed|new case) Exclude</,
     why: "They provide more services than before, so the caller needs fewer"
   },
   {

@@ -37,7 +37,7 @@ it.effect("with the options of 0.4, the instance announces neither files nor for
       const routes = InstanceRoutes.routes({ settings: { ...settingsOf({}), options: () => options }, totals })
       return Effect.map(
         routes.find(({ pattern }) => pattern === "/api/v2/instance").handle({}),
-        ({ body }) => `${body}`
+        ({ body }) => String(body)
       )
     }
     const released = Struct.omit(Options.defaults, [

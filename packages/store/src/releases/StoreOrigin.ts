@@ -10,4 +10,4 @@ const key = Symbol("origin")
 export const remember = <Store extends object>(store: Store): Effect.Effect<Store, never, SqlClient.SqlClient> =>
   Effect.map(Effect.context<SqlClient.SqlClient>(), (origin) => ({ ...store, [key]: origin }))
 
-export const of = (store: object | undefined): Origin | undefined => (store as { [key]?: Origin } | undefined)?.[key]
+export const of = (store: object | undefined): Origin | undefined => store && Reflect.get(store, key)

@@ -6,7 +6,7 @@ import type { FeatureLevelStore } from "@rookery/store/internal/releases/Feature
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../../Deps.ts"
 import type { Addresses } from "../../../http/Addresses.ts"
-import { type ApiError, invalid } from "../../../http/Errors.ts"
+import type { ApiError } from "../../../http/Errors.ts"
 import { refuse } from "../../../http/input/Checks.ts"
 import type { Fields } from "../../../http/input/Fields.ts"
 import * as Input from "../../../http/input/Input.ts"
