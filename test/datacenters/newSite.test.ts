@@ -34,7 +34,7 @@ it.live("datacenters add names the used database that it finds, and ignores it f
     const folder = yield* Program.folder
     const founded = yield* add(folder, "a", "b", "c", "--new-site")
     assert.deepInclude(founded, { code: 0, slots: [341, 341, 342], lastMachine: 15 })
-    assert.notInclude(founded.output, "DATABASE_URL")
+    assert.notMatch(founded.output, /DATABASE_URL|runs already/)
 
     const refused = yield* add(folder, "d", "--new-site")
     assert.deepInclude(refused, { code: 1, slots: founded.slots })

@@ -142,7 +142,11 @@ const text = (name: string, description: string) => Flag.String(name).pipe(Flag.
 const optionalText = (name: string, description: string) =>
   text(name, description).pipe(Flag.optional, Flag.map(Option.getOrUndefined))
 
-const describeAdded = ({ folder, names }: AddDatacenters.Wanted, { datacenters }: Topology): string =>
+const describeAdded = (
+  { folder, names }: AddDatacenters.Wanted,
+  { datacenters }: Topology,
+  isNewSite: boolean
+): string =>
   [
     ...datacenters.slice(-names.length).map(({ machines, name, site }) =>
       `${name}: ${
@@ -158,7 +162,7 @@ const describeAdded = ({ folder, names }: AddDatacenters.Wanted, { datacenters }
     `1. start ${
       names.join(", ")
     }, with DATACENTER=NAME, TOPOLOGY=topology.json and LINK_CREDENTIALS=NAME/links.json; NATS reads NAME/nats.conf`,
-    ...datacenters.length === names.length ?
+    ...isNewSite ? [] : datacenters.length === names.length ?
       [`2. if ${names[0]} is a server that runs already, restart it with these settings`] :
       [
         "2. give the NATS servers of the others their nats-accounts.conf and nats-remotes.conf, and restart them one by one",
@@ -202,7 +206,7 @@ const add = Command.make(
       })
     }
     const topology = yield* AddDatacenters.add(wanted, newSite ? Effect.undefined : FirstCell.findUsage)
-    yield* Console.log(describeAdded(wanted, topology))
+    yield* Console.log(describeAdded(wanted, topology, newSite))
   })
 ).pipe(Command.withDescription("Add cells or datacenters: write the topology, credentials and NATS configuration"))
 
