@@ -21,10 +21,7 @@ export interface Outcome {
   readonly strayErrors: number
 }
 
-/**
- * The time limits of vitest, Playwright and Effect. A poll whose value stays wrong is no timeout: that is how a lost
- * invalidation looks.
- */
+/** The time limits of vitest, Playwright and Effect. `eventually` and `soon` give up with other errors. */
 const TIMEOUTS: ReadonlySet<unknown> = new Set(["TestTimeoutError", "HookTimeoutError", "TimeoutError"])
 
 const outcomeOf = (file: TestModule): FileOutcome => {

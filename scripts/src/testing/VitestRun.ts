@@ -62,10 +62,11 @@ export const runVitest = Effect.fnUntraced(function*(
   return { ...both, reruns: failed.length }
 })
 
+/** Only the exit code tells of an error in the global teardown. */
 const resultOf = (code: number, { files, strayErrors }: Outcome): TestCount & { readonly isGood: boolean } => {
   const sum = (key: "failed" | "passed" | "skipped"): number => files.reduce((total, file) => total + file[key], 0)
-  const [passed, failed] = [sum("passed"), sum("failed") + strayErrors]
-  return { passed, failed, skipped: sum("skipped"), reruns: 0, isGood: code === 0 && failed === 0 && passed > 0 }
+  const [passed, failed] = [sum("passed"), Math.max(sum("failed") + strayErrors, code === 0 ? 0 : 1)]
+  return { passed, failed, skipped: sum("skipped"), reruns: 0, isGood: failed === 0 && passed > 0 }
 }
 
 const readOutcome = async (file: string): Promise<Outcome> => {

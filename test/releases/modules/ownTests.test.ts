@@ -53,9 +53,17 @@ const run = Effect.fnUntraced(function*({ commit }: Release) {
   }
   pointAtToday(checkout)
   writeFileSync(join(checkout, "vitest.config.ts"), `export default ${JSON.stringify({ test })}`)
-  const args = ["node_modules/vitest/vitest.mjs", "run", "--reporter=json", "--outputFile=report.json"]
+  const args = [
+    "node_modules/vitest/vitest.mjs",
+    "run",
+    "--reporter=dot",
+    "--reporter=json",
+    "--outputFile=report.json"
+  ]
   const { output } = yield* (yield* Program.startCommand(process.execPath, args, {}, { cwd: checkout })).ended
   assert.include(output, "report.json")
+  // The report lacks errors outside of tests, such as the crash of a worker.
+  assert.notMatch(output, /Vitest caught \d+ unhandled error/)
   const { testResults } = JSON.parse(readFileSync(join(checkout, "report.json"), "utf8"))
   assert.lengthOf(testResults, test.include.length, output)
   return testResults.flatMap(({ assertionResults, message, name }) => [
