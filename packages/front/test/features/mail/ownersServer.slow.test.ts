@@ -59,6 +59,11 @@ it.live(
         assert.deepStrictEqual((yield* as("PUT", path, server)).body, saved)
         assert.deepStrictEqual(yield* test, { to, result: "accepted", answer: "250 2.0.0 queued as 4711" })
 
+        // The other front may still have the mistyped password, and shows only whether it has a server at all.
+        yield* eventually(hasMail, Boolean)
+        yield* as("DELETE", path)
+        yield* eventually(hasMail, (has) => !has)
+        yield* as("PUT", path, { ...server, password: secret })
         yield* eventually(hasMail, Boolean)
         const bob = (yield* (yield* makeApply(other!))("bob")).body.access_token
         assert.deepStrictEqual(
