@@ -10,7 +10,8 @@ export * from "../src/dependencies/OtherDatacenters.ts"
 export const make = (...args: Parameters<typeof Live.make>) =>
   Effect.gen(function*() {
     const linked = yield* Live.link(...args)
-    if (linked === undefined) return Live.alone
-    const others = yield* Live.connected(args[0], linked)
-    return { ...others, connectFront: (settings: FrontSettings) => LaterStores.provide(others.connectFront(settings)) }
+    const others = linked && (yield* Live.connected(args[0], linked))
+    return others
+      ? { ...others, connectFront: (settings: FrontSettings) => LaterStores.provide(others.connectFront(settings)) }
+      : { ...Live.alone }
   })
