@@ -97,7 +97,7 @@ describe("a post of another datacenter", () => {
     "has pictures, hashtags, edit history and search results, and none of them after its deletion",
     () =>
       Effect.scoped(Effect.gen(function*() {
-        // As after an upgrade. `sparse.test.ts` has the other default.
+        // As after an upgrade. `sparse.release.test.ts` has the other default.
         const datacenters = yield* twoDatacenters({ REMOTE_POST_DAYS: "0" })
         const [east, west] = [datacenters.datacenter("east"), datacenters.datacenter("west")]
         const ann = yield* soon("sign-up in the east", People.signUp(east.frontsUrl, "ann"))
