@@ -42,6 +42,12 @@ export const asMember = async (site: Site): Promise<ReadonlyArray<string>> => {
   await Promise.all([page.waitForResponse(site.url + firstPage), page.goto("/", { waitUntil: "commit" })])
   const { id } = await callAs(site, "lena", "POST", "statuses", { status: "While the app loads" })
   await arriveInHome(site, "omar", [id!])
+  // A slow machine lays out the menu before it has parsed the rest.
+  await page.locator(".welcome").waitFor({ state: "attached" })
+  await page.evaluate(`document.body.offsetHeight
+    document.querySelector("main").replaceChildren()
+    document.body.offsetHeight
+    Promise.all([...document.fonts].map((font) => font.status === "loading" && font.loaded)).then(() => {})`)
   assert.deepStrictEqual(asked.filter((address) => address.includes("/media/") || address.endsWith(".woff2")), [])
   const badges = ["notifications/unread_count", "conversations"].map((path) => page.waitForResponse(new RegExp(path)))
   held.resolve()

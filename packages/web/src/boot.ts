@@ -9,4 +9,4 @@ for (const [name, key] of [["theme", themeKey], ["size", textSizeKey], ["motion"
   const choice = localStorage.getItem(key)
   if (choice !== null) page.dataset[name] = choice
 }
-if (localStorage.getItem(accountsKey)?.includes('"current"') === true) page.dataset["member"] = ""
+if (localStorage.getItem(accountsKey)?.includes('"current"') === true) page.dataset["member"] = location.pathname
