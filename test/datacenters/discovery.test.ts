@@ -296,12 +296,13 @@ const earlierRelease = Effect.fnUntraced(function*({ ann, dan, east, south, watc
   const search = Effect.gen(function*() {
     yield* Effect.andThen(forget, index(east))
     watched.requests.length = 0
-    const found = yield* ann.list("/v2/search?type=statuses&q=jackdaw")
-    return { found, asked: [...new Set(watched.requests.flatMap(({ kind, to }) => kind === "search-posts" ? to : []))] }
+    const { isPartial, json } = yield* ann.get("/v2/search?type=statuses&q=jackdaw")
+    const asked = [...new Set(watched.requests.flatMap(({ kind, to }) => kind === "search-posts" ? to : []))]
+    return { found: idsOf((json as { statuses: Items }).statuses), asked, isPartial }
   })
-  yield* becomes("the search", Effect.delay(search, 400), { found: [], asked: ["west"] })
+  yield* becomes("the search", Effect.delay(search, 400), { found: [], asked: ["west"], isPartial: false })
   const post = yield* dan.post("jackdaw")
-  yield* becomes("the search", search, { found: [post.id], asked: ["west"] })
+  yield* becomes("the search", search, { found: [post.id], asked: ["west"], isPartial: false })
 })
 
 describe("sparse datacenters", () => {

@@ -52,7 +52,10 @@ const normalised = (text: string, word: string): unknown =>
     if (typeof value !== "string") return value
     // Default avatars depend on the id.
     if (value.includes("/avatars/")) return "DEFAULT AVATAR"
-    if (value.includes("/media/")) return value.replace(/\/[0-9a-f]{2}\/\d{10,20}-[0-9a-f]{32}/, "/KEY")
+    if (value.includes("/media/")) {
+      return value.replace(/\/[0-9a-f]{2}\/\d{10,20}-[0-9a-f]{32}/, "/KEY")
+        .replace(/\?expires=\d+&signature=[\w-]+/, "?expires=TIME&signature=SECRET")
+    }
     if (key === "secret" || key === "code" || value.includes("/invite/")) return "SECRET"
     if (key === "id" || key === "access_token" || key === "group_key") return "ID"
     return /^\d{4}-\d\d-\d\dT/.test(value) ? "TIME" : value.replaceAll(/\d{10,20}/g, "ID")
