@@ -9,6 +9,7 @@ import * as Archive from "../jobs/Archive.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"
 import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
+import * as OnlineChanges from "../jobs/OnlineChanges.ts"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import * as SecretsJob from "../jobs/SecretsJob.ts"
@@ -26,6 +27,7 @@ export const program = Effect.gen(function*() {
       MediaHousekeeping.layer,
       SecretsJob.layer,
       Archive.layer(configuration),
+      OnlineChanges.layer,
       GraphJob.layer(configuration),
       SearchAndTrends.layer(configuration, others.refreshTrends),
       // Commands do not know the NATS server of `rookery start`.

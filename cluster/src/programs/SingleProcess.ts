@@ -24,6 +24,7 @@ import * as Archive from "../jobs/Archive.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"
 import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
+import * as OnlineChanges from "../jobs/OnlineChanges.ts"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
 import * as SearchAndTrends from "../jobs/SearchAndTrends.ts"
 import * as SecretsJob from "../jobs/SecretsJob.ts"
@@ -112,6 +113,7 @@ export const serve = (
         MediaHousekeeping.layer,
         SecretsJob.layer,
         Archive.layer(configuration),
+        OnlineChanges.layer,
         GraphJob.layer(configuration),
         SearchAndTrends.layer(configuration, others.refreshTrends),
         AdminInvalidations.layerListener

@@ -61,6 +61,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "recent-engagement": 'loads engagement for "For you"',
     "search-index": "updates the search index",
     "trends": "computes trends",
+    "schema-changes": "builds indexes and fills tables after an upgrade",
     "archive": "compresses old months",
     "housekeeping": "deletes expired rows",
     "media-housekeeping": "deletes unused media",

@@ -257,6 +257,10 @@ export const archiveBytesBefore = gauge(
 )
 export const archiveBytesAfter = gauge("rookery_archive_bytes_after", "Bytes of the archived months now")
 export const archivedPosts = gauge("rookery_archive_posts", "Posts in the archived months")
+export const schemaChangesPending = gauge(
+  "rookery_schema_changes_pending",
+  "Indexes and tables that are still being built in the background after an upgrade"
+)
 export const archiveMonthsWaiting = gauge(
   "rookery_archive_months_waiting",
   "Months that are old enough to be archived, but are not archived yet"

@@ -6,14 +6,13 @@
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import * as Maintenance from "../db/online/Maintenance.ts"
+import { maintenanceLock } from "../db/Partitions.ts"
 import { StoreError } from "../StoreError.ts"
 import { deleteArchivedHistories, removeOutdatedTexts } from "./Cleanup.ts"
 import { begin, fill } from "./Fill.ts"
 import { type Part, partitionInProgress, waitingPartitions } from "./Partitions.ts"
 import { copyChanges, indexStatements, swap } from "./Swap.ts"
-
-/** Advisory lock that a process holds during a step. */
-const archiveLock = 7_215_030_022n
 
 export type StepName = "begun" | "copied" | "indexed" | "swapped" | "held up" | "tidied"
 
@@ -27,7 +26,7 @@ export interface Step {
 /** Takes the lock until the transaction ends. Returns false if another process has it. */
 const tryLock = (sql: SqlClient.SqlClient): Effect.Effect<boolean, SqlError.SqlError> =>
   Effect.map(
-    sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${archiveLock}) AS taken`,
+    sql<{ taken: boolean }>`SELECT pg_try_advisory_xact_lock(${maintenanceLock}) AS taken`,
     ([row]) => row?.taken === true
   )
 
@@ -36,31 +35,14 @@ const about = (did: StepName, { name, posts, total }: Part): Step => ({
   part: { name, posts: Number(posts), total: Math.max(Number(total), Number(posts)) }
 })
 
-/**
- * Builds the indexes on its own connection, without time limits. If this process dies, the server keeps the lock until
- * it is done.
- */
-const buildIndexes = (sql: SqlClient.SqlClient, part: Part) =>
-  Effect.scoped(Effect.gen(function*() {
-    const connection = yield* sql.reserve
-    const run = (text: string) => connection.executeUnprepared(text, [], undefined)
-    const [row] = yield* run(`SELECT pg_try_advisory_lock(${archiveLock}) AS taken`)
-    if (row === undefined || !("taken" in row) || row.taken !== true) return { did: "busy" } as const
-    const build = Effect.flatMap(
-      partitionInProgress(sql),
-      (now) => now?.id !== part.id ? Effect.succeed([]) : indexStatements(sql, part)
-    ).pipe(
-      Effect.flatMap(Effect.forEach(run, { discard: true }))
-    )
-    const unbound = Effect.andThen(run("SET statement_timeout = 0"), run("SET transaction_timeout = 0"))
-    const bound = Effect.andThen(run("RESET statement_timeout"), run("RESET transaction_timeout"))
-    return yield* unbound.pipe(
-      Effect.andThen(build),
-      Effect.ensuring(Effect.ignore(bound)),
-      Effect.ensuring(Effect.ignore(run(`SELECT pg_advisory_unlock(${archiveLock})`))),
-      Effect.as(about("indexed", part))
-    )
-  }))
+const buildIndexes = (sql: SqlClient.SqlClient, part: Part): Effect.Effect<Step, SqlError.SqlError> =>
+  Maintenance.inSession(sql, (run) =>
+    Effect.gen(function*() {
+      if ((yield* partitionInProgress(sql))?.id === part.id) {
+        yield* Effect.forEach(yield* indexStatements(sql, part), run)
+      }
+      return about("indexed", part)
+    })).pipe(Effect.map((done) => done ?? { did: "busy" }))
 
 /** A finished step, or a filled partition and what it needs next. */
 type Prepared = { readonly step: Step } | { readonly part: Part; readonly needs: "indexes" | "swap" }

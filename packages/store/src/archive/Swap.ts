@@ -1,6 +1,7 @@
 /** Replaces a partition with its archived copy. Only this step can make other statements wait. */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { type Index, indexesOf } from "../db/online/Maintenance.ts"
 import { schemaLock } from "../db/Partitions.ts"
 import { int8s } from "../db/Statement.ts"
 import { boundsOf, columns, copyOf, lockMillis, type Part } from "./Partitions.ts"
@@ -11,19 +12,6 @@ import { boundsOf, columns, copyOf, lockMillis, type Part } from "./Partitions.t
  */
 const drainedMax = 5_000
 const leftMax = 500
-
-interface Index {
-  /** The definition from `USING` on, which identifies the index. */
-  readonly shape: string
-  readonly isUnique: boolean
-  readonly name: string
-  readonly isValid: boolean
-}
-
-const indexesOf = (sql: SqlClient.SqlClient, table: string) => sql<Index>`
-    SELECT regexp_replace(regexp_replace(pg_get_indexdef(i.indexrelid), '^.* USING ', 'USING '), ' WITH [(][^)]*[)]', '') AS shape,
-      i.indisunique AS "isUnique", c.relname::text AS name, i.indisvalid AS "isValid"
-    FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid WHERE i.indrelid = ${table}::text::regclass ORDER BY i.indexrelid`
 
 /** Fills the index pages completely, since almost nothing will be inserted. */
 const createIndex = (table: string, { isUnique, shape }: Index): string => {
@@ -41,7 +29,7 @@ export const indexStatements = (
   part: Part
 ): Effect.Effect<ReadonlyArray<string>, SqlError.SqlError> =>
   Effect.gen(function*() {
-    const wanted = yield* indexesOf(sql, part.name)
+    const wanted = (yield* indexesOf(sql, part.name)).filter((index) => index.isValid)
     const there = yield* indexesOf(sql, copyOf(part))
     const broken = there.filter((index) => !index.isValid)
     const done = new Set(there.filter((index) => index.isValid).map((index) => index.shape))

@@ -2,7 +2,8 @@
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import { migrate, migrateTo } from "../db/Migrate.ts"
-import { schemaLock } from "../db/Partitions.ts"
+import * as OnlineChanges from "../db/online/OnlineChanges.ts"
+import { partitionOptions, schemaLock } from "../db/Partitions.ts"
 import { texts } from "../db/Statement.ts"
 import { renumberChanges } from "../search/SearchIndex.ts"
 import {
@@ -103,7 +104,7 @@ export const load = Effect.fnUntraced(
       // Some migrations insert rows.
       ...[...tables.keys()].map((name) => `DELETE FROM ${quoted(name)}`),
       ...layout.partitions.filter(isKnown).map(({ bounds, name, table }) =>
-        `CREATE TABLE ${quoted(name)} PARTITION OF ${quoted(table)} ${bounds}`
+        `CREATE TABLE ${quoted(name)} PARTITION OF ${quoted(table)} ${bounds} ${partitionOptions}`
       ),
       ...layout.functions
     ])
@@ -130,6 +131,7 @@ export const load = Effect.fnUntraced(
       onIndexed((index + 1) / last.length)
     }
     yield* migrate
+    yield* OnlineChanges.finishWhileLocked(sql, "all tables")
     yield* renumberChanges(sql)
     yield* markRestored
 

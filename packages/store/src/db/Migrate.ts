@@ -1,6 +1,7 @@
 /** Migrates a database to the schema of this version, and checks that it belongs to this cluster. */
-import { Cause, Effect, Predicate, Schedule, Schema } from "effect"
+import { Effect, Schema } from "effect"
 import { Migrator, SqlClient } from "effect/sql"
+import * as MigrationLocks from "./MigrationLocks.ts"
 import accounts from "./migrations/0001_accounts.ts"
 import follows from "./migrations/0002_follows.ts"
 import posts from "./migrations/0003_posts.ts"
@@ -92,7 +93,9 @@ import filesStayOff from "./migrations/0116_files_stay_off.ts"
 import appFields from "./migrations/0117_app_fields.ts"
 import shortConditions from "./migrations/0118_short_conditions.ts"
 import forYouLessWal from "./migrations/0119_for_you_less_wal.ts"
-import { ensurePartitions, schemaLock } from "./Partitions.ts"
+import oldServers from "./migrations/0120_old_servers.ts"
+import * as OnlineChanges from "./online/OnlineChanges.ts"
+import { ensurePartitions } from "./Partitions.ts"
 
 const migrations = {
   "0001_accounts": accounts,
@@ -185,7 +188,8 @@ const migrations = {
   "0116_files_stay_off": filesStayOff,
   "0117_app_fields": appFields,
   "0118_short_conditions": shortConditions,
-  "0119_for_you_less_wal": forYouLessWal
+  "0119_for_you_less_wal": forYouLessWal,
+  "0120_old_servers": oldServers
 }
 
 const table = "rookery_migrations"
@@ -247,29 +251,14 @@ export const refuseNewerSchema = Effect.gen(function*() {
   if (found !== undefined && found > newest) return yield* new SchemaMismatch({ found, isNewer: true })
 })
 
-/**
- * While a migration waits for a table, all other queries of that table wait behind it. So it gives up after this time,
- * and tries again. Autovacuum only yields after a second.
- */
-const lockMillisMax = 1_500
-const lockRetries = { schedule: Schedule.spaced("2 seconds"), times: 100 }
-
-/** Whether an error, or one of its causes, is Postgres' `lock_not_available` or `deadlock_detected`. */
-const isLockConflict = (error: unknown): boolean =>
-  Predicate.isObject(error) &&
-  (error["code"] === "55P03" || error["code"] === "40P01" || isLockConflict(error["cause"]))
-
-const retryLockConflicts = <A, E, R>(attempt: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
-  Effect.exit(attempt).pipe(
-    Effect.repeat({
-      ...lockRetries,
-      while: (exit) =>
-        exit._tag === "Failure" && isLockConflict(Cause.squash(exit.cause))
-          ? Effect.as(Effect.logWarning("the migration waits for a long transaction, such as a backup"), true)
-          : Effect.succeed(false)
-    }),
-    Effect.flatten
-  )
+const migrateWithLocks = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  yield* MigrationLocks.lockSchema(sql)
+  // Another process may have migrated meanwhile.
+  if (((yield* schemaOf) ?? "") >= newest) return []
+  yield* MigrationLocks.lockTables(sql)
+  return yield* Effect.tap(migrateTo(newest), OnlineChanges.finishWhileLocked(sql, "small tables"))
+})
 
 /**
  * Runs missing migrations in one transaction, and creates partitions for the coming months. Idempotent. If several
@@ -279,12 +268,8 @@ export const migrate = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   const found = yield* schemaOf
   if (found !== undefined && found > newest) return []
-  const locked = sql`SELECT pg_advisory_xact_lock(${schemaLock})`.pipe(
-    Effect.andThen(sql.unsafe(`SET LOCAL lock_timeout = ${lockMillisMax}`)),
-    Effect.andThen(migrateTo(newest))
-  )
   // A start with nothing to migrate must not wait for a backup, which holds the lock.
-  const completed = found === newest ? [] : yield* retryLockConflicts(sql.withTransaction(locked))
+  const completed = found === newest ? [] : yield* MigrationLocks.retried(sql.withTransaction(migrateWithLocks))
   yield* ensurePartitions
   return completed
 })

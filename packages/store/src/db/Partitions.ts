@@ -12,6 +12,9 @@ const monthsAhead = 1
 /** Advisory lock for changes of the schema. */
 export const schemaLock = 7_215_030_001n
 
+/** Advisory lock for a step of the archive or of an index build. Both must not work on a partition at once. */
+export const maintenanceLock = 7_215_030_022n
+
 const tail = "posts_tail"
 
 /** Months are counted from year 0. */
@@ -35,8 +38,12 @@ export const ensurePartitions = Effect.gen(function*() {
   if (last < wanted) yield* sql.withTransaction(extend(sql, rows.length > 1, last, wanted))
 })
 
+/** Timelines are read from an index alone only where vacuum has been. By default it waits until a table has grown by a fifth. */
+export const partitionOptions =
+  "WITH (autovacuum_vacuum_insert_scale_factor = 0, autovacuum_vacuum_insert_threshold = 5000)"
+
 const partition = (name: string, from: string, to: string): string =>
-  `CREATE TABLE ${name} PARTITION OF posts FOR VALUES FROM (${from}) TO (${to})`
+  `CREATE TABLE ${name} PARTITION OF posts FOR VALUES FROM (${from}) TO (${to}) ${partitionOptions}`
 
 /** Detaches the tail, creates the months and a new tail, and moves the posts of the old one. */
 const extend = (sql: SqlClient.SqlClient, exists: boolean, last: number, wanted: number) =>

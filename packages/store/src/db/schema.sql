@@ -443,6 +443,12 @@ CREATE TABLE documents (
 ALTER TABLE documents ADD CONSTRAINT documents_pkey PRIMARY KEY (kind, day);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON documents DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('kind', 'day');
 
+CREATE TABLE early_replies (
+  parent_period integer NOT NULL,
+  period integer NOT NULL
+);
+ALTER TABLE early_replies ADD CONSTRAINT early_replies_pkey PRIMARY KEY (parent_period, period);
+
 CREATE TABLE email_domain_blocks (
   id bigint DEFAULT global_id() NOT NULL,
   domain text NOT NULL,
@@ -1490,6 +1496,7 @@ CREATE TABLE posts (
 ALTER TABLE posts ADD CONSTRAINT posts_pkey PRIMARY KEY (id);
 CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS NOT NULL;
 CREATE INDEX posts_direct ON posts USING btree (id) WHERE visibility = 3 AND deleted_at IS NULL;
+CREATE INDEX posts_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL;
 CREATE INDEX posts_gone_of_author ON posts USING btree (author, id) WHERE deleted_at IS NOT NULL;
 CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
 CREATE INDEX posts_of_group ON posts USING btree (((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;
@@ -1499,6 +1506,7 @@ CREATE INDEX posts_public_with_media ON posts USING btree (id DESC) WHERE delete
 CREATE INDEX posts_replies ON posts USING btree (reply_to, id) WHERE reply_to IS NOT NULL;
 CREATE INDEX posts_with_media_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND media IS NOT NULL;
 CREATE TRIGGER card_changed AFTER UPDATE OF parts, deleted_at ON posts FOR EACH ROW WHEN ((old.parts -> 'card'::text) IS DISTINCT FROM (new.parts -> 'card'::text) OR (old.parts -> 'card'::text) IS NOT NULL AND old.deleted_at IS DISTINCT FROM new.deleted_at) EXECUTE FUNCTION card_changed();
+CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
 CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
 CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.repost_of IS NOT NULL OR new.reply_to_author IS NOT NULL) EXECUTE FUNCTION engagement_posted();
 CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
@@ -1909,6 +1917,14 @@ CREATE TABLE sso_provider (
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_pkey PRIMARY KEY (single);
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_single_check CHECK (single);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sso_provider DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
+
+CREATE TABLE table_fills (
+  name text NOT NULL,
+  first_id bigint NOT NULL,
+  done_to bigint NOT NULL,
+  last_id bigint NOT NULL
+);
+ALTER TABLE table_fills ADD CONSTRAINT table_fills_pkey PRIMARY KEY (name);
 
 CREATE TABLE tags (
   tag text COLLATE "C" NOT NULL,

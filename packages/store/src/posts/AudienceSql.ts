@@ -46,6 +46,9 @@ export const isInPrivateGroup = (post: string): string => `(${isMessageOrInPriva
 /** The followers of its author get it. */
 export const reachesFollowers = (post: string): string => `(${isOpenToFollowers(post)} AND NOT ${isInGroup(post)})`
 
+/** The same, as Postgres writes the condition of an index. */
+export const reachesFollowersInCatalog = `${isOpenToFollowers()} AND (((parts ->> 'group'::text))::bigint IS NULL)`
+
 const follows = (account: string, followee: string): string =>
   `EXISTS (SELECT FROM follows WHERE follower = ${account} AND followee = ${followee} AND active)`
 

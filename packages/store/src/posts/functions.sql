@@ -66,3 +66,34 @@ BEGIN
 END $function$;
 CREATE TRIGGER private_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION uncount_private();
 CREATE TRIGGER private_posted AFTER INSERT ON posts FOR EACH ROW WHEN (NOT is_open(new.visibility)) EXECUTE FUNCTION uncount_private();
+
+-- Notes a reply whose id is older than that of its parent (EarlyReplies.ts).
+CREATE FUNCTION early_reply_posted()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO early_replies SELECT NEW.reply_to >> 48, NEW.id >> 48 WHERE NEW.id >> 48 < NEW.reply_to >> 48 ON CONFLICT DO NOTHING;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
+
+-- Reads a post from any partition, without making the calling statement open them all (RecentPosts.ts).
+CREATE FUNCTION post_by_id(wanted bigint)
+ RETURNS SETOF posts
+ LANGUAGE plpgsql
+ STABLE ROWS 1
+AS $function$
+BEGIN
+  RETURN QUERY SELECT * FROM posts WHERE id = wanted;
+END $function$;
+
+-- Whether older posts exist. It is a function for the same reason.
+CREATE FUNCTION has_posts_below(bound bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN (SELECT max(id) FROM posts WHERE id < bound) IS NOT NULL;
+END $function$;

@@ -1,0 +1,133 @@
+/**
+ * Takes the locks of an upgrade before its first migration. Requests lock tables in many orders. So migrations that
+ * lock them as they go deadlock with requests, and lose their work each time.
+ */
+import { Cause, Effect, Predicate, Schedule } from "effect"
+import { Migrator, type SqlClient, type SqlError } from "effect/sql"
+import { allTables } from "../backup/Layout.ts"
+import { schemaLock } from "./Partitions.ts"
+import type { Sql } from "./Statement.ts"
+
+/** For locks behind which no request waits. Autovacuum only yields after a second. */
+const patientMillis = 1_500
+/** Requests queue behind these two waits. Both end long before Postgres would look for a deadlock. */
+const firstTableMillis = 400
+const furtherTableMillis = 5
+/** An attempt takes a few milliseconds. Requests run in the pauses. */
+const attempts = { max: 100, pause: "20 millis" } as const
+const rounds = { schedule: Schedule.spaced("2 seconds"), times: 100 }
+
+/** Other sessions keep a migration from its locks. */
+class TableBusy extends Error {}
+
+/** Names the oldest sessions that hold a lock `l`. Their statements may have private text, so they are left out. */
+const holdersOf = (sql: SqlClient.SqlClient, lock: string): Sql<string> =>
+  Effect.map(
+    Effect.andThen(
+      sql`SELECT FROM pg_stat_clear_snapshot()`,
+      sql.unsafe<{ holder: string }>(`
+        SELECT format('%s (%s)', coalesce(nullif(application_name, ''), backend_type, 'a session'), concat_ws(', ',
+          'process ' || pid, state, 'for ' || round(date_part('epoch', clock_timestamp() - xact_start)) || ' s')) AS holder
+        FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()
+          AND pid IN (SELECT pid FROM pg_locks l WHERE granted AND ${lock}) ORDER BY xact_start LIMIT 3`)
+    ),
+    (rows) => rows.map(({ holder }) => holder).join(", ") || "short transactions"
+  )
+
+/** Takes `schemaLock` for the transaction. No request waits for that, and a backup may hold it for hours. */
+export const lockSchema = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+  if ((yield* sql`SELECT WHERE pg_try_advisory_xact_lock(${schemaLock})`).length === 0) {
+    const holders = yield* holdersOf(
+      sql,
+      `locktype = 'advisory' AND (classid::bigint << 32) + objid::bigint = ${schemaLock}`
+    )
+    yield* Effect.logInfo(`the migration waits for ${holders}`)
+    yield* sql`SELECT pg_advisory_xact_lock(${schemaLock})`
+  }
+  yield* sql.unsafe(`SET LOCAL lock_timeout = ${patientMillis}`)
+})
+
+interface Table {
+  readonly oid: string
+  readonly name: string
+}
+
+/** Runners must go on renewing their shards. Tables of other owners are an operator's own. */
+const ourTables = `
+  SELECT oid::text, relname::text AS name FROM (${allTables} AND pg_has_role(relowner, 'USAGE')) t
+  WHERE relname !~ '^cluster_(runners|locks|runner_migrations)$' ORDER BY t.oid`
+
+/** Locks all tables or none, without a round trip between two. Returns the one that was busy. */
+const tryAll = Effect.fnUntraced(function*(
+  sql: SqlClient.SqlClient,
+  tables: ReadonlyArray<Table>,
+  mode: string,
+  [firstMillis, furtherMillis]: readonly [number, number]
+) {
+  yield* sql.unsafe(`
+    DO $$ DECLARE one regclass; BEGIN
+      SET LOCAL rookery.busy_table = '';
+      SET LOCAL lock_timeout = ${firstMillis};
+      FOREACH one IN ARRAY '{${tables.map(({ oid }) => oid).join()}}'::oid[] LOOP
+        EXECUTE format('LOCK TABLE %s IN ${mode} MODE', one);
+        SET LOCAL lock_timeout = ${furtherMillis};
+      END LOOP;
+      SET LOCAL lock_timeout = ${patientMillis};
+    EXCEPTION WHEN lock_not_available OR deadlock_detected THEN
+      PERFORM set_config('rookery.busy_table', one::oid::text, true);
+    END $$`).unprepared
+  const [busy] = yield* sql<{ oid: string }>`SELECT current_setting('rookery.busy_table') AS oid`
+  return tables.find(({ oid }) => oid === busy!.oid)
+})
+
+/**
+ * A table that was busy goes to the front, where waiting is safe since nothing else is held yet. So the tables that
+ * requests lock first soon come first, and new requests wait there without holding others.
+ */
+const lockAgainstRequests = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, tables: ReadonlyArray<Table>) {
+  for (let order = tables, attempt = 1;; attempt++) {
+    const busy: Table | undefined = yield* tryAll(sql, order, "ACCESS EXCLUSIVE", [
+      firstTableMillis,
+      furtherTableMillis
+    ])
+    if (busy === undefined || busy === order[0] || attempt === attempts.max) return busy
+    order = [busy, ...order.filter((table) => table !== busy)]
+    yield* Effect.sleep(attempts.pause)
+  }
+})
+
+/** Locks all tables for the transaction. It first stops their maintenance, by a lock that requests do not notice. */
+export const lockTables = (
+  sql: SqlClient.SqlClient
+): Effect.Effect<void, SqlError.SqlError | Migrator.MigrationError> =>
+  Effect.gen(function*() {
+    const tables = yield* sql.unsafe<Table>(ourTables)
+    const busy = (yield* tryAll(sql, tables, "SHARE UPDATE EXCLUSIVE", [patientMillis, patientMillis])) ??
+      (yield* lockAgainstRequests(sql, tables))
+    if (busy === undefined) return
+    const lock = `${busy.oid} IN (relation, (SELECT inhparent FROM pg_inherits WHERE inhrelid = relation LIMIT 1))`
+    const cause = new TableBusy(`the table ${busy.name} is used by ${yield* holdersOf(sql, lock)}`)
+    return yield* new Migrator.MigrationError({ kind: "Locked", message: "it did not get its locks", cause })
+  })
+
+/** Describes an error that is, or was caused by, a conflict about locks. */
+const conflictIn = (error: unknown): string | undefined => {
+  if (error instanceof TableBusy) return `the migration waits: ${error.message}`
+  if (!Predicate.isObject(error)) return undefined
+  if (error["code"] === "55P03") return "the migration waits for a long transaction that changes the schema"
+  if (error["code"] === "40P01") return `the migration met a deadlock: ${String(error["detail"])}`
+  return conflictIn(error["cause"])
+}
+
+/** Repeats a transaction for some minutes while it does not get its locks, and logs why. */
+export const retried = <A, E, R>(transaction: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.exit(transaction).pipe(
+    Effect.repeat({
+      ...rounds,
+      while: (exit) => {
+        const conflict = exit._tag === "Failure" ? conflictIn(Cause.squash(exit.cause)) : undefined
+        return conflict === undefined ? Effect.succeed(false) : Effect.as(Effect.logWarning(conflict), true)
+      }
+    }),
+    Effect.flatten
+  )

@@ -1,0 +1,45 @@
+/**
+ * The changes of the schema that would lock a large table for too long in a migration. Runners make them beside
+ * traffic. Until then all statements must give the right answer without them.
+ */
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
+import * as EarlyReplies from "../../posts/EarlyReplies.ts"
+import type { Sql } from "../Statement.ts"
+import { bytesOf, type Change, partsOf, smallBytesMax } from "./Change.ts"
+import * as IndexBuild from "./IndexBuild.ts"
+import * as TableFill from "./TableFill.ts"
+
+const all: ReadonlyArray<Change> = [
+  IndexBuild.of({
+    name: "posts_for_followers",
+    table: "posts",
+    shape: `USING btree (author, id DESC) WHERE ((deleted_at IS NULL) AND ${reachesFollowersInCatalog})`
+  }),
+  TableFill.of(EarlyReplies.table)
+]
+
+export interface Pending extends Change {
+  readonly share: number
+}
+
+/** In the order in which they are made. */
+export const pending = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Pending>> =>
+  Effect.map(
+    Effect.forEach(
+      all,
+      (change) => Effect.map(change.progress(sql), (share) => share === undefined ? [] : [{ ...change, share }])
+    ),
+    (found) => found.flat()
+  )
+
+export const describe = ({ name, share }: Pending): string => `${name} (${Math.floor(100 * share)} %)`
+
+/** For a migration or a restore, whose transaction has the tables to itself. */
+export const finishWhileLocked = (sql: SqlClient.SqlClient, which: "small tables" | "all tables"): Sql<void> =>
+  Effect.gen(function*() {
+    for (const { finish, source } of yield* pending(sql)) {
+      if (which === "all tables" || bytesOf(yield* partsOf(sql, source)) <= smallBytesMax) yield* finish(sql)
+    }
+  })
