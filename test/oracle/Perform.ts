@@ -58,15 +58,23 @@ const draftOf = (
 const postOf = (scenario: Scenario, post: number | null): PostId | null | undefined =>
   post === null ? null : scenario.posts[post]
 
-/** Whether a reply, repost or quote is allowed depends on the relation between the two people. */
+/**
+ * Whether a reply, repost or quote is allowed depends on the relation between the two people, and for a reply on that
+ * to the author of the thread. All take their locks in one order.
+ */
 const publish = (scenario: Scenario, operation: Of<"Publish">) =>
   Effect.suspend(() => {
     const by = scenario.people[operation.by]!
     const about = authorOf(scenario, operation.replyTo ?? operation.repostOf ?? operation.quoteOf)
-    return about === undefined || about === by.id
-      ? publishNow(scenario, operation)
-      : withPair(scenario, by.id, about, publishNow(scenario, operation))
+    return [...new Set([about, threadAuthorOf(scenario, postOf(scenario, operation.replyTo))])]
+      .flatMap((other) => other === undefined || other === by.id ? [] : other).sort((a, b) => Number(a - b))
+      .reduce((inner, other) => withPair(scenario, by.id, other, inner), publishNow(scenario, operation))
   })
+
+const threadAuthorOf = (scenario: Scenario, id: bigint | null | undefined): bigint | undefined => {
+  const post = scenario.oracle.posts.get(id ?? 0n)
+  return post && (threadAuthorOf(scenario, post.replyTo) ?? post.author)
+}
 
 const authorOf = (scenario: Scenario, post: number | null): bigint | undefined => {
   const id = postOf(scenario, post)
@@ -126,8 +134,9 @@ const publishNow = (scenario: Scenario, operation: Of<"Publish">) =>
         about !== null && isBeingDeleted(scenario, scenario.posts[about])
       )
       const about = authorOf(scenario, operation.replyTo ?? operation.repostOf)
-      const isBarred = about !== undefined &&
-        Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, about)
+      const isBarred = [about, threadAuthorOf(scenario, postOf(scenario, operation.replyTo))].some((other) =>
+        other !== undefined && Oracle.isBlocked(scenario.oracle, scenario.people[operation.by]!.id, other)
+      )
       return missing || isBarred || isOutsider(scenario, operation) || isQuoteForbidden(scenario, operation)
         ? Effect.void
         : Effect.fail(error)

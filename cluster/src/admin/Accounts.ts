@@ -210,7 +210,7 @@ export const setSuspended = Effect.fnUntraced(function*(username: string, suspen
 /** Hides an account of this datacenter before its deletion, without telling the person. */
 export const lockOut = Effect.fnUntraced(function*(username: string) {
   const account = yield* find(username)
-  yield* (yield* ModerationStore).setSuspended(account.id, true, { by: null, reason: "deleted by an operator" })
+  yield* (yield* ModerationStore).hideDeleted(account.id, "delete_account", { by: null, reason: "" })
   return account
 })
 

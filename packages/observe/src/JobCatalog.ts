@@ -70,7 +70,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   "One runner at a time": {
     "poll-endings": "notifies of ended polls",
     "account-removals": "deletes accounts on request",
-    "sanctions": "ends sanctions, and deletes posts for other datacenters' staff",
+    "sanctions": "ends sanctions, withholds and restores reactions, and deletes posts for other datacenters' staff",
     "graph-job": "computes influence and communities",
     "for-you-tuning": 'learns the weights of "For you"'
   },

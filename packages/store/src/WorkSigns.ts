@@ -37,7 +37,8 @@ export const scheduledSoonMillis = 2 * WorkCheck.everyMillis
 export const scheduledPosts = anyRow(`scheduled_posts WHERE attempt_at <= now() + interval '${scheduledSoonMillis} ms'`)
 
 export const sanctions: WorkCheck.Sign = {
-  sql: `${dueIn("restrictions", "review_at").sql} OR ${anyRow("post_removals WHERE NOT is_remote(post)").sql}`
+  sql: `${dueIn("restrictions", "review_at").sql} OR ${anyRow("post_removals WHERE NOT is_remote(post)").sql}
+    OR ${anyRow("reaction_reviews").sql}`
 }
 
 /** The index passes a post only when no earlier one can still be committed. */

@@ -43,7 +43,7 @@ export const Command = Schema.Union([
   Schema.TaggedStruct("SetRole", { account: AccountId, role: Schema.Literals(roles) }),
   Schema.TaggedStruct("Change", { change: Change }),
   Schema.TaggedStruct("Pin", { post: PostId, isPinned: Schema.Boolean }),
-  Schema.TaggedStruct("Delete", {})
+  Schema.TaggedStruct("Delete", { by: Schema.optionalKey(AccountId) })
 ])
 export type Command = typeof Command.Type
 

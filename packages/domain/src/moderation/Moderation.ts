@@ -4,6 +4,10 @@
 export const categories = ["other", "spam", "legal", "violation"] as const
 export type ReportCategory = (typeof categories)[number]
 
+/** By the staff or an operator, by the person, by their app, and of a group. */
+export const accountDeletions = ["delete_account", "delete_own_account", "delete_app_account", "delete_group"] as const
+export type AccountDeletion = (typeof accountDeletions)[number]
+
 /** Names of the actions in the moderation log. */
 export const actions = [
   "suspend",
@@ -15,7 +19,7 @@ export const actions = [
   "unlimit",
   "freeze",
   "unfreeze",
-  "delete_account",
+  ...accountDeletions,
   "change_role",
   "approve_appeal",
   "reject_appeal",

@@ -9,3 +9,6 @@ export const texts = {
 export type Refusal = keyof typeof texts
 
 export const refusals = Object.keys(texts) as ReadonlyArray<Refusal>
+
+/** No status announces this one, since that would cost every read of a reply a look at its first post's author. */
+export const blocked = "A block between you and the author of this thread keeps you from replying"

@@ -14,6 +14,8 @@ import type { Refusal } from "./Refusals.ts"
 /** What the author of a thread has chosen. */
 export interface Choices {
   readonly author: AccountId
+  /** The group of the first post. Its moderators pass the policy. */
+  readonly group?: AccountId | undefined
   readonly policy: Policies.Policy
   readonly mentioned: ReadonlyArray<AccountId>
   readonly hidden: ReadonlyArray<PostId>
@@ -26,8 +28,8 @@ export const hiddenMax = 200
 export const choicesOf = (post: Pick<Post, "author" | "mentions" | "parts">): Choices | undefined => {
   const { author, parts } = post
   if (parts === undefined || !(parts.includes('"replyPolicy":') || parts.includes('"hiddenReplies":'))) return undefined
-  const { hiddenReplies: hidden = [], replyPolicy: policy = "everybody" } = Parts.read(parts)
-  return { author, policy, hidden, mentioned: Groups.linkedPeople(post).map(({ id }) => id) }
+  const { group, hiddenReplies: hidden = [], replyPolicy: policy = "everybody" } = Parts.read(parts)
+  return { author, group, policy, hidden, mentioned: Groups.linkedPeople(post).map(({ id }) => id) }
 }
 
 /** The value of the part `replyPolicy`, or why the post cannot have that policy. Null stores nothing. */
@@ -64,7 +66,8 @@ export interface Replier {
 export const refusalOf = ({ choices, lockedBy }: Thread, { follows, id, moderates }: Replier): Refusal | undefined => {
   if (lockedBy !== undefined && !moderates(lockedBy)) return "locked"
   if (choices === undefined || choices.policy === "everybody") return undefined
-  const { author, mentioned, policy } = choices
+  const { author, group, mentioned, policy } = choices
+  if (group !== undefined && moderates(group)) return undefined
   const standing = { self: id === author, follows: follows(author), mentioned: mentioned.some((one) => one === id) }
   return Policies.admits(policy, standing) ? undefined : policy
 }

@@ -1,6 +1,6 @@
 /**
- * Ends sanctions whose time is over, and deletes the posts that the staff of other datacenters has named. One runner at
- * a time does this, in each datacenter.
+ * Ends sanctions whose time is over, deletes the posts that the staff of other datacenters has named, and withholds or
+ * restores reactions. One runner at a time does this, in each datacenter.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { PostOwner } from "@rookery/protocol/internal/PostOwner"
@@ -25,6 +25,7 @@ export const start = (runner: Runtime) =>
     const round = Effect.gen(function*() {
       yield* Effect.repeat(sanctions.expire(batchMax), { while: (count) => count === batchMax })
       yield* Effect.forEach(yield* sanctions.postRemovals(batchMax), removePost, { discard: true })
+      return (yield* sanctions.reviewReactions()) ? Jobs.after(0) : undefined
     })
     const failure = "carrying out decisions of the staff failed; trying again"
     yield* Jobs.singleton({ name: "sanctions", everyMillis: intervalMillis, sign: WorkSigns.sanctions, failure }, round)

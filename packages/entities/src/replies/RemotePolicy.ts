@@ -4,6 +4,7 @@
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import { PostStore } from "@rookery/store/internal/posts/PostStore"
@@ -29,11 +30,13 @@ export const make = Effect.fnUntraced(function*({ fetchPost, ownerOf }: Replicat
         Effect.as(Effect.logWarning("the policy of a scheduled reply's thread is unavailable", error), undefined)
       )
     )
-    const choices = root && ReplyRules.choicesOf(root)
-    if (choices === undefined) return false
+    if (root === undefined) return false
+    const [choices, group] = [ReplyRules.choicesOf(root), Parts.groupOf(root)]
+    if (group !== null && (yield* follows.moderatedAmong(account, [group])).length > 0) return false
     const [parent] = yield* posts.byIds([draft.replyTo])
     if (parent !== undefined && ReplyRules.isExempt(Audience.of(parent), Audience.of(draft))) return false
-    const [relation] = yield* follows.relations(account, [choices.author])
+    const [relation] = yield* follows.relations(account, [root.author])
+    if (yield* threads.isBlocked(account, root.author)) return true
     const replier = { id: account, follows: () => relation?.following === true, moderates: () => false }
     return ReplyRules.refusalOf({ choices, lockedBy: undefined }, replier) !== undefined
   })

@@ -94,6 +94,7 @@ import appFields from "./migrations/0117_app_fields.ts"
 import shortConditions from "./migrations/0118_short_conditions.ts"
 import forYouLessWal from "./migrations/0119_for_you_less_wal.ts"
 import oldServers from "./migrations/0120_old_servers.ts"
+import hiddenStaysHidden from "./migrations/0121_hidden_stays_hidden.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -189,7 +190,8 @@ const migrations = {
   "0117_app_fields": appFields,
   "0118_short_conditions": shortConditions,
   "0119_for_you_less_wal": forYouLessWal,
-  "0120_old_servers": oldServers
+  "0120_old_servers": oldServers,
+  "0121_hidden_stays_hidden": hiddenStaysHidden
 }
 
 const table = "rookery_migrations"

@@ -289,6 +289,7 @@ ALTER TABLE authors ADD CONSTRAINT authors_pkey PRIMARY KEY (account);
 CREATE INDEX authors_disabled ON authors USING btree (account) WHERE disabled;
 CREATE INDEX authors_unpushed ON authors USING btree (account) WHERE mode <> 0;
 CREATE TRIGGER backfill_author AFTER UPDATE OF followers ON authors FOR EACH ROW WHEN (old.followers = 0 AND new.followers > 0) EXECUTE FUNCTION backfill_author();
+CREATE TRIGGER review_reactions AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION review_reactions('account');
 
 CREATE TABLE backfills (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
@@ -316,6 +317,7 @@ ALTER TABLE blocks ADD CONSTRAINT blocks_target_fkey FOREIGN KEY (target) REFERE
 CREATE INDEX blocks_list ON blocks USING btree (account, id DESC) INCLUDE (target, target_no);
 CREATE INDEX blocks_of_target ON blocks USING btree (target, account) INCLUDE (account_no);
 CREATE TRIGGER group_blocked AFTER INSERT ON blocks FOR EACH ROW EXECUTE FUNCTION group_blocked();
+CREATE TRIGGER review_reactions AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION review_reactions('target');
 
 CREATE TABLE bookmarks (
   account bigint NOT NULL,
@@ -1602,6 +1604,14 @@ CREATE TRIGGER quote_arrived_revoked AFTER INSERT ON quotes FOR EACH ROW WHEN (n
 CREATE TRIGGER quote_changed AFTER DELETE OR UPDATE ON quotes FOR EACH ROW EXECUTE FUNCTION quote_changed();
 CREATE TRIGGER quotes_added AFTER INSERT ON quotes REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION quotes_added();
 
+CREATE TABLE reaction_reviews (
+  id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,
+  account bigint,
+  after bigint DEFAULT 0 NOT NULL
+);
+ALTER TABLE reaction_reviews ADD CONSTRAINT reaction_reviews_pkey PRIMARY KEY (id);
+CREATE INDEX reaction_reviews_of_account ON reaction_reviews USING btree (account);
+
 CREATE TABLE readers (
   account bigint NOT NULL,
   follow_version bigint DEFAULT 1 NOT NULL,
@@ -2050,6 +2060,14 @@ CREATE TABLE webhooks (
 ALTER TABLE webhooks ADD CONSTRAINT webhooks_pkey PRIMARY KEY (id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON webhooks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER webhook_saved AFTER INSERT OR UPDATE OF events, enabled ON webhooks FOR EACH ROW WHEN (new.enabled) EXECUTE FUNCTION webhook_saved();
+
+CREATE TABLE withheld_reactions (
+  account bigint NOT NULL,
+  post_id bigint NOT NULL,
+  emoji text NOT NULL
+);
+ALTER TABLE withheld_reactions ADD CONSTRAINT withheld_reactions_account_post_id_fkey FOREIGN KEY (account, post_id) REFERENCES likes(account, post_id) ON DELETE CASCADE;
+ALTER TABLE withheld_reactions ADD CONSTRAINT withheld_reactions_pkey PRIMARY KEY (account, post_id);
 
 CREATE TABLE write_keys (
   account bigint NOT NULL,

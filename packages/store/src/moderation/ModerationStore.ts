@@ -4,11 +4,15 @@
  * ends.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import type { ModerationAction } from "@rookery/domain/internal/moderation/Moderation"
+import {
+  type AccountDeletion,
+  accountDeletions,
+  type ModerationAction
+} from "@rookery/domain/internal/moderation/Moderation"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { operation, operations, type Sql, storable, type Stored } from "../db/Statement.ts"
+import { operation, operations, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
@@ -81,6 +85,35 @@ const makeSuspension =
       )
     )
 
+/** Releases up to 0.5 log a deletion as an operator's suspension, with one of these reasons. */
+const shownAction = `CASE WHEN l.action <> 'suspend' OR l.actor IS NOT NULL THEN l.action
+  WHEN l.reason = 'deleted by an operator' THEN 'delete_account'
+  WHEN l.reason = 'deleted by its owner' THEN 'delete_own_account'
+  WHEN starts_with(l.reason, 'deleted by the app ') THEN 'delete_app_account'
+  WHEN l.reason = 'the group was deleted' THEN 'delete_group' ELSE l.action END`
+
+/** The log stays for good, so it does not name people who leave by themselves or through their app. */
+const hideDeleted = (
+  sql: SqlClient.SqlClient,
+  account: AccountId,
+  action: AccountDeletion,
+  { by, reason }: AuditInfo
+) => sql`
+  WITH changed AS (
+    UPDATE accounts SET disabled_at = coalesce(disabled_at, now()) WHERE id = ${account} AND NOT remote RETURNING id, username
+  ), author AS (
+    UPDATE authors SET disabled = true FROM changed WHERE account = changed.id
+  ), logged AS (
+    INSERT INTO moderation_log (actor, action, account, reason, subject)
+    SELECT ${by}::bigint, ${action}, id, ${storable(reason)},
+      CASE WHEN ${action === "delete_account" || action === "delete_group"} THEN username ELSE '' END
+    FROM changed
+    WHERE NOT EXISTS (SELECT FROM moderation_log WHERE account = ${account} AND action = ANY(${
+      texts(accountDeletions)
+    }))
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until) SELECT id, ${taskKinds.Account}, '{}', clock_timestamp() FROM changed`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const columns = sql.literal(accountColumns)
 
@@ -98,7 +131,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     query: CursorQuery,
     reader: AccountId | undefined
   ) => sql<Omit<LogEntry, "at" | "post"> & { readonly at: Date; readonly post: PostId | null }>`
-    SELECT l.id, l.at, l.actor AS by, l.action, l.account, l.subject, l.post_id AS post, l.report, l.reason
+    SELECT l.id, l.at, l.actor AS by, ${
+      sql.literal(shownAction)
+    } AS action, l.account, l.subject, l.post_id AS post, l.report, l.reason
     FROM moderation_log l
     WHERE ${account === undefined ? sql`true` : sql`l.account = ${account}`}
       AND ${reader === undefined ? sql`true` : sql`(l.report IS NULL OR l.account IS DISTINCT FROM ${reader})`}
@@ -114,6 +149,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         sql.withTransaction(
           suspended ? SanctionWrites.suspend(sql, account, audit) : SanctionWrites.lift(sql, account, "suspend", audit)
         ),
+      /** Hides an account of this datacenter until it is erased, and logs its deletion once. */
+      hideDeleted: (account: AccountId, action: AccountDeletion, audit: AuditInfo): Sql<void> =>
+        Effect.asVoid(hideDeleted(sql, account, action, audit)),
       /** Asks the datacenter that owns a post to delete it. That one writes the log. */
       requestPostRemoval: (post: PostId, { by, reason }: AuditInfo) =>
         Effect.asVoid(
@@ -136,7 +174,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     }),
     ...ReportStore.make(sql),
     /**
-     * Hides an account of this datacenter without a sanction, as before its deletion, or ends its suspension. Leaves an
+     * Hides an account of this datacenter without a sanction, or ends its suspension. Leaves an
      * outbox row that informs every front soon. The caller should also inform them at once.
      */
     setSuspended: makeSuspension(sql)

@@ -68,3 +68,19 @@ END $function$;
 CREATE CONSTRAINT TRIGGER remote_reaction_added AFTER INSERT ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
 CREATE CONSTRAINT TRIGGER remote_reaction_changed AFTER UPDATE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL OR new.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
 CREATE CONSTRAINT TRIGGER remote_reaction_removed AFTER DELETE ON remote_likes DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.emoji IS NOT NULL) EXECUTE FUNCTION count_remote_reaction();
+
+-- Queues a person who has reactions, when a block, a ban or a suspension begins or ends (ReactionReviews.ts).
+CREATE FUNCTION review_reactions()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  who bigint := to_jsonb(coalesce(NEW, OLD)) ->> TG_ARGV[0];
+BEGIN
+  INSERT INTO reaction_reviews (account) SELECT who
+  WHERE EXISTS (SELECT FROM likes WHERE account = who AND emoji IS NOT NULL)
+    OR EXISTS (SELECT FROM withheld_reactions WHERE account = who);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER review_reactions AFTER UPDATE OF disabled ON authors FOR EACH ROW WHEN (old.disabled <> new.disabled) EXECUTE FUNCTION review_reactions('account');
+CREATE TRIGGER review_reactions AFTER INSERT OR DELETE ON blocks FOR EACH ROW EXECUTE FUNCTION review_reactions('target');

@@ -25,14 +25,15 @@ DECLARE
   root record;
 BEGIN
   SELECT group_id INTO locker FROM thread_locks WHERE thread = first_post;
-  IF FOUND THEN
+  SELECT author, parts INTO root FROM posts WHERE id = first_post AND deleted_at IS NULL;
+  IF locker IS NOT NULL OR root.parts -> 'group' IS NOT NULL THEN
     PERFORM FROM group_roles r JOIN follows f ON f.follower = r.account AND f.followee = r.group_id AND f.active
-    WHERE r.group_id = locker AND r.account = who;
-    IF NOT FOUND THEN RETURN false; END IF;
+    WHERE r.group_id = coalesce(locker, (root.parts ->> 'group')::bigint) AND r.account = who;
+    IF FOUND OR locker IS NOT NULL THEN RETURN FOUND; END IF;
   END IF;
-  SELECT author, parts INTO root FROM posts
-  WHERE id = first_post AND deleted_at IS NULL AND parts -> 'replyPolicy' IS NOT NULL;
-  IF NOT FOUND THEN RETURN true; END IF;
+  PERFORM FROM blocks WHERE (account, target) IN ((who, root.author), (root.author, who));
+  IF FOUND THEN RETURN false; END IF;
+  IF root.parts -> 'replyPolicy' IS NULL THEN RETURN true; END IF;
   RETURN policy_admits(root.parts ->> 'replyPolicy', who, root.author,
     EXISTS (SELECT FROM post_mentions WHERE account = who AND post_id = first_post)
     OR coalesce(root.parts -> 'groupMentions' @> jsonb_build_array(jsonb_build_object('id', who::text)), false));

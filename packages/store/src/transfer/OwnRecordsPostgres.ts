@@ -23,7 +23,8 @@ const selections: Readonly<Record<RecordKind, string>> = {
     ) AS choices
     FROM poll_votes v JOIN polls q ON q.post_id = v.post_id AND q.ballot = v.ballot WHERE v.account = $1`,
   reactions: `
-    SELECT post_id AS cursor, post_id::text, emoji FROM likes WHERE account = $1 AND emoji IS NOT NULL`,
+    SELECT post_id AS cursor, post_id::text, emoji FROM likes WHERE account = $1 AND emoji IS NOT NULL
+    UNION ALL SELECT post_id, post_id::text, emoji FROM withheld_reactions WHERE account = $1`,
   announcement_reactions: `
     SELECT announcement AS cursor, announcement::text AS announcement_id, array_agg(name ORDER BY name) AS emoji
     FROM announcement_reactions WHERE account = $1 GROUP BY announcement`,

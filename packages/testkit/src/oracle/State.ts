@@ -131,9 +131,13 @@ export const setLike = (oracle: Oracle, account: bigint, id: bigint, liked: bool
   else if (emoji !== undefined) oracle.emoji?.get(id)?.set(account, emoji)
 }
 
-/** The people who have reacted to a post, by emoji. */
+/** The people who have reacted to a post, by emoji. Suspended, blocked and banned people only like it. */
 export const reactions = (oracle: Oracle, id: bigint): ReadonlyMap<string, ReadonlyArray<bigint>> => {
-  const emojiOf = (account: bigint) => oracle.emoji?.get(id)?.get(account)
+  const { author, group } = oracle.posts.get(id)!
+  const isBarred = (account: bigint) =>
+    oracle.suspended?.has(account) === true ||
+    [author, group ?? author].some((by) => oracle.blocks.get(by)?.has(account))
+  const emojiOf = (account: bigint) => isBarred(account) ? undefined : oracle.emoji?.get(id)?.get(account)
   return Map.groupBy([...oracle.likes.get(id)!].filter(emojiOf), (account) => emojiOf(account)!)
 }
 

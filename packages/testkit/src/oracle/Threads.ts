@@ -23,7 +23,7 @@ export const mayHavePolicy = (post: Placed): boolean => post.replyTo === null &&
 export const refusalFor = (model: Model, person: bigint, post: Post): string | undefined => {
   const [first, { isLocked, policy }] = [firstPostOf(model, post), rulesOf(model, post)]
   if (isLocked && !moderates(groupOf(model, first), person)) return "locked"
-  if (first.deleted || first.author === person) return undefined
+  if (first.deleted || first.author === person || moderates(groupOf(model, first), person)) return undefined
   const isMentioned = Oracle.mentionedIn(model, first).includes(person)
   const admitted = {
     everybody: true,
@@ -38,14 +38,20 @@ export const refusalFor = (model: Model, person: bigint, post: Post): string | u
 export const takes = (model: Model, post: Placed): boolean => {
   const [parent, group] = [model.posts.get(post.replyTo ?? 0n), groupOf(model, post)]
   if (parent === undefined) return group?.onlyModeratorsStart !== true || moderates(group, post.author)
-  return (isMessage(parent) && isMessage(post)) || refusalFor(model, post.author, parent) === undefined
+  const first = firstPostOf(model, parent)
+  const isBlocked = !first.deleted && Oracle.isBlocked(model, post.author, first.author) &&
+    !moderates(groupOf(model, first), post.author)
+  return (isMessage(parent) && isMessage(post)) || (!isBlocked && refusalFor(model, post.author, parent) === undefined)
 }
 
 /** Whether the person may hide the post from its thread, or show it again. */
 export const mayHide = (model: Model, person: bigint, post: Post): boolean => {
   const first = firstPostOf(model, post)
+  const isAddressed = post.visibility === "private"
+    ? Oracle.mentionedIn(model, post).includes(person)
+    : Oracle.isWrittenFor(model, person, post)
   return first !== post && first.author === person && mayActOn(model, person, first) && !isMessage(post) &&
-    (["public", "unlisted"].includes(post.visibility) || mayOpen(model, person, post))
+    (isAddressed || isHidden(model, post) || mayOpen(model, person, post))
 }
 
 export const isHidden = (model: Model, post: Post): boolean =>

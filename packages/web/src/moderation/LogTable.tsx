@@ -1,4 +1,5 @@
 /** Entries of the log: who did what, to whom, and why. */
+import { accountDeletions } from "@rookery/domain/internal/moderation/Moderation"
 import type { ReactNode } from "react"
 import { Table } from "../admin/Table.tsx"
 import type { LogEntry } from "../api/Admin.ts"
@@ -12,7 +13,10 @@ import { useWords } from "../words/Words.ts"
 const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
   const { moderation: texts } = useWords()
   const sentences = useTexts("log", log)
-  const by = entry.byUsername ? `@${entry.byUsername}` : entry.by === null ? texts.terminal : texts.deletedAccount
+  // Earlier releases did not record who deleted a group.
+  const nobody = entry.action === "delete_group" ? "" : texts.terminal
+  const isDeletion = accountDeletions.some((action) => action === entry.action)
+  const by = entry.byUsername ? `@${entry.byUsername}` : entry.by === null ? nobody : texts.deletedAccount
   const target = entry.accountUsername
     ? <a href={`/admin/people/${entry.accountId}`} dir="auto">@{entry.accountUsername}</a>
     : texts.deletedAccount
@@ -21,7 +25,8 @@ const LogRow = ({ entry }: { readonly entry: LogEntry }): ReactNode => {
       <td>
         {/* A later version may have written an action that this one does not know. */}
         {Object.hasOwn(sentences, entry.action) ? sentences[entry.action](by) : `${by} ${entry.action}`}{" "}
-        {entry.accountId !== null && target} {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
+        {entry.accountId !== null && !isDeletion && target}{" "}
+        {entry.subject !== "" && <bdi className="quiet">{entry.subject}</bdi>}
       </td>
       <td className="quiet">{entry.reason !== "" && <bdi>{entry.reason}</bdi>}</td>
       <td className="quiet table-short">

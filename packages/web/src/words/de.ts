@@ -132,6 +132,8 @@ export const de: Required<Words> = {
   beginsEarlier: "Diese Unterhaltung beginnt früher. Öffne den ersten Beitrag, um zu lesen, was davor kam.",
   repliesMissing: "Diese Seite zeigt nur einen Teil der Antworten. Öffne eine Antwort, um zu lesen, was darauf folgt.",
   replyRules: {
+    blocked:
+      "Wegen einer Blockierung zwischen dir und der Person, die den Thread begonnen hat, kannst du hier nicht antworten.",
     locked: "Die Moderatoren der Gruppe haben diesen Thread geschlossen.",
     followers: "In diesem Thread dürfen nur Follower der Person, die ihn begonnen hat, und von ihr Erwähnte antworten.",
     mentioned: "In diesem Thread dürfen nur Personen antworten, die der erste Beitrag erwähnt.",

@@ -120,6 +120,7 @@ export const en = {
   beginsEarlier: "This conversation begins earlier. Open the first post to read what came before.",
   repliesMissing: "This page shows only some of the replies. Open a reply to read the answers to it.",
   replyRules: {
+    blocked: "You can’t reply in this thread because of a block between you and its author.",
     locked: "The group’s moderators have locked this thread.",
     followers: "Only the author’s followers and people they mentioned can reply in this thread.",
     mentioned: "Only people the author mentioned can reply in this thread.",

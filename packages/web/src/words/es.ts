@@ -133,6 +133,7 @@ export const es: Required<Words> = {
   beginsEarlier: "Esta conversación empieza antes. Abre la primera publicación para leer lo anterior.",
   repliesMissing: "Esta página muestra solo una parte de las respuestas. Abre una para leer lo que le contestaron.",
   replyRules: {
+    blocked: "No puedes responder en este hilo porque hay un bloqueo entre tú y quien lo inició.",
     locked: "Los moderadores del grupo han cerrado este hilo.",
     followers: "En este hilo solo pueden responder los seguidores de quien lo inició y las personas que mencionó.",
     mentioned: "En este hilo solo pueden responder las personas mencionadas en la primera publicación.",

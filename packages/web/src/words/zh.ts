@@ -121,6 +121,7 @@ export const zh: Required<Words> = {
   beginsEarlier: "这段对话从更早开始。打开第一条帖子可查看之前的内容。",
   repliesMissing: "本页只显示了部分回复。打开某条回复可查看它的后续回复。",
   replyRules: {
+    blocked: "你与发起人之间存在屏蔽，因此无法在此回复。",
     locked: "群组的版主已锁定这段对话。",
     followers: "只有发起人的粉丝和被提及的人可以在这段对话中回复。",
     mentioned: "只有被发起人提及的人可以在这段对话中回复。",

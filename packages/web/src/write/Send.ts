@@ -121,7 +121,11 @@ export const remove = async (api: Api, queries: QueryClient, post: Post): Promis
   showQuoted(queries, deleted)
 }
 
-const ruleTexts = { ...ReplyRefusals.texts, onlyModerators: groupRefusals.onlyModerators }
+const ruleTexts = {
+  ...ReplyRefusals.texts,
+  blocked: ReplyRefusals.blocked,
+  onlyModerators: groupRefusals.onlyModerators
+}
 
 /** Which rule of a thread or a group has refused a post. */
 export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =>

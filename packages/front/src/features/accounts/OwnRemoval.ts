@@ -33,6 +33,6 @@ export const remove = (deps: Needs, owner: Credentials): Effect.Effect<void, Api
     // In this order, a crash in between can neither free the address nor leave an account hidden and never deleted.
     if (yield* deps.oauth.isLockedOut(row.id)) yield* blockReturn(deps, owner, row.username)
     yield* deps.accounts.requestRemoval(row.id)
-    yield* deps.moderation.setSuspended(row.id, true, { by: null, reason: "deleted by its owner" })
+    yield* deps.moderation.hideDeleted(row.id, "delete_own_account", { by: row.id, reason: "" })
     yield* AccountChanges.access(deps, row)
   })

@@ -206,7 +206,10 @@ export const routes = (deps: CustomNeeds): ReadonlyArray<Route> => {
         const row = yield* linkedIn(deps, request, app)
         if (Roles.of(row) !== "none") return yield* Effect.fail(notForStaff)
         yield* deps.accounts.requestRemoval(row.id)
-        yield* deps.moderation.setSuspended(row.id, true, { by: null, reason: `deleted by the app ${app.name}` })
+        yield* deps.moderation.hideDeleted(row.id, "delete_app_account", {
+          by: null,
+          reason: `deleted by the app ${app.name}`
+        })
         yield* AccountChanges.access(deps, row)
         return Answer.json({})
       })

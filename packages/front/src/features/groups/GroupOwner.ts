@@ -78,10 +78,10 @@ const change = Effect.fnUntraced(function*(deps: Needs, group: AccountId, wanted
 })
 
 /** Runners delete the account, and every datacenter the posts that it owns (store/groups/GroupSweep.ts). */
-const remove = Effect.fnUntraced(function*(deps: Needs, group: AccountId) {
+const remove = Effect.fnUntraced(function*(deps: Needs, group: AccountId, by: AccountId | null) {
   const row = yield* anyAccount(deps, group)
   yield* deps.accounts.requestRemoval(group)
-  yield* deps.moderation.setSuspended(group, true, { by: null, reason: "the group was deleted" })
+  yield* deps.moderation.hideDeleted(group, "delete_group", { by, reason: "" })
   yield* AccountChanges.profile(deps, row)
 })
 
@@ -96,7 +96,7 @@ const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command
     const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)
     if (!isDone) return yield* refuse(`A group can pin at most ${Limits.pinsMax} posts`)
   } else if (command._tag === "Change") yield* change(deps, group, command.change)
-  else yield* remove(deps, group)
+  else if (command._tag === "Delete") yield* remove(deps, group, command.by ?? null)
 })
 
 export const make = (deps: Needs): Run => (group, command) => {

@@ -183,10 +183,10 @@ const removePicture = (deps: Needs, which: (typeof pictures)[number]) =>
   )
 
 const remove = (deps: Needs) =>
-  personal("DELETE", `${path}/:id`, "write:accounts", (request) =>
+  personal("DELETE", `${path}/:id`, "write:accounts", (request, me) =>
     Effect.gen(function*() {
       const { group } = yield* GroupAccess.actorIn(deps, request, "owner", "delete")
-      yield* deps.groups.run(group.id, { _tag: "Delete" })
+      yield* deps.groups.run(group.id, { _tag: "Delete", by: me.id })
       return Answer.json({})
     }))
 

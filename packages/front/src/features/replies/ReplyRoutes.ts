@@ -13,23 +13,39 @@ import { refuse } from "../../http/input/Checks.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Route, withRateClass } from "../../http/Route.ts"
-import { audienceOf } from "../../read/Hydration.ts"
+import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Account } from "../auth/Identity.ts"
 import { moderatedPost } from "../groups/GroupPostRoutes.ts"
 import { path as groupsPath } from "../groups/GroupRoutes.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
 
-interface Needs extends Pick<Deps, "accounts" | "calls" | "groups" | "hydration" | "reader"> {
+interface Needs extends Pick<Deps, "accounts" | "calls" | "follows" | "groups" | "hydration" | "reader"> {
   readonly threadStore: ThreadStore["Service"]
 }
 
 /** Each retry means that another change of the post has succeeded. */
 const retriesMax = 30
 
-/** Returns the first post of the reply's thread, if it is the caller's. A block does not keep them from a public reply. */
+/** Whether the person could read the post but for blocks and suspensions. False for a follower, whom a block removes. */
+const isWrittenFor = ({ follows }: Needs, me: Account, item: Hydrated) => {
+  if (Audience.isOpen(audienceOf(item))) return Effect.succeed(true)
+  return item.group === undefined
+    ? Effect.succeed(item.rendered.post.mentions.some(({ id }) => id === me.id))
+    : Effect.map(follows.relations(me.id, [item.group.row.id]), ([relation]) => relation?.following === true)
+}
+
+/** The caller's first post that lists the reply as hidden. They can show its branch again, whatever became of it. */
+const hidingPostOf = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId) {
+  const [root] = yield* deps.hydration.posts([...(yield* deps.threadStore.firstPosts([id])).values()])
+  if (root?.author.row.id !== me.id || root.rendered.replyChoices?.hidden.includes(id) !== true) return undefined
+  yield* deps.reader.checkAct(me, yield* deps.reader.one(me, root.rendered.id))
+  return root.rendered.id
+})
+
+/** Returns the first post of the reply's thread, if it is the caller's. A block does not keep them from a reply. */
 const ownThreadOf = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostId) {
   const [found] = yield* deps.hydration.posts([id])
-  const reply = found !== undefined && Audience.isOpen(audienceOf(found)) ? found : yield* deps.reader.one(me, id)
+  const reply = found !== undefined && (yield* isWrittenFor(deps, me, found)) ? found : yield* deps.reader.one(me, id)
   const [root] = yield* deps.hydration.posts([yield* deps.reader.threads.firstPostOf(reply)])
   if (root?.author.row.id !== me.id) {
     yield* deps.reader.one(me, id)
@@ -41,11 +57,12 @@ const ownThreadOf = Effect.fnUntraced(function*(deps: Needs, me: Account, id: Po
   return root.rendered.id
 })
 
-/** Deleted replies give way when the list is full. */
-const withRoom = Effect.fnUntraced(function*({ hydration }: Needs, ids: ReadonlyArray<PostId>) {
+/** Deleted replies give way when the list is full, unless they still hide others. */
+const withRoom = Effect.fnUntraced(function*({ hydration, threadStore }: Needs, ids: ReadonlyArray<PostId>) {
   if (ids.length < ReplyRules.hiddenMax) return ids
   const found = yield* hydration.posts(ids)
-  const left = ids.filter((id, i) => found[i] !== undefined || hydration.isUnavailable(id))
+  const answered = yield* threadStore.answeredAmong(ids.filter((_, i) => found[i] === undefined))
+  const left = ids.filter((id, i) => found[i] !== undefined || answered.has(id) || hydration.isUnavailable(id))
   return left.length < ReplyRules.hiddenMax
     ? left
     : yield* refuse(`A thread can have at most ${ReplyRules.hiddenMax} hidden replies. Limit who may reply instead`)
@@ -72,12 +89,14 @@ const hide = (deps: Needs, isHidden: boolean) =>
     (request, me) =>
       Effect.gen(function*() {
         const id = yield* Input.postId(request.params[0]!)
-        const first = yield* ownThreadOf(deps, me, id)
+        const first = (isHidden ? undefined : yield* hidingPostOf(deps, me, id)) ?? (yield* ownThreadOf(deps, me, id))
         if (isHidden) yield* deps.reader.threads.checkLevel
         yield* Effect.retry(setHidden(deps, me, first, id, isHidden), {
           while: (error) => error._tag === "ApiError" && error.error === editedMeanwhile,
           times: retriesMax
         })
+        const [reply] = isHidden ? yield* deps.hydration.posts([id]) : []
+        if (reply !== undefined) yield* deps.threadStore.dismissReply(me.id, id, reply.author.row.id)
         return Answer.json({})
       })
   )

@@ -24,7 +24,13 @@ const never = (): boolean => false
 const replierOf = Effect.fnUntraced(
   function*({ blocksAndMutes, follows }: Relations, viewer: Account | undefined, threads: ReadonlyArray<Thread>) {
     if (viewer === undefined) return { id: undefined, follows: never, moderates: never }
-    const groups = [...new Set(threads.flatMap(({ lockedBy }) => lockedBy ?? []))]
+    const groups = [
+      ...new Set(
+        threads.flatMap(({ choices, lockedBy }) =>
+          lockedBy ?? (choices?.policy === "everybody" ? [] : choices?.group ?? [])
+        )
+      )
+    ]
     const moderated: ReadonlyArray<AccountId> = groups.length === 0
       ? []
       : yield* WithoutDatabase.orElse(follows.moderatedAmong(viewer.id, groups), [])

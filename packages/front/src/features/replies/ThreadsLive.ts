@@ -11,7 +11,7 @@ import { type Locks, ThreadStore } from "@rookery/store/internal/replies/ThreadS
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Deps } from "../../Deps.ts"
-import { forbidden } from "../../http/Errors.ts"
+import { forbidden, notFound } from "../../http/Errors.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import * as RemotePosts from "../../read/RemotePosts.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
@@ -70,31 +70,34 @@ const checksOf = ({ follows, hydration, remotePosts }: Needs, store: Store, firs
     const [root] = yield* hydration.posts([first])
     const choices = root?.rendered.replyChoices
     const lockedBy = (yield* store.locksAmong([first])).get(first)
+    const group = lockedBy ?? root?.group?.row.id
+    if (group !== undefined && (yield* follows.moderatedAmong(author, [group])).length > 0) return undefined
     const [relation] = choices?.policy === "followers" ? yield* follows.relations(author, [choices.author]) : []
-    const moderated = lockedBy === undefined ? [] : yield* follows.moderatedAmong(author, [lockedBy])
-    return ReplyRules.refusalOf(
+    const refusal = ReplyRules.refusalOf(
       { choices, lockedBy },
-      { id: author, follows: () => relation?.following === true, moderates: () => moderated.length > 0 }
+      { id: author, follows: () => relation?.following === true, moderates: () => false }
     )
+    if (refusal !== undefined) return Refusals.texts[refusal]
+    return root !== undefined && (yield* store.isBlocked(author, root.author.row.id)) ? Refusals.blocked : undefined
   })
 
-  const hasRemotePolicy = (first: PostId) =>
-    remotePosts.isRemote(first)
-      ? Effect.map(hydration.posts([first]), ([root]) => root?.rendered.replyChoices !== undefined)
-      : Effect.succeed(false)
+  /** The commit knows no policy of a remote post, and its author only if it has a row, as the parent does. */
+  const hasRemoteRules = (first: PostId, { rendered }: Hydrated): boolean =>
+    remotePosts.isRemote(first) && (first !== rendered.id || rendered.replyChoices !== undefined)
 
   const checkReply = Effect.fnUntraced(function*(author: AccountId, draft: PostDraft, isOnlyRemote: boolean) {
     const [parent] = draft.replyTo === null ? [] : yield* hydration.posts([draft.replyTo])
     if (parent === undefined || ReplyRules.isExempt(audienceOf(parent), Audience.of(draft))) return
     const first = yield* firstPostOf(parent)
-    if (isOnlyRemote && !(yield* hasRemotePolicy(first))) return
+    if (isOnlyRemote && !hasRemoteRules(first, parent)) return
     const refusal = yield* refusalIn(first, author)
-    if (refusal !== undefined) return yield* Effect.fail(forbidden(Refusals.texts[refusal]))
+    if (refusal !== undefined) return yield* Effect.fail(forbidden(refusal))
   })
 
   const check: Threads["check"] = Effect.fnUntraced(function*(author, draft) {
     if (draft.replyTo !== null) return yield* checkReply(author, draft, false)
     const group = Groups.of(draft)
+    if (group !== null && (yield* store.isSuspended(group))) return yield* Effect.fail(notFound())
     if (group !== null && !(yield* store.mayStart(author, group))) {
       return yield* Effect.fail(forbidden(GroupRefusals.texts.onlyModerators))
     }

@@ -70,6 +70,7 @@ const play = Effect.fnUntraced(function*(story: Story) {
     for (const before = log.length; log.length === before;) {
       yield* steps[random.weighted(weights)][1](story, random.pick(activePeople(story)))
     }
+    yield* drain(sql, "reaction_reviews")
     yield* drain(sql, "outbox")
     yield* SearchAndTrends.index
     const share = step === stepsEach ? 1 : placesShare

@@ -9,7 +9,9 @@ import * as CountCheck from "@rookery/testkit/internal/CountCheck"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Headline from "../../../src/features/notifications/Headline.ts"
+import { drain } from "../../fixtures/Background.ts"
 import { atOnce, eventually, withFronts } from "../../fixtures/FrontFixture.ts"
+import * as Groups from "../../fixtures/Groups.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import * as Pictures from "../../fixtures/Pictures.ts"
 import * as Streams from "../../fixtures/Streams.ts"
@@ -81,6 +83,39 @@ it.live("a reaction is a like with an emoji", () =>
       assert.deepStrictEqual([undone.favourited, undone.favourites_count, undone.reactions], [false, 2, undefined])
       assert.notProperty(yield* act(cyd, `statuses/${id}/unfavourite`), "reactions")
       assert.notProperty(yield* act(cyd, `statuses/${id}/favourite`), "reactions")
+    })))
+
+it.live("the emoji of a suspended, blocked or banned person is withheld for as long as that lasts", () =>
+  withFronts(2, (fronts) =>
+    Effect.gen(function*() {
+      const { act, ann, bob, cyd, get, id, react, reactedBy, sql } = yield* stage(fronts)
+      const { token } = yield* Moderators.make(fronts[0])
+      const group = yield* Groups.make(fronts[0], cyd, "club")
+      yield* group.add(ann, bob)
+      const posts = [id, (yield* fronts[0].post(cyd, "@club Hello")).id]
+      for (const post of posts) yield* react(bob, "🖕", post)
+      const staff = (action) => fronts[0].ok("POST", `/api/x/admin/accounts/${bob.id}/${action}`, { token })
+      const settle = Effect.andThen(drain(sql, "reaction_reviews"), drain(sql, "outbox"))
+      const leaves = Effect.fnUntraced(function*(change, ...expected) {
+        yield* Effect.andThen(change, settle)
+        for (const [i, post] of posts.entries()) {
+          const status = yield* eventually(get(cyd, `v1/statuses/${post}`), (one) => (shown(one) ?? "") === expected[i])
+          assert.strictEqual(status.favourites_count, 1)
+        }
+        assert.lengthOf(yield* reactedBy(cyd, "🖕"), expected[0] === "" ? 0 : 1)
+      })
+      yield* leaves(act(ann, `accounts/${bob.id}/block`), "", "🖕1")
+      yield* leaves(staff("suspend"), "", "")
+      yield* leaves(staff("unsuspend"), "", "🖕1")
+      yield* leaves(group.ok(cyd, "POST", "/bans", { account_id: bob.id }), "", "")
+      yield* leaves(act(ann, `accounts/${bob.id}/unblock`), "🖕1", "")
+      yield* leaves(group.ok(cyd, "DELETE", `/bans/${bob.id}`), "🖕1", "🖕1")
+
+      // After an upgrade: more reactions than one step takes, and a suspension that nothing has queued.
+      yield* leaves(staff("suspend"), "", "")
+      yield* sql`INSERT INTO likes (account, post_id, emoji) SELECT ${BigInt(bob.id)}, generate_series(1, 450), '🎉'`
+      yield* leaves(sql`INSERT INTO reaction_reviews DEFAULT VALUES`, "", "")
+      assert.isEmpty(yield* sql`SELECT FROM post_counts WHERE reactions IS NOT NULL`)
     })))
 
 it.live("a post has a limited number of kinds, and deleted custom emoji are none", () =>

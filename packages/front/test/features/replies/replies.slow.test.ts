@@ -1,7 +1,7 @@
 /** Who may reply: policies, hidden replies, locks, and groups in which only moderators start threads. */
 import { assert, it } from "@effect/vitest"
 import * as GroupRefusals from "@rookery/domain/internal/groups/Refusals"
-import { texts } from "@rookery/domain/internal/replies/Refusals"
+import { blocked, texts } from "@rookery/domain/internal/replies/Refusals"
 import { hiddenMax } from "@rookery/domain/internal/replies/ReplyRules"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -181,8 +181,68 @@ it.live("the author of a thread hides replies, which stay with their authors and
     yield* fill(Array(hiddenMax).fill(kind.id))
     assert.strictEqual(yield* hide(ann, rude), 422)
     yield* cat.ok("DELETE", `v1/statuses/${kind.id}`)
+    assert.strictEqual(yield* hide(ann, rude), 422, "it still hides a reply")
+    yield* cat.ok("DELETE", `v1/statuses/${message.id}`)
     assert.strictEqual(yield* hide(ann, rude), 200)
     assert.deepStrictEqual((yield* ann.read(root)).hidden_reply_ids, [rude.id])
+  })))
+
+it.live("a hidden branch stays hidden, and blocks do not take a thread from its author", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const sql = yield* SqlClient.SqlClient
+    const [mod, ann, cat] = yield* signUp(client, "max", "ann", "cat")
+    const staff = yield* Staff.member(client, sql, "olga", "owner")
+    const group = yield* Groups.make(client, mod, "class")
+    yield* group.add(ann, cat)
+    const begin = Effect.fnUntraced(function*(name) {
+      const [ben] = yield* signUp(client, name)
+      yield* group.add(ben)
+      const root = yield* ann.post("@class Hello")
+      const rude = yield* ben.post("@ann No", { in_reply_to_id: root.id })
+      return { ben, root, rude, below: yield* cat.reply(rude), path: `x/statuses/${rude.id}/hidden` }
+    })
+    const notified = Effect.map(ann.ok("GET", "v1/notifications"), (all) => all.map(({ status }) => status?.id))
+    const endings = {
+      deleted: ({ ben, rude }) => ben.ok("DELETE", `v1/statuses/${rude.id}`),
+      suspended: ({ ben }) => client.ok("POST", `/api/x/admin/accounts/${ben.id}/suspend`, { token: staff.token }),
+      muted: ({ ben }) => cat.ok("POST", `v1/accounts/${ben.id}/mute`),
+      blocking: ({ ben }) => ben.ok("POST", `v1/accounts/${cat.id}/block`)
+    }
+    for (const [name, end] of Object.entries(endings)) {
+      const { below, ben, path, root, rude } = yield* begin(name)
+      assert.include(yield* notified, rude.id)
+      yield* ann.ok("PUT", path)
+      yield* ben.ok("PUT", `v1/statuses/${rude.id}`, { status: "@ann Never" })
+      assert.notInclude(yield* notified, rude.id)
+      yield* end({ ben, rude })
+      assert.deepInclude(yield* cat.read(root, "/context"), { descendants: [], has_hidden_replies: true }, name)
+      yield* ann.ok("DELETE", path)
+      assert.include(idsOf((yield* cat.read(root, "/context")).descendants), below.id, name)
+    }
+    for (const isByAuthor of [true, false]) {
+      const { below, ben, path, root, rude } = yield* begin(`ben_${isByAuthor}`)
+      const [one, other] = isByAuthor ? [ann, ben] : [ben, ann]
+      yield* one.ok("POST", `v1/accounts/${other.id}/block`)
+      for (const { id } of [rude, below]) {
+        assert.deepStrictEqual(yield* ben.tries({ in_reply_to_id: id }), [403, blocked])
+      }
+      yield* ann.ok("PUT", path)
+      assert.isEmpty((yield* cat.read(root, "/context")).descendants)
+      yield* one.ok("POST", `v1/accounts/${other.id}/unblock`)
+      yield* ben.reply(rude)
+    }
+
+    const byStaff = (action) => client.ok("POST", `/api/x/admin/accounts/${group.id}/${action}`, { token: staff.token })
+    yield* byStaff("suspend")
+    assert.strictEqual((yield* ann.tries({ group_id: group.id, scheduled_at: tomorrow() }))[0], 404)
+    yield* byStaff("unsuspend")
+
+    // The log names who deleted the group, and reads the entries of release 0.5 as deletions too.
+    yield* sql`INSERT INTO moderation_log (action, account, reason) VALUES ('suspend', 1, 'deleted by an operator')`
+    yield* group.ok(mod, "DELETE", "")
+    const [latest, earlier] = yield* client.ok("GET", "/api/x/admin/log", { token: staff.token })
+    assert.deepInclude(latest, { action: "delete_group", by_username: "max", subject: "class" })
+    assert.deepInclude(earlier, { action: "delete_account", by: null })
   })))
 
 it.live("moderators lock threads, and keep new ones to themselves", () =>
@@ -201,7 +261,12 @@ it.live("moderators lock threads, and keep new ones to themselves", () =>
         )
       const root = yield* ann.post("@class Ask @ben", { reply_policy: "mentioned" })
       const below = yield* ben.reply(root)
-      assert.deepStrictEqual(yield* mod.tries({ in_reply_to_id: below.id }), [403, texts.mentioned])
+      yield* ann.limit(root, { reply_policy: "nobody" })
+      for (const one of [root, below]) {
+        assert.notProperty(yield* mod.read(one), "reply_refusal")
+        assert.deepStrictEqual(yield* mod.tries({ in_reply_to_id: one.id }), accepted)
+        assert.deepStrictEqual(yield* ben.tries({ in_reply_to_id: one.id }), [403, texts.nobody])
+      }
       yield* ann.limit(root, { reply_policy: "everybody" })
       yield* hookGets({ id: root.id, reply_policy: undefined })
       yield* ben.reply(below, { scheduled_at: tomorrow() })

@@ -9,6 +9,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../../db/Paging.ts"
 import { int8s, operation, operations, type Sql, storable, type Stored, texts } from "../../db/Statement.ts"
+import * as ReactionReviews from "../../reactions/ReactionReviews.ts"
 import type { CursorQuery } from "../../relations/FollowStore.ts"
 import type { AuditInfo } from "../ModerationLog.ts"
 import * as ModerationLog from "../ModerationLog.ts"
@@ -99,6 +100,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
             ) SELECT 1 FROM due, settle_sanctions(due.account)`,
           (rows) => rows.length
         ),
+      /** Withholds or restores some emoji. Returns false if nothing was waiting. */
+      reviewReactions: () => ReactionReviews.step(sql),
       /** Returns posts of this datacenter that the staff of another one has deleted. */
       postRemovals: (limit: number) =>
         sql<PostRemoval>`SELECT post, actor AS by, reason FROM post_removals WHERE NOT is_remote(post) LIMIT ${limit}`,

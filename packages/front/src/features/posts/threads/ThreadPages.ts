@@ -86,13 +86,27 @@ const branchesOf = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, 
   return Replies.merge(branches, { replies, next: null, isCut: descendants.length >= ownerLimits.descendantsMax })
 })
 
-/** A hidden reply that the viewer cannot see anyway is like any deleted or blocked one: those below it stay. */
-const hiddenAmong = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { replies }: Replies.Branches) {
-  const hidden = new Set(query.hidden)
-  const ids = hidden.size === 0 ? [] : replies.flatMap(({ id }) => hidden.has(id) ? id : [])
-  const items = ids.length === 0 ? [] : yield* visible(deps, query, ids)
-  return new Set(items.flatMap(({ author, rendered }) => author.row.id === query.viewer?.id ? [] : rendered.id))
-})
+/**
+ * Puts the replies in order, without hidden branches. Only the author of a hidden reply keeps its branch. For others it
+ * stays hidden also if they could not see that reply anyway, as when it is deleted.
+ */
+const withoutHidden = Effect.fnUntraced(
+  function*(deps: Needs, query: ThreadQuery, from: bigint, branches: Replies.Branches) {
+    const all = Replies.inOrder(query.post.id, from, branches)
+    const hidden = new Set(query.hidden)
+    const ids = hidden.size === 0 ? [] : branches.replies.flatMap(({ id }) => hidden.has(id) ? id : [])
+    if (ids.length === 0) return { places: all, hasHidden: false }
+    const items = yield* visible(deps, query, ids)
+    for (const { author, rendered } of items) if (author.row.id === query.viewer?.id) hidden.delete(rendered.id)
+    const replies = branches.replies.filter(({ id }) => !hidden.has(id))
+    const places = Replies.inOrder(query.post.id, from, { ...branches, replies })
+    const kept = new Set(places.map(({ id }) => id))
+    const below = all.flatMap(({ id }) => kept.has(id) || hidden.has(id) ? [] : id)
+    const hasHidden = items.some(({ rendered }) => hidden.has(rendered.id)) || below.length > batchSize ||
+      (below.length > 0 && (yield* visible(deps, query, below)).length > 0)
+    return { places, hasHidden }
+  }
+)
 
 /** Reads the ids of the replies from the cursor on, here and from the owner of the thread. */
 const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { after, from }: Cursor, size: number) {
@@ -108,12 +122,10 @@ const readIds = Effect.fnUntraced(function*(deps: Needs, query: ThreadQuery, { a
     { ancestors, descendants: [], branches: own }
   )
   const branches = yield* branchesOf(deps, query, own, value)
-  const hidden = yield* hiddenAmong(deps, query, branches)
-  const replies = hidden.size === 0 ? branches.replies : branches.replies.filter((reply) => !hidden.has(reply.id))
-  const places = Replies.inOrder(id, from, { ...branches, replies })
+  const { hasHidden, places } = yield* withoutHidden(deps, query, from, branches)
   // If that reply is gone without a trace, its branch comes again. So nothing is skipped.
   const start = places.findIndex((place) => place.id === after) + 1
-  return { ...branches, ancestors: value.ancestors, places: places.slice(start), hasHidden: hidden.size > 0, isPartial }
+  return { ...branches, ancestors: value.ancestors, places: places.slice(start), hasHidden, isPartial }
 })
 
 /** Adds visible replies to `found` until there are more than fit on a page. Returns whether there are. */
