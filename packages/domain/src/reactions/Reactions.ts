@@ -20,13 +20,35 @@ const isEmoji = (text: string): boolean =>
   !/[^\p{Extended_Pictographic}\p{Emoji_Component}]/u.test(text) &&
   /\p{Extended_Pictographic}|\p{RI}|\u20e3/u.test(text)
 
-/** Clients send a simple emoji with the selector for colour, or without it. Both count as one. */
-const emojiOf = (text: string): string | undefined => {
-  if (!isEmoji(text)) return undefined
-  const bare = text.replaceAll("\ufe0f", "")
-  if (!/^\p{Extended_Pictographic}$/u.test(bare)) return text
-  return /\p{Emoji_Presentation}/u.test(bare) ? bare : `${bare}\ufe0f`
+/** The parts of an emoji after which clients send the selector for colour, or leave it out. */
+const selectable = /\p{Extended_Pictographic}|[#*0-9](?=\u20e3)/gu
+/** No emoji has more. */
+const selectableMax = 4
+
+/** Returns the spelling that Unicode calls fully qualified. Release 0.5 stored a sequence as it was sent. */
+export const qualified = (name: string): string => {
+  const bare = name.replaceAll("\ufe0f", "")
+  if ((bare.match(selectable)?.length ?? 0) > selectableMax) return name
+  return bare.replaceAll(
+    selectable,
+    (part, at: number) =>
+      /^(?:\p{Emoji_Presentation}|.\p{Emoji_Modifier})/u.test(bare.slice(at)) ? part : `${part}\ufe0f`
+  )
 }
+
+/** Returns the spellings in which a name may be stored. */
+export const spellingsOf = (name: string): ReadonlyArray<string> => {
+  const bare = name.replaceAll("\ufe0f", "")
+  const parts = bare.match(selectable) ?? []
+  if (parts[0] === bare || parts.length > selectableMax) return [name]
+  return Array.from({ length: 2 ** parts.length }, (_, bits) => {
+    let place = 0
+    return bare.replaceAll(selectable, (part) => (bits >> place++) % 2 === 1 ? `${part}\ufe0f` : part)
+  })
+}
+
+const emojiOf = (text: string): string | undefined =>
+  isEmoji(text) && isEmoji(qualified(text)) ? qualified(text) : undefined
 
 /** Returns the name of an emoji, or of a known shortcode with or without its colons. Undefined for any other text. */
 export const nameOf = (text: string, isKnown: (shortcode: string) => boolean): string | undefined => {
@@ -39,12 +61,15 @@ export const nameOf = (text: string, isKnown: (shortcode: string) => boolean): s
 export const textOf = (name: string): string => CustomEmoji.isShortcode(name) ? `:${name}:` : name
 
 export const countOf = (counts: Counts | undefined, name: string): number =>
-  counts?.find(([other]) => other === name)?.[1] ?? 0
+  counts?.find(([other]) => other === name || qualified(other) === qualified(name))?.[1] ?? 0
 
 /** Adds up the entries of each name. Undefined if no sum is above 0. */
 export const sum = (entries: Counts): Counts | undefined => {
   const sums = new Map<string, number>()
-  for (const [name, count] of entries) sums.set(name, (sums.get(name) ?? 0) + count)
+  for (const [spelling, count] of entries) {
+    const name = qualified(spelling)
+    sums.set(name, (sums.get(name) ?? 0) + count)
+  }
   const counts = [...sums].filter(([, count]) => count > 0).sort(([a, m], [b, n]) => n - m || (a < b ? -1 : 1))
   return counts.length === 0 ? undefined : counts
 }

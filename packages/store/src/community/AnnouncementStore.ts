@@ -9,12 +9,14 @@ import {
   reactionsMax
 } from "@rookery/domain/internal/community/Announcements"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { operations, type Sql, type Stored } from "../db/Statement.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
+import { bare } from "../reactions/ReactionSql.ts"
 import { inTurn } from "./Writes.ts"
 
 export type AnnouncementDraft = Pick<Announcement, "endsAt" | "isMarkdown" | "startsAt" | "text">
@@ -50,12 +52,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       return row
     })
 
+  const bareName = sql.literal(bare("name"))
+  const isNamed = (name: string) => sql.in("name", Reactions.spellingsOf(name))
+
   const react = Effect.fnUntraced(function*(account: AccountId, id: bigint, name: string) {
     const locked = yield* sql`SELECT 1 FROM announcements WHERE id = ${id} FOR UPDATE`
     if (locked.length === 0) return "NotFound" as const
     const full = yield* sql`
       SELECT 1 FROM announcement_reactions WHERE announcement = ${id}
-      HAVING count(DISTINCT name) >= ${reactionsMax} AND NOT bool_or(name = ${name})`
+      HAVING count(DISTINCT ${bareName}) >= ${reactionsMax} AND NOT bool_or(${isNamed(name)})`
     if (full.length > 0) return "Full" as const
     yield* sql`INSERT INTO announcement_reactions VALUES (${id}, ${account}, ${name}) ON CONFLICT DO NOTHING`
     return "Done" as const
@@ -67,8 +72,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       all: sql<Announcement>`SELECT ${columns} FROM announcements ORDER BY id`,
       /** Counts the reactions, in the order of their first use. */
       reactions: sql<Reaction>`
-        SELECT announcement, name, count(*)::int AS count FROM announcement_reactions
-        GROUP BY announcement, name ORDER BY min(created_at), name`,
+        SELECT announcement, min(name) AS name, count(DISTINCT account)::int AS count FROM announcement_reactions
+        GROUP BY announcement, ${bareName} ORDER BY min(created_at), 2`,
       actionsOf: (account: AccountId) => sql<ViewerAction>`
         SELECT announcement, name FROM announcement_reactions WHERE account = ${account}
         UNION ALL SELECT announcement, NULL FROM announcement_dismissals WHERE account = ${account}`,
@@ -84,7 +89,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         sql.withTransaction(react(account, id, name)),
       unreact: (account: AccountId, id: bigint, name: string) =>
         Effect.asVoid(
-          sql`DELETE FROM announcement_reactions WHERE announcement = ${id} AND account = ${account} AND name = ${name}`
+          sql`DELETE FROM announcement_reactions WHERE announcement = ${id} AND account = ${account} AND ${
+            isNamed(name)
+          }`
         )
     }),
     /** Returns undefined if there are `announcementsMax`. */

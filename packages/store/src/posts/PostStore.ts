@@ -6,6 +6,7 @@ import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { PartsBlob } from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import type { Branches, BranchQuery } from "@rookery/domain/internal/posts/Replies"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
@@ -127,7 +128,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (rows) => newestFirst(query, rows)
     )
 
-  const withEmoji = (emoji: string | undefined) => emoji === undefined ? sql`` : sql`AND emoji = ${emoji}`
+  const withEmoji = (emoji: string | undefined) =>
+    emoji === undefined ? sql`` : sql`AND emoji IN ${sql.in(Reactions.spellingsOf(emoji))}`
 
   /**
    * Sets the tombstone, adjusts the related counters and writes the outbox row. Returns undefined if the post was

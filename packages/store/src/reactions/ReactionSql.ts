@@ -2,6 +2,9 @@
 import { kindsMax } from "@rookery/domain/internal/reactions/Reactions"
 import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 
+/** What all spellings of an emoji have in common: it lacks U+FE0F. */
+export const bare = (emoji: string): string => `replace(${emoji}, chr(65039), '')`
+
 const emojiIn = (table: string, account: string, post: string): string =>
   `(SELECT l.emoji FROM ${uniqueLookup(table, { account, post_id: post })} l)`
 
@@ -36,9 +39,10 @@ export const surplusOf = (wanted: string): string => `
     SELECT w.post_id, w.emoji, cardinality(k.names) + row_number() OVER (PARTITION BY w.post_id ORDER BY min(w.place)) AS kinds
     FROM ${wanted} w CROSS JOIN LATERAL (
       SELECT ARRAY(
-        SELECT name FROM jsonb_object_keys((SELECT reactions FROM post_counts WHERE post_id = w.post_id)) name
+        SELECT DISTINCT ${bare("name")}
+        FROM jsonb_object_keys((SELECT reactions FROM post_counts WHERE post_id = w.post_id)) name
         WHERE octet_length(name) > length(name) OR ${hasRow("custom_emoji", "shortcode = name")}
       ) AS names OFFSET 0
     ) k
-    WHERE w.emoji IS NOT NULL AND w.emoji <> ALL(k.names) GROUP BY w.post_id, w.emoji, k.names
+    WHERE w.emoji IS NOT NULL AND ${bare("w.emoji")} <> ALL(k.names) GROUP BY w.post_id, w.emoji, k.names
   ) added WHERE kinds > ${kindsMax}`

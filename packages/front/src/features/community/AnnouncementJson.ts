@@ -1,6 +1,7 @@
 /** Renders announcements. */
 import { type Announcement, isShown, type Reaction } from "@rookery/domain/internal/community/Announcements"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import { qualified } from "@rookery/domain/internal/reactions/Reactions"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import type { ViewerAction } from "@rookery/store/internal/community/AnnouncementStore"
 import type { Addresses } from "../../http/Addresses.ts"
@@ -22,7 +23,9 @@ export const shownOn = ({ all }: Board): ReadonlyArray<Announcement> => all.filt
 const timeOf = (millis: number | null): string | null => millis === null ? null : new Date(millis).toISOString()
 
 const reactionsOf = (id: bigint, { reactions }: Board, own: ReadonlyArray<string | null>, addresses: Addresses) => {
-  const counts = new Map(reactions.filter((one) => one.announcement === id).map(({ count, name }) => [name, count]))
+  const counts = new Map(
+    reactions.filter((one) => one.announcement === id).map(({ count, name }) => [qualified(name), count])
+  )
   // Another front may have saved the viewer's reaction a moment ago.
   for (const name of own) if (name !== null && !counts.has(name)) counts.set(name, 1)
   return Array.from(counts, ([name, count]) => ({
@@ -42,7 +45,7 @@ export const entity = (
 ) => {
   const { endsAt, id, isMarkdown, startsAt, text, updatedAt } = announcement
   const { publicUrl } = addresses
-  const own = actions?.filter((one) => one.announcement === id).map(({ name }) => name)
+  const own = actions?.filter((one) => one.announcement === id).map(({ name }) => name && qualified(name))
   return {
     id: String(id),
     content: (isMarkdown === true ? board.html.get(text) : undefined) ??

@@ -35,7 +35,7 @@ const stage = Effect.fnUntraced(function*([first, second]) {
 it.live("a reaction is a like with an emoji", () =>
   withFronts(2, (fronts) =>
     Effect.gen(function*() {
-      const { act, ann, bob, cyd, get, id, react, reactedBy, sees } = yield* stage(fronts)
+      const { act, ann, bob, cyd, get, id, react, reactedBy, sees, sql } = yield* stage(fronts)
       const [first] = fronts
       yield* act(bob, `accounts/${ann.id}/follow`)
       const quote = yield* first.post(ann, "Again", { quoted_status_id: id })
@@ -83,6 +83,13 @@ it.live("a reaction is a like with an emoji", () =>
       assert.deepStrictEqual([undone.favourited, undone.favourites_count, undone.reactions], [false, 2, undefined])
       assert.notProperty(yield* act(cyd, `statuses/${id}/unfavourite`), "reactions")
       assert.notProperty(yield* act(cyd, `statuses/${id}/favourite`), "reactions")
+
+      // Release 0.5 stored a sequence as it was sent.
+      const [flag, bare] = ["🏳\ufe0f\u200d🌈", "🏳\u200d🌈"]
+      yield* sql`UPDATE likes SET emoji = ${bare} WHERE account = ${BigInt(ann.id)}`
+      assert.strictEqual(shown((yield* react(cyd, flag)).body), `${flag}2!`)
+      assert.strictEqual(shown((yield* react(cyd, bare)).body), `${flag}2!`)
+      assert.sameMembers(yield* reactedBy(cyd, flag), ["ann", "cyd"])
     })))
 
 it.live("the emoji of a suspended, blocked or banned person is withheld for as long as that lasts", () =>

@@ -3,7 +3,7 @@
  * bytes of a copy, as the viewer state does (StatusJson.ts).
  */
 import { isShortcode } from "@rookery/domain/internal/community/CustomEmoji"
-import type * as Reactions from "@rookery/domain/internal/reactions/Reactions"
+import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import type { Addresses } from "../../../http/Addresses.ts"
 import * as Emoji from "../../community/Emoji.ts"
 
@@ -20,7 +20,7 @@ export const pictureOf = (name: string, addresses: Addresses): Picture | undefin
 
 /** `Reaction` entities without `me`. */
 export const entities = (counts: Reactions.Counts | undefined, addresses: Addresses) =>
-  (counts ?? []).flatMap(([name, count]) => {
+  (Reactions.sum(counts ?? []) ?? []).flatMap(([name, count]) => {
     const picture = pictureOf(name, addresses)
     return picture === undefined ? [] : [{ name, count, ...picture }]
   })
@@ -28,7 +28,9 @@ export const entities = (counts: Reactions.Counts | undefined, addresses: Addres
 /** The keys of a notification or a webhook about one like. */
 export const ofLike = (name: string | undefined, addresses: Addresses): object => {
   const picture = name === undefined ? undefined : pictureOf(name, addresses)
-  return picture === undefined ? {} : { emoji: name, ...picture.static_url && { emoji_url: picture.static_url } }
+  return picture === undefined
+    ? {}
+    : { emoji: Reactions.qualified(name!), ...picture.static_url && { emoji_url: picture.static_url } }
 }
 
 /** White space in the head of a post that has left out an unknown emoji, which this front may yet learn of. */
@@ -52,6 +54,6 @@ export const marksOf = (shortcodes: ReadonlyArray<string>): ReadonlyArray<string
 
 /** Returns where a head has the `me` of a reaction, or -1. Custom fields, after `content`, may look the same. */
 export const meAt = (head: string, name: string): number => {
-  const at = head.indexOf(markOf(name))
+  const at = head.indexOf(markOf(Reactions.qualified(name)))
   return at < head.indexOf(',"content":') ? at : -1
 }
