@@ -56,6 +56,17 @@ const isRemark = ({ cells, isComment, text }: Row): boolean =>
 /** UTF-8 that was read as Windows-1252. */
 const misread = /[ÂÃÐÑ][\u00a0-\u00bf]|â€|ðŸ/
 
+/** Some programs leave out the empty cells at the end of a row. Returns the cause if more than that may be missing. */
+const problemOfEnd = ({ names }: Header, kind: Kind, { cells, isUnfinished }: Row): string | undefined => {
+  const restricts = (name = ""): boolean => Fields.of(kind).get(name)?.restrictsAudience === true
+  const missing = names.slice(cells.length)
+  const needed = missing.find(restricts)
+  if (needed !== undefined) return about(needed, "the row ends before this column, so it may be cut off")
+  return isUnfinished && (missing.length > 0 || (cells.at(-1) === "" && restricts(names[cells.length - 1])))
+    ? "the file seems to be cut off in this row; if it is complete, end it with a line break"
+    : undefined
+}
+
 const valueOf = (file: TableFile.TableFile, separator: string, header: Header, row: Row): Read<unknown> => {
   const { cells, text } = row
   if (cells.length === 0) return Result.fail(BrokenLines.WRONG_QUOTES)
@@ -69,6 +80,8 @@ const valueOf = (file: TableFile.TableFile, separator: string, header: Header, r
   const type = header.kind ?? cells[header.names.indexOf("type")]?.toLowerCase()
   const kind = kinds.find((one) => one === type)
   if (kind === undefined) return Result.fail(`type: expected one of ${kinds.join(", ")}`)
+  const problem = problemOfEnd(header, kind, row)
+  if (problem !== undefined) return Result.fail(problem)
   const entries: Array<readonly [string, unknown]> = []
   for (const [at, name] of header.names.entries()) {
     const cell = cells[at] ?? ""

@@ -24,6 +24,8 @@ import * as Values from "./Values.ts"
 export interface Field<A = unknown, Stored = never> {
   readonly value: Values.Value<A>
   readonly isRequired?: true
+  /** Without it, more people could read something. */
+  readonly restrictsAudience?: true
   /** What all processes must understand before a line may have another value than the default. */
   readonly feature?: Feature
   /** Where Postgres has it while lines are checked and sorted. */
@@ -94,7 +96,7 @@ export const fields = {
     username: { value: username, isRequired: true, of: (person) => person.username },
     display_name: { value: name, of: (person) => person.displayName },
     note: { value: note, of: (person) => person.note },
-    locked: { value: Values.flag, of: (person) => person.locked || undefined },
+    locked: { value: Values.flag, restrictsAudience: true, of: (person) => person.locked || undefined },
     custom: {
       value: custom,
       feature: "customFields",
@@ -119,7 +121,11 @@ export const fields = {
     created_at: { ...createdAt, isRequired: true },
     in_reply_to: { value: postId, column: "other" },
     in_reply_to_author: { value: personId, column: "otherPerson" },
-    visibility: { value: Values.oneOf(["public", "unlisted", "private"]), of: (post) => post.visibility },
+    visibility: {
+      value: Values.oneOf(["public", "unlisted", "private"]),
+      restrictsAudience: true,
+      of: (post) => post.visibility
+    },
     spoiler_text: { value: Values.text, of: (post) => post.spoiler },
     sensitive: { value: Values.flag, of: ({ sensitive, spoiler }) => sensitive || spoiler ? sensitive : undefined },
     language: { value: language, of: (post) => post.language },

@@ -172,6 +172,13 @@ describe("CSV", () => {
     ]])
   })
 
+  it("may leave out empty cells at the end of a row", async () => {
+    for (const end of ["\n", "\r\n", "\r", ",,"]) {
+      const lines = await read(`type,id,username,note,visibility\nperson,1,ann${end}`)
+      assert.deepStrictEqual(lines, [{ id: "1", username: "ann" }])
+    }
+  })
+
   it("names the cause of what it cannot read", async () => {
     for (
       const [rows, cause] of [
@@ -186,6 +193,10 @@ describe("CSV", () => {
           Buffer.from("id,username,note\n1,ann,Zo\xc3\xab\n2,bob,Zo\xeb", "latin1"),
           "it is UTF-8, but other lines are not"
         ],
+        ["id,author,created_at,text,visibility\n1,1,2021-05-04,a\n", "visibility: the row ends before"],
+        ["id,author,created_at,text,visibility\n1,1,2021-05-04,a,", "cut off"],
+        ["id,username,locked\n1,ann\n", "locked: the row ends before"],
+        ["id,username,note\n1,an", "cut off"],
         ["1,ann\n2,bob", "CSV with a header"],
         ["id,username,ID\n1,ann,2", "two columns"],
         ['id,username\n1,"ann\n2,bob', "line 2: a quote"]

@@ -16,6 +16,8 @@ export interface Row {
   readonly cells: ReadonlyArray<string>
   /** It starts with `#` or `%`. So may a name, and only the caller can tell. */
   readonly isComment: boolean
+  /** It ends a table of free text without a line end, as if the file were cut off. */
+  readonly isUnfinished?: true
 }
 
 const problems = { quote: 'a quote (") opens here and is not closed properly', length: "the line is too long" }
@@ -134,6 +136,9 @@ export const makeSplitter = (separator: Separator): Splitter => {
       complete.push(row)
     }
     if (isEnd && open !== undefined) throw new TableError(open.line, "quote")
-    return rowsOf(complete, separator)
+    const rows = rowsOf(complete, separator)
+    const last = rows.at(-1)
+    const isUnfinished = isEnd && ends !== undefined && last !== undefined && last.line === complete.at(-1)!.line
+    return isUnfinished ? rows.with(rows.length - 1, { ...last, isUnfinished }) : rows
   }
 }
