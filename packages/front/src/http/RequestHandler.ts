@@ -162,7 +162,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
             active.takeSlot(entry, route.priority)
               ? handleAs(identity, merge(query, uploaded.fields), uploaded)
               : Effect.fail(unavailable()),
-          route.spool
+          route.spool,
+          route.kindLimit
         )
       })
     const parse = (bytes: Buffer) =>

@@ -12,7 +12,7 @@ import type { ApiError } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
 import type { Reader } from "./input/Input.ts"
 import type { Spool, SpooledFile } from "./input/Spool.ts"
-import type { FileNames } from "./input/Upload.ts"
+import type { FileNames, KindLimit } from "./input/Upload.ts"
 import type { Answers, Shape } from "./Output.ts"
 
 export interface Request {
@@ -91,6 +91,7 @@ export interface Route {
   readonly files?: FileNames
   /** Sends some of these files to disk instead of memory. */
   readonly spool?: Spool
+  readonly kindLimit?: KindLimit
   /** Can refuse a request before its files are read. For routes that take files from callers without a token. */
   readonly guard?: (headers: IncomingHttpHeaders) => Effect.Effect<void, ApiError | StoreError>
   /** For the OpenAPI document. A test fails for a route without it. */

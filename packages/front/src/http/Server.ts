@@ -136,6 +136,8 @@ export const make = (
       else answer(request, response)
     })
   )
+  // Node would drop further headers without an error. Their size is limited.
+  server.maxHeadersCount = 0
   admitConnections(server, limits.connectionsMax, peers)
   // Closes connections without any traffic, such as those of clients that never read their answers. Longer than any
   // request may take.

@@ -33,7 +33,19 @@ const names: ReadonlyArray<Row> = [
   [422, /^Validation failed: tagged.*at most 102/, "GET", `/api/v1/accounts/1/statuses?tagged=${"a".repeat(103)}`]
 ]
 
+const multipart = (...names: ReadonlyArray<string>): Call => ({
+  raw: `${names.map((name) => `--x\r\ncontent-disposition: form-data; name=${name}\r\n\r\n1\r\n`).join("")}--x--\r\n`,
+  headers: { "content-type": "multipart/form-data; boundary=x" }
+})
+
 const bodies: ReadonlyArray<Row> = [
+  [422, /too many values/, "POST", "/api/v1/statuses", {
+    raw: `status=x&${"a=1&".repeat(999)}visibility=direct`,
+    headers: { "content-type": "application/x-www-form-urlencoded" }
+  }],
+  [422, /visibility/, "POST", `/api/v1/statuses?status=x&${"a=1&".repeat(999)}visibility=wrong`],
+  [422, /visibility/, "POST", "/api/v1/statuses", multipart('"status"', '"visibility"; filename="blob"')],
+  [422, /too many values/, "PATCH", "/api/v1/accounts/update_credentials", multipart(...noIds(100), "locked")],
   [
     422,
     /too many values/,

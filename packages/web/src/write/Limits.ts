@@ -83,9 +83,10 @@ export const isMediaType = (type: string): boolean => isClipType(type) || type.s
 export const takesFiles = ({ fileBytes = 0 }: Limits): boolean => fileBytes > 0
 
 /** A file without a type may be of any kind. */
-export const bytesMaxOf = (type: string, { clipBytes, fileBytes = 0, pictureBytes, pictureTypes }: Limits): number => {
+export const bytesMaxOf = (type: string, { clipBytes, fileBytes = 0, pictureBytes }: Limits): number => {
   if (isMediaType(type)) return isClipType(type) ? clipBytes : pictureBytes
-  return fileBytes > 0 && pictureTypes.includes(type) ? fileBytes : Math.max(clipBytes, pictureBytes)
+  const mayBeMedia = type === "" || /octet-stream|ogg|mp4|matroska|flac/.test(type)
+  return fileBytes > 0 && !mayBeMedia ? fileBytes : Math.max(clipBytes, pictureBytes)
 }
 
 /**

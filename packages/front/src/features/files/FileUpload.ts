@@ -8,12 +8,14 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
-import { exceeds } from "../../http/input/Upload.ts"
+import { exceeds, type KindLimit } from "../../http/input/Upload.ts"
+import * as FileKind from "../media/FileKind.ts"
 import { type MediaUpload, newStem, putAll, type Stores } from "../media/MediaUpload.ts"
 import * as AcceptedFiles from "./AcceptedFiles.ts"
 import * as Recognition from "./Recognition.ts"
 
 export interface FileUpload {
+  readonly limit: KindLimit
   /** Continues a refusal that has named the accepted pictures and clips. Empty if no files are accepted. */
   readonly accepted: () => string
   /** Returns undefined if no files are accepted, or if this one has no format of theirs. It may then be a picture. */
@@ -66,10 +68,18 @@ export const make = ({ attachments, mediaUpload, objects, settings }: Needs): Fi
   })
 
   return {
+    limit: {
+      kinds: "documents, text and archives",
+      bytesMax: () => AcceptedFiles.kinds(settings).length === 0 ? Infinity : AcceptedFiles.bytesMax(settings),
+      appliesTo: (head) => FileKind.unlessPicture(head) !== undefined
+    },
     accepted: () => AcceptedFiles.kinds(settings).length === 0 ? "" : `. As files, it accepts ${listed()}`,
     add: Effect.fnUntraced(function*(account, bytes, name, description) {
       const kinds = AcceptedFiles.kinds(settings)
       const format = kinds.length === 0 ? undefined : Recognition.formatOf(bytes, name)
+      if (format === undefined && kinds.includes("office") && Recognition.isCompound(bytes)) {
+        return yield* refusal("The file is an installer, or a document in a format that this server does not know")
+      }
       if (format === undefined) return undefined
       if (format === "cut off") return yield* refusal("The file is a ZIP archive or a document whose end is missing")
       const { kind } = FileFormats.formats[format]

@@ -55,13 +55,18 @@ const formatsOfZip = (file: Buffer, names: ReadonlyArray<string>): Formats => {
   return found.length > 0 ? found : ["zip"]
 }
 
+export const isCompound = (file: Buffer): boolean => has(file, 0, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
+
 /** Streams that mark the documents among compound files. Installers have the same container. */
 const streams = new Map<string, Formats>([
   ["EncryptedPackage", openXml],
   ["WordDocument", ["doc"]],
   ["PowerPoint Document", ["ppt"]],
   ["Workbook", ["xls"]],
-  ["Book", ["xls"]]
+  ["Book", ["xls"]],
+  ["__properties_version1.0", ["msg"]],
+  ["VisioDocument", ["vsd"]],
+  ["EscherStm", ["pub"]]
 ])
 
 /** Entries of the directory begin at multiples of 128 bytes, with their name. Its length and their type follow it. */
@@ -110,7 +115,7 @@ const formatsOf = (file: Buffer): Formats | "cut off" => {
     const directory = directoryOf(file)
     return directory === undefined ? "cut off" : formatsOfZip(file, namesIn(directory))
   }
-  if (has(file, 0, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")) return formatsOfCompound(file)
+  if (isCompound(file)) return formatsOfCompound(file)
   if (has(file, 0, "{\\rtf")) return ["rtf"]
   // Some marks of pictures are letters, with which a text may begin too.
   if ((file[0]! >= 0x80 || file.includes(0)) && FileKind.unlessPicture(file) === undefined) return []

@@ -113,12 +113,18 @@ export const parse = (bytes: Buffer, contentType: string): Effect.Effect<Fields.
   if (type === "application/json" || type.endsWith("+json")) return parseJson(bytes)
   if (type === "multipart/form-data") return parseMultipart(bytes, contentType)
   if (type === "application/x-www-form-urlencoded" || type === "") {
-    return Effect.succeed(Fields.ofQuery(bytes.toString("utf8")))
+    const form = bytes.toString("utf8")
+    return form.split("&", fieldsMax + 1).length > fieldsMax
+      ? Effect.fail(unbounded)
+      : Effect.succeed(Fields.ofQuery(form))
   }
   return Effect.fail(new ApiError({ status: 415, error: "Send JSON, a url-encoded form or multipart/form-data" }))
 }
 
-const unbounded = invalid("Validation failed: The body has too many values, or is nested too deeply")
+/** Maximum number of fields in a url-encoded form. */
+const fieldsMax = 1_000
+
+export const unbounded = invalid("Validation failed: The body has too many values, or is nested too deeply")
 
 const parseJson = (bytes: Buffer): Effect.Effect<Fields.Fields, ApiError> =>
   Effect.suspend((): Effect.Effect<Fields.Fields, ApiError> => {
@@ -144,11 +150,13 @@ const hasTooManyParts = (bytes: Buffer, contentType: string): boolean => {
   return true
 }
 
-/** Parses the fields with Node's own form parser. Ignores files, since only Upload.ts accepts them. */
+/** Parses the fields with Node's own form parser. A route refuses a file in place of one of its fields. */
 const parseMultipart = (bytes: Buffer, contentType: string): Effect.Effect<Fields.Fields, ApiError> =>
   Effect.suspend(() =>
     hasTooManyParts(bytes, contentType) ? Effect.fail(unbounded) : Effect.tryPromise({
       try: () => new Response(new Uint8Array(bytes), { headers: { "content-type": contentType } }).formData(),
       catch: () => badRequest("The multipart body is malformed")
     })
-  ).pipe(Effect.map((form) => Fields.collect([...form].filter(([, value]) => typeof value === "string"))))
+  ).pipe(
+    Effect.map((form) => Fields.collect([...form].filter(([, value]) => typeof value === "string" || value.size > 0)))
+  )

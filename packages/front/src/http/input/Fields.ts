@@ -7,19 +7,15 @@ export type Fields = Record<string, unknown>
 
 export const empty: Fields = Object.freeze(Object.create(null)) as Fields
 
-/** Maximum number of fields in one form or query. Further fields are ignored. */
-const fieldsMax = 1_000
-
 const bracketed = /^([^[\]]+)((?:\[[^[\]]*\]){1,4})$/
 
 const isObject = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value)
 
+/** Takes all entries. The size of the headers bounds a query, and the readers of bodies count their fields. */
 export const collect = (entries: Iterable<readonly [string, unknown]>): Fields => {
   const fields: Fields = Object.create(null)
-  let count = 0
   for (const [name, value] of entries) {
-    if (++count > fieldsMax) break
     const parts = bracketed.exec(name)
     if (parts === null) fields[name] = value
     else put(fields, parts[1]!, parts[2]!.slice(1, -1).split("]["), value)

@@ -8,7 +8,7 @@ import { rm } from "node:fs/promises"
 import type { IncomingMessage } from "node:http"
 import type { Readable } from "node:stream"
 import { ApiError, badRequest } from "../Errors.ts"
-import { costOf, refusalOf } from "./Body.ts"
+import { costOf, refusalOf, unbounded } from "./Body.ts"
 import type * as Fields from "./Fields.ts"
 import * as Spool from "./Spool.ts"
 import * as StructuredParts from "./StructuredParts.ts"
@@ -32,6 +32,14 @@ export interface UploadLimits {
   readonly bufferedBytesMax: number
 }
 
+/** A limit that a route has for some kinds of files, and checks itself. Refusals of much larger files name it. */
+export interface KindLimit {
+  /** Such as `documents`. */
+  readonly kinds: string
+  readonly bytesMax: () => number
+  readonly appliesTo: (head: Buffer) => boolean
+}
+
 export interface Sender {
   readonly account: bigint | undefined
   /** Counts bytes for the client's address. Returns false if it may not send more. */
@@ -47,7 +55,8 @@ export interface Uploads {
     names: FileNames,
     sender: Sender,
     use: (uploaded: Uploaded) => Effect.Effect<A, E>,
-    spool?: Spool.Spool
+    spool?: Spool.Spool,
+    kindLimit?: KindLimit
   ) => Effect.Effect<A, E | ApiError>
 }
 
@@ -75,6 +84,7 @@ export const isMultipart = (request: IncomingMessage): boolean =>
 interface Share {
   readonly sender: Sender
   readonly spool: Spool.Spool | undefined
+  readonly kindLimit: KindLimit | undefined
   bytes: number
   diskBytes: number
   writing?: Spool.Writing
@@ -89,6 +99,15 @@ interface Parts {
 
 /** Other errors than `ApiError` come from the disk. */
 type Fail = (error: Error) => void
+
+/** Names the limit for a file that begins with `head`. Before that has arrived, it names both limits. */
+const fileTooLarge = ({ kindLimit }: Share, bytesMax: number, head?: Buffer): ApiError => {
+  const lower = kindLimit?.bytesMax() ?? bytesMax
+  if (kindLimit === undefined || lower >= bytesMax) return exceeds("The file is", bytesMax)
+  if (head !== undefined) return exceeds("The file is", kindLimit.appliesTo(head) ? lower : bytesMax)
+  const both = `${megabytes(lower)} for ${kindLimit.kinds}, and at most ${megabytes(bytesMax)} for other media`
+  return new ApiError({ status: 413, error: `The file is too large (maximum is ${both})`, close: true })
+}
 
 const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstance | undefined => {
   try {
@@ -108,7 +127,6 @@ const parserOf = (request: IncomingMessage, limits: UploadLimits): BusboyInstanc
 }
 
 export const make = (limits: UploadLimits): Uploads => {
-  const tooLarge = exceeds("The file is", limits.fileBytesMax)
   const fieldsTooLarge = exceeds("The fields are", limits.fieldBytesMax)
   let buffered = 0
   let onDisk = 0
@@ -116,8 +134,8 @@ export const make = (limits: UploadLimits): Uploads => {
   const bodyBytesMax = (names: FileNames) => names.length * limits.fileBytesMax + limits.fieldBytesMax
 
   /** Counts a piece of a file in memory. Returns the limit that it exceeds. */
-  const hold = (share: Share, piece: Buffer, size: number): ApiError | undefined => {
-    if (size > limits.fileBytesMax) return tooLarge
+  const hold = (share: Share, piece: Buffer, size: number, head: Buffer): ApiError | undefined => {
+    if (size > limits.fileBytesMax) return fileTooLarge(share, limits.fileBytesMax, head)
     const cost = costOf(piece)
     share.bytes += cost
     buffered += cost
@@ -152,7 +170,9 @@ export const make = (limits: UploadLimits): Uploads => {
         share.writing = Spool.write(spool.newPath(), Buffer.concat([...pieces.splice(0), piece]), stream)
         void share.writing.ended.then((error) => error && fail(error))
       }
-      const refusal = taker === undefined ? hold(share, piece, size) : holdOnDisk(share, taker, size)
+      const refusal = taker === undefined
+        ? hold(share, piece, size, pieces[0] ?? piece)
+        : holdOnDisk(share, taker, size)
       if (refusal !== undefined) fail(refusal)
       else if (taker === undefined) pieces.push(piece)
     })
@@ -183,7 +203,7 @@ export const make = (limits: UploadLimits): Uploads => {
     Effect.callback((resume) => {
       const spoolBytesMax = share.spool?.bytesMax ?? 0
       if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax(names) + spoolBytesMax) {
-        return resume(Effect.fail(exceeds("The file is", Math.max(limits.fileBytesMax, spoolBytesMax))))
+        return resume(Effect.fail(fileTooLarge(share, Math.max(limits.fileBytesMax, spoolBytesMax))))
       }
       const parser = parserOf(request, limits)
       if (parser === undefined) return resume(Effect.fail(malformed))
@@ -198,9 +218,10 @@ export const make = (limits: UploadLimits): Uploads => {
         size += costOf(chunk)
         if (size <= bodyBytesMax(names) + (share.writing === undefined ? 0 : spoolBytesMax)) return
         request.off("data", count)
-        fail(tooLarge)
+        fail(fileTooLarge(share, limits.fileBytesMax))
       }
       collect(parser, names, share, parts, fail)
+      parser.on("fieldsLimit", () => fail(unbounded)).on("partsLimit", () => fail(unbounded))
       parser.on("error", () => fail(malformed))
       parser.on("finish", () => {
         const { writing } = share
@@ -215,13 +236,13 @@ export const make = (limits: UploadLimits): Uploads => {
       return Effect.sync(stop)
     })
 
-  const begin = (sender: Sender, spool: Spool.Spool | undefined) =>
+  const begin = (sender: Sender, spool: Spool.Spool | undefined, kindLimit: KindLimit | undefined) =>
     Effect.suspend(() => {
       const { account = 0n } = sender
       const others = sending.get(account) ?? 0
       if (others >= perSenderMax) return Effect.fail(full)
       sending.set(account, others + 1)
-      return Effect.succeed<Share>({ sender, spool, bytes: 0, diskBytes: 0, isOver: false })
+      return Effect.succeed<Share>({ sender, spool, kindLimit, bytes: 0, diskBytes: 0, isOver: false })
     })
 
   const end = (share: Share) =>
@@ -240,11 +261,11 @@ export const make = (limits: UploadLimits): Uploads => {
     })
 
   return {
-    read: (request, names, sender, use, spool) => {
+    read: (request, names, sender, use, spool, kindLimit) => {
       const refusal = refusalOf(request)
       if (refusal !== undefined) return Effect.fail(refusal)
       return Effect.acquireUseRelease(
-        begin(sender, spool),
+        begin(sender, spool, kindLimit),
         (share) => Effect.flatMap(receive(request, names, share), use),
         end
       )

@@ -21,6 +21,9 @@ const files: ReadonlyArray<readonly [what: string, bytes: Buffer, format: string
   ["Word 97", compound("1Table", "WordDocument"), "doc"],
   ["Excel 97", compound("Workbook"), "xls"],
   ["PowerPoint 97", compound("Current User", "PowerPoint Document"), "ppt"],
+  ["Outlook", compound("__substg1.0_0037001F", "__properties_version1.0"), "msg"],
+  ["Visio", compound("VisioDocument"), "vsd"],
+  ["Publisher", compound("Contents", "EscherStm"), "pub"],
   ["an installer", compound("\u4840\u3f3f\u4577"), undefined],
   ["Writer", openDocument("text"), "odt"],
   ["a template of Calc", openDocument("spreadsheet-template"), "ods"],
@@ -85,6 +88,21 @@ describe("the name of a file", () => {
     const changed = { "Gro\u0308ße.pdf": "Größe.pdf", "a\u202efdp.exe": "afdp.exe", "../a\r\n": "..a", " ": "file.pdf" }
     for (const [sent, name] of Object.entries(changed)) assert.strictEqual(FileName.of(sent, "pdf"), name)
     assert.strictEqual(FileName.of(`a${"🐦".repeat(200)}.pdf`, "pdf"), `a${"🐦".repeat(124)}….pdf`)
+  })
+
+  it("keeps an ending that its format has, unless systems run it", () => {
+    for (
+      const [format, kept, others] of [
+        ["txt", "pgn ged eml kml musicxml", "py sh ps1 vbs hta reg url rdp iqy slk mht desktop unknown"],
+        ["zip", "mscz kmz apkg xmind 3mf", "jar apk msix xpi oxt xlam unknown"]
+      ] as const
+    ) {
+      const all = `${kept} ${others}`.split(" ")
+      assert.strictEqual(
+        all.filter((one) => FileName.saved({ format, name: `a.${one}` }) === `a.${one}`).join(" "),
+        kept
+      )
+    }
   })
 
   it("gets the ending of its content when it is saved", () => {

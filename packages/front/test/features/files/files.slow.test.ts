@@ -1,7 +1,7 @@
 /** Tests attached files over HTTP: who gets them, in which form, and where they meet other features. */
 import { assert, it } from "@effect/vitest"
 import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
-import { awkwardName, openDocument, pdf, zip } from "@rookery/testkit/internal/files/Documents"
+import { awkwardName, compound, openDocument, pdf, zip } from "@rookery/testkit/internal/files/Documents"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { problems } from "../../fixtures/Contract.ts"
@@ -81,6 +81,8 @@ it.live("the owner chooses the kinds and the size, and a refusal says why", () =
       file_kinds: ["pdf", "office", "text", "zip"],
       file_size_limit: 25 * 2 ** 20
     })
+    assert.match(yield* refusal(Buffer.concat([pdf()], 40 * 2 ** 20 + 1)), /^413 .*maximum is 25 MB/)
+    assert.match(yield* refusal(compound("Other")), /^422 .*an installer, or a document in a format/)
     const earlier = yield* client.post(ann, "", { media_ids: [(yield* attach(client, ann)).id] })
 
     yield* owner.options({ file_kinds: ["zip", "pdf"], file_megabytes: 1 })
