@@ -30,7 +30,7 @@ const remove = Command.make("delete", { id, reason }, ({ id, reason }) =>
         yield* Database.findNats(configuration)
       )
     }
-    yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(PostText.wordsOf(post), 80))}`)
+    yield* Console.log(`deleted ${post.id}: ${TerminalText.quoted(TextLength.cut(PostText.shownOf(post), 80))}`)
   }).pipe(AdminLayer.withStores)).pipe(Command.withDescription("Delete any post and its reposts for ever"))
 
 export const posts = Command.make("posts").pipe(

@@ -54,7 +54,7 @@ it("marks go where they count", () => {
 
 it("blocks have their own lines and directions", () => {
   const html = '<blockquote><p>مرحبا</p></blockquote><ol start="2"><li>a</li><li>b</li></ol><pre><code>c</code></pre>'
-  assert.strictEqual(plainText(html), "مرحبا\n2. a\n3. b\nc")
+  assert.strictEqual(plainText(html), "“مرحبا”\n2. a\n3. b\nc")
   assert.strictEqual(
     withDirections(html),
     html.replace("<blockquote><p>", '<blockquote dir="rtl"><p dir="rtl">').replace("<ol", '<ol dir="ltr"')

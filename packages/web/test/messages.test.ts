@@ -16,6 +16,7 @@ test.each([
   ],
   ["👩🏽‍🚀 (@carol)\n@carol.", "👩🏽‍🚀 (carol)\ncarol."]
 ])("leaving Carol out of %j takes only her @ away", (text, expected) => {
+  expect(withoutMentions("_@carol_ _hi @carol_", named("Carol"), host)).toBe("_carol_ _hi carol_")
   const rest = withoutMentions(text, named("Carol"), host)
   expect(rest).toBe(expected)
   expect(PostParts.namesOf(addressed(named("ada"), rest), host)).not.toContain("carol")

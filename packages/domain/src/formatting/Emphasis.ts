@@ -18,13 +18,60 @@ interface Opener {
 export type Open = Array<Opener>
 
 const isWordly = (character: string): boolean => /[\p{L}\p{N}\p{M}]/u.test(character)
-const isLatin = (character: string): boolean => /[\p{Script=Latin}0-9]/u.test(character)
+const isLatin = (character: string): boolean => /[\p{Script=Latin}\p{N}]/u.test(character)
+/** The end of a Latin word, or of a factor in a sum. */
+const endsTerm = (character: string): boolean => isLatin(character) || /[)\]}）%°\p{Sc}]/u.test(character)
+const endsClause = (character: string): boolean => /[,;:!?)\]，、；：！？）。،؛؟]/.test(character)
+const isEye = (character: string): boolean => /[-^;<>=+@╯╰]/.test(character)
 
-const sidesOf = (signs: string, before: string, after: string) => {
-  const [opens, closes] = [after.trim() !== "", before.trim() !== ""]
-  if (signs[0] === "_") return { opens: opens && !isWordly(before), closes: closes && !isWordly(after) }
-  // `2*3*4` and `Lehrer*innen` mean their stars.
-  return signs === "*" && isLatin(before) && isLatin(after) ? { opens: false, closes: false } : { opens, closes }
+interface Sides {
+  readonly opens: boolean
+  readonly closes: boolean
+}
+
+/** Not in `snake_case`, `^_^` or `Name:___, Age:___`. */
+const sidesOfUnderscores = (before: string, after: string, next: string): Sides => {
+  const isMouth = before === "^" ||
+    (before === after ? !/[()"]/.test(after) : isEye(before) && isEye(after) && !isWordly(next))
+  const isBlank = (endsClause(after) && !(after === ":" && isLatin(next))) || (after === "." && next.trim() === "")
+  return { opens: !isMouth && !isBlank && !isWordly(before), closes: !isMouth && !isWordly(after) }
+}
+
+/** Not in `(a+b)*c`, `Lehrer*innen`, `Name*:`, `count(*)` or `*.jpg,*.png`. */
+const sidesOfStar = (before: string, after: string, next: string): Sides => {
+  const isFactor = endsTerm(before) && (isLatin(after) || /\p{Script=Arabic}/u.test(after))
+  const mayBeFactor = isWordly(before) && /[\p{N}（]/u.test(after)
+  const isPattern = /[,;/]/.test(before) && (after === "/" || isLatin(after === "." ? next : after))
+  const isAttached = !isWordly(after) &&
+    (endsTerm(before) || ((isWordly(before) || /[,/]/.test(before)) && /[./]/.test(after)))
+  return {
+    opens: !isFactor && !mayBeFactor && !isAttached && !/[,;)]/.test(after),
+    closes: !isFactor && !isPattern && before !== "("
+  }
+}
+
+/** Whether the run of equal signs from `start` to `end` can begin and end emphasis. */
+export const sidesOf = (source: string, start: number, end: number): Sides => {
+  const [before, after, next] = [source.charAt(start - 1), source.charAt(end), source.charAt(end + 1)]
+  const { closes, opens } = source[start] === "_"
+    ? sidesOfUnderscores(before, after, next)
+    : end - start === 1
+    ? sidesOfStar(before, after, next)
+    // Not in `2**3`, or for any folder in a path.
+    : {
+      opens: !(source[start] === "*" && endsTerm(before) && /[\p{N}(]/u.test(after)),
+      closes: before + after !== "//"
+    }
+  const isShortcode = /^:\w+:/.test(source.slice(end, end + 40))
+  const isSuffix = endsClause(after) && !isShortcode && /[^\s*_~]/.test(before)
+  return { opens: opens && !isSuffix && after.trim() !== "", closes: closes && before.trim() !== "" }
+}
+
+/** Whether there is something to emphasize up to `end`. Not in `*-*`, `__/__/__` or `f**k this s**t`. */
+const hasContent = (source: string, { run, sign }: Opener, end: number): boolean => {
+  const content = source.slice(run, end)
+  if (isLatin(source.charAt(run - 1)) && /^[*~]+[a-zß-ÿ@]/.test(content) && /\s/.test(content)) return false
+  return (sign === "**" ? /[^-*/.:]/ : /[\p{L}\p{N}\p{Extended_Pictographic}\p{RI}`]/u).test(content)
 }
 
 const close = (pieces: Array<Piece>, open: Open, sign: string): boolean => {
@@ -53,11 +100,15 @@ export const add = (
   end: number
 ): void => {
   const signs = source.slice(start, end)
-  const { closes, opens } = sidesOf(signs, source.charAt(start - 1), source.charAt(end))
+  const { closes, opens } = sidesOf(source, start, end)
   const depthOf = (sign: string): number => open.findIndex((one) => one.sign === sign)
   const parts = signs === "***" || signs === "___"
     ? [signs.slice(2), signs.slice(1)].toSorted((a, b) => depthOf(b) - depthOf(a))
     : [signs]
+  for (const sign of closes ? parts : []) {
+    const opener = open[depthOf(sign)]
+    if (opener !== undefined && !hasContent(source, opener, start)) open.splice(depthOf(sign), 1)
+  }
   for (const sign of parts.filter((part) => !(closes && close(pieces, open, part)))) {
     if (opens && sign in tags) {
       if (depthOf(sign) !== -1) open.splice(depthOf(sign), 1)

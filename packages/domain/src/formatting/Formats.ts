@@ -11,4 +11,4 @@ export const formatNamed = (contentType: string): Format =>
 
 /** A cheap check. Any other text means the same in both formats. */
 export const mayHaveMarks = (text: string): boolean =>
-  /[*`\\]|~~|\]\(|(?<![A-Za-z0-9])_|^[ \t]*(?:>|(?:[-+]|[0-9]{1,9}[.)])[ \t])/m.test(text)
+  /[*`\\]|~~|\]\(|(?<![A-Za-z0-9])_|-[ :]{0,2}\||^[ \t]*(?:>|---|(?:[-+]|#{1,6}|[0-9]{1,9}[.)])[ \t])/m.test(text)

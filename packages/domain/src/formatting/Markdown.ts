@@ -1,29 +1,27 @@
 /**
  * Reads the Markdown of a post (docs/community/formatting.md). micromark finds its structure, but none of micromark's
- * HTML is used: all tags are written here and in Emphasis.ts, and all words are escaped in Reading.ts.
+ * HTML is used: all tags are written in this folder, and all words are escaped in Reading.ts.
  */
 import { parse, postprocess, preprocess } from "micromark"
 import * as Emphasis from "./Emphasis.ts"
+import * as Fences from "./Fences.ts"
 import * as Masks from "./Masks.ts"
-import { mark, type Piece, toReading } from "./Pieces.ts"
+import { mark, type Piece, toReading, withoutBold } from "./Pieces.ts"
 import * as Reading from "./Reading.ts"
+import * as Tables from "./Tables.ts"
 
-/** These would hide words, or take the `#` of a hashtag. Masks.ts hides the signs of HTML, pictures and entities. */
-const disabled = ["codeIndented", "definition", "hardBreakEscape", "headingAtx", "setextUnderline", "thematicBreak"]
+/** These would hide words or signs. Masks.ts hides the signs of HTML, pictures and entities. */
+const disabled = ["codeIndented", "definition", "hardBreakEscape", "setextUnderline"]
 const options = { extensions: [{ disable: { null: disabled } }] }
 
-/** Any other words after the first fence of a code block are its first line. */
-const languages: ReadonlySet<string> = new Set(
-  ("bash c c# c++ console cpp cs csharp css dart diff dockerfile elixir erlang go graphql haskell html http ini java " +
-    "javascript js json jsx julia kotlin latex lisp lua makefile markdown md nix ocaml perl php plaintext powershell " +
-    "py python r rb rs ruby rust scala scss sh shell sql swift text toml ts tsx txt typescript xml yaml yml zig zsh")
-    .split(" ")
-)
+const rule = "———"
 
 interface Container {
   readonly tag: "blockquote" | "ol" | "ul"
   /** The numbers that the last item of a list shows, and that its author wrote. Undefined before the first. */
   item?: { readonly shown: number; readonly written: number }
+  /** Whether its author has written different numbers. */
+  isNumbered?: boolean
 }
 
 interface Writer {
@@ -40,6 +38,9 @@ interface Writer {
   block: { info: string; readonly lines: Array<string> } | undefined
   /** The index of the piece that begins the link that is being read. */
   linkAt: number
+  target: { readonly url: string; title?: string } | undefined
+  /** The index of the first piece inside the paragraph or heading. */
+  contentAt: number
 }
 
 const beginBlock = (out: Writer, html: string, gap = "\n\n", words = ""): void => {
@@ -54,24 +55,39 @@ const endBlock = (out: Writer, html: string): void => {
 
 const isInList = ({ containers }: Writer): boolean => (containers.at(-1)?.tag ?? "blockquote") !== "blockquote"
 
-const beginParagraph = (out: Writer): void => {
-  if (isInList(out)) beginBlock(out, out.last === "paragraph" ? "<br />" : "", "\n")
-  else beginBlock(out, "<p>")
+const beginParagraph = (out: Writer, html = ""): void => {
+  if (isInList(out)) beginBlock(out, (out.last === "paragraph" ? "<br />" : "") + html, "\n")
+  else beginBlock(out, `<p>${html}`)
+  out.contentAt = out.pieces.length
   out.scopes.push([])
 }
 
 const endParagraph = (out: Writer): void => {
-  if (!isInList(out)) out.pieces.push(mark("</p>"))
+  const { contentAt, pieces } = out
+  const [open, close] = isInList(out) ? ["", ""] : ["<p>", "</p>"]
+  const [first, ...rest] = Tables.blocksOf(pieces.slice(contentAt), open, close) ?? []
+  if (first !== undefined) {
+    const { html, words } = pieces.splice(contentAt - 1)[0]!
+    pieces.push(mark(html!.slice(open.length) + first.html!, words))
+    for (const piece of rest) pieces.push(piece)
+  } else if (close !== "") pieces.push(mark(close))
   out.last = "paragraph"
   out.scopes.pop()
 }
 
-/** Items keep the numbers that their author gave them. Only a repeated number counts on. */
+const endHeading = (out: Writer): void => {
+  for (const piece of withoutBold(out.pieces.splice(out.contentAt))) out.pieces.push(piece)
+  out.pieces.push(mark("</strong>"))
+  endParagraph(out)
+}
+
+/** Items keep the numbers that their author gave them. Only a repeated first number counts on. */
 const beginItem = (out: Writer, prefix: string): void => {
   const list = out.containers.at(-1)!
   const { item, tag } = list
   const written = tag === "ol" ? Number.parseInt(prefix, 10) : 1
-  const shown = written === item?.written ? item.shown + 1 : written
+  list.isNumbered ||= item !== undefined && written !== item.written
+  const shown = item !== undefined && !list.isNumbered ? item.shown + 1 : written
   const start = item === undefined ? `<${tag}${shown === 1 ? "" : ` start="${shown}"`}>` : "</li>"
   const value = item === undefined || shown === item.shown + 1 ? "" : ` value="${shown}"`
   beginBlock(out, `${start}<li${value}>`, "\n", tag === "ol" ? `${shown}. ` : "")
@@ -81,7 +97,7 @@ const beginItem = (out: Writer, prefix: string): void => {
 const endCodeBlock = (out: Writer): void => {
   const { info, lines } = out.block!
   const code = lines.join("\n").replace(/^\n+/, "").trimEnd()
-  const isLanguage = code !== "" && languages.has(info.toLowerCase())
+  const isLanguage = code !== "" && Fences.isLanguage(info)
   beginBlock(out, isLanguage ? `<pre><code class="language-${info.toLowerCase()}">` : "<pre><code>")
   const words = isLanguage || info === "" ? code : `${info}\n${code}`.trimEnd()
   out.pieces.push({ kind: "inert", words }, mark("</code></pre>"))
@@ -90,10 +106,12 @@ const endCodeBlock = (out: Writer): void => {
 }
 
 /** The host is part of the link's text, so that every app shows where it leads. */
-const endLink = (out: Writer, url: string): void => {
-  out.pieces[out.linkAt] = mark(Reading.linkTag(url))
+const endLink = (out: Writer): void => {
+  const { title, url } = out.target!
+  out.pieces[out.linkAt] = mark(Reading.linkTag(url, title))
   const host = Reading.escape(new URL(url).host)
-  out.pieces.push({ ...mark(`<span class="link-host"> (${host})</span></a>`, ` (${url})`), url })
+  const words = title === undefined ? ` (${url})` : ` (${url} "${title}")`
+  out.pieces.push({ ...mark(`<span class="link-host"> (${host})</span></a>`, words), url })
   out.scopes.pop()
 }
 
@@ -128,7 +146,9 @@ type Handlers = Readonly<Record<string, (out: Writer, start: number, end: number
 
 /** By the type of micromark's token. */
 const onEnter: Handlers = {
-  paragraph: beginParagraph,
+  paragraph: (out) => beginParagraph(out),
+  atxHeading: (out) => beginParagraph(out, "<strong>"),
+  thematicBreak: (out) => (beginParagraph(out, rule), out.pieces.push(mark("", rule)), endParagraph(out)),
   blockQuote: (out) => (beginBlock(out, "<blockquote>"), out.containers.push({ tag: "blockquote" })),
   listOrdered: (out) => out.containers.push({ tag: "ol" }),
   listUnordered: (out) => out.containers.push({ tag: "ul" }),
@@ -140,7 +160,8 @@ const onEnter: Handlers = {
   codeText: markCode(true),
   codeTextData: (out, start, end) => out.pieces.push({ kind: "inert", words: out.source.slice(start, end) }),
   link: (out) => (out.linkAt = out.pieces.push(mark("")) - 1, out.scopes.push([])),
-  resourceDestinationString: (out, start, end) => endLink(out, out.source.slice(start, end)),
+  resourceDestinationString: (out, start, end) => out.target = { url: out.source.slice(start, end) },
+  resourceTitleString: (out, start, end) => out.target!.title = out.source.slice(start, end),
   characterEscapeValue: (out, start) =>
     out.pieces.push({ kind: kindOfText(out) === "text" ? "escaped" : "inert", words: out.source[start]! }),
   data: addText,
@@ -149,6 +170,8 @@ const onEnter: Handlers = {
 
 const onExit: Handlers = {
   paragraph: endParagraph,
+  atxHeading: endHeading,
+  link: endLink,
   blockQuote: (out) => (out.containers.pop(), endBlock(out, "</blockquote>")),
   listOrdered: endList,
   listUnordered: endList,
@@ -157,11 +180,16 @@ const onExit: Handlers = {
 }
 
 /** Their handlers take their whole text, so the tokens inside them are skipped. */
-const whole: ReadonlySet<string> = new Set(["codeFencedFenceInfo", "codeFencedFenceMeta", "resourceDestinationString"])
+const whole: ReadonlySet<string> = new Set([
+  "codeFencedFenceInfo",
+  "codeFencedFenceMeta",
+  "resourceDestinationString",
+  "resourceTitleString"
+])
 
 const piecesOf = (source: string, masked: Masks.Masked): ReadonlyArray<Piece> => {
-  const empty = { pieces: [], containers: [], scopes: [], block: undefined }
-  const out: Writer = { source, masked, ...empty, last: "nothing", isInCode: false, linkAt: 0 }
+  const empty = { pieces: [], containers: [], scopes: [], block: undefined, target: undefined }
+  const out: Writer = { source, masked, ...empty, last: "nothing", isInCode: false, linkAt: 0, contentAt: 0 }
   const events = postprocess(parse(options).document().write(preprocess()(masked.forParser, undefined, true)))
   let skipped: object | undefined
   for (const [step, token] of events) {
@@ -174,7 +202,7 @@ const piecesOf = (source: string, masked: Masks.Masked): ReadonlyArray<Piece> =>
   return out.pieces
 }
 
-const sourceOf = (text: string): string => text.replaceAll(/\r\n?/g, "\n").trim()
+const sourceOf = (text: string): string => Fences.separated(text.replaceAll(/\r\n?/g, "\n").trim())
 
 /** Completes the sentence "Text …", if the text is beyond the limits of formatting. */
 export const problemOf = (text: string): string | undefined => {
@@ -186,6 +214,7 @@ export const problemOf = (text: string): string | undefined => {
 export const read = (text: string): Reading.Reading => {
   const source = sourceOf(text)
   const masked = Masks.of(source)
-  const reading = typeof masked === "string" ? undefined : toReading(piecesOf(source, masked))
-  return reading === undefined || reading.words.trim() === "" ? Reading.ofPlain(text) : reading
+  if (typeof masked === "string") return Reading.ofPlain(text)
+  const reading = toReading(piecesOf(source, masked))
+  return reading.words.trim() === "" ? Reading.ofPlain(text) : { ...reading, unclear: masked.unclear }
 }

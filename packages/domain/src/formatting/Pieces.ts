@@ -14,6 +14,10 @@ export interface Piece {
 
 export const mark = (html: string, words = ""): Piece => ({ kind: "mark", words, html })
 
+/** For the pieces of a line that is bold as a whole. */
+export const withoutBold = (pieces: ReadonlyArray<Piece>): ReadonlyArray<Piece> =>
+  pieces.map((piece) => piece.html === "<strong>" || piece.html === "</strong>" ? mark("") : piece)
+
 interface Run {
   readonly start: number
   end: number
@@ -21,7 +25,7 @@ interface Run {
 
 /**
  * A token ends at a mark, so `**@ann**s` mentions ann. But it begins only where it would without the marks, so
- * `**me**@ann` stays an e-mail address.
+ * `**me**@ann` stays an e-mail address. A name after a backslash is that of a folder.
  */
 const tokensIn = (words: string, runs: ReadonlyArray<Run>, escaped: ReadonlySet<number>): Array<TextTokens.Part> => {
   const starts = new Set(TextTokens.parse(words).map(({ start }) => start))
@@ -29,6 +33,7 @@ const tokensIn = (words: string, runs: ReadonlyArray<Run>, escaped: ReadonlySet<
     TextTokens.parse(words.slice(start, end))
       .map((token) => ({ ...token, start: start + token.start, end: start + token.end }))
       .filter((token) => starts.has(token.start) && !escaped.has(token.start))
+      .filter((token) => token.kind === "link" || words[token.start - 1] !== "\\")
   )
 }
 

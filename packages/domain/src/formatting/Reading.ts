@@ -17,6 +17,8 @@ export interface Reading {
   readonly marks: ReadonlyArray<Mark>
   /** The first words, up to the next mark. Empty if they are code, escaped, quoted, in a list or the name of a link. */
   readonly lead: string
+  /** The possible names of each mention whose last underscores may be marks. */
+  readonly unclear?: ReadonlyArray<ReadonlyArray<string>>
 }
 
 const none: ReadonlyArray<never> = []
@@ -33,8 +35,9 @@ const entities: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;
 export const escape = (text: string): string => text.replaceAll(/[&<>"']/g, (character) => entities[character]!)
 
 /** The start tag of a link that somebody has written. */
-export const linkTag = (url: string): string =>
-  `<a href="${escape(url)}" rel="nofollow noopener noreferrer" target="_blank">`
+export const linkTag = (url: string, title?: string): string =>
+  `<a href="${escape(url)}"${title ? ` title="${escape(title)}"` : ""} ` +
+  'rel="nofollow noopener noreferrer" target="_blank">'
 
 /** Returns the HTML of a token, or undefined if it stays text. */
 export type AnchorOf = (token: TextTokens.Part, written: string) => string | undefined

@@ -153,11 +153,15 @@ export const isLocal = (item: Part, host: string): boolean =>
   item.kind === "mention" && (item.domain === undefined || item.domain === host)
 
 /** Returns the usernames of `host` among the parts of a text, in lower case and without duplicates. */
-export const namesAmong = (parts: ReadonlyArray<Part>, host: string): ReadonlyArray<string> => {
+export const allNamesAmong = (parts: ReadonlyArray<Part>, host: string): ReadonlyArray<string> => {
   const found = new Set<string>()
   for (const item of parts) if (item.kind === "mention" && isLocal(item, host)) found.add(item.name.toLowerCase())
-  return [...found].slice(0, mentionsMax)
+  return [...found]
 }
+
+/** Those of them that a post mentions. */
+export const namesAmong = (parts: ReadonlyArray<Part>, host: string): ReadonlyArray<string> =>
+  allNamesAmong(parts, host).slice(0, mentionsMax)
 
 export const namesOf = (text: string, host: string): ReadonlyArray<string> => namesAmong(parse(text), host)
 

@@ -45,13 +45,25 @@ it.each([
   ],
   ["![a](https://b.example/p.png) [c]", `!${link("a", "https://b.example/p.png", "b.example")} [c]`],
   ["[a](javascript:b) [c](https://d@e.example)", "[a](javascript:b) [c](https://d@e.example)"],
-  ['[a](https://b.example "c")', "[a]({https://b.example} &quot;c&quot;)"],
+  [`[a](https://b.example 'c" @ann')`, link("a", 'https://b.example" title="c&quot; @ann', "b.example")],
+  ['[a](https://b.example "c")', link("a", 'https://b.example" title="c', "b.example")],
+  ["[Apple](https://b.example/Apple_Inc.)", link("Apple", "https://b.example/Apple_Inc.", "b.example")],
+  ["_only for you, @bob_", "<em>only for you, {@bob}</em>"],
+  [
+    "__in the #garden__ _at https://a.example/b_",
+    "<strong>in the {#garden}</strong> <em>at {https://a.example/b}</em>"
+  ],
+  ["_a_ @bob_ _b @bob__ _@_bob_", "<em>a</em> {@bob_} <em>b {@bob_}</em> <em>{@_bob}</em>"],
+  ["_see https://a.example/b_ now_", "<em>see {https://a.example/b_} now</em>"],
+  ["_good ^_^ night_ **C:\\a\\@types\\**", "<em>good ^_^ night</em> <strong>C:\\a\\@types\\</strong>"],
+  ["\\> a\n\\- b\n1\\. c\n\\# d", "&gt; a<br />- b<br />1. c<br /># d"],
+  ["## 1. **C#** #tag\nb\n\n---\n\nc", "<strong>1. C# {#tag}</strong></p><p>b</p><p>———</p><p>c"],
   ["*a* <b>b</b> &amp; &#64;ann", "<em>a</em> &lt;b&gt;b&lt;/b&gt; &amp;amp; &amp;#64;ann"],
-  ["# a *b*\n---\n[c]: d\n42.", "# a <em>b</em><br />---<br />[c]: d<br />42."]
+  ["# a *b*\n---\n[c]: d\n42.", "<strong>a <em>b</em></strong></p><p>---<br />[c]: d<br />42."]
 ])("%j is read as a paragraph", (text, html) => assert.strictEqual(htmlOf(text), `<p>${html}</p>`))
 
 it.each([
-  ["> a\n> > b\n\nc", "<blockquote><p>a</p><blockquote><p>b</p></blockquote></blockquote><p>c</p>", "a\n\nb\n\nc"],
+  ["> a\n> > b\n\nc", "<blockquote><p>a</p><blockquote><p>b</p></blockquote></blockquote><p>c</p>", "“a\n\n“b””\n\nc"],
   ["- a\n  1. b\n\n  c\n- d", "<ul><li>a<ol><li>b</li></ol>c</li><li>d</li></ul>", "• a\n1. b\nc\n• d"],
   ["3. a\n3. b\n9. c", '<ol start="3"><li>a</li><li>b</li><li value="9">c</li></ol>', "3. a\n4. b\n9. c"],
   [
@@ -59,7 +71,23 @@ it.each([
     '<pre><code class="language-js">a&lt;b\n\n\t@c</code></pre><p>d</p>',
     "a&lt;b\n\n\t@c\n\nd"
   ],
-  ["> ```my *words*\n> a", "<blockquote><pre><code>my *words*\na</code></pre></blockquote>", "my *words*\na"]
+  ["> ```my *words*\n> a", "<blockquote><pre><code>my *words*\na</code></pre></blockquote>", "“my *words*\na”"],
+  ["is ~~not~~ on", "<p>is <del>not</del> on</p>", "is ~~not~~ on"],
+  ["```bicep\n# a\n+ b\n- c\n```", '<pre><code class="language-bicep"># a\n+ b\n- c</code></pre>', "# a\n+ b\n- c"],
+  ["```terraform\na```\n@b", '<pre><code class="language-terraform">a</code></pre><p>{@b}</p>', "a\n\n{@b}"],
+  ["```milk\neggs```", "<pre><code>milk\neggs</code></pre>", "milk\neggs"],
+  ["```\ntype ```\n@b\n```", "<pre><code>type ```\n@b</code></pre>", "type ```\n@b"],
+  ["~~~\n@b\n~~~", "<pre><code>@b</code></pre>", "@b"],
+  [
+    "| Day | **Who** | Cups |\n|:--|---|--:|\n| Mon | @ann | |\nbye",
+    "<p><strong>Day · Who · Cups</strong></p><ul><li>Mon · Who: {@ann} · Cups: –</li></ul><p>bye</p>",
+    "<strong>Day · Who · Cups</strong>\n\n• Mon · Who: {@ann} · Cups: –\n\nbye"
+  ],
+  [
+    "x\na | b\n--- | ---\n`c|d` | e\\|f",
+    "<p>x<br /><strong>a · b</strong></p><ul><li><code>c|d</code> · e|f</li></ul>",
+    "x\n<strong>a · b</strong>\n\n• c|d · e|f"
+  ]
 ])("%j has blocks, which can be flattened", (text, html, lines) => {
   assert.strictEqual(htmlOf(text), html)
   assert.strictEqual(
@@ -80,8 +108,32 @@ it("a plain text, and one of marks alone, is read as it is", () => {
   assert.strictEqual(PostText.wordsOf({ text: "**a**", parts: '{"format":"markdown"}' }), "a")
 })
 
-const addressed = (text: string) => {
-  const { first, unclear } = FormattedAddressing.namesOf({ ...markdown(text), spoiler: "" }, "here.example")
+it("words without markup keep their meaning", () =>
+  assert.strictEqual(PostText.shownOf(markdown("> **on**?\n\n- ~~not~~ on\n1. b")), "“on?”\n• ~~not~~ on\n1. b"))
+
+it.each([
+  ["_only for you, @bob_", "bob", ""],
+  ["_@ann_ and _@bob_, `_a` @cat_", "ann bob cat_", ""],
+  ["my _id is wrong, @bob_ look", "bob", "bob_"],
+  ["_hi @bob_ and bye_", "bob_", "bob"],
+  ["_a\n\nfor @bob_", "bob_", "bob"],
+  ["**@ann**a", "ann", "anna"]
+])("%j mentions %j, and may mean %j", (text, names, unclear) =>
+  assert.deepStrictEqual(
+    [PostText.namesOf(markdown(text), "").join(" "), PostText.unclearNamesOf(markdown(text), "", false).join(" ")],
+    [names, unclear]
+  ))
+
+it("an edit keeps the recipients of a message that 0.5 read otherwise", () => {
+  for (const [text, username] of [["_for you, @bob_", "bob_"], ["@ann\n```\na```\n@bob", "ann"]] as const) {
+    const before = { ...markdown(text), visibility: "direct", mentions: [{ username }] }
+    assert.deepStrictEqual(PostText.namesAfterEdit(markdown(`${text} now`), "", before), [username])
+    assert.sameMembers([...PostText.namesAfterEdit(markdown(`${text} and @bob`), "", before)], [username, "bob"])
+  }
+})
+
+const addressed = (text: string, format: "markdown" | "plain" = "markdown") => {
+  const { first, unclear } = FormattedAddressing.namesOf({ text, format, spoiler: "" }, "here.example")
   return first.includes("class") ? "first" : unclear.includes("class") ? "unclear" : "not"
 }
 
@@ -101,6 +153,10 @@ it("no marks around a first name hide it (I20)", () => {
   ]) {
     assert.strictEqual(addressed(text), "unclear", text)
   }
+  for (const text of ["- [x] @class a", "<p>@class</p>a", "[b]@class[/b]", "• @class", "## @class", "```js\n@class"]) {
+    assert.deepStrictEqual([addressed(text), addressed(text, "plain")], ["unclear", "unclear"], text)
+  }
+  for (const text of [".@class a", "2 @class trips"]) assert.strictEqual(addressed(text, "plain"), "not", text)
   for (const text of ["*a* @class", "@class_rep *a*", "**@classes** a"]) {
     assert.strictEqual(addressed(text), "not", text)
   }
@@ -111,7 +167,11 @@ it("no marks around a first name hide it (I20)", () => {
     // Otherwise the name is `class1` or `class_`.
     const after = some(signs.filter((sign) => sign !== "1. " && (before.includes("_") || !sign.includes("_"))))
     const text = `${before}@class${after} secret`
-    assert.notStrictEqual(addressed(text), "not", `${JSON.stringify(text)}, seed ${random.seed}`)
+    assert.notInclude(
+      [addressed(text), addressed(text, "plain")],
+      "not",
+      `${JSON.stringify(text)}, seed ${random.seed}`
+    )
   }
 })
 
@@ -123,6 +183,9 @@ const others = [
   ..."\n|\n|\n\n|\n  |\n```js\n|\n~~~|\n> |\n- |\n7) |@ann|#tag|<script>|<!--|-->|&lt;|](javascript:x)|]: |---".split(
     "|"
   ),
+  "|",
+  "\n|a|b|\n|-|-|\n|",
+  "\n\n---\n",
   "](https://a.example/)",
   "https://a.example/"
 ]

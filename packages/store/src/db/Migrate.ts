@@ -95,6 +95,7 @@ import shortConditions from "./migrations/0118_short_conditions.ts"
 import forYouLessWal from "./migrations/0119_for_you_less_wal.ts"
 import oldServers from "./migrations/0120_old_servers.ts"
 import hiddenStaysHidden from "./migrations/0121_hidden_stays_hidden.ts"
+import formattedTags from "./migrations/0122_formatted_tags.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -191,7 +192,8 @@ const migrations = {
   "0118_short_conditions": shortConditions,
   "0119_for_you_less_wal": forYouLessWal,
   "0120_old_servers": oldServers,
-  "0121_hidden_stays_hidden": hiddenStaysHidden
+  "0121_hidden_stays_hidden": hiddenStaysHidden,
+  "0122_formatted_tags": formattedTags
 }
 
 const table = "rookery_migrations"

@@ -2,6 +2,8 @@
  * Indexes again what an earlier version indexed (db/migrations/0054_scripts.ts): names first, then posts from the
  * newest to the oldest. Each step commits together with its progress, so any runner can continue after a crash.
  */
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
+import { tagsMax } from "@rookery/domain/internal/text/TextTokens"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
@@ -17,7 +19,7 @@ const stepMax = 500
 
 /** Both exclusive. */
 interface Range {
-  readonly subject: "accounts" | "posts"
+  readonly subject: "accounts" | "posts" | "tags"
   readonly above: bigint
   readonly below: bigint
 }
@@ -65,6 +67,25 @@ const reindexPosts = (sql: SqlClient.SqlClient, { above, below }: Range) =>
     return part
   })
 
+/**
+ * Adds the hashtags that formatted posts show now, such as `garden` for `_in the #garden_`. They keep those under which
+ * they were found before. Returns the ids checked.
+ */
+const addTags = (sql: SqlClient.SqlClient, { above, below }: Range) =>
+  Effect.gen(function*() {
+    const part = yield* sql<{ id: bigint; format: string | null }>`
+      SELECT post_id AS id, (SELECT parts ->> 'format' FROM posts WHERE id = post_id) AS format FROM post_search
+      WHERE post_id > ${above} AND post_id < ${below} ORDER BY post_id DESC LIMIT ${stepMax}`
+    const rows = yield* rowsOf(sql, part.filter(({ format }) => format === "markdown").map(({ id }) => id))
+    const changed = rows.flatMap((row) => {
+      const stored = row.storedTags ?? []
+      const announcedTags = [...new Set([...stored, ...PostText.tagsOf(row)])].slice(0, tagsMax)
+      return announcedTags.length > stored.length ? [{ ...row, announcedTags }] : []
+    })
+    yield* replace(sql, changed)
+    return part
+  })
+
 /** Runs one step. Returns false if there was nothing to do, or if another process is indexing. */
 export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
   sql.withTransaction(Effect.gen(function*() {
@@ -75,6 +96,8 @@ export const reindexStep = (sql: SqlClient.SqlClient): Sql<boolean> =>
     if (range === undefined) return false
     const checked: ReadonlyArray<{ readonly id: bigint }> = range.subject === "accounts"
       ? yield* reindexNames(sql, range)
+      : range.subject === "tags"
+      ? yield* addTags(sql, range)
       : yield* reindexPosts(sql, range)
     yield* checked.length < stepMax
       ? sql`DELETE FROM search_reindex WHERE subject = ${range.subject}`

@@ -3,6 +3,7 @@
  * `allowedMentions` with the people that the writer has confirmed, and the server refuses the post if it would reach
  * anybody else.
  */
+import * as Tails from "@rookery/domain/internal/formatting/Tails"
 import * as PostParts from "@rookery/domain/internal/text/TextTokens"
 import { MastoHttpError } from "masto"
 import type { Account, Api } from "../api/Api.ts"
@@ -19,8 +20,12 @@ export const unexpectedOf = (error: unknown): ReadonlyArray<Account> | undefined
  */
 export const withoutMentions = (text: string, people: ReadonlyArray<Pick<Account, "acct">>, host: string): string => {
   const names = new Set(people.map(({ acct }) => acct.toLowerCase()))
-  return PostParts.parse(text)
-    .filter((part) => part.kind === "mention" && PostParts.isLocal(part, host) && names.has(part.name.toLowerCase()))
+  const isNamed = (name: string, at: number): boolean =>
+    (text.slice(0, at).includes("_") ? Tails.spellingsOf(name) : [name]).some((one) => names.has(one))
+  return Tails.tokensOf(text)
+    .filter((one) =>
+      one.kind === "mention" && PostParts.isLocal(one, host) && isNamed(one.name.toLowerCase(), one.start)
+    )
     .reduceRight((rest, { start }) => rest.slice(0, start) + rest.slice(start + 1), text)
 }
 

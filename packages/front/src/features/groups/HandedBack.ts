@@ -25,9 +25,9 @@ export const sourceOf = (text: string, group: string | undefined, publicUrl: str
 
 type Written = Pick<Post, "parts" | "text">
 
-/** On the line of the group's name, a quotation, a list or a code block would be none. */
+/** On the line of the group's name, a block such as a list or a heading would be none. */
 const handleOf = (post: Written, group: string): string | undefined =>
-  /^<(?!p>)/.test(PostText.read(post).marks[0]?.html ?? "") ? `@${group}\n\n` : undefined
+  (PostText.read(post).marks[0]?.html ?? "<p>") !== "<p>" ? `@${group}\n\n` : undefined
 
 /** Like `sourceOf`, in any format. The name is always a plain one, since the app may send the text as plain text. */
 export const ofPost = (post: Written, group: string | undefined, publicUrl: string): Source => {

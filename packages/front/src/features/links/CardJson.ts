@@ -80,7 +80,7 @@ export const ofOwn = (
     url: post === undefined ? profile : `${profile}/${post.id}`,
     title: `${authorName} (@${author.username})`,
     description: lineOf(
-      post === undefined ? author.note : post.spoiler || PostText.wordsOf(post),
+      post === undefined ? author.note : post.spoiler || PostText.shownOf(post),
       lengthsMax.description
     ),
     siteName: settings.title,

@@ -28,6 +28,7 @@ import * as ReplyInput from "../replies/ReplyInput.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
+import * as MentionChecks from "./MentionChecks.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as StatusInput from "./StatusInput.ts"
@@ -85,6 +86,7 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const mentions = replaces(input)
     ? PostText.namesAfterEdit({ text, ...format }, hostOf(publicUrl), before)
     : before.mentions.map(({ username }) => username.toLowerCase())
+  if (replaces(input)) yield* MentionChecks.check(deps, { text, ...format, visibility: current.visibility }, current)
   const refusal = yield* AllowedMentions.refusalOf(deps, me.id, input.allowed_mentions, mentions)
   if (refusal !== undefined) return refusal
   const placed = yield* GroupInput.ofEdit(deps, me, current, { mentions, spoiler, text, ...format })

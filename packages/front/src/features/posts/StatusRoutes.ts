@@ -41,6 +41,7 @@ import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as ClipsInPosts from "../video/ClipsInPosts.ts"
 import * as AllowedMentions from "./AllowedMentions.ts"
 import * as FormatInput from "./formatting/FormatInput.ts"
+import * as MentionChecks from "./MentionChecks.ts"
 import * as PartsInput from "./PartsInput.ts"
 import * as PostChanges from "./PostChanges.ts"
 import * as PostSchemas from "./PostSchemas.ts"
@@ -114,6 +115,7 @@ const create = (deps: Needs) =>
       const parent = yield* originalOf(deps, me, input.in_reply_to_id)
       const { parts: formatParts, ...format } = yield* FormatInput.of(deps.settings, input, text.text)
       const mentions = PostText.namesOf({ text: text.text, format: format.format }, hostOf(deps.settings.publicUrl))
+      yield* MentionChecks.check(deps, { ...text, ...format })
       const groupId = Input.idOf(input.group_id)
       const placed = yield* GroupInput.ofNew(deps, me, { ...text, ...format, groupId, mentions, parent, quoted })
       const quoting = yield* QuoteInput.ofPlaced(deps, me, input, quoted, placed, ownAccount?.row.defaultQuotePolicy)

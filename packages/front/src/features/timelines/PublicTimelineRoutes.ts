@@ -1,5 +1,6 @@
 /** The public timeline, hashtag timelines, the posts of apps' feeds, and hashtags. */
 import * as Feeds from "@rookery/domain/internal/feeds/Feeds"
+import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Letters from "@rookery/domain/internal/text/Letters"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
@@ -140,7 +141,9 @@ const hashtagTimeline = (deps: Needs) =>
           context: "offered",
           ...filtered(deps, tags, input, idsOf(deps, PublicTimelines.ofTag(tag))),
           belongs: (item) =>
-            isPromoted(item) && item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag)
+            isPromoted(item) &&
+            (item.rendered.tags.some((own) => own === tag || Letters.outdatedTagKey(own) === tag) ||
+              PostText.hadTag(item.rendered.post, tag))
         }, bounds)
         : yield* deps.reader.readPage({
           viewer,

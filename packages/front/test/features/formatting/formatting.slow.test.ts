@@ -1,5 +1,6 @@
 /** Formatted posts over HTTP: who gets them, what reads them, and the owner's settings. */
 import { assert, it } from "@effect/vitest"
+import addTags from "@rookery/store/internal/db/migrations/0122_formatted_tags"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import * as PostLines from "../../../src/features/mail/activity/PostLines.ts"
@@ -62,6 +63,18 @@ it.live("every reader takes the words without their marks, and an edit keeps the
       const history = yield* client.ok("GET", `${statuses}/${post.id}/history`, bob)
       assert.deepStrictEqual(history.map(({ content }) => content.includes("<em>")), [true, true, false])
 
+      const trip = yield* write({ status: "_~~not~~ in the #garden_", ...markdown })
+      assert.strictEqual(PostLines.of(trip.content)[0]!.runs[0]!.text, "~~not~~ in the ")
+      assert.strictEqual((yield* client.post(bob, trip.url)).card.description, "~~not~~ in the #garden")
+      yield* SearchAndTrends.index
+      // As release 0.5 stored it.
+      yield* sql`UPDATE post_tags SET tag = 'garden_' WHERE tag = 'garden'`
+      yield* addTags
+      yield* eventually(Effect.andThen(SearchAndTrends.index, tagsOf(trip.id)), ({ length }) => length === 2)
+      for (const tag of ["garden", "garden_"]) {
+        assert.lengthOf(yield* client.ok("GET", `/api/v1/timelines/tag/${tag}`, bob), 1, tag)
+      }
+
       for (const content_type of [undefined, "text/html", "text/plain"]) {
         assert.strictEqual((yield* write({ status: "*a*", content_type })).content, "<p>*a*</p>")
       }
@@ -86,6 +99,7 @@ it.live("no marks widen a post (I20), whether the owner has formatting on or off
   withFront(Effect.fnUntraced(function*(client) {
     const owner = yield* makeOwner(client, yield* SqlClient.SqlClient)
     const [mia] = yield* Effect.forEach(["mia", "bob", "cat"], client.signUp)
+    const open = yield* client.post(mia, "**@class** was plain")
     yield* Groups.make(client, mia, "class")
     const call = (json: object, id?: string) =>
       client.call(id ? "PUT" : "POST", id ? `${statuses}/${id}` : statuses, { ...mia, json })
@@ -104,7 +118,17 @@ it.live("no marks widen a post (I20), whether the owner has formatting on or off
       ] as const
     ) assert.strictEqual(yield* send({ status, visibility, ...markdown }), expected, status)
 
-    const open = yield* client.post(mia, "**@class** was plain")
+    for (const status of ["**@class** secret", "- [x] @class secret", "<b>@class</b> secret"]) {
+      assert.strictEqual(yield* send({ status }), 422, status)
+    }
+    const direct = { visibility: "direct", ...markdown }
+    assert.strictEqual(yield* send({ status: "my _id, @bob_ look", ...direct }), "direct")
+    yield* client.signUp("bob_")
+    assert.include((yield* call({ status: "my _id, @bob_ look", ...direct })).body.error, "whether this is for @bob_.")
+    assert.deepStrictEqual(names((yield* call({ status: "_only for you, @bob_", ...direct })).body.mentions), ["bob"])
+    const many = Array.from({ length: 51 }, (_, n) => `@p${n}`).join(" ")
+    assert.include((yield* call({ status: many, ...direct })).body.error, "more than 50 people")
+
     assert.strictEqual(yield* send(markdown, open.id), 422)
     const { body: message } = yield* call({ status: "@bob see ` @cat `", visibility: "direct", ...markdown })
     const edits = [{ status: "@bob do see ` @cat `" }, { status: "@bob see ` @cat `", content_type: "text/plain" }]
@@ -112,7 +136,7 @@ it.live("no marks widen a post (I20), whether the owner has formatting on or off
 
     // Apps that know neither groups nor formats edit and redraft with the text that they are given.
     const group_id = (yield* call({ status: "@class a" })).body.group.id
-    for (const status of ["**@class** secret", "```\nsecret\n```", "2. secret"]) {
+    for (const status of ["**@class** secret", "```\nsecret\n```", "2. secret", "# secret"]) {
       const { body: post } = yield* call({ status, group_id, ...markdown })
       const { text } = yield* client.ok("GET", `${statuses}/${post.id}/source`, mia)
       assert.strictEqual((yield* call({ status: text }, post.id)).body.content, post.content)
@@ -133,6 +157,7 @@ it.live("no marks widen a post (I20), whether the owner has formatting on or off
     assert.strictEqual((yield* call({ status: "*a*", ...markdown })).body.content, "<p>*a*</p>")
     assert.strictEqual((yield* call({ status: "*b*" }, earlier.id)).body.content, "<p><em>b</em></p>")
     assert.strictEqual(yield* send({ status: "**@class** secret", ...markdown }), 422)
+    assert.strictEqual(yield* send({ status: "_only for you, @bob_", ...direct }), 422)
     assert.strictEqual(yield* send({ status: "@class *secret*", ...markdown }), "class")
 
     const sql = yield* SqlClient.SqlClient

@@ -36,7 +36,7 @@ export const load = (
           id: String(id),
           created_at: new Date(Snowflake.millisOf(id)).toISOString(),
           deleted: post === undefined && !hydration.isUnavailable(id),
-          text: [shown?.spoiler, shown && PostText.wordsOf(shown)].filter(Boolean).join("\n\n"),
+          text: [shown?.spoiler, shown && PostText.shownOf(shown)].filter(Boolean).join("\n\n"),
           media_count: shown?.media.length ?? 0
         }
       })
