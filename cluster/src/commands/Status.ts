@@ -1,7 +1,9 @@
 /** `rookery status` */
 import { load } from "@rookery/config/internal/Load"
+import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
 import { Clock, Console, Effect } from "effect"
 import { Command } from "effect/cli"
+import { SqlClient } from "effect/sql"
 import * as adminLayer from "../admin/AdminLayer.ts"
 import * as JobStatus from "../admin/JobStatus.ts"
 import * as LevelReport from "../admin/LevelReport.ts"
@@ -71,6 +73,9 @@ const show = Effect.gen(function*() {
   yield* Console.log([
     ...(processes.length === 0 ? ["nothing serves this database"] : processes.map(({ line }) => line)),
     ...LevelReport.describe(yield* LevelReport.read),
+    ...(yield* SqlClient.SqlClient.use(OnlineChanges.pending)).map((change) =>
+      `building in the background: ${OnlineChanges.describe(change)}`
+    ),
     ...(yield* ReadReplicas.describe),
     `fan-out backlog: ${number(backlog.rows)} rows, the oldest ${(backlog.oldestMillis / 1000).toFixed(1)} s old`,
     `${number(totals.accounts)} accounts, ${number(totals.posts)} posts`,

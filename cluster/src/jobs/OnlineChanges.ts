@@ -5,9 +5,8 @@ import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 
-/** Between checks while nothing is pending, between two steps, and while another session is in the way. */
+/** Between checks while nothing is pending, and while another session is in the way. */
 const INTERVAL_MS = 3_600_000
-const PAUSE_MS = 100
 const HELD_UP_MS = 5_000
 const LOG_INTERVAL_MS = 30_000
 const FAILURE = "Building an index or filling a table failed; trying again later"
@@ -28,7 +27,7 @@ export const layer: Layer.Layer<never, never, SqlClient.SqlClient> = Layer.effec
       yield* Effect.logInfo(`building in the background: ${pending.map(OnlineChanges.describe).join(", ")}`)
     }
     // An index takes as long as its table is large, and waits for a backup to end.
-    return Jobs.after((yield* Jobs.idle(pending[0]!.step(sql))) ? PAUSE_MS : HELD_UP_MS)
+    return Jobs.after((yield* Jobs.idle(pending[0]!.step(sql))) ? OnlineChanges.pauseMillis : HELD_UP_MS)
   })
   yield* Jobs.start({ name: "schema-changes", everyMillis: INTERVAL_MS, retryMillis: 30_000, failure: FAILURE }, round)
 }))

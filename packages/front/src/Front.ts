@@ -28,6 +28,7 @@ import * as AppRouting from "./features/apps/AppRouting.ts"
 import * as AppTokens from "./features/apps/AppTokens.ts"
 import * as Callers from "./features/auth/Callers.ts"
 import * as Tokens from "./features/auth/Tokens.ts"
+import * as TokenUses from "./features/auth/TokenUses.ts"
 import * as AnnouncementEvents from "./features/community/AnnouncementEvents.ts"
 import * as Community from "./features/community/Community.ts"
 import * as GroupLookupLive from "./features/groups/GroupLookupLive.ts"
@@ -97,8 +98,15 @@ const makeDeps = (
     )
     const threads = yield* ThreadsLive.make({ follows, hydration, remotePosts, tables })
     const isLimited = Tokens.isLimitedUnless(settings.exemptAccounts ?? [])
-    const callers = Callers.tokensOf(oauth, hydration, context)
-    const tokens = yield* Tokens.make(oauth, limits.tokensCached, limits.tokenMillis, isLimited, callers)
+    const callers = Callers.tokensOf(oauth, hydration, context, interactions)
+    const markUsedLater = yield* TokenUses.make(oauth.markUsed)
+    const tokens = yield* Tokens.make(
+      { ...oauth, markUsedLater },
+      limits.tokensCached,
+      limits.tokenMillis,
+      isLimited,
+      callers
+    )
     const parts = {
       settings,
       overload,

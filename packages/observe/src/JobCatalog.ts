@@ -28,6 +28,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "reactions": "streams reactions",
     "keyword-flags": "reports posts with flagged keywords",
     "report-evidence": "preserves reported content",
+    "token-uses": "saves the day on which a login was last used",
     "view-counts": "saves view counts",
     "home-check": "verifies a home timeline",
     "invalidations": "invalidates caches",

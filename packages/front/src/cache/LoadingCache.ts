@@ -35,6 +35,8 @@ export interface Options<K, V> {
   readonly batchMax: number
   readonly loadsMax: number
   readonly load: (keys: ReadonlyArray<K>) => Effect.Effect<ReadonlyMap<K, V>, StoreError>
+  /** Whether `load` may return values that nobody has asked for yet. They are cached like those of `fillDuring`. */
+  readonly loadsAhead?: boolean
   readonly onHit?: (count: number) => void
   readonly onMiss?: (count: number) => void
 }
@@ -116,12 +118,28 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
         for (const listener of load.listeners.splice(0)) listener(outcome)
       }
     }
+    const fillDuring: Fillable<K, V>["fillDuring"] = (query) =>
+      sideLoads.run((isCurrent) =>
+        query((key, value) => {
+          // A cached value may be from a later query.
+          if (isCurrent(key) && entries.find(key, performance.now()) === -1) storeLoaded(key, value)
+        })
+      )
+    const loadKeys: Options<K, V>["load"] = options.loadsAhead !== true ?
+      options.load :
+      (keys) =>
+        fillDuring((offer) =>
+          Effect.map(options.load(keys), (found) => {
+            for (const [key, value] of found) if (!pendingLoads.has(key)) offer(key, value)
+            return found
+          })
+        )
     const startLoads = (): void => {
       while (loads < options.loadsMax && queue.length > 0) {
         const batch = queue.slice(0, options.batchMax)
         queue = queue.slice(batch.length)
         loads++
-        run(Tracing.batch("cache miss", batch, options.load(batch.map((load) => load.key))), {
+        run(Tracing.batch("cache miss", batch, loadKeys(batch.map((load) => load.key))), {
           onExit: (exit) => {
             loads--
             finishLoads(batch, exit)
@@ -201,13 +219,7 @@ export const make = <K, V>(options: Options<K, V>): Effect.Effect<LoadingCache<K
           options.onMiss?.(missing.length)
           return loadAll(values, keys, missing)
         }),
-      fillDuring: (query) =>
-        sideLoads.run((isCurrent) =>
-          query((key, value) => {
-            // A cached value may be from a later query.
-            if (isCurrent(key) && entries.find(key, performance.now()) === -1) storeLoaded(key, value)
-          })
-        ),
+      fillDuring,
       invalidate,
       change: (key, to) => {
         const slot = entries.find(key, performance.now())

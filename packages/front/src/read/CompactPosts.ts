@@ -93,13 +93,15 @@ class CompactPost implements StatusJson.RenderedPost {
   }
 }
 
-/** Only posts in groups pay for this field. */
-class CompactGroupPost extends CompactPost {
-  readonly groupNo: LocalNo
+/** Only posts in groups and reposted ones pay for these fields. */
+class LargerPost extends CompactPost {
+  readonly groupNo: LocalNo | undefined
+  readonly reposters: BigInt64Array | undefined
 
-  constructor(id: bigint, bytes: string, headAt: number, groupNo: LocalNo) {
+  constructor({ groupNo, id, reposters }: StatusJson.RenderedPost, bytes: string, headAt: number) {
     super(id, bytes, headAt)
     this.groupNo = groupNo
+    this.reposters = reposters
   }
 }
 
@@ -115,12 +117,13 @@ export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedP
   return packedOf(rendered, rendered.post, rendered.head) ?? rendered
 }
 
-const packedOf = ({ groupNo, id, username }: StatusJson.RenderedPost, post: Post, head: string) => {
+const packedOf = (rendered: StatusJson.RenderedPost, post: Post, head: string) => {
+  const { groupNo, id, reposters, username } = rendered
   const packed = PostBytes.pack(post, username)
   if (packed === undefined) return undefined
-  return groupNo === undefined
+  return groupNo === undefined && reposters === undefined
     ? new CompactPost(id, joined(packed, head), packed.length)
-    : new CompactGroupPost(id, joined(packed, head), packed.length, groupNo)
+    : new LargerPost(rendered, joined(packed, head), packed.length)
 }
 
 /** Returns the rendering of `post`, which differs from that of `rendered` only in its number of likes. */
@@ -147,9 +150,13 @@ const joined = (packed: Buffer, head: string): string => {
 const objectBytes = 88
 /** Overhead of a post that is not packed: its objects. */
 const unpackedBytes = 600
+const typedArrayBytes = 200
 
 /** The memory that a rendering takes, objects included, in bytes. */
 export const sizeOf = (rendered: StatusJson.RenderedPost): number =>
+  contentBytes(rendered) + (rendered.reposters === undefined ? 0 : typedArrayBytes + rendered.reposters.byteLength)
+
+const contentBytes = (rendered: StatusJson.RenderedPost): number =>
   rendered instanceof CompactPost
     ? rendered.bytes.length + objectBytes
     : rendered.head.length + (rendered.post.text.length + (rendered.post.parts?.length ?? 0)) * 2 + unpackedBytes +

@@ -1,6 +1,6 @@
 /**
- * Caches whom viewers follow. Home timelines need it to choose replies. They are loaded only for pages that have a
- * reply to somebody else, so most pages need no query.
+ * Caches whom viewers follow. Home timelines need it to choose replies and reposts. They come with the token, or
+ * else with the first page that needs them.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
@@ -44,7 +44,9 @@ const includes = (ids: DataView, account: AccountId): boolean => {
   return false
 }
 
-export const make = (store: Pick<FollowStore["Service"], "followees">): Effect.Effect<Followees> =>
+export const make = (
+  store: Pick<FollowStore["Service"], "followees">
+): Effect.Effect<Followees & LoadingCache.Fillable<AccountId, Uint8Array>> =>
   Effect.map(
     LoadingCache.make<AccountId, Uint8Array>({
       bytesMax,
@@ -67,6 +69,7 @@ export const make = (store: Pick<FollowStore["Service"], "followees">): Effect.E
           return (account) => includes(view, account)
         }),
       drop: (viewer) => cache.invalidate(viewer as AccountId),
+      fillDuring: (query) => cache.fillDuring((offer) => query((viewer, ids) => offer(viewer, ids.slice()))),
       clear: cache.clear
     })
   )

@@ -13,7 +13,7 @@ import * as Metrics from "@rookery/observe/internal/Metrics"
 import type { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { Effect } from "effect"
+import { Effect, Struct } from "effect"
 import * as CachedLikes from "../cache/CachedLikes.ts"
 import * as LoadingCache from "../cache/LoadingCache.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
@@ -22,7 +22,7 @@ import { type ApiError, notFound } from "../http/Errors.ts"
 import type { FrontSettings } from "../Settings.ts"
 import * as CompactPosts from "./CompactPosts.ts"
 import type { Owners } from "./Owners.ts"
-import type * as RemotePosts from "./RemotePosts.ts"
+import * as RemotePosts from "./RemotePosts.ts"
 import * as RenderedAccounts from "./RenderedAccounts.ts"
 import * as UnavailablePosts from "./UnavailablePosts.ts"
 
@@ -64,6 +64,7 @@ export interface Hydration {
   readonly accounts: (
     nos: ReadonlyArray<number>
   ) => Effect.Effect<ReadonlyArray<RenderedAccounts.RenderedAccount | undefined>, StoreError>
+  readonly accountsByIds: RenderedAccounts.RenderedAccounts["byIds"]
   readonly dropPost: (id: bigint) => void
   /** Updates the likes of a cached post, or drops it. */
   readonly likesRose: CachedLikes.CachedLikes["rose"]
@@ -96,7 +97,7 @@ const rememberMissing = (millis: number) => (id: bigint): number =>
 type Limits = FrontSettings["limits"]
 
 const ownPosts = (posts: PostStore["Service"]): RemotePosts.PostSource => ({
-  byIds: (ids) => Effect.map(posts.byIds(ids), (found) => ({ posts: found, later: [] })),
+  byIds: (ids) => Effect.map(posts.byIds(ids, "page"), (found) => ({ posts: found, later: [] })),
   loadsMax: postLoadsMax
 })
 
@@ -117,7 +118,8 @@ const makePosts = (
   { byIds, loadsMax, millis }: RemotePosts.PostSource,
   accounts: RenderedAccounts.RenderedAccounts,
   addresses: Addresses,
-  limits: Limits
+  limits: Limits,
+  keepsReposters: boolean
 ) => {
   const unavailablePosts = UnavailablePosts.make()
   const remember = rememberMissing(limits.missingMillis)
@@ -131,6 +133,7 @@ const makePosts = (
     slots: SlotAllocator.ofIds,
     batchMax,
     loadsMax,
+    loadsAhead: true,
     load: Effect.fnUntraced(function*(ids) {
       const { later, posts } = yield* byIds(ids.map((id) => PostId.make(id)))
       const authors = yield* accounts.all(posts.map((post) => post.authorNo))
@@ -138,8 +141,12 @@ const makePosts = (
       const rendered = new Map<bigint, StatusJson.RenderedPost>()
       posts.forEach((post, i) => {
         const author = authors[i]
-        const one = author && render(post, author.row.username)
-        if (one !== undefined) rendered.set(post.id, one)
+        const one = author &&
+          render(post.reposters === undefined ? post : Struct.omit(post, ["reposters"]), author.row.username)
+        const people = keepsReposters ? post.reposters : undefined
+        if (one !== undefined) {
+          rendered.set(post.id, people === undefined ? one : { ...one, reposters: BigInt64Array.from(people) })
+        }
       })
       unavailablePosts.record(ids, later)
       return rendered
@@ -174,8 +181,13 @@ export const make = (
   Effect.gen(function*() {
     const accounts = yield* RenderedAccounts.make(stores.accounts, addresses, limits)
     const postCaches: Array<Cache<bigint, StatusJson.RenderedPost>> = []
+    // A repost from another datacenter may arrive apart from the counter that invalidates its post.
+    const keepsReposters = remotePosts === RemotePosts.none
     const makeCache = (source: RemotePosts.PostSource) =>
-      Effect.tap(makePosts(source, accounts, addresses, limits), (made) => Effect.sync(() => postCaches.push(made)))
+      Effect.tap(
+        makePosts(source, accounts, addresses, limits, keepsReposters),
+        (made) => Effect.sync(() => postCaches.push(made))
+      )
     const own = yield* makeCache(ownPosts(stores.posts))
     const posts = yield* remotePosts.addTo(own, makeCache)
     const likes = CachedLikes.make(own, posts, remotePosts.isRemote)
@@ -217,6 +229,7 @@ export const make = (
       }),
       owners: remotePosts.owners,
       accounts: accounts.all,
+      accountsByIds: accounts.byIds,
       fillAccountsDuring: accounts.fillAccountsDuring,
       isUnavailable: posts.unavailablePosts.has,
       dropPost: likes.drop,

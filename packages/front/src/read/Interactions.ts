@@ -8,6 +8,7 @@ import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
 import type { PostStore, RecentInteractionsRow } from "@rookery/store/internal/posts/PostStore"
+import * as RecentInteractions from "@rookery/store/internal/posts/RecentInteractions"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
@@ -39,8 +40,14 @@ export interface Interactions {
   readonly barrier: Barrier.Barrier
 }
 
-/** Posts for each kind of action. Even people who like much have as many only in days, and most pages are newer. */
-export const postsMax = 256
+export interface Fillable {
+  /** Runs somebody else's query. `offer` caches the interactions that it has read, unless they have changed meanwhile. */
+  readonly fillDuring: <A, E>(
+    query: (offer: (row: RecentInteractionsRow) => void) => Effect.Effect<A, E>
+  ) => Effect.Effect<A, E>
+}
+
+export const { postsMax } = RecentInteractions
 
 const bytesMax = 32 * 1024 * 1024
 /** Every change is announced, so the lifetime matters only if a runner alone could not reach the bus. Milliseconds. */
@@ -115,7 +122,7 @@ const knownOf = (row: RecentInteractionsRow): Known => {
 export const make = (
   store: Pick<PostStore["Service"], "recentInteractions">,
   bus: Pick<Bus["Service"], "ping">
-): Effect.Effect<Interactions> =>
+): Effect.Effect<Interactions & Fillable> =>
   Effect.map(
     LoadingCache.make<AccountId, Known>({
       bytesMax,
@@ -140,6 +147,7 @@ export const make = (
             (isCurrent) => isCurrent ? Effect.map(cache.all([viewer]), ([known]) => known) : Effect.undefined
           ),
         drop: (viewer) => cache.invalidate(viewer as AccountId),
+        fillDuring: (query) => cache.fillDuring((offer) => query((row) => offer(row.viewer, knownOf(row)))),
         clear: cache.clear,
         barrier
       }

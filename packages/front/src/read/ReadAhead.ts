@@ -9,15 +9,21 @@ import type { SkeletonRead } from "./Reader.ts"
 /** The entries that decide about repeats, and some for hidden posts. `firstLoadEntries` of runners allows for them. */
 export const idsAhead = repostDistance + 12
 
-/** Returns a skeleton for one request. It answers later reads from the ids of the first one, if they are enough. */
-export const of = <E>(skeleton: SkeletonRead<E>): SkeletonRead<E> => {
+/** Ids to hydrate with a page. Home hides most replies, and filling their gaps later would take two more queries. */
+export const spareFor = (limit: number): number => Math.ceil(0.3 * limit)
+
+/**
+ * Returns a skeleton for one request. It answers later reads from the ids of the first one, if they are enough. `spare`
+ * ids of the first read are already beyond the page.
+ */
+export const of = <E>(skeleton: SkeletonRead<E>, spare = 0): SkeletonRead<E> => {
   let first: { readonly ids: ReadonlyArray<bigint>; readonly sinceId: bigint; readonly isAll: boolean } | undefined
   return (query) => {
     const { limit, maxId, minId, shownTo, sinceId } = query
     if (minId > 0n || shownTo !== undefined) return skeleton(query)
     if (first === undefined) {
-      return Effect.map(skeleton({ ...query, limit: limit + idsAhead }), (ids) => {
-        first = { ids, sinceId, isAll: ids.length < limit + idsAhead }
+      return Effect.map(skeleton({ ...query, limit: limit - spare + idsAhead }), (ids) => {
+        first = { ids, sinceId, isAll: ids.length < limit - spare + idsAhead }
         return ids.slice(0, limit)
       })
     }

@@ -102,6 +102,8 @@ export interface Timeline<E> {
   readonly viewer: Account | undefined
   readonly skeleton: SkeletonRead<E>
   readonly context: DisplayContext
+  /** How many more ids than the limit a page of one's own timeline reads at first. */
+  readonly spare?: number
   /** Set if `skeleton` knows only local rows, so that other datacenters may have more. */
   readonly source?: Owners.Source | Owners.Completion | undefined
   /** Chooses which visible posts belong on the page. Default: all. */
@@ -169,19 +171,22 @@ export const make = (
   const present: Reader["present"] = (viewer, items) =>
     Effect.map(withQuotes.of(viewer, items), (own) => Presentation.list(items, own, viewer === undefined))
 
-  const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery) =>
-    Refill.untilFull({ query, read: (part, refills) => readOnce(timeline, part, refills) })
+  const fillVisible = <E>(timeline: Timeline<E>, query: PageQuery, spare = 0) =>
+    Refill.untilFull({ query, spare, read: (part, refills) => readOnce(timeline, part, refills) })
 
   const hideRepeats = <E>(timeline: Timeline<E>, items: ReadonlyArray<Hydrated>) =>
     RepeatedReposts.hide(
       items,
       (maxId, limit, sinceId = 0n) =>
-        Effect.map(fillVisible(timeline, { maxId, sinceId, minId: 0n, limit }), (older) => older.items)
+        Effect.map(fillVisible(timeline, { maxId, sinceId, minId: 0n, limit }), (older) => older.items),
+      timeline.context === "home" && timeline.viewer !== undefined
+        ? RepeatedReposts.inHomeOf(timeline.viewer, relations.blocksAndMutes)
+        : undefined
     )
 
   /** Whether a repost is a repeat depends on the visible entries below it. So this rule runs on filled pages. */
-  const readWithoutRepeats = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery) {
-    const { items, stoppedAt } = yield* fillVisible(timeline, query)
+  const readWithoutRepeats = Effect.fnUntraced(function*<E>(timeline: Timeline<E>, query: PageQuery, spare?: number) {
+    const { items, stoppedAt } = yield* fillVisible(timeline, query, spare)
     return {
       items: yield* hideRepeats(timeline, items),
       newest: items[0]?.rendered.id,
@@ -193,7 +198,10 @@ export const make = (
 
   const readFull: Reader["readPage"] = (timeline, query) => {
     const filled = isOwnTimeline(timeline.context)
-      ? Refill.untilFull({ query, read: (part) => readWithoutRepeats(timeline, part) })
+      ? Refill.untilFull({
+        query,
+        read: (part) => readWithoutRepeats(timeline, part, part === query ? timeline.spare : 0)
+      })
       : fillVisible(timeline, query)
     return Effect.map(filled, (found) => pageOf(found, query))
   }

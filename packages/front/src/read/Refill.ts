@@ -6,7 +6,7 @@ import type { Hydrated } from "./Hydration.ts"
 /** Maximum number of large reads to fill one page, and the number of ids in each. */
 const refillsMax = 16
 const refillLimit = 100
-/** If the first read leaves at most this many gaps, a small read comes first. Every id that is read is hydrated. */
+/** A small read comes first if the page is half full, or has at most this many gaps. Every id that is read is hydrated. */
 const smallGapsMax = 8
 
 /** What one read has found. */
@@ -30,17 +30,19 @@ export interface Filled {
 
 export interface Job<E> {
   readonly query: PageQuery
+  /** Further ids for the first read, to fill its gaps. */
+  readonly spare?: number
   /** `refills` is the number of large refills, including this read. */
   readonly read: (query: PageQuery, refills: number) => Effect.Effect<Part, E>
 }
 
 /** Reads until the page is full, the timeline ends, or the number of reads reaches its limit. */
 export const untilFull = Effect.fnUntraced(
-  function*<E>({ query, read }: Job<E>): Effect.fn.Return<Filled, E> {
+  function*<E>({ query, read, spare = 0 }: Job<E>): Effect.fn.Return<Filled, E> {
     // With `minId`, a page begins at its oldest entry and grows towards newer ones.
     const isUpwards = query.minId > 0n
     let items: ReadonlyArray<Hydrated> = []
-    let next = query
+    let next = spare === 0 ? query : { ...query, limit: query.limit + spare }
     let refills = 0
     for (let round = 0;; round++) {
       const part = yield* read(next, refills)
@@ -52,7 +54,7 @@ export const untilFull = Effect.fnUntraced(
       if (part.isLast || edge === undefined) return { items, stoppedAt: part.stoppedAt }
       if (refills >= refillsMax) return { items, stoppedAt: edge }
 
-      const isSmall = round === 0 && missing <= smallGapsMax
+      const isSmall = round === 0 && missing <= Math.max(smallGapsMax, items.length)
       if (!isSmall) refills++
       const limit = isSmall ? 2 * missing + 2 : refillLimit
       next = isUpwards ? { ...query, minId: edge, limit } : { ...query, maxId: edge, limit }

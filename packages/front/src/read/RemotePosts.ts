@@ -3,6 +3,7 @@
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
+import type { PagePost } from "@rookery/store/internal/posts/PostRows"
 import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { PublicTimelinePageQuery } from "@rookery/store/internal/timelines/PublicTimelineStore"
@@ -23,10 +24,10 @@ export interface PostCache
 
 /** Where a post cache loads posts from. */
 export interface PostSource {
-  /** Returns posts with their text. `later` lists posts that exist but cannot be loaded now. */
+  /** Returns posts with their text, and perhaps others that are needed next. `later` lists posts that exist but cannot be loaded now. */
   readonly byIds: (
     ids: ReadonlyArray<PostId>
-  ) => Effect.Effect<{ readonly posts: ReadonlyArray<Post>; readonly later: ReadonlyArray<bigint> }, StoreError>
+  ) => Effect.Effect<{ readonly posts: ReadonlyArray<PagePost>; readonly later: ReadonlyArray<bigint> }, StoreError>
   /** Maximum concurrent calls of `byIds`. */
   readonly loadsMax: number
   /** Lifetime of its posts in milliseconds, if nobody announces their changes. Posts in use are reloaded ahead. */

@@ -48,7 +48,7 @@ export const withPost = (row: AccountRow, post: Post, addresses: Addresses): Ren
 export interface RenderedAccounts extends LoadingCache.LoadingCache<number, RenderedAccount> {
   /** Drops one account, by its id, in constant time: any client can cause this at any time. */
   readonly invalidateId: (id: bigint) => void
-  /** Returns the accounts that exist, by id. Those that were never loaded take a second query. */
+  /** Returns the accounts that exist, by id. */
   readonly byIds: (ids: ReadonlyArray<AccountId>) => Effect.Effect<ReadonlyMap<AccountId, RenderedAccount>, StoreError>
 }
 
@@ -101,24 +101,29 @@ export const make = (
       load
     })
 
+    const fillAccountsDuring: Fillable["fillAccountsDuring"] = (query) =>
+      loadsById.run((isCurrent) =>
+        fillDuring((offer) =>
+          query((rows) => {
+            indexRows(rows)
+            for (const row of rows) if (isCurrent(row.id)) offer(row.no, render(row, addresses))
+          })
+        )
+      )
+
+    const loadByIds = (ids: ReadonlyArray<AccountId>) =>
+      fillAccountsDuring((offer) => Effect.tap(store.byIds(ids), (rows) => Effect.sync(() => offer(rows))))
+
     return {
       ...cache,
       byIds: Effect.fnUntraced(function*(ids) {
         const known = ids.map((id) => numbers.get(id))
         const unknown = ids.filter((_, i) => known[i] === -1)
-        const found = unknown.length === 0 ? [] : yield* store.byIds(unknown)
+        const found = unknown.length === 0 ? [] : yield* loadByIds(unknown)
         const all = yield* cache.all([...known.filter((no) => no !== -1), ...found.map(({ no }) => no)])
         return new Map(all.flatMap((account) => account === undefined ? [] : [[account.row.id, account] as const]))
       }),
-      fillAccountsDuring: (query) =>
-        loadsById.run((isCurrent) =>
-          fillDuring((offer) =>
-            query((rows) => {
-              indexRows(rows)
-              for (const row of rows) if (isCurrent(row.id)) offer(row.no, render(row, addresses))
-            })
-          )
-        ),
+      fillAccountsDuring,
       invalidateId: (id) => {
         loadsById.invalidate(id)
         const no = numbers.get(id)

@@ -1,9 +1,14 @@
 /** Hides reposts that repeat a post in the same timeline. The rule is in domain/timelines/TimelineRules.ts. */
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as TimelineRules from "@rookery/domain/internal/timelines/TimelineRules"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import type { Account } from "../features/auth/Identity.ts"
 import type { Hydrated } from "./Hydration.ts"
+import type { ViewerContext } from "./ViewerContext.ts"
+import * as WithoutDatabase from "./WithoutDatabase.ts"
 
 /**
  * Reads the next `limit` visible entries below an id, newest first. Returns fewer only at the end of the timeline, or
@@ -21,20 +26,44 @@ const belowOriginals = (items: ReadonlyArray<Hydrated>): bigint => {
   return Snowflake.floorAt(oldest - Limits.overlapMillis)
 }
 
+/** Returns those of the reposts whose post the timeline may have a second time. */
+export type Suspects<E> = (reposts: ReadonlyArray<Hydrated>) => Effect.Effect<ReadonlyArray<Hydrated>, E>
+
+/**
+ * Home gets a post from its author, its group, a hashtag or a reposter. A list of reposters that lacks this one is
+ * older than the repost, and may lack others too.
+ */
+export const inHomeOf = (viewer: Account, context: ViewerContext): Suspects<StoreError> => (reposts) =>
+  WithoutDatabase.isActive() || reposts.every(({ inner }) => inner!.rendered.reposters === undefined)
+    ? Effect.succeed(reposts)
+    : Effect.zipWith(context.of(viewer, () => []), context.followees(viewer.id), ({ tags }, follows) => {
+      const delivers = (id: bigint): boolean => id === viewer.id || follows(id as AccountId)
+      return reposts.filter(({ author: { row: reposter }, inner }) => {
+        const { author, group, rendered: { reposters } } = inner!
+        return tags !== undefined || group !== undefined || delivers(author.row.id) ||
+          reposters?.includes(reposter.id) !== true ||
+          reposters.some((id) => id !== reposter.id && delivers(id))
+      })
+    })
+
 /**
  * Returns the items that do not repeat a post. `items` are consecutive entries of the timeline, newest first. It reads
- * older entries only if there is a repost, and only as many as it needs.
+ * older entries only if a repost may repeat one of them, and only as many as it needs.
  */
 export const hide = <E>(
   items: ReadonlyArray<Hydrated>,
-  readOlder: ReadOlder<E>
+  readOlder: ReadOlder<E>,
+  suspectsAmong: Suspects<E> = Effect.succeed
 ): Effect.Effect<ReadonlyArray<Hydrated>, E> => {
-  const last = items.findLastIndex(isRepost)
-  if (last === -1) return Effect.succeed(items)
-  const missing = TimelineRules.repostDistance - (items.length - 1 - last)
-  const below = items.at(-1)!.rendered.id
-  const sinceId = missing <= 0 ? below : belowOriginals(items)
-  const older = sinceId >= below ? Effect.succeed([]) : readOlder(below, missing, sinceId)
+  const reposts = items.filter(isRepost)
+  if (reposts.length === 0) return Effect.succeed(items)
+  const older = Effect.flatMap(suspectsAmong(reposts), (suspects) => {
+    if (suspects.length === 0) return Effect.succeed([])
+    const missing = TimelineRules.repostDistance - (items.length - 1 - items.lastIndexOf(suspects.at(-1)!))
+    const below = items.at(-1)!.rendered.id
+    const sinceId = missing <= 0 ? below : belowOriginals(suspects)
+    return sinceId >= below ? Effect.succeed([]) : readOlder(below, missing, sinceId)
+  })
   return Effect.map(
     older,
     (more) => TimelineRules.withoutRepeats([...items, ...more], items.length, (item) => item.rendered)

@@ -58,6 +58,7 @@ export interface Fillable {
   readonly fillDuring: <A, E>(
     query: (offer: (rows: ReadonlyArray<BlocksAndMutesRow>) => Effect.Effect<void, StoreError>) => Effect.Effect<A, E>
   ) => Effect.Effect<A, E>
+  readonly fillFolloweesDuring: LoadingCache.Fillable<AccountId, Uint8Array>["fillDuring"]
 }
 
 export const isBlocked = (bits: number): boolean => (bits & (relationBits.blocking | relationBits.blockedBy)) !== 0
@@ -184,6 +185,7 @@ export const make = ({ filters, follows, relations }: Stores): Effect.Effect<Vie
         cache.fillDuring((offer) =>
           query((rows) => Effect.map(knownOf(filters, rows), (all) => all.forEach((entry) => offer(...entry))))
         ),
+      fillFolloweesDuring: followees.fillDuring,
       followees: followees.of,
       drop: (viewer) => {
         cache.invalidate(viewer as AccountId)

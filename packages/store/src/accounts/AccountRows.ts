@@ -4,7 +4,7 @@ import { isGroup } from "../groups/GroupSql.ts"
 import type { AccountRow } from "./AccountTypes.ts"
 import { allFollowers } from "./FollowerSql.ts"
 
-export interface Row extends Omit<AccountRow, "custom" | "disabledAt" | "lastStatusAt"> {
+export interface Row extends Omit<Required<AccountRow>, "custom" | "disabledAt" | "lastStatusAt"> {
   readonly custom: string | null
   readonly disabledAt: Date | null
   readonly lastStatusAt: Date | null
@@ -21,12 +21,13 @@ const named = `CASE WHEN a.note !~ '[@\uff20]' AND a.fields::text !~ '[@\uff20]'
   ) END`
 
 /** NULL for a person. The posts of a group are their authors' own, so its row in `authors` does not count them. */
-const ofGroup = (aggregate: string): string => `(SELECT ${aggregate} FROM group_counts WHERE group_id = a.id)`
+const ofGroup = (aggregate: string): string =>
+  `CASE WHEN g.account IS NOT NULL THEN (SELECT ${aggregate} FROM group_counts WHERE group_id = a.id) END`
 const lastPostTime = `to_timestamp(((max(last_post) >> 22) + ${Snowflake.epochMillis}) / 1000.0)`
 
 const columns = `
   a.id, a.no, a.shard, a.username, a.display_name AS "displayName", a.note, a.locked, a.bot, a.remote,
-  ${isGroup("a.id")} AS "isGroup",
+  g.account IS NOT NULL AS "isGroup",
   coalesce(o.role IN ('admin', 'owner'), false) AS admin, CASE WHEN o.role IN ('moderator', 'owner') THEN o.role END AS role,
   x.sensitized IS TRUE AS sensitized, x.limited IS TRUE AS limited, x.frozen IS TRUE AS frozen,
   a.disabled_at IS NOT NULL AND (SELECT u.pending FROM sign_ups u WHERE u.account = a.id) IS TRUE AS pending,
@@ -44,14 +45,54 @@ const columns = `
 
 /** Roles and sanctions have tables of their own, which also hold those of other datacenters' accounts. */
 const tables = `accounts a JOIN authors w ON w.account = a.id LEFT JOIN readers r ON r.account = a.id
-  LEFT JOIN account_roles o ON o.account = a.id LEFT JOIN restrictions x ON x.account = a.id`
+  LEFT JOIN account_roles o ON o.account = a.id LEFT JOIN restrictions x ON x.account = a.id
+  LEFT JOIN LATERAL (SELECT account FROM groups WHERE account = a.id LIMIT 1) g ON true`
 
 /** The accounts are `a`. */
 export const selectAccounts = `SELECT ${columns} FROM ${tables}`
 
-export const accountOf = ({ custom, ...row }: Row): AccountRow => ({
-  ...row,
-  ...custom !== null && { custom },
+/** Copies field by field, which gives all accounts one shape. Spreading so many costs more than the query. */
+const usualOf = (row: Row): AccountRow => ({
+  id: row.id,
+  no: row.no,
+  shard: row.shard,
+  username: row.username,
+  displayName: row.displayName,
+  note: row.note,
+  locked: row.locked,
+  bot: row.bot,
+  remote: row.remote,
+  isGroup: row.isGroup,
+  admin: row.admin,
+  role: row.role,
+  sensitized: row.sensitized,
+  limited: row.limited,
+  frozen: row.frozen,
+  pending: row.pending,
+  discoverable: row.discoverable,
+  fields: row.fields,
+  defaultPrivacy: row.defaultPrivacy,
+  defaultSensitive: row.defaultSensitive,
+  defaultQuotePolicy: row.defaultQuotePolicy,
+  defaultLanguage: row.defaultLanguage,
+  avatar: row.avatar,
+  header: row.header,
+  indexable: row.indexable,
+  hideCollections: row.hideCollections,
+  showMedia: row.showMedia,
+  showMediaReplies: row.showMediaReplies,
+  showFeatured: row.showFeatured,
+  avatarDescription: row.avatarDescription,
+  headerDescription: row.headerDescription,
+  attributionDomains: row.attributionDomains,
+  named: row.named,
+  followers: row.followers,
+  following: row.following,
+  privateGroups: row.privateGroups,
+  statuses: row.statuses,
   disabledAt: row.disabledAt?.getTime() ?? null,
   lastStatusAt: row.lastStatusAt?.getTime() ?? null
 })
+
+export const accountOf = (row: Row): AccountRow =>
+  row.custom === null ? usualOf(row) : { ...usualOf(row), custom: row.custom }

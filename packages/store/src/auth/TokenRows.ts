@@ -6,6 +6,8 @@ import * as AccountRows from "../accounts/AccountRows.ts"
 import type { AccountRow } from "../accounts/AccountTypes.ts"
 import { type Sql, texts } from "../db/Statement.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
+import type { RecentInteractionsRow } from "../posts/PostTypes.ts"
+import * as RecentInteractions from "../posts/RecentInteractions.ts"
 import type { BlocksAndMutesRow } from "../relations/RelationTypes.ts"
 import * as ViewerRelations from "../relations/ViewerRelations.ts"
 import { waitsForSql } from "../signUp/Applications.ts"
@@ -37,15 +39,19 @@ export const tokens = (sql: SqlClient.SqlClient, hashes: ReadonlyArray<string>):
     (rows) => rows.map(tokenOf)
   )
 
-/** Valid tokens, the accounts of their owners, and the relations of those who have few. */
+/** Valid tokens, and what a page needs to know of their owners. Relations and followees only of those who have few. */
 export interface Callers {
   readonly tokens: ReadonlyArray<TokenInUse>
   readonly accounts: ReadonlyArray<AccountRow>
   readonly relations: ReadonlyArray<BlocksAndMutesRow>
+  /** As `FollowStore.followees` packs them. */
+  readonly followees?: ReadonlyMap<AccountId, Uint8Array>
+  readonly interactions?: ReadonlyArray<RecentInteractionsRow>
 }
 
 /** The account's columns are null if the token has no owner. */
-interface CallerRow extends TokenRow, AccountRows.Row {
+interface CallerRow extends TokenRow, AccountRows.Row, RecentInteractionsRow {
+  readonly followees: Uint8Array | null
   /** JSON cannot hold ids as numbers. */
   readonly reasons: ReadonlyArray<Omit<ViewerRelations.Reason, "id"> & { readonly id: string | null }> | null
 }
@@ -57,12 +63,21 @@ interface CallerRow extends TokenRow, AccountRows.Row {
 export const relationsMax = 64
 const limit = `LIMIT ${relationsMax + 1}`
 
+/** Somebody who follows more is left out for the same reason. */
+const followeesMax = 500
+
+const followees = `CASE WHEN own.following + own."privateGroups" <= ${followeesMax} THEN (
+  SELECT coalesce(string_agg(int8send(followee), '' ORDER BY followee), '') FROM follows WHERE follower = i.viewer AND active) END`
+
 const selectCallers = `
-  SELECT ${tokenColumns}, own.*, (
+  SELECT ${tokenColumns}, own.*, ${followees} AS followees, ${
+    RecentInteractions.columns(RecentInteractions.postsMax)
+  }, (
     SELECT json_agg(json_build_object('no', r.no, 'bits', r.bits, 'languages', r.languages, 'id', r.id::text))
-    FROM (SELECT t.account AS viewer) i CROSS JOIN LATERAL (${ViewerRelations.reasons(limit)} ${limit}) r
+    FROM (${ViewerRelations.reasons(limit)} ${limit}) r
   ) AS reasons
-  FROM oauth_tokens t LEFT JOIN LATERAL (${AccountRows.selectAccounts} WHERE a.id = t.account LIMIT 1) own ON true`
+  FROM oauth_tokens t CROSS JOIN LATERAL (SELECT t.account AS viewer) i
+  LEFT JOIN LATERAL (${AccountRows.selectAccounts} WHERE a.id = t.account LIMIT 1) own ON true`
 
 const relationsOf = (viewer: AccountId, reasons: NonNullable<CallerRow["reasons"]>): BlocksAndMutesRow =>
   ViewerRelations.rowOf(
@@ -74,13 +89,18 @@ const callersOf = (rows: ReadonlyArray<CallerRow>): Callers => {
   const found: Array<TokenInUse> = []
   const accounts = new Map<AccountId, AccountRow>()
   const relations: Array<BlocksAndMutesRow> = []
-  for (const { account, appId, createdAt, owner, reasons, scopes, tokenHash, usedAt, ...own } of rows) {
+  const followed = new Map<AccountId, Uint8Array>()
+  const interactions: Array<RecentInteractionsRow> = []
+  for (const row of rows) {
+    const { account, appId, createdAt, owner, reasons, scopes, tokenHash, usedAt } = row
     found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner }))
-    if (account === null || own.id !== account || accounts.has(account)) continue
-    accounts.set(account, AccountRows.accountOf(own))
+    if (account === null || row.id !== account || accounts.has(account)) continue
+    accounts.set(account, AccountRows.accountOf(row))
+    interactions.push(row)
+    if (row.followees !== null) followed.set(account, row.followees)
     if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))
   }
-  return { tokens: found, accounts: [...accounts.values()], relations }
+  return { tokens: found, accounts: [...accounts.values()], relations, followees: followed, interactions }
 }
 
 export const callers = (sql: SqlClient.SqlClient, hashes: ReadonlyArray<string>): Sql<Callers> =>

@@ -71,7 +71,11 @@ export const operation = <A, R>(
 ): Effect.Effect<A, StoreError, R> =>
   Effect.suspend(() =>
     effect.pipe(
-      Effect.retry({ while: isContention, times: retriesMax, schedule: backoff }),
+      // Few operations need a schedule, so it is set up only after a failure.
+      Effect.catchIf(
+        isContention,
+        () => Effect.retry(effect, { while: isContention, times: retriesMax, schedule: backoff })
+      ),
       measured(name),
       Tracing.span(name),
       Effect.tap(answered),

@@ -17,6 +17,7 @@ import type { WithShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import { heavyRead, preferReplica } from "../replicas/Routing.ts"
 import type { TagUsageDay, Usages } from "../timelines/PublicTimelineStore.ts"
+import { isByDiscoverable, isCountedUse } from "../trends/Exclusions.ts"
 import type { TrendRules } from "../trends/TrendCandidates.ts"
 import * as TrendCandidates from "../trends/TrendCandidates.ts"
 import { type Candidate, decision, mayTrend } from "../trends/TrendReviewStore.ts"
@@ -59,7 +60,7 @@ export const usedLinks = (
     ORDER BY post_id DESC LIMIT ${usesMax}
   ), used AS (
     SELECT link, host, ((max(post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
-    FROM recent t WHERE ${sql.literal(counts)} GROUP BY link, host, author
+    FROM recent WHERE ${sql.literal(`${isCountedUse} AND ${isByDiscoverable}`)} GROUP BY link, host, author
   )
   SELECT link::text AS key, host, count(*)::int AS accounts,
     sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight

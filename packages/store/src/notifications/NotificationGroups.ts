@@ -11,13 +11,13 @@ import { idMax } from "../db/Paging.ts"
 import type { CursorQuery } from "../relations/FollowStore.ts"
 import * as MergedKinds from "./MergedKinds.ts"
 import {
-  allowedCondition,
   columnsAbout,
   emojiColumn,
   kindNumbers,
   matchesFilter,
   notificationOf,
   objectOf,
+  senderCondition,
   type StoredNotification,
   subjectOf,
   visibleCondition
@@ -96,7 +96,7 @@ const described = (
         ARRAY[reps.from_account]) AS sample
       FROM (
         SELECT n.id, n.from_account, n.id = reps.id OR ${
-          sql.literal(allowedCondition)
+          sql.literal(senderCondition)
         } AS is_allowed FROM notifications n
         WHERE whole.count > 1 AND ${inGroup(sql, account)} AND ${isIncluded}
         ORDER BY n.id DESC LIMIT ${checkedMax}

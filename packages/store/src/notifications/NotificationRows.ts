@@ -5,6 +5,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"
 import { int2s } from "../db/Statement.ts"
 import { hearsGroupOf } from "../groups/GroupSql.ts"
+import { postWith } from "../posts/RecentPosts.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
@@ -59,9 +60,9 @@ export const kindNumbers = (kinds: ReadonlyArray<Notification.NotificationKind>)
   int2s(kinds.map(Notification.numberOf))
 
 /** The post of `n` still exists, its group is not silenced, and the owner had not muted its conversation before. */
-const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM posts p WHERE p.id = n.object AND p.deleted_at IS NULL AND ${
-  hearsGroupOf("n.account", "p")
-} AND NOT EXISTS (
+const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM ${
+  postWith("n.object", "id, author, conversation, deleted_at, parts")
+} p WHERE p.deleted_at IS NULL AND ${hearsGroupOf("n.account", "p")} AND NOT EXISTS (
   SELECT FROM conversation_mutes q
   WHERE q.account = n.account AND q.thread = coalesce(p.conversation, p.id) AND q.created_at <= n.created_at)))`
 
@@ -78,13 +79,18 @@ const hearsSender = `(NOT is_remote(n.account) AND ${hasRow("authors", "account 
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
  * about groups and decided reports have their own rules (`0107_group_events`). Nothing hides the message of an app.
  */
-export const allowedCondition = `CASE
+const allowedWith = (objectCondition: string): string => `CASE
   WHEN n.kind = ${Notification.numberOf("app.message")} THEN true
   WHEN n.kind >= ${
     Notification.numberOf(Notification.ownKinds[0])
   } THEN shows_own_notification(n.account, n.kind, -n.object)
   WHEN n.object < 0 THEN shows_staff_notification(n.account, n.kind, -n.object, n.from_account)
-  ELSE (n.account = n.from_account OR ${hearsSender}) AND ${hasObject} END`
+  ELSE (n.account = n.from_account OR ${hearsSender}) AND ${objectCondition} END`
+
+export const allowedCondition = allowedWith(hasObject)
+
+/** The same for a notification whose post is that of a newer, allowed one. */
+export const senderCondition = allowedWith("true")
 
 /** The person may see `n` in their list. */
 export const visibleCondition = `NOT n.dismissed AND ${allowedCondition}`

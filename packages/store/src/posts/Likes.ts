@@ -14,6 +14,7 @@ import {
 import { announcedOf, type ManyPayload } from "../outbox/OutboxTask.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
 import type { CommittedLikes, LikeChange } from "./PostTypes.ts"
+import { isAmong } from "./RecentPosts.ts"
 
 /** `place` counts the changes of the statement from 1. */
 type StateRow = readonly [place: number, liked: boolean, reposted: boolean, bookmarked: boolean]
@@ -134,7 +135,7 @@ const write = (
   return Effect.map(
     sql<Row>`
       WITH post AS MATERIALIZED (
-        SELECT id, author, version FROM posts WHERE id = ANY(${int8s([...new Set(postIds)])}) AND deleted_at IS NULL
+        SELECT id, author, version FROM posts WHERE ${isAmong(sql, "id", [...new Set(postIds)])} AND deleted_at IS NULL
       ), ${sql.literal(hasEmoji ? "asked" : "input")} AS MATERIALIZED (
         SELECT i.*, post.author, ${sql.literal(isBlocked)} AS blocked, (SELECT l.place FROM ${
           sql.literal(ownRowIn("likes"))

@@ -1,5 +1,6 @@
 /** Columns of posts, and their conversion. */
 import type { AccountId, AppId, LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { Poll } from "@rookery/domain/internal/polls/Poll"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
@@ -9,6 +10,7 @@ import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int8s } from "../db/Statement.ts"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
+import { isAmong, rangeOf, recentMillis } from "./RecentPosts.ts"
 
 /** Mentions as stored in the database, with ids as decimal strings. */
 export type StoredMentions = ReadonlyArray<{ readonly id: string; readonly username: string }> | null
@@ -70,8 +72,8 @@ const postColumns = `
     THEN (SELECT k.revoked FROM quotes k WHERE k.post_id = p.id) END AS "isQuoteRevoked"`
 
 /** With a plain join, a plan that was made while there were few counters would go on reading all of them. */
-const selectPosts = `SELECT ${postColumns} FROM posts p
-  LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = p.id LIMIT 1) c ON true`
+const withCounters = "LEFT JOIN LATERAL (SELECT * FROM post_counts WHERE post_id = p.id LIMIT 1) c ON true"
+const selectPosts = `SELECT ${postColumns} FROM posts p ${withCounters}`
 
 /** Copies field by field. With thousands of rows a second, spreading objects is too slow. */
 const wholeOf = (row: PostRow): Post => ({
@@ -118,8 +120,47 @@ export const postsOf = (
   also: Statement.Fragment = sql``
 ): Effect.Effect<ReadonlyArray<Post>, SqlError.SqlError> => {
   const read = (wanted: ReadonlyArray<bigint>) =>
-    sql<PostRow>`${sql.literal(selectPosts)} WHERE p.id = ANY(${int8s(wanted)}) ${also}`
+    sql<PostRow>`${sql.literal(selectPosts)} WHERE ${isAmong(sql, "p.id", wanted)} ${also}`
   return Effect.map(Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read)), (rows) => rows.map(postOf))
+}
+
+export interface PagePost extends Post {
+  /** Everybody who has reposted it, if those are one to `repostersMax`. */
+  readonly reposters?: ReadonlyArray<AccountId>
+}
+
+const repostersMax = 128
+
+const selectForPage = `SELECT ${postColumns}, CASE WHEN c.reposts + c.private_reposts BETWEEN 1 AND ${repostersMax}
+  THEN ARRAY(SELECT account FROM reposts WHERE post_id = p.id ORDER BY wrapper DESC LIMIT ${
+    repostersMax + 1
+  }) END AS reposters`
+
+/** Also returns the posts that these repost, unless they are remote or much older. */
+export const forPage = (
+  sql: SqlClient.SqlClient,
+  ids: ReadonlyArray<PostId>
+): Effect.Effect<ReadonlyArray<PagePost>, SqlError.SqlError> => {
+  const read = (wanted: ReadonlyArray<bigint>) => {
+    const [lowest, highest] = rangeOf(wanted)
+    return sql<PostRow & { readonly reposters: ReadonlyArray<AccountId> | null }>`
+      WITH asked AS MATERIALIZED (SELECT * FROM posts WHERE ${isAmong(sql, "id", wanted)} AND deleted_at IS NULL)
+      ${sql.literal(selectForPage)} FROM (
+        SELECT * FROM asked
+        UNION ALL
+        SELECT * FROM posts WHERE id BETWEEN ${
+          Snowflake.floorAt(Snowflake.millisOf(lowest) - recentMillis)
+        } AND ${highest}
+          AND deleted_at IS NULL AND id = ANY(ARRAY(
+            SELECT repost_of FROM asked WHERE repost_of <> ALL(${int8s(wanted)}) AND NOT is_remote(repost_of)))
+      ) p ${sql.literal(withCounters)}`
+  }
+  return Effect.map(Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read)), (rows) => rows.map((row) => {
+    const { reposters } = row
+    return reposters === null || reposters.length > repostersMax
+      ? postOf(row)
+      : Object.assign(postOf(row), { reposters })
+  }))
 }
 
 /**

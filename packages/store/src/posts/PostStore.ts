@@ -11,6 +11,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import { editAnywhere } from "../archive/EditArchived.ts"
 import { history } from "../archive/History.ts"
+import { hasRow } from "../db/Lookups.ts"
 import { newestFirst, pageBy } from "../db/Paging.ts"
 import { int8s, operation, operations, type Sql } from "../db/Statement.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
@@ -20,7 +21,7 @@ import type { StoreError } from "../StoreError.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
 import { publish, publishTogether } from "./PostPublish.ts"
-import { postsOf } from "./PostRows.ts"
+import { forPage, type PagePost, postsOf } from "./PostRows.ts"
 import {
   type EditChange,
   type InteractingAccount,
@@ -32,6 +33,7 @@ import {
   type ViewerStateRow
 } from "./PostTypes.ts"
 import * as RecentInteractions from "./RecentInteractions.ts"
+import { isAmong, postWith } from "./RecentPosts.ts"
 import * as ReplyBranches from "./ReplyBranches.ts"
 import type { ShownTo } from "./ShownTo.ts"
 import { onlyVisible } from "./ShownToSql.ts"
@@ -65,10 +67,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         EXISTS (SELECT FROM likes l WHERE l.account = i.viewer AND l.post_id = i."postId" OFFSET 0) AS liked,
         EXISTS (SELECT FROM reposts r WHERE r.account = i.viewer AND r.post_id = i."postId" OFFSET 0) AS reposted,
         EXISTS (SELECT FROM bookmarks b WHERE b.account = i.viewer AND b.post_id = i."postId" OFFSET 0) AS bookmarked,
-        EXISTS (
-          SELECT FROM conversation_mutes q JOIN posts p ON q.thread = coalesce(p.conversation, p.id)
-          WHERE q.account = i.viewer AND p.id = i."postId"
-        ) AS muted
+        CASE WHEN ${sql.literal(hasRow("conversation_mutes", "account = i.viewer"))} THEN EXISTS (
+          SELECT FROM ${sql.literal(postWith('i."postId"', "coalesce(conversation, id) AS thread"))} p
+          JOIN conversation_mutes q ON q.account = i.viewer AND q.thread = p.thread
+        ) ELSE false END AS muted
       FROM unnest(${int8s(pairs.map((pair) => pair.viewer))}, ${int8s(pairs.map((pair) => pair.postId))})
         AS i (viewer, "postId")
     ) m WHERE liked OR reposted OR bookmarked OR muted`,
@@ -83,13 +85,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     Effect.map(
       sql<{ id: PostId }>`
         WITH RECURSIVE above AS (
-          SELECT reply_to AS id, 1 AS depth FROM posts WHERE id = ${id}
+          SELECT id, reply_to, 0 AS depth FROM posts WHERE id = ${id}
           UNION ALL
-          SELECT p.reply_to, depth + 1 FROM above JOIN posts p ON p.id = above.id
+          SELECT p.id, p.reply_to, depth + 1
+          FROM above CROSS JOIN LATERAL ${sql.literal(postWith("above.reply_to", "id, reply_to, deleted_at"))} p
           WHERE p.deleted_at IS NULL AND depth < ${Math.min(limit, conversationDepthMax)}
         )
-        SELECT above.id FROM above JOIN posts p ON p.id = above.id
-        WHERE p.deleted_at IS NULL ORDER BY depth DESC`,
+        SELECT id FROM above WHERE depth > 0 ORDER BY depth DESC`,
       idsOf
     )
 
@@ -150,8 +152,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       publish: (rows: ReadonlyArray<PublishRow>) => publish(sql, rows),
       /** Like `publish`, but the posts share one outbox row. Finish it when all of them are delivered. */
       publishTogether: (rows: ReadonlyArray<PublishRow>) => publishTogether(sql, rows),
-      /** Returns posts with their counters, in any order. Leaves out deleted and unknown ones. At most 1,000. */
-      byIds: (ids: ReadonlyArray<PostId>) => postsOf(sql, ids, sql`AND p.deleted_at IS NULL`),
+      /**
+       * Returns posts with their counters, in any order. Leaves out deleted and unknown ones. At most 1,000. For a page,
+       * it adds what that would read next.
+       */
+      byIds: (ids: ReadonlyArray<PostId>, purpose?: "page"): Sql<ReadonlyArray<PagePost>> =>
+        purpose === "page" ? forPage(sql, ids) : postsOf(sql, ids, sql`AND p.deleted_at IS NULL`),
       /** The local number of a post's group. */
       groupNo: (group: AccountId): Sql<number | undefined> =>
         Effect.map(sql<{ no: number }>`SELECT no FROM authors WHERE account = ${group}`, ([row]) => row?.no),
@@ -173,7 +179,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       /** Returns the ids of deleted posts among `ids`. With it, callers can tell deleted posts from unknown ones. */
       deletedAmong: (ids: ReadonlyArray<PostId>): Sql<ReadonlyArray<PostId>> =>
         Effect.map(
-          sql<{ id: PostId }>`SELECT id FROM posts WHERE id = ANY(${int8s(ids)}) AND deleted_at IS NOT NULL`,
+          sql<{ id: PostId }>`SELECT id FROM posts WHERE ${isAmong(sql, "id", ids)} AND deleted_at IS NOT NULL`,
           idsOf
         ),
       /**

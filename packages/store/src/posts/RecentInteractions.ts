@@ -15,12 +15,17 @@ const emojiOf = (limit: number): string => `(
     SELECT post_id, emoji FROM likes WHERE account = i.viewer AND emoji IS NOT NULL ORDER BY post_id DESC LIMIT ${limit}
   ) newest)`
 
+/** Posts for each kind of action. Even people who like much have as many only in days, and most pages are newer. */
+export const postsMax = 256
+
+/** The columns of a `RecentInteractionsRow` for `i.viewer`. */
+export const columns = (limit: number): string => `i.viewer, ${postsIn("likes", limit)} AS liked,
+  ${postsIn("reposts", limit)} AS reposted, ${postsIn("bookmarks", limit)} AS bookmarked,
+  ${postsIn("poll_votes", limit, "")} AS voted, ${emojiOf(limit)} AS emoji`
+
 export const read = (
   sql: SqlClient.SqlClient,
   viewers: ReadonlyArray<AccountId>,
   limit: number
 ): Effect.Effect<ReadonlyArray<RecentInteractionsRow>, SqlError.SqlError> => sql<RecentInteractionsRow>`
-    SELECT i.viewer, ${sql.literal(postsIn("likes", limit))} AS liked,
-      ${sql.literal(postsIn("reposts", limit))} AS reposted, ${sql.literal(postsIn("bookmarks", limit))} AS bookmarked,
-      ${sql.literal(postsIn("poll_votes", limit, ""))} AS voted, ${sql.literal(emojiOf(limit))} AS emoji
-    FROM unnest(${int8s(viewers)}) AS i (viewer)`
+    SELECT ${sql.literal(columns(limit))} FROM unnest(${int8s(viewers)}) AS i (viewer)`

@@ -16,14 +16,19 @@ export const postWith = (id: string, columns: string): string => `(
   SELECT ${columns} FROM posts WHERE id = ${id} AND id >= ${recentFloor}
   UNION ALL SELECT ${columns} FROM post_by_id(${id}) WHERE ${id} < ${recentFloor} LIMIT 1)`
 
-/** Condition: `column` is one of the ids. A list alone excludes no partition. */
-export const isAmong = (sql: SqlClient.SqlClient, column: string, ids: ReadonlyArray<bigint>): Statement.Fragment => {
+export const rangeOf = (ids: ReadonlyArray<bigint>): readonly [lowest: bigint, highest: bigint] => {
   let [lowest = 0n] = ids
   let highest = lowest
   for (const id of ids) {
     if (id < lowest) lowest = id
     else if (id > highest) highest = id
   }
+  return [lowest, highest]
+}
+
+/** Condition: `column` is one of the ids. A list alone excludes no partition. */
+export const isAmong = (sql: SqlClient.SqlClient, column: string, ids: ReadonlyArray<bigint>): Statement.Fragment => {
+  const [lowest, highest] = rangeOf(ids)
   const name = sql.literal(column)
   return sql`${name} = ANY(${int8s(ids)}) AND ${name} BETWEEN ${lowest} AND ${highest}`
 }

@@ -4,26 +4,43 @@ import { type Branches, type BranchQuery, readMax, type Reply } from "@rookery/d
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "../db/Statement.ts"
+import * as EarlyReplies from "./EarlyReplies.ts"
+
+type Row = Reply & { readonly branch: PostId }
 
 /**
  * Reads one branch after the other, each level by level, and one row more than `size`. Postgres stops both loops at the
- * limit. An outer `ORDER BY` would make it read the whole thread.
+ * limit. An outer `ORDER BY` would make it read the whole thread. A row of nulls says that `floor` may be too high.
  */
-const rowsOf = (sql: SqlClient.SqlClient, post: PostId, { author, from, size }: BranchQuery) => sql<
-  Reply & { readonly branch: PostId }
->`
-    SELECT top.id AS branch, one.id, one.parent, one.author = ${author} AS "isByAuthor" FROM (
-      SELECT id, reply_to, author FROM posts WHERE reply_to = ${post} AND id >= ${from} ORDER BY id LIMIT ${size + 1}
+const rowsFrom = (
+  sql: SqlClient.SqlClient,
+  floor: bigint,
+  post: PostId,
+  { author, from, size }: BranchQuery
+) => sql<Row>`
+    SELECT NULL::bigint AS branch, NULL::bigint AS id, NULL::bigint AS parent, NULL::boolean AS "isByAuthor"
+    FROM (SELECT ${floor}::bigint AS floor) given WHERE floor > 0 AND ${sql.literal(EarlyReplies.mayCross("floor"))}
+    UNION ALL
+    SELECT top.id, one.id, one.parent, one.author = ${author} FROM (
+      SELECT id, reply_to, author FROM posts WHERE reply_to = ${post} AND id >= ${from > floor ? from : floor}
+      ORDER BY id LIMIT ${size + 1}
     ) top CROSS JOIN LATERAL (
       WITH RECURSIVE below (id, parent, author) AS (
         SELECT top.id, top.reply_to, top.author
         UNION ALL
         SELECT p.* FROM below CROSS JOIN LATERAL (
-          SELECT id, reply_to, author FROM posts WHERE reply_to = below.id ORDER BY id LIMIT ${size}
+          SELECT id, reply_to, author FROM posts WHERE reply_to = below.id AND id >= ${floor} ORDER BY id LIMIT ${size}
         ) p
       )
       SELECT * FROM below
     ) one LIMIT ${size + 1}`
+
+const rowsOf = (sql: SqlClient.SqlClient, post: PostId, query: BranchQuery): Sql<ReadonlyArray<Row>> =>
+  Effect.filterOrElse(
+    rowsFrom(sql, EarlyReplies.floorOf(post), post, query),
+    ([first]) => first?.id !== null,
+    () => rowsFrom(sql, 0n, post, query)
+  )
 
 /** The author's own thread is looked for among this many replies to each of its posts. */
 const siblingsMax = 100_000

@@ -4,6 +4,7 @@ import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { notificationKind } from "../notifications/NotificationWrites.ts"
+import { isAmong } from "../posts/RecentPosts.ts"
 import { mayStartThread } from "./ReplySql.ts"
 
 /** The groups that have locked threads, by the ids of the first posts. */
@@ -25,7 +26,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     firstPosts: (ids: ReadonlyArray<PostId>): Sql<ReadonlyMap<PostId, PostId>> =>
       Effect.map(
         sql<{ id: PostId; first: PostId }>`
-          SELECT id, coalesce(conversation, id) AS first FROM posts WHERE id = ANY(${int8s(ids)})`,
+          SELECT id, coalesce(conversation, id) AS first FROM posts WHERE ${isAmong(sql, "id", ids)}`,
         (rows) => new Map(rows.map(({ first, id }) => [id, first]))
       ),
     /** Those of the posts that have a reply somewhere below them that is not deleted. */

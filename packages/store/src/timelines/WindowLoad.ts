@@ -3,14 +3,17 @@
  * followees only once.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, type Stored } from "../db/Statement.ts"
-import { deliveredBy } from "../groups/GroupSql.ts"
+import { recentMillis } from "../posts/RecentPosts.ts"
 import { isMuteActive } from "../relations/RelationRules.ts"
 import { heavyRead } from "../replicas/Routing.ts"
 import * as NewestPosts from "./NewestPosts.ts"
 import { blockersMax, type WindowRows } from "./TimelineTypes.ts"
+import * as WindowEntries from "./WindowEntries.ts"
 import { type PackedWindow, windowOf } from "./WindowRows.ts"
 
 /**
@@ -18,7 +21,7 @@ import { type PackedWindow, windowOf } from "./WindowRows.ts"
  * them once for all readers.
  */
 const followed = `
-  SELECT string_agg(int4send(followee_no), '') AS nos, count(*) AS count,
+  SELECT string_agg(int4send(followee_no), '') AS nos, array_agg(followee) AS ids, count(*) AS count,
     array_agg(followee) FILTER (WHERE followee IN (SELECT account FROM authors WHERE mode <> 0)) AS pulled
   FROM follows WHERE follower = i.reader AND active`
 
@@ -35,65 +38,22 @@ const hidden = `
     ) reasons GROUP BY no
   ) h`
 
-/**
- * Posts of `f.author` that belong in the window. Posts of suspended authors are included, since each read checks the
- * author again. So when a suspension ends, the posts are back in windows that stayed in memory.
- */
-const entitled = (sql: SqlClient.SqlClient, rest: Statement.Fragment) =>
-  deliveredBy(sql, { source: "f.author", reader: "i.reader", rest })
-
-/**
- * The newest `entriesMax` + 1 entries of `i.reader`. It first takes a sample: a few posts of each author. The window
- * cannot reach further back than the newest entries of the sample do. It then reads more posts only of authors whose
- * whole sample is among these.
- */
-const entries = (sql: SqlClient.SqlClient, entriesMax: number, perAuthorMax: number) => sql`
-    WITH sample AS MATERIALIZED (
-      SELECT e.* FROM (
-        SELECT followee AS author FROM follows
-        WHERE follower = i.reader AND active AND (hidden.list IS NULL OR followee_no NOT IN (SELECT unnest(hidden.list)))
-        UNION ALL SELECT i.reader
-      ) f CROSS JOIN LATERAL (
-        ${
-          entitled(sql, sql`AND p.id >= i.since AND p.id <= (SELECT id FROM newest) ORDER BY p.id DESC LIMIT size.each`)
-        }
-      ) e ORDER BY e.id DESC LIMIT ${entriesMax + 1}
-    ), found AS MATERIALIZED (
-      SELECT * FROM sample
-      UNION ALL
-      SELECT e.* FROM (SELECT author, min(id) AS oldest FROM sample GROUP BY author HAVING count(*) = size.each) f CROSS JOIN LATERAL (
-        ${
-          entitled(
-            sql,
-            sql`AND p.id < f.oldest
-          AND p.id >= (SELECT CASE WHEN count(*) > ${entriesMax} THEN min(id) ELSE i.since END FROM sample)
-        ORDER BY p.id DESC LIMIT ${perAuthorMax} - size.each`
-          )
-        }
-      ) e ORDER BY id DESC LIMIT ${entriesMax + 1}
-    )
-    SELECT (SELECT string_agg(int8send(id) || int4send(author_no), '' ORDER BY id DESC) FROM found) AS entries,
-      (SELECT max(oldest) FROM (SELECT min(id) AS oldest FROM found GROUP BY author HAVING count(*) = ${perAuthorMax}) cut) AS floor`
-
 type Readers = ReadonlyArray<{ readonly reader: AccountId; readonly since: bigint }>
 
-/**
- * Reads the readers' rows. `found` joins their entries. The bound `newest` lets Postgres skip the empty partitions of
- * the future.
- */
+/** Reads the readers' rows. `found` joins their entries. */
 const select = (
   sql: SqlClient.SqlClient,
   readers: Readers,
   found: Statement.Fragment
-) => sql<PackedWindow & { readonly since: bigint }>`
-    WITH newest AS MATERIALIZED (SELECT max(id) AS id FROM posts), i AS MATERIALIZED (
+) => sql<PackedWindow & { readonly since: bigint; readonly mayLackOlder?: boolean }>`
+    WITH i AS MATERIALIZED (
       SELECT reader, least(since, (SELECT min(lowest) FROM late_posts WHERE since > 0 AND until >= since)) AS since
       FROM unnest(${int8s(readers.map((row) => row.reader))}, ${
         int8s(readers.map((row) => row.since))
       }) AS asked (reader, since)
     )
     SELECT i.reader, i.since, a.no AS "readerNo", r.follow_version AS "followVersion", followed.nos AS followees,
-      hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.entries, found.floor,
+      hidden.nos AS hidden, hidden.millis AS "hiddenMillis", found.*,
       (SELECT json_agg(json_build_array(account::text, no, mode, epoch)) FROM authors WHERE account = ANY(followed.pulled)) AS modes,
       (SELECT array_agg(tag) FROM followed_tags WHERE account = i.reader) AS tags
     FROM i JOIN accounts a ON a.id = i.reader JOIN readers r ON r.account = i.reader
@@ -101,19 +61,30 @@ const select = (
     CROSS JOIN LATERAL (${sql.literal(hidden)}) hidden
     ${found}`
 
-const byLookups = (sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) =>
-  Effect.map(
-    select(
-      sql,
-      readers,
-      sql`
-      CROSS JOIN LATERAL (SELECT least(${perAuthorMax}::bigint, 1 + ${
-        Math.ceil(1.5 * entriesMax)
-      }::bigint / (followed.count + 1)) AS each) size
-      CROSS JOIN LATERAL (${entries(sql, entriesMax, perAuthorMax)}) found`
-    ),
-    (rows) => rows.map((row) => windowOf(row, entriesMax))
-  )
+/** Reads of one window. The last one covers all time. */
+const readsMax = 3
+
+/**
+ * Each partition costs a lookup for every followee who posts rarely. So this reads the recent weeks first, and for
+ * windows that are not full then as far back as their entries so far suggest.
+ */
+const byLookups = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, readers: Readers, entriesMax: number, perAuthorMax: number) {
+    const windows: Array<WindowRows> = []
+    for (let left = readers, millis = recentMillis, read = 1; left.length > 0; read++) {
+      const start = Date.now() - millis
+      const from = read < readsMax && start > Snowflake.epochMillis ? Snowflake.floorAt(start) : 0n
+      const rows = yield* select(sql, left, WindowEntries.join(sql, { entriesMax, perAuthorMax, from }))
+      const short = rows.filter(({ mayLackOlder }) => mayLackOlder)
+      for (const row of rows) if (!row.mayLackOlder) windows.push(windowOf(row, entriesMax))
+      millis *= Math.ceil(
+        1.5 * entriesMax / Math.min(...short.map(({ entries }) => entries ? EntryBytes.countOf(entries) : 0))
+      )
+      left = short
+    }
+    return windows
+  }
+)
 
 /**
  * Maximum rows that a scan reads for each reader who still needs it. That is little beside their lookups, in case the

@@ -11,10 +11,11 @@ import { float8s, int4s, int8s, operations, type Sql, type Stored, texts } from 
 import { isFeed } from "../feeds/FeedSql.ts"
 import { accountsPerDay, tagUsages, withOthers } from "../hashtags/TagUsage.ts"
 import { refreshLinks, usedLinks } from "../links/LinkTrendStore.ts"
-import { isKeptOutOfTrends, isLimited } from "../moderation/sanctions/Restrictions.ts"
+import { isKeptOutOfTrends } from "../moderation/sanctions/Restrictions.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import * as Share from "../posts/Share.ts"
 import { hasReplicas, heavyRead, preferReplica } from "../replicas/Routing.ts"
+import { isCountedUse, sanctionedAmong } from "./Exclusions.ts"
 import type { TrendRules } from "./TrendCandidates.ts"
 import * as TrendCandidates from "./TrendCandidates.ts"
 import { mayTrend } from "./TrendReviewStore.ts"
@@ -51,8 +52,11 @@ const postWindow = 12
  */
 const usesMax = 100_000
 const countsMax = 100_000
-/** Maximum number of tags that get a score. Posts have twice as many candidates. */
+/** Maximum number of tags and of posts that get a score. */
 const candidatesMax = 100
+const postCandidatesMax = 200
+/** With more posts than these candidates, communities get their trends only this often: that looks up every post. */
+const communitiesMillis = 600_000
 /** Maximum number of candidates for the trends of one community, and of all communities together. */
 const communityPostsMax = 20
 const allCandidatesMax = 1_000
@@ -89,10 +93,7 @@ const usedTags = (
     ORDER BY post_id DESC LIMIT ${usesMax}
   ), used AS MATERIALIZED (
     SELECT r.tag, r.author, ((max(r.post_id) >> 22) + ${BigInt(Snowflake.epochMillis)})::float8 AS at
-    FROM recent r JOIN posts p ON p.id = r.post_id JOIN authors w ON w.account = r.author
-    WHERE p.deleted_at IS NULL AND NOT p.sensitive AND NOT w.disabled AND NOT ${
-      sql.literal(isKeptOutOfTrends("r.author"))
-    }
+    FROM recent r WHERE ${sql.literal(isCountedUse)}
     GROUP BY r.tag, r.author
   )
   SELECT tag AS key, count(*)::int AS accounts, sum(power(2::float8, (at - ${now}::float8) / ${halfLifeMillis}::float8)) AS weight
@@ -124,41 +125,44 @@ const withCommunity = `LEFT JOIN LATERAL (
 
 /**
  * Returns candidates with the number of accounts that liked or reposted them. Only public posts that reply to nobody
- * else, by discoverable authors.
+ * else, by discoverable authors. It looks up posts in the order of their counters, until it has `eligibleMax`.
  */
 const postsWithInteractions = (
   sql: SqlClient.SqlClient,
   now: number,
   { accountsMin, halfLifeMillis }: TrendRules,
-  share: Share.Share
+  share: Share.Share,
+  eligibleMax: number
 ) => sql<PostRow>`
   WITH recent AS MATERIALIZED (
     SELECT post_id, likes, reposts FROM post_counts
     WHERE post_id >= ${Snowflake.floorAt(now - postWindow * halfLifeMillis)} AND post_id < ${Snowflake.floorAt(now + 1)}
       AND ${sql.literal(Share.isIn(share, "post_id"))}
     ORDER BY post_id DESC LIMIT ${countsMax}
-  ), eligible AS (
-    SELECT p.id, p.author, r.likes, r.reposts, s.run, s.community,
-      row_number() OVER (ORDER BY ln(r.likes + r.reposts) * 2 + ln(2::float8) * (p.id >> 22)::float8 / ${halfLifeMillis}::float8 DESC) AS rank
-    FROM recent r JOIN posts p ON p.id = r.post_id JOIN accounts a ON a.id = p.author
-    ${sql.literal(withCommunity)}
-    WHERE r.likes + r.reposts >= ${accountsMin}
-      AND p.deleted_at IS NULL AND ${sql.literal(isPublic("p"))} AND NOT p.sensitive AND p.spoiler = ''
-        AND p.repost_of IS NULL
-      AND (p.reply_to IS NULL OR p.reply_to_author = p.author) AND a.disabled_at IS NULL AND a.discoverable
-      AND NOT ${sql.literal(isKeptOutOfTrends("a.id"))}
+  ), ranked AS MATERIALIZED (
+    SELECT *, row_number() OVER (ORDER BY ln(likes + reposts) * 2 + ln(2::float8) * (post_id >> 22)::float8 / ${halfLifeMillis}::float8 DESC) AS rank
+    FROM recent WHERE likes + reposts >= ${accountsMin} ORDER BY rank
+  ), eligible AS MATERIALIZED (
+    SELECT one.*, r.likes, r.reposts, r.rank FROM ranked r CROSS JOIN LATERAL (
+      SELECT p.id, p.author, s.run, s.community FROM posts p JOIN accounts a ON a.id = p.author ${
+        sql.literal(withCommunity)
+      }
+      WHERE p.id = r.post_id AND p.deleted_at IS NULL AND ${
+        sql.literal(isPublic("p"))
+      } AND NOT p.sensitive AND p.spoiler = ''
+        AND p.repost_of IS NULL AND (p.reply_to IS NULL OR p.reply_to_author = p.author)
+        AND a.disabled_at IS NULL AND a.discoverable AND NOT ${sql.literal(isKeptOutOfTrends("a.id"))} LIMIT 1
+    ) one LIMIT ${eligibleMax}
   ), candidate AS MATERIALIZED (
     SELECT * FROM (SELECT *, row_number() OVER (PARTITION BY community ORDER BY rank) AS rank_in_community FROM eligible) e
-    WHERE rank <= ${
-      candidatesMax * 2
-    } OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
+    WHERE rank <= ${postCandidatesMax} OR rank_in_community <= ${communityPostsMax} ORDER BY rank LIMIT ${allCandidatesMax}
   )
   SELECT c.id, c.author, c.run, c.community, CASE WHEN c.likes + c.reposts > ${interactionsMax} THEN greatest(c.likes, c.reposts) ELSE (
-    SELECT count(DISTINCT m.account)::int FROM (
-      SELECT account FROM likes WHERE post_id = c.id UNION ALL SELECT account FROM reposts WHERE post_id = c.id
-      UNION ALL ${sql.literal(Share.remoteLikers(share, "c.id"))}
-    ) m JOIN authors w ON w.account = m.account WHERE m.account <> c.author AND NOT w.disabled
-      AND NOT ${sql.literal(isLimited("m.account"))}
+    SELECT cardinality(people) - (SELECT count(*)::int FROM (${sql.literal(sanctionedAmong("people", "limited"))}) s)
+    FROM (SELECT ARRAY(
+      SELECT account FROM likes WHERE post_id = c.id UNION SELECT account FROM reposts WHERE post_id = c.id
+      UNION ${sql.literal(Share.remoteLikers(share, "c.id"))} EXCEPT SELECT c.author
+    ) AS people OFFSET 0) m
   ) END AS accounts
   FROM candidate c`
 
@@ -173,24 +177,28 @@ const withCommunities = (
       ${int4s(posts.map((one) => one.accounts))}) AS p (id, author, accounts)
     JOIN accounts a ON a.id = p.author ${sql.literal(withCommunity)}`
 
-const scoredPosts = (
-  sql: SqlClient.SqlClient,
-  now: number,
-  rules: TrendRules,
-  { candidates }: TrendCandidates.Elsewhere
-) =>
-  Effect.zipWith(
-    postsWithInteractions(sql, now, rules, "unasked"),
-    withCommunities(sql, candidates.flatMap(({ posts }) => posts)),
-    (local, others) => {
-      const enough = [...local, ...others].filter((row) => row.accounts >= rules.accountsMin)
-      return enough.map((row): ScoredPost =>
-        Object.assign(row, {
-          score: Trends.postScore(row.accounts, now - Snowflake.millisOf(row.id), rules.halfLifeMillis)
-        })
-      )
-    }
+/** Whether there are communities, and their trends are from an earlier period or run. */
+const areCommunitiesDue = (sql: SqlClient.SqlClient, now: number): Sql<boolean> =>
+  Effect.map(
+    sql`SELECT FROM trend_progress, graph_runs WHERE published_at IS NOT NULL
+      AND computed_at < greatest(published_at, to_timestamp(${(now - now % communitiesMillis) / 1_000}::float8))`,
+    (rows) => rows.length > 0
   )
+
+/** `coversCommunities` is false if posts that only trend in their community may be missing. */
+const scoredPosts = Effect.fnUntraced(
+  function*(sql: SqlClient.SqlClient, now: number, rules: TrendRules, { candidates }: TrendCandidates.Elsewhere) {
+    const eligibleMax = (yield* areCommunitiesDue(sql, now)) ? countsMax : postCandidatesMax
+    const local = yield* postsWithInteractions(sql, now, rules, "unasked", eligibleMax)
+    const others = yield* withCommunities(sql, candidates.flatMap(({ posts }) => posts))
+    const scored = [...local, ...others].filter((row) => row.accounts >= rules.accountsMin).map((row): ScoredPost =>
+      Object.assign(row, {
+        score: Trends.postScore(row.accounts, now - Snowflake.millisOf(row.id), rules.halfLifeMillis)
+      })
+    )
+    return { scored, coversCommunities: local.length < eligibleMax }
+  }
+)
 
 /** The trends of an account's community, best first. Also a part of other statements. */
 export const communityPosts = (sql: SqlClient.SqlClient, accountNo: number) => sql<{ id: PostId }>`
@@ -252,14 +260,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       if (hasReplicas(sql) || elsewhere !== TrendCandidates.nowhere) {
         yield* sql`SET LOCAL idle_in_transaction_session_timeout = 0`
       }
-      const posts = Trends.rank(
-        yield* preferReplica(sql, scoredPosts(sql, now, rules, elsewhere)),
-        ({ author }) => author,
-        postsPerAuthorMax,
-        allCandidatesMax
-      )
+      const { coversCommunities, scored } = yield* preferReplica(sql, scoredPosts(sql, now, rules, elsewhere))
+      const posts = Trends.rank(scored, ({ author }) => author, postsPerAuthorMax, allCandidatesMax)
       yield* save(sql, yield* scoredTags(sql, now, rules, elsewhere), posts.slice(0, trendsMax))
-      yield* saveCommunities(sql, posts)
+      if (coversCommunities) yield* saveCommunities(sql, posts)
       yield* refreshLinks(sql, now, rules, elsewhere)
       yield* sql`UPDATE trend_progress SET computed_at = to_timestamp(${
         now / 1_000
@@ -277,7 +281,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       Effect.all({
         tags: usedTags(sql, now, rules, "own", TrendCandidates.wide),
         links: usedLinks(sql, now, rules, "own", TrendCandidates.wide),
-        posts: postsWithInteractions(sql, now, rules, "own")
+        posts: postsWithInteractions(sql, now, rules, "own", allCandidatesMax)
       })
     )
 

@@ -97,7 +97,7 @@ const entityOf = ({ app, createdAt, device, tokenHash, usedAt, website }: Login,
   app: { name: app, website },
   device,
   created_at: new Date(createdAt).toISOString(),
-  last_used_on: dayOf(usedAt ?? createdAt),
+  last_used_on: dayOf(tokenHash === current ? Date.now() : usedAt ?? createdAt),
   current: tokenHash === current
 })
 

@@ -1,9 +1,10 @@
 /**
- * Loads tokens that are not in the cache. Their owners have not sent a request for a while, so their accounts and
- * relations are missing too. One query fills all three caches.
+ * Loads tokens that are not in the cache. Their owners have not sent a request for a while, so their accounts,
+ * relations, followees and interactions are missing too. One query fills all these caches.
  */
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { Effect } from "effect"
+import type * as Interactions from "../../read/Interactions.ts"
 import type * as RenderedAccounts from "../../read/RenderedAccounts.ts"
 import type * as ViewerContext from "../../read/ViewerContext.ts"
 
@@ -11,15 +12,24 @@ export const tokensOf =
   (
     oauth: Pick<OAuthStore["Service"], "callers">,
     accounts: RenderedAccounts.Fillable,
-    viewerContext: ViewerContext.Fillable
+    viewerContext: ViewerContext.Fillable,
+    interactions: Interactions.Fillable
   ): OAuthStore["Service"]["tokens"] =>
   (hashes) =>
-    accounts.fillAccountsDuring((offerAccounts) =>
-      viewerContext.fillDuring((offerRelations) =>
-        Effect.flatMap(oauth.callers(hashes), (callers) => {
-          // The counters of a remote account come from its datacenter.
-          offerAccounts(callers.accounts.filter(({ remote }) => !remote))
-          return Effect.as(offerRelations(callers.relations), callers.tokens)
-        })
-      )
+    oauth.callers(hashes).pipe(
+      // The counters of a remote account come from its datacenter.
+      (query) =>
+        accounts.fillAccountsDuring((offer) =>
+          peek(query, (found) => offer(found.accounts.filter(({ remote }) => !remote)))
+        ),
+      (query) => interactions.fillDuring((offer) => peek(query, (found) => found.interactions?.forEach(offer))),
+      (query) =>
+        viewerContext.fillFolloweesDuring((offer) =>
+          peek(query, (found) => found.followees?.forEach((ids, viewer) => offer(viewer, ids)))
+        ),
+      (query) => viewerContext.fillDuring((offer) => Effect.tap(query, (found) => offer(found.relations))),
+      Effect.map(({ tokens }) => tokens)
     )
+
+const peek = <A, E>(query: Effect.Effect<A, E>, use: (found: A) => void): Effect.Effect<A, E> =>
+  Effect.tap(query, (found) => Effect.sync(() => use(found)))

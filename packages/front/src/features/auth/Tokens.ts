@@ -41,19 +41,28 @@ export interface Tokens {
   readonly clear: () => void
 }
 
-type Store = Pick<OAuthStore["Service"], "markUsed" | "tokens">
+interface Store extends Pick<OAuthStore["Service"], "markUsed" | "tokens"> {
+  /** Returns before the commit (TokenUses.ts). */
+  readonly markUsedLater?: OAuthStore["Service"]["markUsed"]
+}
 
 /** Tokens in one query, and tokens that may wait. Many people who are not in the cache may connect at the same time. */
 const tokensAtOnce = 256
 const waitingMax = 16_384
 
+/** The first use of so young a token is the end of a login. Its owner counts as active when the request returns. */
+const loginMillis = 120_000
+
 /** Records the use of tokens that have not been used today, in UTC. A failure does not matter. */
 const markUsed = (oauth: Store, tokens: ReadonlyArray<TokenInUse>): Effect.Effect<void> => {
-  const before = new Date().setUTCHours(0, 0, 0, 0)
-  const hashes = tokens.flatMap(({ account, tokenHash, usedAt }) =>
-    account !== null && (usedAt ?? 0) < before ? [tokenHash] : []
+  const today = new Date().setUTCHours(0, 0, 0, 0)
+  const unmarked = tokens.filter(({ account, usedAt }) => account !== null && (usedAt ?? 0) < today)
+  if (unmarked.length === 0) return Effect.void
+  const hashes = unmarked.map(({ tokenHash }) => tokenHash)
+  const hasLogin = unmarked.some(({ createdAt }) => createdAt > Date.now() - loginMillis)
+  return Effect.ignore(
+    hasLogin || oauth.markUsedLater === undefined ? oauth.markUsed(hashes) : oauth.markUsedLater(hashes)
   )
-  return hashes.length === 0 ? Effect.void : Effect.ignore(oauth.markUsed(hashes))
 }
 
 /** Whether rate limits apply to an account. The settings can exempt accounts by lower-case username or by id. */
@@ -126,7 +135,7 @@ export const make = (
   isLimited: IsLimited = () => true,
   loadMissing: Store["tokens"] = oauth.tokens
 ): Effect.Effect<Tokens, never, Scope.Scope> => {
-  const missing = identities({ markUsed: oauth.markUsed, tokens: loadMissing }, isLimited)
+  const missing = identities({ ...oauth, markUsed: oauth.markUsed, tokens: loadMissing }, isLimited)
   return Effect.map(
     makeCached(identities(oauth, isLimited), entriesMax, millis, missing),
     ({ get, known, ...byHash }) => ({

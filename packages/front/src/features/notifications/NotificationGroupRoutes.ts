@@ -1,5 +1,6 @@
 /** Grouped notifications, as newer clients show them. */
 import type { FilterContext } from "@rookery/domain/internal/filters/Filters"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { groupable, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import type { NotificationGroup, NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import type { CursorQuery } from "@rookery/store/internal/relations/FollowStore"
@@ -12,7 +13,9 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, personal, type Route } from "../../http/Route.ts"
-import type * as AccountJson from "../accounts/AccountJson.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
+import type { RenderedAccount } from "../../read/RenderedAccounts.ts"
+import * as AccountJson from "../accounts/AccountJson.ts"
 import * as AccountSchemas from "../accounts/AccountSchemas.ts"
 import type { Account } from "../auth/Identity.ts"
 import { accountList, addressOf } from "../RouteSteps.ts"
@@ -128,23 +131,25 @@ const results = (
   Effect.gen(function*() {
     const full = new Set(shown.flatMap((group) => options.partial ? group.sample.slice(0, 1) : group.sample))
     const rest = new Set(shown.flatMap((group) => group.sample).filter((id) => !full.has(id)))
-    const fullList = yield* accountList(deps, [...full])
-    const restList = yield* accountList(deps, [...rest])
+    const people = yield* deps.hydration.accountsByIds([...full, ...rest])
+    const listed = (ids: Iterable<AccountId>) =>
+      [...ids].flatMap((id) => people.get(id) ?? []).filter(({ row }) => row.disabledAt === null)
+    const entityOf = ({ row }: RenderedAccount) => AccountJson.entity(row, deps.settings)
     const fieldsOf = yield* NotificationSubjects.load(deps.notificationSubjects, shown)
-    const senders = new Map(fullList.map((account) => [account.id, account]))
     const body = {
-      accounts: fullList,
-      ...(options.partial ? { partial_accounts: restList.map(partial) } : {}),
+      ...(options.partial ? { partial_accounts: listed(rest).map(entityOf).map(partial) } : {}),
       notification_groups: shown.flatMap((group) => {
         const fields = fieldsOf(group)
         if (fields === undefined) return []
-        const account = senders.get(String(group.sample[0]))
-        const fallback = account && options.fallbackOf?.(group.kind, () => ({ ...fields, type: group.kind, account }))
+        const [sender] = listed(group.sample.slice(0, 1))
+        const fallback = sender &&
+          options.fallbackOf?.(group.kind, () => ({ ...fields, type: group.kind, account: entityOf(sender) }))
         return [{ ...entity(group, options.withPage), ...fields, ...fallback }]
       })
     }
     const texts = [...statuses.values()].map((status) => status.toString("utf8"))
-    return `${JSON.stringify(body).slice(0, -1)},"statuses":[${texts.join(",")}]}`
+    const senders = JsonBytes.textOf(listed(full).map(({ json }) => json).join(","))
+    return `{"accounts":[${senders}],${JSON.stringify(body).slice(1, -1)},"statuses":[${texts.join(",")}]}`
   })
 
 const list = (deps: Needs) =>

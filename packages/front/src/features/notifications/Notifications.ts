@@ -36,14 +36,10 @@ export interface VisibleNotification {
   readonly fields?: object
 }
 
-const presented = ({ reader }: Pick<NotificationDeps, "reader">, viewer: Account, items: Iterable<Hydrated>) =>
+const presented = ({ reader }: Pick<NotificationDeps, "reader">, viewer: Account, items: ReadonlyArray<Hydrated>) =>
   Effect.map(
-    Effect.forEach(
-      items,
-      (item) => Effect.map(reader.presentOne(viewer, item), (json) => [item.rendered.id, json] as const),
-      { concurrency: "unbounded" } // they share one query for viewer states
-    ),
-    (entries): ReadonlyMap<bigint, Buffer> => new Map(entries)
+    items.length === 0 ? Effect.succeed([]) : reader.presentEach(viewer, items),
+    (texts): ReadonlyMap<bigint, Buffer> => new Map(items.map(({ rendered }, i) => [rendered.id, texts[i]!]))
   )
 
 /**
@@ -115,7 +111,7 @@ export const show = (
 ): Effect.Effect<ReadonlyArray<VisibleNotification>, StoreError> =>
   Effect.gen(function*() {
     const found = yield* listed(deps, viewer, rows, filterContext)
-    const posts = yield* presented(deps, viewer, new Set(found.flatMap(({ post }) => post ?? [])))
+    const posts = yield* presented(deps, viewer, [...new Set(found.flatMap(({ post }) => post ?? []))])
     return found.map(({ post, ...rest }) => ({ ...rest, status: post && posts.get(post.rendered.id) }))
   })
 

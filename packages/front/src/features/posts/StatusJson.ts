@@ -37,6 +37,8 @@ export interface RenderedPost {
   readonly visibility: Visibility
   readonly hasMedia?: boolean
   readonly repostOf: PostId | null
+  /** The ids of all who have reposted it, if they are known (RepeatedReposts.ts). */
+  readonly reposters?: BigInt64Array | undefined
   /** The author of the post replied to. */
   readonly replyToAuthor: AccountId | null
   /** Ids of the people whom the post mentions. */

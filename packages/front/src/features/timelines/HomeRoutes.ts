@@ -30,11 +30,13 @@ const home = (deps: Needs) =>
   personal("GET", "/api/v1/timelines/home", "read:statuses", (request, me) =>
     Effect.gen(function*() {
       const bounds = ActivityFilter.queryOf(yield* decodePage(request.fields))
+      const spare = ReadAhead.spareFor(bounds.limit)
       const page = yield* deps.reader.readPage(
         {
           viewer: me,
           context: "home",
-          skeleton: ReadAhead.of(HomeTimeline.idsOf(deps, me)),
+          skeleton: ReadAhead.of(HomeTimeline.idsOf(deps, me), spare),
+          spare,
           source: { _tag: "Home", reader: me.id }
         },
         bounds

@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
 import * as EarlyReplies from "../../posts/EarlyReplies.ts"
+import * as Exclusions from "../../trends/Exclusions.ts"
 import type { Sql } from "../Statement.ts"
 import { bytesOf, type Change, partsOf, smallBytesMax } from "./Change.ts"
 import * as IndexBuild from "./IndexBuild.ts"
@@ -17,8 +18,12 @@ const all: ReadonlyArray<Change> = [
     table: "posts",
     shape: `USING btree (author, id DESC) WHERE ((deleted_at IS NULL) AND ${reachesFollowersInCatalog})`
   }),
+  ...Exclusions.indexes.map(IndexBuild.of),
   TableFill.of(EarlyReplies.table)
 ]
+
+/** Between two steps, so that they never keep a server busy. */
+export const pauseMillis = 100
 
 export interface Pending extends Change {
   readonly share: number

@@ -1,0 +1,72 @@
+/** Holds the statements of a visit by somebody of whom the front has nothing in memory. One more needs a reason. */
+import { assert, it } from "@effect/vitest"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import { Effect } from "effect"
+import { SqlClient, Statement } from "effect/sql"
+import { eventually, withFronts } from "../fixtures/FrontFixture.ts"
+
+/** Finishing an outbox row is batched, and no request waits for it. */
+const isFollowUp = (text: string) => text.includes("DELETE FROM outbox")
+
+it.live("a cold visit sends few statements, and its reads write nothing", () => {
+  const sent: Array<string> = []
+  return withFronts(2, ([warm, cold]) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const [ann, bob, cat, dan, eve] = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], warm.signUp)
+      const act = ({ token }, path) => warm.ok("POST", `/api/v1/${path}`, { token })
+      yield* Effect.all([act(ann, `accounts/${bob.id}/follow`), act(ann, `accounts/${eve.id}/block`)])
+      const own = yield* Effect.forEach(["one", "two"], (text) => warm.post(ann, text))
+      for (const { id } of own) yield* act(dan, `statuses/${id}/favourite`)
+      const original = yield* warm.post(cat, "original")
+      for (let i = 0; i < 8; i++) yield* warm.post(bob, `post ${i}`)
+      yield* warm.post(bob, "hidden in home", { in_reply_to_id: original.id })
+      for (const one of [dan, bob]) yield* act(one, `statuses/${original.id}/reblog`)
+      yield* sql`UPDATE oauth_tokens SET used_at = now() - interval '9 days', created_at = now() - interval '9 days'`
+
+      const settled = eventually(sql`SELECT FROM outbox`, (rows) => rows.length === 0)
+      const costs = Effect.fnUntraced(function*(statements: number, method: string, path: string, json?: object) {
+        yield* settled
+        sent.length = 0
+        const body = yield* cold.ok(method, `/api/${path}`, { token: ann.token, json })
+        yield* settled
+        const texts = sent.filter((text) => text !== "SELECT FROM outbox" && !isFollowUp(text))
+        assert.isNotEmpty(texts)
+        assert.isAtMost(
+          texts.length,
+          statements,
+          `${path}:\n${texts.map((text) => text.trim().slice(0, 100)).join("\n")}\n`
+        )
+        if (method === "GET") {
+          assert.deepStrictEqual(texts.filter((text) => /\b(?:INSERT|UPDATE|DELETE)\b/.test(text)), [])
+        }
+        return body
+      })
+      const home = yield* costs(4, "GET", "v1/timelines/home?limit=5")
+      assert.deepStrictEqual([home.length, home[0].reblog.id], [5, original.id])
+      // One is for the name of the app, which all its users share.
+      assert.lengthOf((yield* costs(4, "GET", "v2/notifications")).statuses, 2)
+      yield* costs(1, "GET", `v1/statuses/${home[1].id}/context`)
+      yield* costs(1, "POST", `v1/statuses/${home[1].id}/favourite`)
+      yield* costs(1, "POST", "v1/statuses", { status: "back again" })
+      yield* eventually(
+        sql`SELECT FROM oauth_tokens WHERE account = ${BigInt(ann.id)} AND used_at > created_at`,
+        (rows) => rows.length > 0
+      )
+
+      // Dan's repost is now in home too, though not on the page.
+      yield* cold.ok("POST", `/api/v1/accounts/${dan.id}/follow`, { token: ann.token })
+      yield* settled
+      const [, second] = yield* cold.ok("GET", "/api/v1/timelines/home?limit=2", { token: ann.token })
+      assert.deepStrictEqual([second.account.id, second.reblog.id], [dan.id, original.id])
+    })).pipe(
+      Effect.provideService(
+        Statement.CurrentTransformer,
+        (statement) => Effect.as(Effect.sync(() => sent.push(statement.compile()[0])), statement)
+      ),
+      Effect.provideService(
+        Jobs.AroundRounds,
+        (_, round) => Effect.provideService(round, Statement.CurrentTransformer, undefined)
+      )
+    )
+})
