@@ -4,18 +4,25 @@
  */
 import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
 import * as Client from "@rookery/store/internal/db/Client"
+import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
 import { Effect, Redacted } from "effect"
 import { execFile } from "node:child_process"
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
+import { connect } from "../clients/Query.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import * as Embedded from "../Embedded.ts"
+import type { DataSet } from "./DataSets.ts"
 import * as Load from "./Load.ts"
+import * as Months from "./Months.ts"
 import * as People from "./People.ts"
 
 export interface DataPlan {
+  readonly set: DataSet
+  /** Empty partitions to add. */
+  readonly months: number
   readonly people: number
   readonly seed: number
   /** The checkout whose schema the data gets. Undefined for this one. */
@@ -27,6 +34,7 @@ export interface DataPlan {
 interface Loaded {
   readonly people: number
   readonly seed: number
+  readonly isOld?: boolean
   readonly at: number
   readonly migrations: string
 }
@@ -45,12 +53,20 @@ const read = (file: string): unknown => existsSync(file) ? JSON.parse(readFileSy
 const shell = (script: string, ...args: ReadonlyArray<string>) =>
   Effect.promise((signal) => promisify(execFile)("sh", ["-c", script, "sh", ...args], { signal }))
 
-const load = Effect.fnUntraced(function*(folder: string, people: People.People, { checkout, seed }: DataPlan) {
+const load = Effect.fnUntraced(function*(folder: string, people: People.People, { checkout, seed, set }: DataPlan) {
   rmSync(folder, { recursive: true, force: true })
   yield* Effect.scoped(Embedded.postgresFor(checkout, folder))
   const postgres = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres"), settings: Load.postgresSettings })
   const url = Redacted.make(postgres.socketUrl)
-  yield* Effect.provide(Load.load(people, seed), Client.operatorLayer({ url, applicationName: "rookery bench" }))
+  yield* Effect.provide(Load.load(people, set, seed), Client.operatorLayer({ url, applicationName: "rookery bench" }))
+}, Effect.scoped)
+
+/** Leaves no online change for the run. */
+const upgrade = Effect.fnUntraced(function*(folder: string, checkout: string | undefined, { months, set }: DataPlan) {
+  const { url } = yield* Embedded.postgresFor(checkout, folder)
+  const sql = yield* connect(url)
+  if (checkout === undefined) yield* sql.withTransaction(OnlineChanges.finishWhileLocked(sql, "all tables"))
+  if (!set.isOld) yield* sql.withTransaction(Months.add(sql, months, Date.now()))
 }, Effect.scoped)
 
 export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
@@ -59,7 +75,13 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
   mkdirSync(plan.folder, { recursive: true })
   if (!existsSync(description)) {
     yield* load(source, people, plan)
-    const made = { people: plan.people, seed: plan.seed, at: Date.now(), migrations: migrationsOf(plan.checkout) }
+    const made = {
+      people: plan.people,
+      seed: plan.seed,
+      isOld: plan.set.isOld,
+      at: Date.now(),
+      migrations: migrationsOf(plan.checkout)
+    }
     writeFileSync(description, JSON.stringify(made satisfies Loaded))
   }
   const loaded = read(description) as Loaded
@@ -68,24 +90,25 @@ export const prepare = Effect.fnUntraced(function*(plan: DataPlan) {
   if (loaded.people !== plan.people || loaded.seed !== plan.seed) {
     return yield* refuse(`has ${loaded.people} people and the seed ${loaded.seed}`)
   }
+  if ((loaded.isOld === true) !== plan.set.isOld) return yield* refuse("is of the other set")
   if (ageHours > ageHoursMax) return yield* refuse(`is older than ${ageHoursMax} hours`)
   if (!migrationsOf(plan.checkout).startsWith(loaded.migrations)) return yield* refuse("has a later schema")
 
   /**
    * Returns the data folder for the next run of a checkout, migrated and in the system's file cache, and the number of
-   * its earlier runs.
+   * its earlier runs. A `fresh` copy has no writes of those. An `unmigrated` one is fresh too.
    */
-  const copyFor = Effect.fnUntraced(function*(checkout: string | undefined) {
+  const copyFor = Effect.fnUntraced(function*(checkout: string | undefined, state?: "fresh" | "unmigrated") {
     const folder = join(plan.folder, checkout === undefined ? "own" : `other-${basename(checkout)}`)
     const migrations = migrationsOf(checkout)
     let copy = read(`${folder}.json`) as Copy | undefined
-    if (copy === undefined || !migrations.startsWith(copy.migrations)) {
+    if (copy === undefined || state !== undefined || !migrations.startsWith(copy.migrations)) {
       yield* say(`copying the database to ${folder}`)
       yield* shell(`rm -rf "$2.json" "$2" && cp -a "$1" "$2" && sync -f "$2"`, source, folder)
       copy = { migrations: loaded.migrations, runs: 0 }
     }
     writeFileSync(`${folder}.json`, JSON.stringify({ migrations, runs: copy.runs + 1 } satisfies Copy))
-    if (migrations !== copy.migrations) yield* Effect.scoped(Embedded.postgresFor(checkout, folder))
+    if (state !== "unmigrated") yield* upgrade(folder, checkout, plan)
     yield* shell(`find "$1/postgres/data/base" -type f -exec cat {} + > /dev/null`, folder)
     return { folder, earlierRuns: copy.runs }
   })

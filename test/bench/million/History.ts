@@ -1,4 +1,4 @@
-/** Four weeks of posts, replies, reposts and likes, with their counters and notifications. */
+/** Posts, replies, reposts and likes, with their counters and notifications. */
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Notification from "@rookery/domain/internal/notifications/Notification"
@@ -11,10 +11,9 @@ import type { SqlClient } from "effect/sql"
 import * as Words from "../archive/Words.ts"
 import { usernameOf } from "../cluster/LoadGraph.ts"
 import { neighbourOf, pictureOf } from "../feed/RealisticPosts.ts"
+import type { DataSet } from "./DataSets.ts"
 import type { People } from "./People.ts"
 
-export const postsPerPerson = 3
-const historyMillis = 28 * 86_400_000
 const shares = { text: 0.6, picture: 0.15, reply: 0.15, repost: 0.1 }
 /** On average, this share of an author's followers likes a post. */
 const likingShare = 0.005
@@ -128,9 +127,9 @@ const insertEvents = (sql: SqlClient.SqlClient, ids: BigInt64Array, posts: Reado
 
 /** Inserts the history up to `now`. Returns each person's number of posts, and the time of the last one or 0. */
 export const insert = Effect.fnUntraced(
-  function*(sql: SqlClient.SqlClient, community: Community, now: number, random: Seeded) {
+  function*(sql: SqlClient.SqlClient, community: Community, set: DataSet, now: number, random: Seeded) {
     const { ids } = community
-    const count = ids.length * postsPerPerson
+    const [count, historyMillis] = [ids.length * set.postsPerPerson, set.historyDays * 86_400_000]
     const next = postsOf(community, random)
     const [statuses, lastAt] = [new Uint32Array(ids.length), new Float64Array(ids.length)]
     for (let from = 0; from < count; from += postsTogether) {

@@ -16,7 +16,9 @@ import { say } from "../cluster/BenchCluster.ts"
 import { insertTokens, shardOf, usernameOf } from "../cluster/LoadGraph.ts"
 import { reversed } from "../feed/RealisticPosts.ts"
 import { tokenOf } from "../load/Tokens.ts"
+import type { DataSet } from "./DataSets.ts"
 import * as History from "./History.ts"
+import * as OldServer from "./OldServer.ts"
 import * as People from "./People.ts"
 
 /** Settings of Postgres while it loads. */
@@ -39,8 +41,6 @@ export const postgresSettings = {
 export const indexedShare = 0.03
 
 const dayMillis = 86_400_000
-/** People signed up and followed each other in this time before the load, so their notifications have expired. */
-const signUpDays = { from: 400, to: 100 }
 const peopleTogether = 10_000
 
 /** Rows of a table that the transaction has truncated need no WAL. */
@@ -149,7 +149,8 @@ const catchUp = Effect.fnUntraced(function*(sql: Sql, posts: number) {
   yield* sql`SELECT 1 FROM keyword_restart()`
 })
 
-export const load = Effect.fnUntraced(function*(people: People.People, seed: number) {
+export const load = Effect.fnUntraced(function*(people: People.People, set: DataSet, seed: number) {
+  const { postsPerPerson, signUpDays } = set
   const sql = yield* SqlClient.SqlClient
   const [now, random] = [Date.now(), Seeded.make(seed + 1)]
   const step = Math.floor((signUpDays.from - signUpDays.to) * dayMillis / people.count)
@@ -160,6 +161,7 @@ export const load = Effect.fnUntraced(function*(people: People.People, seed: num
   const follows = People.graphOf(people, random)
   const community = { people, ids, follows, followers: reversed(follows) }
 
+  if (set.isOld) yield* OldServer.beforeRows(sql, now)
   const indexes = yield* dropIndexes(sql, [...truncated, "accounts", "oauth_tokens", "engagements"])
   yield* sql.withTransaction(Effect.gen(function*() {
     yield* sql.unsafe(`TRUNCATE ${truncated.join(", ")}`)
@@ -169,17 +171,19 @@ export const load = Effect.fnUntraced(function*(people: People.People, seed: num
     yield* say(`loading ${follows.followees.length} follows`)
     yield* insertFollows(sql, community, new Date(now - signUpDays.to * dayMillis))
     yield* sql`SELECT setval(pg_get_serial_sequence('follows', 'id'), ${follows.followees.length}::int)`
-    yield* say(`loading ${people.count * History.postsPerPerson} posts`)
-    yield* insertActors(sql, community, yield* History.insert(sql, community, now, random))
+    yield* say(`loading ${people.count * postsPerPerson} posts`)
+    yield* insertActors(sql, community, yield* History.insert(sql, community, set, now, random))
     yield* insertLogs(sql, now)
   }))
+  if (set.isOld) yield* OldServer.beforeVacuum(sql, now)
   // Before the indexes, so that it need not read them.
   yield* say("vacuuming")
   yield* sql.unsafe("VACUUM (FREEZE)")
+  if (set.isOld) yield* OldServer.afterVacuum(sql, now)
   yield* say(`making ${indexes.length} indexes`)
   yield* Effect.forEach(indexes, (index) => sql.unsafe(index), { concurrency: 3, discard: true })
   yield* sql.unsafe("ANALYZE")
   yield* say("indexing the newest posts for search")
-  yield* catchUp(sql, people.count * History.postsPerPerson)
+  yield* catchUp(sql, people.count * postsPerPerson)
   yield* sql.unsafe("VACUUM (ANALYZE) post_search, tags")
 })

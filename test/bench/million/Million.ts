@@ -5,14 +5,19 @@ import { basename, resolve } from "node:path"
 import { say } from "../cluster/BenchCluster.ts"
 import { type Bench, type BenchOptions, partsOf, rates, whole } from "../harness/Bench.ts"
 import { requirePeakMemory } from "../harness/PeakMemory.ts"
+import type { Table } from "../harness/Table.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { otherCheckout } from "../neighbours/Server.ts"
+import * as Answers from "./Answers.ts"
+import * as Costs from "./Costs.ts"
 import * as Data from "./Data.ts"
+import { dataSets } from "./DataSets.ts"
 import { millionReport } from "./Report.ts"
 import * as Run from "./Run.ts"
+import * as Upgrade from "./Upgrade.ts"
 
-const allParts = ["visits", "nightly"] as const
-const full = { people: 1_000_000, rates: [250, 500, 750, 1_000, 1_250, 1_500], warm: 20, rounds: 1 }
+const allParts = ["visits", "bare", "costs", "nightly", "answers", "upgrade"] as const
+const full = { rates: [250, 500, 750, 1_000, 1_250, 1_500], warm: 20, rounds: 1 }
 /** With fewer, the graph has no room for 20 follows each. */
 const peopleMin = 1_000
 
@@ -21,24 +26,46 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
   const parts = partsOf(options, allParts)
   const load = { rates: rates(options, "rates", full.rates), warmSeconds: whole(options, "warm", full.warm) }
   const rounds = Math.max(1, whole(options, "rounds", full.rounds))
-  const people = Math.max(peopleMin, Math.round(full.people * options.scale))
+  const set = dataSets[options.more.get("set") ?? "young"]
+  if (set === undefined) throw new RangeError(`--set must be ${Object.keys(dataSets).join(" or ")}`)
+  if (
+    other === undefined && options.more.has("parts") && parts.some((part) => part === "answers" || part === "upgrade")
+  ) {
+    throw new RangeError("the parts answers and upgrade need --checkout")
+  }
+  const people = Math.max(peopleMin, Math.round(set.people * options.scale))
   yield* requirePeakMemory
   yield* Effect.promise(() => mkdir(options.out, { recursive: true }))
   const folder = resolve(options.more.get("keep") ?? (yield* temporaryFolder))
-  const data = yield* Data.prepare({ people, seed: options.seed, checkout: other, folder })
+  const data = yield* Data.prepare({
+    set,
+    months: whole(options, "months", 0),
+    people,
+    seed: options.seed,
+    checkout: other,
+    folder
+  })
   const all = [undefined, ...other === undefined ? [] : [other]].map((checkout) => {
-    const runs: Run.Runs = { name: basename(checkout ?? "this checkout"), visits: [], nightly: [] }
+    const runs: Run.Runs = { name: basename(checkout ?? "this checkout"), visits: [], costs: [], nightly: [] }
     return { plan: { ...load, checkout }, runs }
   })
+  const comparisons: Array<Table> = []
+  if (other !== undefined && parts.includes("upgrade")) {
+    comparisons.push(yield* Upgrade.measure(data, all[1]!.plan, options))
+  }
+  if (other !== undefined && parts.includes("answers")) comparisons.push(yield* Answers.compare(data, other, options))
+  const bare: Run.Runs = { name: "bare server", visits: [], costs: [], nightly: [] }
   for (let round = 0; round < rounds; round++) {
     // The checkouts alternate in running first, so slow changes of the machine affect both.
     for (const { plan, runs } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${runs.name}`)
       if (parts.includes("visits")) runs.visits.push(yield* Run.visits(data, plan, options))
+      if (parts.includes("costs")) runs.costs.push(yield* Costs.measure(data, plan.checkout, options))
       if (parts.includes("nightly")) runs.nightly.push(yield* Run.nightly(data, plan, options))
     }
+    if (parts.includes("bare")) bare.visits.push(yield* Run.visits(data, { ...all[0]!.plan, isBare: true }, options))
   }
-  return millionReport(people, data.ageHours, all.map(({ runs }) => runs))
+  return millionReport(people, data.ageHours, [...all.map(({ runs }) => runs), bare], comparisons)
 })
 
 export const million: Bench = {
@@ -46,7 +73,9 @@ export const million: Bench = {
   about: "one process with a million people, open loop: visits at rising rates, memory, the start, the nightly job",
   options: {
     checkout: "folder of an earlier checkout, whose server is measured too, in alternating runs",
-    parts: `parts to run, separated by commas: ${allParts.join(", ")} (all)`,
+    parts: `parts to run, separated by commas: ${allParts.join(", ")} (all; the last two only with --checkout)`,
+    set: "young, or old: 100,000 people with two years of posts, profiles, blocks, groups and private posts (young)",
+    months: "empty partitions to add to the young set (0)",
     rounds: `runs of each checkout (${full.rounds})`,
     rates: `requests a second; a run ends when two in a row are too high (${full.rates.join(",")})`,
     warm: `seconds of warming up at the first rate (${full.warm})`,

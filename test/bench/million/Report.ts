@@ -1,6 +1,7 @@
 /** Tables and goals of `million`. */
 import type { Goal, Report } from "../harness/Bench.ts"
 import { format, type Table } from "../harness/Table.ts"
+import * as Costs from "./Costs.ts"
 import { indexedShare } from "./Load.ts"
 import { p99MillisMax, type Runs, type Step, totalOf } from "./Run.ts"
 import { kinds } from "./Visits.ts"
@@ -96,13 +97,14 @@ export interface MillionData {
   readonly checkouts: ReadonlyArray<Runs>
 }
 
-/** `checkouts` begins with this one. */
+/** `checkouts` begins with this one, and ends with the bare server. */
 export const millionReport = (
   people: number,
   ageHours: number,
-  checkouts: ReadonlyArray<Runs>
+  checkouts: ReadonlyArray<Runs>,
+  comparisons: ReadonlyArray<Table> = []
 ): Report<MillionData> => ({
-  tables: tablesOf(checkouts).filter(({ rows }) => rows.length > 0),
+  tables: [...tablesOf(checkouts), Costs.tableOf(checkouts), ...comparisons].filter(({ rows }) => rows.length > 0),
   charts: [],
   goals: goalsOf(checkouts[0]!.visits),
   data: { people, ageHours, indexedShare, checkouts }

@@ -1,12 +1,12 @@
 /** The parts of `million`. Each starts a server. */
 import { Effect } from "effect"
-import { operationsAt } from "../clients/Phases.ts"
 import { query } from "../clients/Query.ts"
 import { say } from "../cluster/BenchCluster.ts"
 import * as Metrics from "../cluster/Metrics.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
 import { microsOf } from "../harness/ProcessCpu.ts"
 import { format } from "../harness/Table.ts"
+import type { Costs } from "./Costs.ts"
 import type { Data } from "./Data.ts"
 import * as Server from "./Server.ts"
 import * as Visits from "./Visits.ts"
@@ -21,6 +21,8 @@ export interface RunPlan {
   readonly checkout: string | undefined
   readonly rates: ReadonlyArray<number>
   readonly warmSeconds: number
+  /** Measures the bare server on the data of the checkout. */
+  readonly isBare?: boolean
 }
 
 export interface Megabytes {
@@ -41,12 +43,12 @@ export interface Step extends Visits.Visits {
 }
 
 const step = Effect.fnUntraced(function*(server: Server.Server, plan: Visits.VisitPlan) {
-  const [operationsBefore, cpuBefore] = [yield* operationsAt(server.opsPort), yield* server.cpu]
+  const [operationsBefore, cpuBefore] = [yield* server.operations, yield* server.cpu]
   const visits = yield* server.profiled(`visits-${plan.rate}`, Visits.run(plan))
   const { count, p50, p99 } = visits.latency
   const micros = microsOf(cpuBefore, yield* server.cpu, count)
   const operations = Array.from(
-    yield* operationsAt(server.opsPort),
+    yield* server.operations,
     ([name, now]) => [name, (now - (operationsBefore.get(name) ?? 0)) / count] as const
   )
   yield* say(`${plan.rate} requests/s: ${format(p50)} ms, p99 ${format(p99)} ms`)
@@ -61,7 +63,9 @@ const step = Effect.fnUntraced(function*(server: Server.Server, plan: Visits.Vis
 
 export const visits = Effect.fnUntraced(function*(data: Data, plan: RunPlan, options: BenchOptions) {
   const { earlierRuns, folder } = yield* data.copyFor(plan.checkout)
-  const server = yield* Server.start(folder, plan.checkout, options)
+  const server: Server.Server = yield* plan.isBare === true
+    ? Server.startBare(folder)
+    : Server.start(folder, plan.checkout, options)
   yield* say(`the first home timeline after ${format(server.startSeconds)} s`)
   // Other people come in each run, since a person's first visit of the day writes more than later ones.
   const planOf = (place: number, rate: number, seconds: number): Visits.VisitPlan => {
@@ -110,5 +114,6 @@ export const nightly = Effect.fnUntraced(function*(data: Data, { checkout }: Run
 export interface Runs {
   readonly name: string
   readonly visits: Array<Effect.Success<ReturnType<typeof visits>>>
+  readonly costs: Array<Costs>
   readonly nightly: Array<Effect.Success<ReturnType<typeof nightly>>>
 }

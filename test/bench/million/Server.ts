@@ -1,17 +1,21 @@
 /** Starts the one-process program on a data folder, so that it runs its own Postgres with the product's settings. */
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
+import * as EmbeddedPostgres from "@rookery/cluster/internal/servers/EmbeddedPostgres"
 import { readPassword, USER } from "@rookery/cluster/internal/servers/PostgresFolder"
 import { Effect } from "effect"
 import { readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
+import { operationsAt } from "../clients/Phases.ts"
 import { query } from "../clients/Query.ts"
 import * as Metrics from "../cluster/Metrics.ts"
 import type { BenchOptions } from "../harness/Bench.ts"
+import * as ChildServer from "../harness/ChildServer.ts"
 import { processCpu } from "../harness/ProcessCpu.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import { tokenOf } from "../load/Tokens.ts"
 import * as Probing from "../memory/Probing.ts"
 import { launch } from "../neighbours/Server.ts"
+import { indexes } from "./bare/Routes.ts"
 
 /** Reads a file of a process. Empty if the process has ended. */
 const readProc = (pid: number | string, name: string): string => {
@@ -27,6 +31,15 @@ const megabytesOf = (pid: number | string): number => {
   const line = readProc(pid, "smaps_rollup").split("\n").find((one) => one.startsWith("Pss:"))
   return Number.parseInt(line?.slice(4) ?? "0") * 1_024 / 1e6
 }
+
+const usageOf = (pid: number, postgresPid: number) => ({
+  cpu: processCpu([{ name: "server", pid, isWithoutChildren: true }, { name: "postgres", pid: postgresPid }]),
+  megabytes: () => {
+    const backends = readProc(postgresPid, `task/${postgresPid}/children`).split(" ").filter((one) => one !== "")
+    const postgres = backends.reduce((sum, one) => sum + megabytesOf(one), megabytesOf(postgresPid))
+    return { server: megabytesOf(pid), postgres }
+  }
+})
 
 export interface Statement {
   readonly calls: number
@@ -44,14 +57,15 @@ export const start = Effect.fnUntraced(function*(
   folder: string,
   checkout: string | undefined,
   options: BenchOptions,
-  settings: Readonly<Record<string, string>> = {}
+  settings: Readonly<Record<string, string>> = {},
+  countsStatements = options.isProfiled
 ) {
   const [port, opsPort, probeFolder] = [yield* findFreePort, yield* findFreePort, yield* temporaryFolder]
   const data = join(folder, "postgres/data")
   rmSync(join(folder, "snapshots.bin"), { force: true })
   writeFileSync(
     join(data, "postgresql.auto.conf"),
-    options.isProfiled ? "shared_preload_libraries = pg_stat_statements\npg_stat_statements.track_planning = on\n" : ""
+    countsStatements ? "shared_preload_libraries = pg_stat_statements\npg_stat_statements.track_planning = on\n" : ""
   )
   const begun = performance.now()
   const { pid } = yield* launch({ dataDir: folder, port }, options, {
@@ -60,6 +74,8 @@ export const start = Effect.fnUntraced(function*(
     RATE_LIMIT_EXEMPT: "127.0.0.1",
     // Otherwise the server would make up for the last night at once.
     GRAPH_RUN_AT: "off",
+    // A real server has archived its old months long ago, and does not begin with all of them at once.
+    ARCHIVE_AFTER_DAYS: "0",
     // A checkout would build it during the start. A release has it built.
     WEB_APP: "false",
     ...settings,
@@ -78,7 +94,7 @@ export const start = Effect.fnUntraced(function*(
   const password = yield* Effect.promise(() => readPassword(join(folder, "postgres")))
   const urlOf = (database: string) => `postgres://${USER}:${password}@127.0.0.1:${postgresPort}/${database}`
   const statistics = <A extends object>(text: string) => query<A>(urlOf("template1"), text)
-  if (options.isProfiled) yield* statistics("CREATE EXTENSION IF NOT EXISTS pg_stat_statements")
+  if (countsStatements) yield* statistics("CREATE EXTENSION IF NOT EXISTS pg_stat_statements")
 
   /** Writes the statements since the last call, those that took longest first. */
   const writeStatements = Effect.fnUntraced(function*(name: string) {
@@ -88,15 +104,12 @@ export const start = Effect.fnUntraced(function*(
   })
   return {
     port,
-    opsPort,
+    operations: operationsAt(opsPort),
     startSeconds,
     postgresUrl: urlOf("postgres"),
-    cpu: processCpu([{ name: "server", pid, isWithoutChildren: true }, { name: "postgres", pid: Number(postgresPid) }]),
-    megabytes: () => {
-      const backends = readProc(postgresPid!, `task/${postgresPid}/children`).split(" ").filter((one) => one !== "")
-      const postgres = [postgresPid!, ...backends].reduce((sum, one) => sum + megabytesOf(one), 0)
-      return { server: megabytesOf(pid), postgres }
-    },
+    /** The database that has `pg_stat_statements`. */
+    statisticsUrl: urlOf("template1"),
+    ...usageOf(pid, Number(postgresPid)),
     /** With `--profile`, writes a CPU profile and the statements. */
     profiled: <A, E, R>(name: string, effect: Effect.Effect<A, E, R>): Effect.Effect<A, unknown, R> =>
       options.isProfiled
@@ -105,4 +118,33 @@ export const start = Effect.fnUntraced(function*(
   }
 })
 
-export type Server = Effect.Success<ReturnType<typeof start>>
+export type Server = Omit<Effect.Success<ReturnType<typeof start>>, "postgresUrl" | "statisticsUrl">
+
+/** Starts the bare server instead, with the same settings of Postgres. Its indexes last until the scope closes. */
+export const startBare = Effect.fnUntraced(function*(folder: string) {
+  const data = join(folder, "postgres/data")
+  writeFileSync(join(data, "postgresql.auto.conf"), "")
+  const { socketUrl } = yield* EmbeddedPostgres.start({ folder: join(folder, "postgres") })
+  for (const [name, definition] of Object.entries(indexes)) {
+    yield* Effect.acquireRelease(
+      query(socketUrl, `CREATE INDEX IF NOT EXISTS ${name} ON ${definition}`),
+      () => Effect.orDie(query(socketUrl, `DROP INDEX ${name}`))
+    )
+  }
+  yield* query(socketUrl, "CHECKPOINT")
+  const begun = performance.now()
+  const { pid, port } = yield* ChildServer.start(
+    "the bare server",
+    socketUrl,
+    {},
+    join(import.meta.dirname, "bare/main.ts")
+  )
+  const server: Server = {
+    port,
+    operations: Effect.succeed(new Map()),
+    startSeconds: (performance.now() - begun) / 1_000,
+    ...usageOf(pid, Number.parseInt(readFileSync(join(data, "postmaster.pid"), "utf8"))),
+    profiled: (_, effect) => effect
+  }
+  return server
+})

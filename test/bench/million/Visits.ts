@@ -12,7 +12,7 @@ import { tokenOf } from "../load/Tokens.ts"
 import type { People } from "./People.ts"
 
 export const kinds = ["home", "notifications", "thread", "like", "post"] as const
-type Kind = (typeof kinds)[number]
+export type Kind = (typeof kinds)[number]
 
 const postingShare = 0.1
 const replyShare = 0.2
@@ -34,7 +34,12 @@ interface Status {
   readonly reblog: Status | null
 }
 
-export const run = Effect.fnUntraced(function*({ people, port, rate, seconds, seed }: VisitPlan) {
+interface Visitors extends Pick<VisitPlan, "people" | "port" | "seed"> {
+  /** Runs after each request, and before the next one of its visit. */
+  readonly onAnswer?: (kind: Kind) => Promise<void>
+}
+
+const visitors = Effect.fnUntraced(function*({ onAnswer, people, port, seed }: Visitors) {
   const random = Seeded.make(seed)
   const connections = Array.from({ length: connectionsMax }, () => HttpConnection.open(port))
   yield* Effect.addFinalizer(() => Effect.sync(() => connections.forEach(({ close }) => close())))
@@ -42,7 +47,6 @@ export const run = Effect.fnUntraced(function*({ people, port, rate, seconds, se
   const byKind = Record.fromIterableWith(kinds, (kind) => [kind, Histogram.make()])
   /** Counts by kind and status. */
   const failures: Record<string, number> = {}
-  let open = 0
 
   /** The first request counts from the time at which the visit was due. */
   const visit = async (connection: HttpConnection.HttpConnection, dueAt: number): Promise<void> => {
@@ -57,7 +61,7 @@ export const run = Effect.fnUntraced(function*({ people, port, rate, seconds, se
           failures[failure] = (failures[failure] ?? 0) + 1
           resolve(undefined)
         })
-      })
+      }).finally(() => onAnswer?.(kind))
     const home = await send("home", "/api/v1/timelines/home?limit=20", undefined, dueAt)
     const posts = (JSON.parse(home?.toString() ?? "[]") as Array<Status>).map((status) => (status.reblog ?? status).id)
     await send("notifications", "/api/v2/notifications?limit=20")
@@ -70,6 +74,27 @@ export const run = Effect.fnUntraced(function*({ people, port, rate, seconds, se
     await send("post", "/api/v1/statuses", { status: Words.text(random), in_reply_to_id: parent })
   }
 
+  return { all, byKind, connections, failures, visit }
+})
+
+/** Makes `count` visits, each as soon as one of the `atOnce` others has ended. Returns the number of requests. */
+export const inTurn = Effect.fnUntraced(function*(plan: Visitors, count: number, atOnce: number) {
+  const { all, connections, failures, visit } = yield* visitors(plan)
+  let left = count
+  const oneAfterAnother = async (connection: HttpConnection.HttpConnection): Promise<void> => {
+    while (left-- > 0) await visit(connection, performance.now())
+  }
+  yield* Effect.promise(() => Promise.all(connections.slice(0, atOnce).map(oneAfterAnother)))
+  if (Object.keys(failures).length > 0) {
+    return yield* Effect.fail(new Error(`requests failed: ${JSON.stringify(failures)}`))
+  }
+  return all.count
+}, Effect.scoped)
+
+export const run = Effect.fnUntraced(function*(plan: VisitPlan) {
+  const { rate, seconds, seed } = plan
+  const { all, byKind, connections, failures, visit } = yield* visitors(plan)
+  let open = 0
   const { unsent } = yield* paced({
     rate: rate / requestsPerVisit,
     warmSeconds: 0,

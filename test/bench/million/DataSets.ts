@@ -1,0 +1,15 @@
+/** The data sets of `million`. Days count back from the load. */
+export interface DataSet {
+  readonly people: number
+  readonly postsPerPerson: number
+  readonly historyDays: number
+  /** People signed up and followed each other in this time, so those notifications have expired. */
+  readonly signUpDays: { readonly from: number; readonly to: number }
+  /** Adds what `OldServer.ts` has. */
+  readonly isOld: boolean
+}
+
+export const dataSets: Readonly<Record<string, DataSet>> = {
+  young: { people: 1_000_000, postsPerPerson: 3, historyDays: 28, signUpDays: { from: 400, to: 100 }, isOld: false },
+  old: { people: 100_000, postsPerPerson: 15, historyDays: 720, signUpDays: { from: 726, to: 721 }, isOld: true }
+}

@@ -1,0 +1,40 @@
+/** The process of the bare server: `node:http` and a pool with prepared statements. */
+import * as Client from "@rookery/store/internal/db/Client"
+import { Effect, Redacted } from "effect"
+import { SqlClient } from "effect/sql"
+import { hash } from "node:crypto"
+import { createServer, type IncomingMessage } from "node:http"
+import type { AddressInfo } from "node:net"
+import { text } from "node:stream/consumers"
+import * as ChildServer from "../../harness/ChildServer.ts"
+import type { Query } from "./Content.ts"
+import { routes } from "./Routes.ts"
+
+const answer = async (query: Query, request: IncomingMessage): Promise<string | undefined> => {
+  const words = request.url!.split("?")[0]!.split("/")
+  return routes[words.at(-1)!]!({
+    query,
+    tokenHash: hash("sha256", request.headers.authorization!.slice("Bearer ".length)),
+    id: words.length === 6 ? BigInt(words[4]!) : 0n,
+    body: request.method === "POST" ? await text(request) : ""
+  })
+}
+
+const listen = (sql: SqlClient.SqlClient, onListening: (port: number) => void): void => {
+  const query: Query = (statement, ...values) => Effect.runPromise(sql.unsafe(statement, values))
+  const server = createServer({ keepAliveTimeout: 65_000 }, (request, response) => {
+    void answer(query, request).catch(console.error).then((json) => {
+      const headers = { "content-type": "application/json", "content-length": json?.length ?? 0 }
+      response.writeHead(json === undefined ? 500 : 200, headers).end(json ?? "", "latin1")
+    })
+  })
+  server.listen(0, "127.0.0.1", () => onListening((server.address() as AddressInfo).port))
+}
+
+await ChildServer.serve((url: string, onListening) =>
+  void SqlClient.SqlClient.useSync((sql) => listen(sql, onListening)).pipe(
+    Effect.andThen(Effect.never),
+    Effect.provide(Client.layer({ url: Redacted.make(url), maxConnections: 10, applicationName: "bare server" })),
+    Effect.runPromise
+  )
+)
