@@ -16,6 +16,8 @@ it.live("a cold visit sends few statements, and its reads write nothing", () => 
       const [ann, bob, cat, dan, eve] = yield* Effect.forEach(["ann", "bob", "cat", "dan", "eve"], warm.signUp)
       const act = ({ token }, path) => warm.ok("POST", `/api/v1/${path}`, { token })
       yield* Effect.all([act(ann, `accounts/${bob.id}/follow`), act(ann, `accounts/${eve.id}/block`)])
+      // The front has served somebody else, so it knows the runner.
+      yield* cold.ok("POST", `/api/v1/statuses/${(yield* cold.post(eve, "hello")).id}/favourite`, { token: eve.token })
       const own = yield* Effect.forEach(["one", "two"], (text) => warm.post(ann, text))
       for (const { id } of own) yield* act(dan, `statuses/${id}/favourite`)
       const original = yield* warm.post(cat, "original")

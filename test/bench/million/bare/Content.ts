@@ -7,7 +7,8 @@ import { mediaOf } from "@rookery/store/internal/media/MediaRows"
 import { mentionsOf } from "@rookery/store/internal/posts/PostRows"
 
 // oxlint-disable-next-line typescript/no-explicit-any -- rows of any statement
-export type Query = (text: string, ...values: ReadonlyArray<unknown>) => Promise<ReadonlyArray<any>>
+export type Row = any
+export type Query = (text: string, ...values: ReadonlyArray<unknown>) => Promise<ReadonlyArray<Row>>
 
 const addresses = { publicUrl: "http://localhost" }
 const states = { favourited: "likes", reblogged: "reposts", bookmarked: "bookmarks" }
@@ -33,8 +34,6 @@ const statement = `
       `ARRAY(SELECT post_id FROM ${table} WHERE account = $1 AND post_id = ANY($2)) AS ${name}`
     ).join()
   }`
-
-type Row = Awaited<ReturnType<Query>>[number]
 
 const idOf = (text: string | null): bigint | null => text === null ? null : BigInt(text)
 

@@ -55,7 +55,7 @@ const notificationRange = `
     WHERE account = viewer AND id < $2 AND NOT dismissed AND NOT filtered ORDER BY id DESC LIMIT $3
   ) n`
 
-const keyOf = ({ at, id, kind, object }: { at: Date; id: bigint; kind: number; object: bigint }): string => {
+const keyOf = ({ at, id, kind, object }: Content.Row): string => {
   const type = Notification.kinds[kind]!
   return Notification.groupable.includes(type)
     ? `${type}-${object}-${Math.floor(at.getTime() / groupMillis)}`
@@ -63,7 +63,7 @@ const keyOf = ({ at, id, kind, object }: { at: Date; id: bigint; kind: number; o
 }
 
 const notifications: Route = async ({ query, tokenHash }) => {
-  let rows: Awaited<ReturnType<Content.Query>> = []
+  let rows: ReadonlyArray<Content.Row> = []
   let grouped = Map.groupBy(rows, keyOf)
   for (let wanted = 0; rows.length === wanted && grouped.size <= pageSize; grouped = Map.groupBy(rows, keyOf)) {
     wanted = 4 * wanted + 64
