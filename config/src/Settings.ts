@@ -191,6 +191,11 @@ const product = {
     fallback: 90,
     doc: "Days after which notifications are deleted, read or not"
   }),
+  deletedContentHours: integer("DELETED_CONTENT_HOURS", 1, 876_000, {
+    fallback: 23,
+    doc:
+      "Hours after which the text and the earlier versions of a deleted post are erased. Nobody can read them meanwhile"
+  }),
   archiveAfterDays: integer("ARCHIVE_AFTER_DAYS", 0, 36_500, {
     fallback: 180,
     doc: "Days after which a month's posts are archived. They stay readable, but take less space. 0 means never"

@@ -1,5 +1,6 @@
 /** Tests `rookery import` as a process that is killed. */
 import { assert, inject, it } from "@effect/vitest"
+import { removeAccount } from "@rookery/store/internal/accounts/AccountRemoval"
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import * as Client from "@rookery/store/internal/db/Client"
 import * as TestCluster from "@rookery/testkit/internal/TestCluster"
@@ -63,4 +64,47 @@ it.live("an import that is killed continues where it was, and writes each post o
           WINDOW given AS (ORDER BY (parts ->> 'externalId')::int)) p`
       assert.deepStrictEqual(found, [{ posts, chained: posts - 1, threads: 1, statuses: posts, indexed: posts }])
     }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "test" })))
+  }), 240_000)
+
+it.live("the erased posts of an account do not return when its id is used again", () =>
+  Effect.gen(function*() {
+    const env = { DATABASE_URL: yield* TestCluster.database(inject("postgresUrl")), DATA_DIR: yield* Program.folder }
+    const path = join(env.DATA_DIR, "data.jsonl")
+    const run = Effect.fnUntraced(function*(expected: number, ...args: ReadonlyArray<string>) {
+      const { code, output } = yield* Program.run("rookery", args, env)
+      assert.strictEqual(code, expected, output)
+      return output
+    })
+    const post = (id: string, author: number) => ({
+      type: "post",
+      id,
+      author,
+      text: id,
+      created_at: "2021-06-01T00:00:00Z"
+    })
+    const people = ["ann", "heir", "bob"].map((username, id) => ({ type: "person", id, username }))
+    const importing = (...all: ReadonlyArray<object>) =>
+      Effect.andThen(
+        Effect.promise(() => writeFile(path, all.map((line) => JSON.stringify(line)).join("\n"))),
+        run(0, "import", path, "--app", "recipes")
+      )
+    yield* Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      yield* (yield* AppStore.make).add("recipes", { by: null, reason: "" })
+      yield* importing(...people, post("soup:1", 0))
+      const [{ author, id }] = yield* sql`SELECT author, id FROM posts`
+      assert.include(yield* run(1, "erasure", "check", String(id)), "LEFT  Postgres, posts: not deleted")
+      yield* removeAccount(sql, author)
+      assert.include(yield* run(0, "erasure", "check", "@ann"), "kept  Postgres, posts: tombstone (1)")
+
+      // The app's id gets another account, as `POST /api/x/app/accounts` would give it.
+      yield* sql`
+        WITH heir AS (DELETE FROM app_accounts WHERE external_id = '1' RETURNING account)
+        UPDATE app_accounts SET external_id = '0', account = (TABLE heir) WHERE account IS NULL`
+      yield* importing(post("soup:1", 0), post(`rookery:${id}`, 0), post("bread", 0), post("soup:1", 2))
+      assert.deepStrictEqual(
+        yield* sql`SELECT username, text FROM posts JOIN accounts a ON a.id = author ORDER BY 1`.values,
+        [["bob", "soup:1"], ["heir", "bread"]]
+      )
+    }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(env.DATABASE_URL), applicationName: "test" })))
   }), 240_000)

@@ -2,6 +2,7 @@
 import { assert, describe, expect, inject, it } from "@effect/vitest"
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as SingleProcessFile from "@rookery/cluster/internal/local/SingleProcessFile"
+import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
 import * as TestDatabase from "@rookery/testkit/internal/TestDatabase"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -64,6 +65,19 @@ const dropTriggerOfHook = Effect.flatMap(
   (sql) => sql`DROP TRIGGER IF EXISTS webhook_posted ON posts`
 )
 
+/** The post that the release has deleted keeps its text for a week. The reads afterwards show that nothing else changed. */
+const eraseEarlier = Effect.gen(function*() {
+  const sql = yield* SqlClient.SqlClient
+  const step = Effect.andThen(PostErasure.queueEarlier(sql), PostErasure.step(sql, { deletedContentHours: 0 }))
+  const left = sql`SELECT FROM posts WHERE deleted_at IS NOT NULL AND text <> ''`
+  assert.isNotEmpty(yield* Effect.andThen(step, left))
+  yield* sql`UPDATE erasure_backlog SET begins_at = begins_at - interval '7 days'`
+  yield* Effect.repeat(Effect.andThen(step, sql`SELECT FROM erasure_backlog UNION ALL SELECT FROM post_erasures`), {
+    until: (rows) => rows.length === 0
+  })
+  assert.isEmpty(yield* left)
+})
+
 /** Starts today's server, and returns what it shows of the data, its schema, and the status of a new post. */
 const open = Effect.fnUntraced(function*(
   settings: Readonly<Record<string, string>> & { readonly DATA_DIR: string },
@@ -73,6 +87,8 @@ const open = Effect.fnUntraced(function*(
   const url = `http://127.0.0.1:${port}`
   const { one } = yield* startOne(settings.DATA_DIR, { ...settingsFor(port), ...settings })
   const embedded = yield* Effect.promise(() => SingleProcessFile.read(settings.DATA_DIR))
+  yield* one.says(/deleted before the upgrade will be erased/, 60_000)
+  yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(eraseEarlier)
   const shown = { ...yield* read(url, filled), ...yield* Features.read(url, probes) }
   const schema = yield* onDatabase(settings["DATABASE_URL"] ?? embedded!.postgresUrl)(
     Effect.andThen(dropTriggerOfHook, schemaText)

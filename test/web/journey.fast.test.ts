@@ -128,7 +128,9 @@ describe("two people, one at a desk and one with a phone", () => {
     assert.strictEqual(await postWith(theo.page, "A heron").count(), 0)
     await postWith(ines.page, "I saw it too").waitFor()
     await chooseForPost(theo.page, "I saw it too", "Delete")
+    const deletion = theo.page.waitForRequest((request) => request.method() === "DELETE")
     await button(theo.page, "Delete").click()
+    assert.deepStrictEqual((await deletion).postDataJSON(), { delete_media: true })
     await postWith(ines.page, "I saw it too").waitFor({ state: "detached" })
   })
 

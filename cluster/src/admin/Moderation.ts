@@ -11,7 +11,7 @@ import { AdminError } from "./AdminError.ts"
 const CALL_LIMIT = "15 seconds"
 const PAGE = 200
 
-const idOf = (text: string): Effect.Effect<bigint, AdminError> => {
+export const idOf = (text: string): Effect.Effect<bigint, AdminError> => {
   const id = Snowflake.parse(text)
   return id === undefined ? Effect.fail(new AdminError({ message: `"${text}" is not an id` })) : Effect.succeed(id)
 }

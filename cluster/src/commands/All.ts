@@ -9,6 +9,7 @@ const loaders = {
   "accounts": async () => (await import("./Accounts.ts")).command,
   "posts": async () => (await import("./Moderation.ts")).posts,
   "reports": async () => (await import("./Moderation.ts")).reports,
+  "erasure": async () => (await import("./erasure/Erasure.ts")).command,
   "apps": async () => (await import("./integrations/Apps.ts")).command,
   "blocks": async () => (await import("./Blocks.ts")).command,
   "webhooks": async () => (await import("./integrations/Webhooks.ts")).command,

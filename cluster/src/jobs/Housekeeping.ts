@@ -2,15 +2,33 @@
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { sweep } from "@rookery/store/internal/db/Sweep"
+import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
 import { Effect, Layer } from "effect"
-import type { SqlClient } from "effect/sql"
+import { SqlClient } from "effect/sql"
 
 const INTERVAL_MS = 300_000
 const FAILURE = "Housekeeping failed; trying again later"
 const LIMIT = "4 minutes"
 
-export const layer = ({ notificationDays }: Configuration): Layer.Layer<never, never, SqlClient.SqlClient> =>
-  Layer.effectDiscard(Jobs.start(
-    { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
-    Effect.timeout(sweep({ notificationDays }), LIMIT)
+const warnOfBacklog = Effect.gen(function*() {
+  const at = yield* PostErasure.backlogStart(yield* SqlClient.SqlClient)
+  if (at === undefined) return
+  yield* Effect.logWarning(
+    `From ${
+      at.toISOString().slice(0, 10)
+    } on, the content of posts that were deleted before the upgrade will be erased ` +
+      "for good. To keep it, make a backup or raise DELETED_CONTENT_HOURS"
+  )
+}).pipe(Effect.catch((error) => Effect.logWarning("the date of the first erasure could not be read", error)))
+
+export const layer = (
+  { deletedContentHours, notificationDays }: Configuration,
+  dropCopies?: PostErasure.Options["dropCopies"]
+): Layer.Layer<never, never, SqlClient.SqlClient> =>
+  Layer.effectDiscard(Effect.andThen(
+    warnOfBacklog,
+    Jobs.start(
+      { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
+      Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT)
+    )
   ))

@@ -22,8 +22,9 @@ import { isPartOfServer } from "./ServerDefaults.ts"
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
+    const replication = yield* others.replication
     const tables = Layer.mergeAll(
-      Housekeeping.layer(configuration),
+      Housekeeping.layer(configuration, replication.dropCopies),
       MediaHousekeeping.layer,
       SecretsJob.layer,
       Archive.layer(configuration),
@@ -34,7 +35,7 @@ export const program = Effect.gen(function*() {
       isPartOfServer ? AdminInvalidations.layerListener : Layer.empty
     )
     const actors = Layer.provide(
-      Entities.layer(Derive.entities(configuration), yield* others.replication, OverloadLevel.forRunner()),
+      Entities.layer(Derive.entities(configuration), replication, OverloadLevel.forRunner()),
       TracedActors.layer
     )
     yield* Layer.build(Layer.mergeAll(actors, tables))

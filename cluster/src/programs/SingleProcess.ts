@@ -109,7 +109,7 @@ export const serve = (
           Entities.layer(derive.entities(configuration), replication, OverloadLevel.forRunner()),
           TracedActors.layer
         ),
-        Housekeeping.layer(configuration),
+        Housekeeping.layer(configuration, replication.dropCopies),
         MediaHousekeeping.layer,
         SecretsJob.layer,
         Archive.layer(configuration),

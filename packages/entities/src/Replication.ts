@@ -5,6 +5,7 @@ import type { FolloweesElsewhere } from "@rookery/graph/internal/RemoteFollowees
 import type { FollowsElsewhere } from "@rookery/graph/internal/RemoteLists"
 import type { Announced } from "@rookery/store/internal/outbox/OutboxStore"
 import type { Vote, VoteResult } from "@rookery/store/internal/polls/PollStore"
+import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Layer, type Scope } from "effect"
 import type { Sharding } from "effect/cluster"
 import type { PublicTimelineDelivery } from "./timelines/PublicTimelineDelivery.ts"
@@ -42,6 +43,8 @@ export interface Replication {
   readonly followeesElsewhere?: FolloweesElsewhere
   /** Takes its place, and also knows followers and popular accounts. */
   readonly followsElsewhere?: FollowsElsewhere
+  /** Drops the cached content of remote posts. */
+  readonly dropCopies?: (ids: ReadonlyArray<PostId>) => Effect.Effect<void, StoreError>
   /** Runs until the scope closes. Returns the actors that belong to it. */
   readonly start: (
     runner: ReplicationRunner

@@ -64,7 +64,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "trends": "computes trends",
     "schema-changes": "builds indexes and fills tables after an upgrade",
     "archive": "compresses old months",
-    "housekeeping": "deletes expired rows",
+    "housekeeping": "deletes expired rows, and erases deleted posts",
     "media-housekeeping": "deletes unused media",
     "runners-needed": "computes the autoscaling metric"
   },

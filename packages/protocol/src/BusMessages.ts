@@ -18,6 +18,8 @@ export const PostChanged = Schema.Struct({
   _tag: Schema.tag("PostChanged"),
   postIds: Schema.Array(Schema.String),
   by: Schema.optionalKey(Schema.Array(Schema.String)),
+  /** Attachments that were deleted with the posts. */
+  mediaIds: Schema.optionalKey(Schema.Array(Schema.String)),
   likes: Schema.optionalKey(
     Schema.Struct({ since: Schema.Number, counts: Schema.Array(Schema.NullOr(Schema.Number)) })
   ),

@@ -29,6 +29,8 @@ const MAY_KNOW = [
   "cluster/src/commands/Datacenters.ts",
   "cluster/src/doctor/LinkChecks.ts",
   "cluster/src/doctor/MachineChecks.ts",
+  // Asks each datacenter, and names those that do not answer.
+  "cluster/src/admin/datacenters/ErasureReport.ts",
   // Runs several datacenters on one machine.
   "cluster/src/local/",
   "cluster/src/admin/Database.ts",

@@ -164,7 +164,7 @@ export const load = Effect.fnUntraced(function*(people: People.People, set: Data
   if (set.isOld) yield* OldServer.beforeRows(sql, now)
   const indexes = yield* dropIndexes(sql, [...truncated, "accounts", "oauth_tokens", "engagements"])
   yield* sql.withTransaction(Effect.gen(function*() {
-    yield* sql.unsafe(`TRUNCATE ${truncated.join(", ")}`)
+    yield* sql.unsafe(`TRUNCATE withheld_reactions, ${truncated.join(", ")}`)
     yield* say(`loading ${people.count} people`)
     yield* insertAccounts(sql, ids)
     yield* insertTokens(sql, ids, tokenOf)

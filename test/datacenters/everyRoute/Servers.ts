@@ -66,44 +66,50 @@ const oneServer = Effect.fnUntraced(function*(settings: FrontSettings) {
     Effect.flatMap((none) => serve(settings, none)),
     Effect.provideContext(services)
   )
-  return { cells: [cell], hasMessagesUnderWay: () => false }
+  return { cells: [cell], deployment: undefined, hasMessagesUnderWay: () => false }
 })
 
-const threeCells = Effect.fnUntraced(function*(settings: FrontSettings, run: (job: string) => Promise<void>) {
-  const { all } = yield* Deployment.make({
-    postgresUrl: inject("postgresUrl"),
-    seed: 1,
-    datacenters: 3,
-    site: "main",
-    settings: runner,
-    gossip: { rowMillis: 7 * 86_400_000 }
-  })
-  // The cells learn each other's feature level.
-  yield* Effect.promise(() => Background.started("replicated-tables", 6).then(() => run("replicated-tables")))
-  const fronts = all.map((): Array<string> => [])
-  const cells = yield* Effect.forEach(all, ({ number, running }) =>
-    Effect.gen(function*() {
-      const { replication } = running()!
-      yield* Layer.build(SearchAndTrends.layer(trends, TrendsElsewhere.refresh(replication)))
-      const cell: Cell = yield* serve(
-        settings,
-        yield* ForFronts.connect(settings, { ...replication, fronts, media: [] })
-      )
-      fronts[number]!.push(cell.url)
-      return cell
-    }).pipe(Effect.provideContext(running()!.context)))
-  const hasMessagesUnderWay = () =>
-    all.some((to) => all.some((from) => from !== to && to.running()!.replication.links.state(from.name).pending > 0))
-  return { cells, hasMessagesUnderWay }
-})
+type CellOptions = Pick<Deployment.Options, "copies">
+
+const threeCells = Effect.fnUntraced(
+  function*(settings: FrontSettings, run: (job: string) => Promise<void>, options: CellOptions) {
+    const deployment = yield* Deployment.make({
+      ...options,
+      postgresUrl: inject("postgresUrl"),
+      seed: 1,
+      datacenters: 3,
+      site: "main",
+      settings: runner,
+      gossip: { rowMillis: 7 * 86_400_000 }
+    })
+    const { all } = deployment
+    // The cells learn each other's feature level.
+    yield* Effect.promise(() => Background.started("replicated-tables", 6).then(() => run("replicated-tables")))
+    const fronts = all.map((): Array<string> => [])
+    const cells = yield* Effect.forEach(all, ({ number, running }) =>
+      Effect.gen(function*() {
+        const { replication } = running()!
+        yield* Layer.build(SearchAndTrends.layer(trends, TrendsElsewhere.refresh(replication)))
+        const cell: Cell = yield* serve(
+          settings,
+          yield* ForFronts.connect(settings, { ...replication, fronts, media: [] })
+        )
+        fronts[number]!.push(cell.url)
+        return cell
+      }).pipe(Effect.provideContext(running()!.context)))
+    const hasMessagesUnderWay = () =>
+      all.some((to) => all.some((from) => from !== to && to.running()!.replication.links.state(from.name).pending > 0))
+    return { cells, deployment, hasMessagesUnderWay }
+  }
+)
 
 /** They run until the scope closes. */
-export const start = Effect.fnUntraced(function*(count: 1 | 3) {
+export const start = Effect.fnUntraced(function*(count: 1 | 3, options: CellOptions = {}) {
   const settings = yield* frontSettings
   const skip = yield* Background.holdCacheClock
   const { aroundRounds, run } = Background.holdJobs()
-  const { cells, hasMessagesUnderWay } = yield* Effect.provideService(
-    count === 1 ? oneServer(settings) : threeCells(settings, run),
+  const { cells, deployment, hasMessagesUnderWay } = yield* Effect.provideService(
+    count === 1 ? oneServer(settings) : threeCells(settings, run, options),
     Jobs.AroundRounds,
     aroundRounds
   )
@@ -115,6 +121,7 @@ export const start = Effect.fnUntraced(function*(count: 1 | 3) {
     /** One server stands for each cell. */
     cell: (number: number): Cell => cells[number % count]!,
     inAll,
+    deployment,
     run: (job: Background.Periodic) => run(job),
     replicateDuring: <A>(request: Promise<A>) => Background.replicateDuring(run, request),
     settle: Background.makeSettle({ run, skip, query, hasMessagesUnderWay }),

@@ -38,6 +38,8 @@ export interface Options {
   readonly network?: (names: ReadonlyArray<string>) => Effect.Effect<Network.Network, unknown, Scope.Scope>
   /** Maximum number of cached remote posts in each datacenter. */
   readonly copiesMax?: number
+  /** The cache of remote posts. Default: one in memory. */
+  readonly copies?: (name: string) => Layer.Layer<RemotePostCache.RemotePostCache>
   readonly gossip?: Partial<GossipContext.GossipSettings>
 }
 
@@ -139,7 +141,7 @@ const contextOf = (plan: Plan, { linkFaults, name, sent }: Known) =>
     const { shardOf } = yield* ShardDirectory.make
     const stores = Layer.merge(
       GossipStore.layer({ datacenters, shardOf, tombstoneMillis }),
-      RemotePostCacheMemory.layer({
+      plan.options.copies?.(name) ?? RemotePostCacheMemory.layer({
         ...RemotePostCache.defaults,
         copiesMax: plan.options.copiesMax ?? RemotePostCache.defaults.copiesMax
       })

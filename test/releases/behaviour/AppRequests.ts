@@ -114,6 +114,27 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       await owner("delete", `DELETE ${path}`)
     }
   },
+  hiding: {
+    since: "0.5",
+    run: async ({ ada, bob, nobody, owner, word }) => {
+      const post = (by: typeof ada, more: object = {}) => by(undefined, "POST v1/statuses", { status: "Well", ...more })
+      const root = await post(ada)
+      const rude = await post(bob, { in_reply_to_id: root.id })
+      const below = await post(owner, { in_reply_to_id: rude.id })
+      await ada("hide", `PUT x/statuses/${rude.id}/hidden`)
+      await bob(undefined, `DELETE v1/statuses/${rude.id}`)
+      await nobody("deleted", `GET v1/statuses/${root.id}/context`)
+      await ada(undefined, `POST v1/accounts/${rude.account.id}/block`)
+      await bob("blocked", "POST v1/statuses", { status: "Again", in_reply_to_id: below.id })
+      await ada(undefined, `POST v1/accounts/${rude.account.id}/unblock`)
+      const { id } = await owner(undefined, "POST x/groups", { username: `${word}hedge`, visibility: "public" })
+      await ada(undefined, `POST x/groups/${id}/join`)
+      const closed = await post(ada, { group_id: id, reply_policy: "nobody" })
+      await owner("moderator", "POST v1/statuses", { status: "Mind the rules", in_reply_to_id: closed.id })
+      await owner(undefined, `DELETE x/groups/${id}`)
+      await owner("log", "GET x/admin/log?limit=1")
+    }
+  },
   "email preferences": {
     since: "0.4",
     run: async ({ ada }) => {

@@ -13,6 +13,14 @@ interface Intended {
 const intended: Readonly<Record<"requests" | "settings", ReadonlyArray<Intended>>> = {
   requests: [
     {
+      releases: ["0.5"],
+      where: /^hiding\/deleted\.body\.descendants$/,
+      why: "a hidden branch stays hidden when its first reply is deleted"
+    },
+    { releases: ["0.5"], where: /^hiding\/blocked\./, why: "a block holds for the whole thread" },
+    { releases: ["0.5"], where: /^hiding\/moderator\./, why: "a group's moderators reply under every policy" },
+    { releases: ["0.5"], where: /^hiding\/log\.body\./, why: "a deletion is no operator's suspension" },
+    {
       releases: ["0.1"],
       where: /\.(?:application|indexable)$/,
       why: "these were constants, and now tell the truth"

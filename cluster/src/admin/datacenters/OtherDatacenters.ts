@@ -20,7 +20,8 @@ import { AdminError } from "../AdminError.ts"
 import { importHere } from "../graph/ImportPeople.ts"
 import * as ImportReserved from "../graph/ImportReserved.ts"
 
-const link = Effect.flatMap(
+/** Undefined with one datacenter. The links stay open until the scope closes. */
+export const link = Effect.flatMap(
   load,
   (configuration) =>
     CellNats.startIfStopped(configuration).pipe(

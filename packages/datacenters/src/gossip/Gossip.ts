@@ -11,6 +11,7 @@ import { PostStore } from "@rookery/store/internal/posts/PostStore"
 import { Effect, Latch, Queue } from "effect"
 import type { ShardingConfig } from "effect/cluster"
 import * as DiscoveryAnswers from "../discovery/DiscoveryAnswers.ts"
+import * as RemainsElsewhere from "../erasure/RemainsElsewhere.ts"
 import { encodeWants, wantsMax } from "../messages/PostContentCodec.ts"
 import * as Moves from "../moves/Moves.ts"
 import * as ContentAnswers from "../posts/ContentAnswers.ts"
@@ -100,6 +101,7 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* RemoteFollowees.answer(context, yield* GraphStore)
     yield* RemoteFollows.serve(context, yield* GraphStore)
     yield* CopyAnswers.start(context)
+    yield* RemainsElsewhere.serve(context)
     yield* Moves.serve(context)
     yield* TableReplication.start(context)
     yield* Shipper.start(context, due)
@@ -133,6 +135,7 @@ export const make = (context: GossipContext) =>
         ownerOf: (id) => remoteOwnerOf(context, id),
         vote: (owner, votes) => Votes.send(context, owner, votes),
         fetchPost: (owner, id) => RemoteContents.current(context, owner, id),
+        dropCopies: (ids) => context.copies.drop(ids),
         followeesElsewhere: RemoteFollowees.make(context),
         followsElsewhere: RemoteFollows.make(context),
         start: (runner) => Effect.provideContext(start(runner, context, due), services)

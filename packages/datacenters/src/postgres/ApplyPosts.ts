@@ -266,6 +266,7 @@ const columnsOf = (changes: ReadonlyArray<ReplicatedTombstone>) =>
 export const insertTombstones = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedTombstone>) => {
   const [ids, authors, times] = columnsOf(changes)
   return sql`
+    WITH maybe_cached AS (INSERT INTO post_erasures (post_id) SELECT unnest(${ids}) ON CONFLICT DO NOTHING)
     INSERT INTO posts (id, author, author_no, visibility, version, content, deleted_at)
     SELECT i.id, i.author, coalesce(a.no, 0), ${stored.narrowest}::smallint, 0, 1, timestamptz 'epoch' + i.at * interval '1 millisecond'
     FROM unnest(${ids}, ${authors}, ${times}) AS i (id, author, at) LEFT JOIN authors a ON a.account = i.author ORDER BY i.id`

@@ -22,3 +22,6 @@ export const requestKeyOf = ({ app, parts }: Pick<PostDraft, "app" | "parts">): 
   const externalId = parts === undefined ? undefined : Parts.read(parts).externalId
   return externalId === undefined || app === undefined ? undefined : requestKey(app, externalId)
 }
+
+/** An export names a post without an id of the app by this and our id. */
+export const standInPrefix = "rookery:"

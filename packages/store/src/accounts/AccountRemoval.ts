@@ -1,12 +1,13 @@
 /** Deletes an account for good, in steps that stay far below the time limit of a transaction. */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
+import { standInPrefix } from "@rookery/domain/internal/posts/ExternalIds"
 import { Effect } from "effect"
 import type { SqlClient, SqlError, Statement } from "effect/sql"
-import { textLocations } from "../archive/Reader.ts"
-import { int8s, operation } from "../db/Statement.ts"
+import { int8s, operation, texts } from "../db/Statement.ts"
+import * as ErasedImports from "../erasure/ErasedImports.ts"
+import * as PostErasure from "../erasure/PostErasure.ts"
 import { taskKinds } from "../outbox/OutboxTask.ts"
 import { remove, removeReposts } from "../posts/PostChanges.ts"
-import { unprunedMatch } from "../posts/PostRows.ts"
 import { StoreError } from "../StoreError.ts"
 
 const rowsPerStep = 500
@@ -150,27 +151,30 @@ const media = (sql: SqlClient.SqlClient, id: AccountId) =>
  */
 const postTexts = (sql: SqlClient.SqlClient, id: AccountId): Step => {
   let after = 0n
-  return Effect.suspend(() =>
-    Effect.map(
-      sql<{ id: PostId }>`
-        WITH part AS MATERIALIZED (
-          SELECT id FROM posts WHERE author = ${id} AND deleted_at IS NOT NULL AND id > ${after} ORDER BY id LIMIT ${rowsPerStep}
-        ), unedited AS (
-          DELETE FROM post_edits e USING part WHERE e.post_id = part.id
-        ), gone AS (
-          UPDATE posts p SET text = '', spoiler = '', media = NULL, app = NULL, parts = NULL, content = ${textLocations.inRow} FROM part
-          WHERE ${sql.literal(unprunedMatch("p.id", "part.id"))}
-            AND (p.text <> '' OR p.spoiler <> '' OR p.media IS NOT NULL OR p.parts IS NOT NULL
-              OR p.content <> ${textLocations.inRow}) RETURNING p.id
-        ), loosened AS (
-          INSERT INTO past_loose (id) SELECT id FROM gone WHERE past_chunk_of(id) IS NOT NULL
-        )
-        SELECT id FROM part ORDER BY id`,
-      (rows) => {
-        after = rows.at(-1)?.id ?? after
-        return rows.length
-      }
-    )
+  return Effect.gen(function*() {
+    const rows = yield* sql<{ id: PostId }>`
+      SELECT id FROM posts WHERE author = ${id} AND deleted_at IS NOT NULL AND id > ${after} ORDER BY id LIMIT ${rowsPerStep}`
+    if (rows.length === 0) return 0
+    const ids = rows.map((row) => row.id)
+    yield* ErasedImports.remember(sql, id, sql`SELECT unnest(${texts(ids.map((post) => `${standInPrefix}${post}`))})`)
+    yield* PostErasure.erase(sql, ids)
+    yield* PostErasure.dequeue(sql, ids)
+    after = ids.at(-1)!
+    return ids.length
+  })
+}
+
+/** The keys of an app's own ids are `x:CLIENT:ID` (ExternalIds.ts). */
+const requestKeys = (sql: SqlClient.SqlClient, id: AccountId): Step => {
+  const externalIds = sql`SELECT substr(key, 4 + length(split_part(key, ':', 2))) FROM gone WHERE key LIKE 'x:%'`
+  return Effect.map(
+    sql`
+      WITH gone AS (
+        DELETE FROM write_keys WHERE ctid = ANY(ARRAY(SELECT ctid FROM write_keys WHERE account = ${id} LIMIT ${rowsPerStep}))
+        RETURNING key
+      ), remembered AS (${ErasedImports.remember(sql, id, externalIds)})
+      SELECT FROM gone`,
+    (rows) => rows.length
   )
 }
 
@@ -208,7 +212,6 @@ const manyOf: ReadonlyArray<readonly [table: string, column: string, which?: str
   ["private_mentions", "account"],
   ["conversations", "account"],
   ["notifications", "account"],
-  ["write_keys", "account"],
   ["blocks", "account"],
   ["blocks", "target"],
   ["mutes", "account"],
@@ -225,6 +228,7 @@ const manyOf: ReadonlyArray<readonly [table: string, column: string, which?: str
 const rest = (name: string, sql: SqlClient.SqlClient, id: AccountId) =>
   Effect.gen(function*() {
     yield* drain(name, postTexts(sql, id))
+    yield* drain(name, requestKeys(sql, id))
     yield* drain(name, conversations(sql, id))
     for (const rows of manyOf) yield* drain(name, rowsOfAccount(sql, id, ...rows))
     const gone = yield* operation(name, sql`DELETE FROM accounts WHERE id = ${id} RETURNING 1`)

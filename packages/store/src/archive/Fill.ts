@@ -125,7 +125,7 @@ const narrowed: Readonly<Record<string, string>> = {
   text: `CASE WHEN ${packable} OR deleted_at IS NOT NULL THEN '' ELSE text END`,
   spoiler: `CASE WHEN ${packable} OR deleted_at IS NOT NULL THEN '' ELSE spoiler END`,
   media: `CASE WHEN ${packable} AND media IS NOT NULL THEN '[]'::jsonb ELSE media END`,
-  parts: "CASE WHEN deleted_at IS NULL THEN parts END",
+  parts: "CASE WHEN deleted_at IS NULL THEN parts ELSE lasting_parts(parts) END",
   content: `CASE WHEN ${packable} THEN ${textLocations.archived} ELSE content END`
 }
 

@@ -96,6 +96,7 @@ import forYouLessWal from "./migrations/0119_for_you_less_wal.ts"
 import oldServers from "./migrations/0120_old_servers.ts"
 import hiddenStaysHidden from "./migrations/0121_hidden_stays_hidden.ts"
 import formattedTags from "./migrations/0122_formatted_tags.ts"
+import erasure from "./migrations/0123_erasure.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -193,7 +194,8 @@ const migrations = {
   "0119_for_you_less_wal": forYouLessWal,
   "0120_old_servers": oldServers,
   "0121_hidden_stays_hidden": hiddenStaysHidden,
-  "0122_formatted_tags": formattedTags
+  "0122_formatted_tags": formattedTags,
+  "0123_erasure": erasure
 }
 
 const table = "rookery_migrations"

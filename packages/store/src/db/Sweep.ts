@@ -6,6 +6,7 @@ import { SqlClient } from "effect/sql"
 import * as AppMessageRows from "../apps/AppMessageRows.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
+import * as PostErasure from "../erasure/PostErasure.ts"
 import { sweepEngagements } from "../forYou/EngagementStore.ts"
 import { sweepLists } from "../forYou/ForYouStore.ts"
 import * as GroupEvents from "../groups/GroupEvents.ts"
@@ -22,6 +23,7 @@ import { removeReposts } from "../posts/PostChanges.ts"
 import { sweepRefused } from "../posts/ScheduledPostStore.ts"
 import * as AppDevices from "../push/AppDevices.ts"
 import { convertLetters } from "../search/SearchLetters.ts"
+import { sweepUnusedTags } from "../search/SearchTags.ts"
 import { sweepSignUps } from "../signUp/SignUpStore.ts"
 import type { StoreError } from "../StoreError.ts"
 import * as WebhookSweep from "../webhooks/WebhookSweep.ts"
@@ -50,7 +52,7 @@ export interface SweepResult {
   readonly notifications: number
 }
 
-export interface SweepOptions {
+export interface SweepOptions extends PostErasure.Options {
   /** Days that notifications are kept. Must exceed the maximum age of a position in `/api/x/stream`. */
   readonly notificationDays: number
 }
@@ -169,13 +171,16 @@ const sweepNotifications = (sql: SqlClient.SqlClient, days: number) =>
  * versions. Run it every few minutes.
  */
 export const sweep = (
-  { notificationDays }: SweepOptions
+  { notificationDays, ...erasure }: SweepOptions
 ): Effect.Effect<SweepResult, StoreError, SqlClient.SqlClient> => Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
   yield* operation("sweep.partitions", ensurePartitions)
   const keys = yield* drain(sweepKeys(sql))
   const reposts = yield* drain(sweepReposts(sql))
   yield* drain(sweepPolls(sql))
+  yield* drain(operation("sweep.earlierDeletions", PostErasure.queueEarlier(sql)))
+  yield* drain(PostErasure.step(sql, erasure))
+  yield* drain(operation("sweep.tags", sweepUnusedTags(sql, rowsPerStep)))
   const expired = (yield* drain(operation("sweep.expired", sweepExpired(sql, rowsPerStep)))) +
     (yield* drain(operation("sweep.places", sweepPlaces(sql, rowsPerStep)))) +
     (yield* drain(operation("sweep.pendingLogins", sweepPending(sql, rowsPerStep)))) +

@@ -494,6 +494,17 @@ CREATE TABLE engagements (
 );
 CREATE INDEX engagements_time ON engagements USING btree (at);
 
+CREATE TABLE erased_imports (
+  hash text NOT NULL
+);
+ALTER TABLE erased_imports ADD CONSTRAINT erased_imports_pkey PRIMARY KEY (hash);
+
+CREATE TABLE erasure_backlog (
+  begins_at timestamp with time zone NOT NULL,
+  last_author bigint NOT NULL,
+  last_post bigint NOT NULL
+);
+
 CREATE TABLE featured_tags (
   account bigint NOT NULL,
   tag text NOT NULL,
@@ -584,6 +595,7 @@ CREATE TABLE for_you_less (
 );
 ALTER TABLE for_you_less ADD CONSTRAINT for_you_less_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE for_you_less ADD CONSTRAINT for_you_less_pkey PRIMARY KEY (account, post_id);
+CREATE INDEX for_you_less_of_post ON for_you_less USING btree (post_id);
 
 CREATE TABLE for_you_lists (
   account bigint NOT NULL,
@@ -1415,6 +1427,14 @@ CREATE TABLE post_edits (
 );
 ALTER TABLE post_edits ADD CONSTRAINT post_edits_pkey PRIMARY KEY (post_id, version);
 
+CREATE TABLE post_erasures (
+  post_id bigint NOT NULL,
+  deleted_at timestamp with time zone DEFAULT now() NOT NULL,
+  due_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE post_erasures ADD CONSTRAINT post_erasures_pkey PRIMARY KEY (post_id);
+CREATE INDEX post_erasures_age ON post_erasures USING btree (deleted_at);
+
 CREATE TABLE post_links (
   post_id bigint NOT NULL,
   author bigint NOT NULL,
@@ -1511,6 +1531,7 @@ CREATE TRIGGER card_changed AFTER UPDATE OF parts, deleted_at ON posts FOR EACH 
 CREATE TRIGGER early_reply_posted AFTER INSERT OR UPDATE OF reply_to ON posts FOR EACH ROW WHEN (new.id < new.reply_to) EXECUTE FUNCTION early_reply_posted();
 CREATE TRIGGER engagement_deleted AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (is_open(new.visibility) AND (new.repost_of IS NOT NULL OR new.reply_to_author <> new.author) AND new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION engagement_posted();
 CREATE TRIGGER engagement_posted AFTER INSERT ON posts FOR EACH ROW WHEN (new.repost_of IS NOT NULL OR new.reply_to_author IS NOT NULL) EXECUTE FUNCTION engagement_posted();
+CREATE TRIGGER erasure_queued AFTER UPDATE OF deleted_at ON posts FOR EACH ROW WHEN (old.deleted_at IS NULL AND new.deleted_at IS NOT NULL) EXECUTE FUNCTION erasure_queued();
 CREATE TRIGGER group_addressed BEFORE INSERT ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL) EXECUTE FUNCTION group_post_kept_private();
 CREATE TRIGGER group_mentioned BEFORE UPDATE OF mentions ON posts FOR EACH ROW WHEN (new.mentions IS NOT NULL AND is_message_or_in_private_group(new.visibility) AND ((new.parts -> 'group'::text) IS NOT NULL OR old.mentions IS NULL)) EXECUTE FUNCTION group_post_kept_private();
 CREATE TRIGGER group_post_changed AFTER UPDATE OF version, deleted_at ON posts FOR EACH ROW WHEN ((new.parts -> 'group'::text) IS NOT NULL AND old.deleted_at IS NULL AND (new.deleted_at IS NOT NULL OR new.version <> old.version)) EXECUTE FUNCTION group_post_changed();

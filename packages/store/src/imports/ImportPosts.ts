@@ -8,6 +8,7 @@ import type { PostDraft } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { float8s, int8s, type Sql, texts } from "../db/Statement.ts"
+import * as ErasedImports from "../erasure/ErasedImports.ts"
 import { isOpen } from "../posts/AudienceSql.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
 import { insertMentionsAndTags } from "../posts/PublishMentionsAndTags.ts"
@@ -41,7 +42,7 @@ interface Row extends PublishRow {
   readonly parent: Parent | undefined
 }
 
-const standInPrefix = "rookery:"
+const { standInPrefix } = ExternalIds
 
 /** The id under which an export has a post that its app gave none. */
 export const standInId = (post: string): string => standInPrefix + post
@@ -156,7 +157,7 @@ export const write = Effect.fnUntraced(function*(
   yield* sql`SELECT FROM authors WHERE account = ANY(${authors}) ORDER BY account FOR UPDATE`
   const named = posts.flatMap(({ externalId, parent }) => [externalId, parent?.externalId ?? externalId])
   const known = indexOf(yield* find(sql, app, named))
-  const fresh = posts.filter((post) => known.get(post) === undefined)
+  const fresh = yield* ErasedImports.without(sql, posts.filter((post) => known.get(post) === undefined))
   const earlier = posts.flatMap((post) => known.get(post)?.id ?? [])
   if (fresh.length === 0) return { ids: earlier, count: 0 } satisfies Written
 

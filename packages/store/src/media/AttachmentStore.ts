@@ -7,6 +7,7 @@ import type { AccountId, LocalNo, MediaId, PostId } from "@rookery/domain/intern
 import type { File, Media, MediaEdit } from "@rookery/domain/internal/media/Media"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import { textLocations } from "../archive/Reader.ts"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
 import { groupOf, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
@@ -74,6 +75,8 @@ export interface AttachedFile {
   readonly file: File
   /** Whether it is in a post that everybody may read. */
   readonly isOpen: boolean
+  /** Its post, if that is edited and archived. Only the archive then knows whether an edit has removed the file. */
+  readonly archivedPost?: PostId | null
 }
 
 interface OwnRow {
@@ -154,13 +157,15 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       (rows) => new Map(rows.map(({ id, ...rest }) => [id, rest]))
     )
 
-  /** Returns the file of an attachment, if it has one. `access` says whether it may still be served. */
+  /** Returns the file of an attachment, unless an edit has removed it. `access` says whether it may still be served. */
   const findFile = (id: MediaId): Sql<AttachedFile | undefined> =>
     Effect.map(
       sql<AttachedFile>`
-        SELECT m.shown->'file' AS file,
-          EXISTS (SELECT FROM posts p WHERE p.id = m.post_id AND ${sql.literal(isOpen("p"))}) AS "isOpen"
-        FROM media m WHERE m.id = ${id} AND m.shown->'file' IS NOT NULL`,
+        SELECT m.shown->'file' AS file, coalesce(${sql.literal(isOpen("p"))}, false) AS "isOpen",
+          CASE WHEN p.content = ${textLocations.archived} AND p.edited_at IS NOT NULL THEN p.id END AS "archivedPost"
+        FROM media m LEFT JOIN LATERAL (SELECT * FROM posts WHERE id = m.post_id OFFSET 0) p ON true
+        WHERE m.id = ${id} AND m.shown->'file' IS NOT NULL AND m.state <> ${states.expired} AND (p.edited_at IS NULL
+          OR p.content = ${textLocations.archived} OR p.media @> jsonb_build_array(jsonb_build_object('id', m.id::text)))`,
       ([row]) => row
     )
 
@@ -221,6 +226,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       markStored: (id: MediaId): Sql<boolean> => Effect.map(markStored(id), found),
       findOwned,
       findFile,
+      /** The attachments of all versions of a post. */
+      ofPost: (post: PostId): Sql<ReadonlyArray<MediaId>> =>
+        Effect.map(
+          sql<{ id: MediaId }>`SELECT id FROM media WHERE post_id = ${post}`,
+          (rows) => rows.map(({ id }) => id)
+        ),
       access,
       /** Returns the local number of each picture's owner, for the pictures that `access` returns. */
       owners: (ids: ReadonlyArray<MediaId>): Sql<ReadonlyMap<MediaId, LocalNo>> =>

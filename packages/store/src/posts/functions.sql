@@ -18,7 +18,7 @@ CREATE FUNCTION parts_erased()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  NEW.parts := NULL;
+  NEW.parts := lasting_parts(NEW.parts);
   RETURN NEW;
 END $function$;
 CREATE TRIGGER parts_erased BEFORE UPDATE OF text ON posts FOR EACH ROW WHEN (new.parts IS NOT NULL AND new.deleted_at IS NOT NULL AND new.text = ''::text) EXECUTE FUNCTION parts_erased();

@@ -108,7 +108,7 @@ const searched = (row: Row) => ({
 })
 
 /** Removes posts from `post_search` and subtracts them from `tags`. */
-const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) => sql`
+export const removeFromIndex = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) => sql`
     WITH gone AS (DELETE FROM post_search WHERE post_id = ANY(${int8s(ids)}) RETURNING visibility, words)
     INSERT INTO tags AS t (tag, posts)
     SELECT w.tag, -count(*) FROM gone CROSS JOIN LATERAL (

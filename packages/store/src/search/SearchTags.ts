@@ -128,3 +128,10 @@ export const recentTags = (sql: SqlClient.SqlClient, prefix: string, limit: numb
 
 export const spellingsOf = (sql: SqlClient.SqlClient, tags: ReadonlyArray<string>): Sql<ReadonlyArray<SpelledTag>> =>
   sql<SpelledTag>`SELECT tag, spelling FROM tags WHERE tag = ANY(${texts(tags)}) AND posts > 0 AND spelling IS NOT NULL`
+
+/** Deletes hashtags that no post has any more. Returns how many. */
+export const sweepUnusedTags = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
+  Effect.map(
+    sql`DELETE FROM tags WHERE tag = ANY(ARRAY(SELECT tag FROM tags WHERE posts = 0 LIMIT ${limit} FOR UPDATE SKIP LOCKED)) RETURNING 1`,
+    (rows) => rows.length
+  )

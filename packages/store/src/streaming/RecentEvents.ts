@@ -5,6 +5,7 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { SqlClient } from "effect/sql"
 import { float8s, int8s } from "../db/Statement.ts"
+import { hashOfTag } from "../erasure/PostErasure.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
@@ -63,7 +64,8 @@ export const recentEvents = (
         ) p
         UNION ALL
         SELECT c.kind, c.post_id, ${sql.literal(millisOf("c.created_at"))} FROM changes c
-        WHERE c.author = r.account OR (NOT c.is_kept AND c.author IN (SELECT author FROM sources)) OR c.tags && ARRAY(SELECT tag FROM tags)
+        WHERE c.author = r.account OR (NOT c.is_kept AND c.author IN (SELECT author FROM sources)) OR c.tags && ARRAY(
+          SELECT unnest(ARRAY[tag, ${sql.literal(hashOfTag("tag"))}]) FROM tags)
         UNION ALL
         SELECT ${streamEventKinds.notification}::int, n.id, ${sql.literal(millisOf("n.created_at"))}
         FROM (SELECT * FROM notifications WHERE account = r.account ORDER BY id DESC LIMIT ${limit}) n

@@ -11,6 +11,7 @@ import { SqlClient } from "effect/sql"
 import * as Moments from "../db/Moments.ts"
 import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { operations, type Sql } from "../db/Statement.ts"
+import { hashOfTag } from "../erasure/PostErasure.ts"
 import { deliveredBy, isKeptFromFollowers } from "../groups/GroupSql.ts"
 import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
@@ -119,7 +120,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         JOIN posts p ON p.id = t.post_id AND p.deleted_at IS NULL AND ${range("p.arrived")}
         UNION ALL
         SELECT c.kind, c.post_id, c.arrived, extract(epoch FROM c.created_at) * 1000
-        FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags @> ARRAY[tags.tag]
+        FROM tags CROSS JOIN s JOIN post_changes c ON ${range("c.arrived")} AND (c.tags && ARRAY[tags.tag, ${
+          sql.literal(hashOfTag("tags.tag"))
+        }]
           OR EXISTS (SELECT FROM post_tags t
             WHERE t.post_id = c.post_id AND t.tag = tags.tag AND ${sql.literal(isPublic("t"))}))
         UNION ALL

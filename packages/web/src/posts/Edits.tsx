@@ -22,6 +22,7 @@ const differencesMax = 500
 /** The types of the client lack the poll. */
 interface Version extends mastodon.v1.StatusEdit {
   readonly poll?: { readonly options: ReadonlyArray<{ readonly title: string }> } | null
+  readonly removedFiles?: number
 }
 
 /** Returns all texts of a version, one a line. */
@@ -51,7 +52,7 @@ export default function EditsPage({ params }: PageProps): ReactNode {
       {data === undefined && (error === null ? <Loading /> : <Failed onRetry={() => void refetch()} />)}
       {data !== undefined && <p className="edits-hint quiet">{words.write.editsHint}</p>}
       <ol className="edits">
-        {data?.map((edit, i) => (
+        {data?.map((edit: Version, i) => (
           <li key={edit.createdAt}>
             <h2>
               <time dateTime={edit.createdAt}>{Times.full(Date.parse(edit.createdAt), code)}</time>
@@ -67,6 +68,7 @@ export default function EditsPage({ params }: PageProps): ReactNode {
               </p>
             )}
             <FileRows attachments={edit.mediaAttachments} />
+            {edit.removedFiles !== undefined && <p className="quiet">{words.write.fileRemoved}</p>}
           </li>
         )).toReversed()}
       </ol>

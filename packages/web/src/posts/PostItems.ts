@@ -88,7 +88,7 @@ const deleteItems = (context: Context): ReadonlyArray<MenuItem> => {
       label: words.delete,
       isDangerous: true,
       run: () => askAndRun(words.deleteQuestion, words.delete, async () => {
-        await remove(api, queries, post)
+        await remove(api, queries, post, { deleteMedia: true })
         // The page of the post has nothing to show any more.
         if (location.pathname === pathOfPost(post)) leave()
         say(words.deleted)

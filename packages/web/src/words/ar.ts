@@ -454,6 +454,7 @@ export const ar: Required<Words> = {
 
     // Earlier versions
     edits: "النسخ السابقة",
+    fileRemoved: "كان في هذه النسخة ملف أُزيل لاحقًا.",
     editsHint: "الكلمات المضافة تحتها خط، والكلمات المحذوفة مشطوبة.",
     empty: "بلا نص"
   },

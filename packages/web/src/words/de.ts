@@ -361,6 +361,7 @@ export const de: Required<Words> = {
 
     // Earlier versions
     edits: "Versionen",
+    fileRemoved: "Diese Version hatte eine Datei, die später entfernt wurde.",
     editsHint: "Neue Wörter sind unterstrichen, entfernte durchgestrichen.",
     empty: "Kein Text"
   },

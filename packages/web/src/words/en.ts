@@ -346,6 +346,7 @@ export const en = {
 
     // Earlier versions
     edits: "Edit history",
+    fileRemoved: "This version had a file that was removed later.",
     editsHint: "Added words are underlined and removed words are crossed out.",
     empty: "No text"
   },

@@ -360,6 +360,7 @@ export const es: Required<Words> = {
 
     // Earlier versions
     edits: "Versiones",
+    fileRemoved: "Esta versión tenía un archivo que se quitó después.",
     editsHint: "Las palabras añadidas están subrayadas; las quitadas, tachadas.",
     empty: "Sin texto"
   },

@@ -351,6 +351,7 @@ export const ja: Required<Words> = {
 
     // Earlier versions
     edits: "編集履歴",
+    fileRemoved: "この版には、後で削除されたファイルがありました。",
     editsHint: "追加された言葉には下線、削除された言葉には取り消し線が付きます。",
     empty: "本文なし"
   },

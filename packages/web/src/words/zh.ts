@@ -346,6 +346,7 @@ export const zh: Required<Words> = {
 
     // Earlier versions
     edits: "编辑记录",
+    fileRemoved: "此版本曾附有文件，后来已被移除。",
     editsHint: "新增的文字带下划线，删去的文字带删除线。",
     empty: "没有文字"
   },

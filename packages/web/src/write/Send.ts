@@ -113,9 +113,15 @@ export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boole
   showQuoted(queries, post)
 }
 
-/** Deletes a post. It disappears from all lists when the server has confirmed it. */
-export const remove = async (api: Api, queries: QueryClient, post: Post): Promise<void> => {
-  const deleted = await api.v1.statuses.$select(post.id).remove()
+/** Deletes a post. It disappears from all lists when the server has confirmed it. A redraft needs its media. */
+export const remove = async (
+  api: Api,
+  queries: QueryClient,
+  post: Post,
+  params?: { readonly deleteMedia: true }
+): Promise<void> => {
+  // masto sends parameters, but has no type for this one.
+  const deleted = await api.v1.statuses.$select(post.id).remove(params as undefined)
   changePost(queries, post.id, () => undefined)
   countReply(queries, post, -1)
   showQuoted(queries, deleted)

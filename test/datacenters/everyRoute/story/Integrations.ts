@@ -64,6 +64,7 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   await server(`GET x/app/accounts?id[]=${account.id}&id[]=${spread.account.id}`)
   await settle()
   await ownIds(server, cook)
+  for (const id of [42, 43]) await server(`GET x/app/accounts/${id}/archive`)
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)
   await settle()
   await server("GET x/app/accounts/42", undefined, refused)

@@ -29,6 +29,15 @@ export interface Claim {
 const orLogged = (write: Effect.Effect<void, StoreError>): Effect.Effect<void> =>
   Effect.catch(write, (error) => Effect.logWarning("the state of a mail could not be saved; it may come twice", error))
 
+/** Logs outlast an account. Servers also quote an address in another case or spelling, or only its local part. */
+const withoutRecipient = (text: string, to: string): string => {
+  const local = to.slice(0, to.lastIndexOf("@")).toLowerCase()
+  return text.replaceAll(/[^\s<>"(),:;]+/g, (word) => {
+    const lower = word.toLowerCase()
+    return lower.includes(`${local}@`) || [local, `${local}...`, `'${local}'`].includes(lower) ? "[recipient]" : word
+  })
+}
+
 export const send = (settings: MailSettings, mail: Mail, claim: Claim): Effect.Effect<void, MailFailed | StoreError> =>
   Effect.gen(function*() {
     const Smtp = yield* loadSmtp
@@ -36,6 +45,9 @@ export const send = (settings: MailSettings, mail: Mail, claim: Claim): Effect.E
     const tooSlow = () =>
       new Smtp.MailFailed({ reason: "the delivery took too long", isFinal: false, mayHaveArrived: isHandedOver() })
     yield* run.pipe(
+      Effect.mapError(({ isFinal, mayHaveArrived = false, reason }) =>
+        new Smtp.MailFailed({ isFinal, mayHaveArrived, reason: withoutRecipient(reason, mail.to) })
+      ),
       Effect.timeoutOrElse({ duration: millisMax, orElse: () => Effect.fail(tooSlow()) }),
       Effect.raceFirst(Effect.forever(Effect.delay(orLogged(claim.renew), renewMillis))),
       Effect.catch((error) =>

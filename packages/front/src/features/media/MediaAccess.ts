@@ -9,6 +9,7 @@ import type { AccountId, LocalNo, MediaId } from "@rookery/domain/internal/ids/I
 import { type Access, type AttachmentStore, noOwner } from "@rookery/store/internal/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import type { Listener } from "../../cache/Invalidations.ts"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydration } from "../../read/Hydration.ts"
 import type { RemotePosts } from "../../read/RemotePosts.ts"
@@ -18,6 +19,7 @@ export interface MediaAccess {
   readonly isAllowed: (id: MediaId) => Effect.Effect<boolean, StoreError>
   /** Who may load it: everybody, nobody, or the members of this private group. */
   readonly readersOf?: (id: MediaId) => Effect.Effect<boolean | AccountId, StoreError>
+  readonly listener?: Listener
 }
 
 /** Size limit of the owner cache. An entry takes some 190 bytes. */
@@ -73,6 +75,11 @@ export const make = (
           if (access.isUnused) owners.invalidate(id)
           return Effect.map(isOwnerActive(access.no), (isActive) => isActive && (access.group ?? true))
         })
-      return { readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
+      const listener: Listener = {
+        PostChanged: ({ mediaIds }) => mediaIds?.forEach((id) => owners.invalidate(BigInt(id) as MediaId)),
+        // Entries expire within a minute, and pictures keep loading while Postgres is unavailable.
+        clear: () => {}
+      }
+      return { listener, readersOf, isAllowed: (id) => Effect.map(readersOf(id), (readers) => readers === true) }
     }
   )

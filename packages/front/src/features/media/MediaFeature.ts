@@ -1,4 +1,5 @@
 /** Media uploads and media access. */
+import type { MediaId } from "@rookery/domain/internal/ids/Ids"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/internal/media/MediaStore"
@@ -29,10 +30,17 @@ export const make = (
     const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
     const shared = { mediaUpload, clipUpload: deps.makeClipUpload(mediaUpload) }
     const needs = { ...deps, ...stores, ...shared, mediaAccess, fileUpload: deps.makeFileUpload(mediaUpload) }
+    const findFile = Effect.fnUntraced(function*(id: MediaId) {
+      const found = yield* stores.attachments.findFile(id)
+      if (!found?.archivedPost) return found
+      const [item] = yield* deps.hydration.posts([found.archivedPost])
+      return item?.rendered.post.media.some((one) => one.id === id) === true ? found : undefined
+    })
     return {
+      listener: mediaAccess.listener!,
       routes: [
         ...MediaRoutes.routes(needs),
-        ...MediaFileRoutes.routes({ ...needs, findFile: stores.attachments.findFile })
+        ...MediaFileRoutes.routes({ ...needs, findFile })
       ],
       shared
     }

@@ -3,7 +3,7 @@
  * If the write went through an actor, the actor tells the other fronts.
  */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import type { MediaId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as Quotes from "@rookery/domain/internal/quotes/Quotes"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -64,6 +64,20 @@ export const removed = (deps: Needs, post: Post): void => {
   dropAround(deps, post)
   deps.hydration.dropAccountNo(post.authorNo)
 }
+
+/** Every front stops serving these attachments of a deleted post. Programs of releases may pass no bus. */
+export const mediaRemoved = (
+  { bus, interactions }: Needs & Partial<Pick<Deps, "bus">>,
+  id: PostId,
+  media: ReadonlyArray<MediaId>
+): Effect.Effect<void> =>
+  bus === undefined ? Effect.void : Effect.andThen(
+    Invalidations.announce(
+      { bus },
+      { _tag: "PostChanged", postIds: [String(id)], by: [], mediaIds: media.map(String) }
+    ),
+    interactions.barrier
+  )
 
 /** The actor's message has usually updated the cached post by now. `post` is the actor's answer. */
 export const liked = (deps: Needs, me: Account, post: Post): void => {

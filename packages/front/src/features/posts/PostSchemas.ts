@@ -142,6 +142,10 @@ export const version = (): Fields => ({
 export const StatusEdit = entity("StatusEdit", "One version of a post", () => ({
   ...version(),
   account: AccountSchemas.Account,
+  removed_files: about(
+    optional(Count),
+    "How many of its files a later edit has removed. They are not in `media_attachments`"
+  ),
   quote: orNull(Quote)
 }))
 

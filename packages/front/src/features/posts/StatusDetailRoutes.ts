@@ -120,7 +120,18 @@ const history = (deps: Needs) =>
       const edits = yield* deps.remotePosts.history(rendered.post) ?? deps.posts.history(rendered.post.id)
       const names = namesOf(rendered.post, deps.settings.publicUrl)
       const addresses = GroupMedia.addressesFor(deps.settings, viewerOf(request), item)
-      return Answer.json(edits.map((edit) => ({ ...editEntity(edit, account, names, addresses), quote })))
+      const current = new Set(edits.at(-1)?.media.map(({ id }) => id))
+      // The download of a person's own data has all that is stored.
+      const showsAll = viewerOf(request)?.isDownloading === true
+      return Answer.json(edits.map((edit) => {
+        const media = edit.media.filter(({ file, id }) => file === undefined || current.has(id) || showsAll)
+        const removed = edit.media.length - media.length
+        return {
+          ...editEntity({ ...edit, media }, account, names, addresses),
+          quote,
+          ...removed > 0 && { removed_files: removed }
+        }
+      }))
     }))
 
 const source = (deps: Needs) =>

@@ -55,6 +55,7 @@ interface Needs
   extends
     ClipsInPosts.Needs,
     Pick<Deps, "accounts" | "calls" | "hydration" | "reader" | "settings">,
+    Partial<Pick<Deps, "bus">>,
     FeedInput.Needs,
     GroupInput.Needs,
     PostChanges.Needs,
@@ -199,10 +200,14 @@ const remove = (deps: Needs) =>
       const id = yield* Input.postId(request.params[0]!)
       const input = yield* decodeRemoval(request.fields)
       yield* PostChanges.beforeRemoval(deps, PostId.make(id))
+      const media = input.delete_media === true ? yield* deps.attachments.ofPost(PostId.make(id)) : []
       const post = yield* deps.calls.remove(PostId.make(id), me.id)
       PostChanges.removed(deps, post)
       // Otherwise the sweep deletes them after a day.
-      if (input.delete_media === true) yield* deps.attachments.discardUnused(me.id, post.media.map((one) => one.id))
+      if (media.length > 0) {
+        yield* deps.attachments.discardUnused(me.id, media)
+        yield* PostChanges.mediaRemoved(deps, post.id, media)
+      }
       const item = yield* deps.hydration.fromPost(post)
       const group = item.group?.row.username
       return Answer.json({

@@ -16,6 +16,7 @@ import type { ReadAs } from "../../http/PublicApi.ts"
 import {
   alsoFor,
   documented,
+  type Handler,
   open,
   personal,
   type Request,
@@ -123,8 +124,11 @@ const sourcesOf = (deps: Needs, readAs: ReadAs, request: Request, row: AccountRo
 const problem = (deps: Needs, status: number, title: string, text: string): Answer.Answer =>
   page({ title: `${title} · ${deps.settings.title}`, status, body: html`<h1>${title}</h1><p>${text}</p>` })
 
-/** Sends the download. `readAs` reads the API for a person. */
-export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => {
+/** Why a download does not begin. */
+type Refusal = "busy" | { readonly limit: number; readonly resetAt: number }
+
+/** Returns the function that sends a download. Routes that share it share its limits. */
+export const makeSender = (deps: Needs) => {
   const allowed = deps.rateLimits.limiter({
     name: "downloads of an account",
     limit: downloadsPerDay,
@@ -136,15 +140,7 @@ export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => 
    */
   const active = new Map<bigint, string>()
 
-  const download = Effect.fnUntraced(function*(request: Request, id: AccountRow["id"]) {
-    if (request.method === "GET" && !(yield* allowed.take(String(id))).isAllowed) {
-      return problem(
-        deps,
-        429,
-        "Too many downloads",
-        `You can download your data ${downloadsPerDay} times a day. Try again tomorrow.`
-      )
-    }
+  const download = Effect.fnUntraced(function*(request: Request, id: AccountRow["id"], readAs: ReadAs) {
     const row = yield* remainingAccount(deps, id)
     const sources = yield* sourcesOf(deps, readAs, request, row)
     const log = Effect.runForkWith(yield* Effect.context<never>())
@@ -162,50 +158,67 @@ export const downloads = (deps: Needs, readAs: ReadAs): ReadonlyArray<Route> => 
     }
   })
 
-  return [
-    documented(
-      withRateClass(
-        "file",
-        route("GET", downloadPath, open, (request) =>
-          Effect.gen(function*() {
-            const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
-            if (id === undefined) {
-              return problem(
-                deps,
-                410,
-                "This link does not work any more",
-                "Get a new one in the settings of your account."
-              )
-            }
-            const network = networkOf(request.address())
-            if (
-              active.has(id) || active.size >= downloadsMax ||
-              [...active.values()].filter((other) => other === network).length >= downloadsMax / 2
-            ) {
-              return problem(
-                deps,
-                503,
-                "One moment",
-                "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes."
-              )
-            }
-            // Take the place before anything waits, so that simultaneous requests do not all pass the check.
-            return yield* Effect.acquireUseRelease(
-              Effect.sync(() => active.set(id, network)),
-              () => download(request, id),
-              (_, exit) =>
-                Effect.sync(() => {
-                  if (Exit.isSuccess(exit) && exit.value.stream !== undefined) {
-                    exit.value.stream.bytes.once("close", () => active.delete(id))
-                  } else active.delete(id)
-                })
-            )
-          }))
-      ),
-      {
-        summary: "All data of an account. The link comes from `POST /api/x/account/archive`",
-        answer: [Output.file("application/zip"), Output.problemPage]
-      }
+  return Effect.fnUntraced(function*(
+    request: Request,
+    id: AccountRow["id"],
+    readAs: ReadAs,
+    refuse: (why: Refusal) => ReturnType<Handler>
+  ) {
+    const network = networkOf(request.address())
+    if (
+      active.has(id) || active.size >= downloadsMax ||
+      [...active.values()].filter((other) => other === network).length >= downloadsMax / 2
+    ) return yield* refuse("busy")
+    // Take the place before anything waits, so that simultaneous requests do not all pass the check.
+    return yield* Effect.acquireUseRelease(
+      Effect.sync(() => active.set(id, network)),
+      Effect.fnUntraced(function*() {
+        const usage = request.method === "GET" ? yield* allowed.take(String(id)) : undefined
+        const answer: Answer.Answer = usage?.isAllowed === false
+          ? yield* refuse(usage)
+          : yield* download(request, id, readAs)
+        return answer
+      }),
+      (_, exit) =>
+        Effect.sync(() => {
+          if (Exit.isSuccess(exit) && exit.value.stream !== undefined) {
+            exit.value.stream.bytes.once("close", () => active.delete(id))
+          } else active.delete(id)
+        })
     )
+  })
+}
+
+export type Sender = ReturnType<typeof makeSender>
+
+const refusalPage = (deps: Needs, why: Refusal): Answer.Answer =>
+  why === "busy"
+    ? problem(
+      deps,
+      503,
+      "One moment",
+      "The server is busy with other downloads, or with an earlier one of yours. Reload this page in a few minutes."
+    )
+    : problem(
+      deps,
+      429,
+      "Too many downloads",
+      `You can download your data ${downloadsPerDay} times a day. Try again tomorrow.`
+    )
+
+/** Sends the download of a link. `readAs` reads the API for a person. */
+export const downloads = (deps: Needs, readAs: ReadAs, send: Sender = makeSender(deps)): ReadonlyArray<Route> => {
+  const download = route("GET", downloadPath, open, (request) =>
+    Effect.gen(function*() {
+      const id = yield* deps.oauth.keyOwner(Secrets.digest(request.params[0]!), "archive")
+      return id === undefined
+        ? problem(deps, 410, "This link does not work any more", "Get a new one in the settings of your account.")
+        : yield* send(request, id, readAs, (why) => Effect.succeed(refusalPage(deps, why)))
+    }))
+  return [
+    documented(withRateClass("file", download), {
+      summary: "All data of an account. The link comes from `POST /api/x/account/archive`",
+      answer: [Output.file("application/zip"), Output.problemPage]
+    })
   ]
 }

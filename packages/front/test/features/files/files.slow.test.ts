@@ -4,6 +4,7 @@ import { sweepMedia } from "@rookery/store/internal/media/MediaSweep"
 import { awkwardName, compound, openDocument, pdf, zip } from "@rookery/testkit/internal/files/Documents"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as Apps from "../../fixtures/Apps.ts"
 import { problems } from "../../fixtures/Contract.ts"
 import { atOnce, eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Groups from "../../fixtures/Groups.ts"
@@ -12,6 +13,7 @@ import { added, fetched, metadataOf, upload } from "../../fixtures/Pictures.ts"
 import * as Receivers from "../../fixtures/Receivers.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
 import { makeOwner } from "../../fixtures/SignUps.ts"
+import * as Staff from "../../fixtures/Staff.ts"
 import { unzip } from "../../fixtures/Unzip.ts"
 
 const attach = (client, by, filename = "plan.pdf", bytes = pdf()) =>
@@ -211,3 +213,48 @@ it.live("a file is found, filtered, sent to webhooks, exported, and kept for a r
     }),
     { limits: SearchAndTrends.limits, settings: Receivers.settings }
   ))
+
+it.live("an edit withdraws a file, except from its author's data, and a deletion ends all addresses", () =>
+  withFront(Effect.fnUntraced(function*(client) {
+    const sql = yield* SqlClient.SqlClient
+    const owner = yield* Staff.member(client, sql, "olga", "owner")
+    const [app, other] = [yield* Apps.add(client, owner, "School"), yield* Apps.add(client, owner, "Shop")]
+    const ann = yield* app.person("7", { username: "ann" })
+    const all = [yield* attach(client, ann, "answers.pdf"), yield* attach(client, ann), yield* added(client, ann)]
+    const path = `/api/v1/statuses/${(yield* client.post(ann, "Tasks", { media_ids: all.map(({ id }) => id) })).id}`
+    const statuses = Effect.forEach(all, ({ url }) => statusAt(client, url))
+    yield* client.ok("PUT", path, { token: ann.token, json: { status: "Tasks", media_ids: [all[1].id] } })
+    const history = yield* client.ok("GET", `${path}/history`)
+    assert.deepStrictEqual(history.map((one) => [one.media_attachments.length, one.removed_files]), [
+      [2, 1],
+      [1, undefined]
+    ])
+    assert.notInclude(JSON.stringify(history), "answers")
+    assert.deepStrictEqual(yield* statuses, [404, 200, 200])
+
+    const download = (token) =>
+      Effect.promise(async () => {
+        const response = await fetch(`${client.base}${Apps.accountsPath}/7/archive`, {
+          headers: { authorization: `Bearer ${token}` }
+        })
+        return { status: response.status, bytes: Buffer.from(await response.arrayBuffer()) }
+      })
+    yield* sql`INSERT INTO invitations (code, account) VALUES ('opensesame', ${BigInt(ann.id)})`
+    const data = unzip((yield* download((yield* app.key("server", { scopes: "read" })).secret)).bytes)
+    assert.include([...data.keys()].join(), "answers.pdf")
+    assert.notInclude([...data.values()].join(), "opensesame")
+    const narrow = yield* app.key("server", { scopes: "read:accounts read:statuses write" })
+    const tokens = [narrow.secret, ann.token, yield* Apps.sign(app.signing, "7"), owner.token, other.server.secret]
+    assert.deepStrictEqual((yield* Effect.forEach(tokens, download)).map(({ status }) => status), [
+      403,
+      403,
+      403,
+      403,
+      404
+    ])
+
+    yield* client.ok("DELETE", `${path}?delete_media=true`, ann)
+    assert.deepStrictEqual(yield* statuses, [404, 404, 404])
+    yield* sql`UPDATE accounts SET role = 'moderator' WHERE username = 'ann'`
+    assert.strictEqual((yield* download(app.server.secret)).status, 403)
+  })))

@@ -91,6 +91,12 @@ describe("a refused mail", () => {
         assert.include(failure.reason, answers.from ?? answers.to)
         assert.strictEqual(failure.isFinal, isFinal, failure.reason)
       }
+
+      // The queues log the reason.
+      answers = { to: "550 5.1.1 <Ann@Example.org>: cannot find ann... (rfc822;ann@mx.example.org)" }
+      const claim = { renew: Effect.void, settle: Effect.void }
+      const { reason } = yield* Effect.flip(Delivery.send({ smtpUrl: `smtp://${address}`, from }, mail, claim))
+      assert.include(reason, "550 5.1.1 <[recipient]>: cannot find [recipient] (rfc822;[recipient])")
     })))
 })
 

@@ -19,6 +19,7 @@ const all: ReadonlyArray<Change> = [
     shape: `USING btree (author, id DESC) WHERE ((deleted_at IS NULL) AND ${reachesFollowersInCatalog})`
   }),
   ...Exclusions.indexes.map(IndexBuild.of),
+  IndexBuild.of({ name: "for_you_less_of_post", table: "for_you_less", shape: "USING btree (post_id)" }),
   TableFill.of(EarlyReplies.table)
 ]
 
