@@ -31,7 +31,9 @@ const run = Effect.fnUntraced(function*(repair: boolean) {
 }, AdminLayer.withStores)
 
 export const command = Command.make("counters").pipe(
-  Command.withDescription("Check and repair the numbers of followers, posts, likes, reposts, replies and votes"),
+  Command.withDescription(
+    "Check and repair the numbers of followers, posts, likes, reposts, replies, bookmarks and votes"
+  ),
   Command.withSubcommands([
     Command.make("check", {}, () => run(false)).pipe(
       Command.withDescription("List wrong counters; the exit code is 1 if there are any")

@@ -1,5 +1,5 @@
 /**
- * Finds the binaries of Redis, NATS, HAProxy, Chromium, Prometheus and ffmpeg on this machine, or else downloads
+ * Finds the binaries of Redis, NATS, proxies, browsers, Prometheus and ffmpeg on this machine, or else downloads
  * Debian's packages and unpacks them into a cache folder.
  *
  * Apt uses its own lists and archives in that folder, and `dpkg -x` unpacks them. This needs no root, changes nothing
@@ -16,8 +16,8 @@ import { DOWNLOADS } from "./Downloads.ts"
 import { ServerError } from "./ServerProcess.ts"
 
 /**
- * Tests use HAProxy as the load balancer in front of fronts, PgBouncer as a pooler, Chromium for the web app,
- * Prometheus for the `promtool` beside it, and ffmpeg with its `ffprobe` for video.
+ * Tests use HAProxy as the load balancer in front of fronts, nginx as a cache, PgBouncer as a pooler, Chromium and
+ * Firefox for the web app, Prometheus for the `promtool` beside it, and ffmpeg with its `ffprobe` for video.
  */
 export const serverNames = [
   "redis-server",
@@ -26,7 +26,9 @@ export const serverNames = [
   "chromium",
   "prometheus",
   "pgbouncer",
-  "ffmpeg"
+  "ffmpeg",
+  "nginx",
+  "firefox-esr"
 ] as const
 export type ServerName = typeof serverNames[number]
 
@@ -39,21 +41,25 @@ export interface Program {
 const run = promisify(execFile)
 const DOWNLOAD_LIMIT_MS = 300_000
 const CACHE = join(DOWNLOADS, "debian")
-/** ffmpeg brings about 90 libraries. In a folder of its own, the other programs do not load them. */
-const cacheOf = (name: ServerName): string => name === "ffmpeg" ? `${CACHE}-ffmpeg` : CACHE
+/** In folders of their own, the other programs neither load their libraries nor are fetched again with them. */
+const cacheOf = (name: ServerName): string =>
+  ["ffmpeg", "firefox-esr", "nginx"].includes(name) ? `${CACHE}-${name}` : CACHE
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
 const binaryFolders = (name: ServerName): ReadonlyArray<string> =>
   ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(cacheOf(name), folder))
 
 /** On macOS, browsers are not in PATH. */
-const MAC_BROWSERS = ["Chromium", "Google Chrome"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
+const MAC_BROWSERS: Partial<Record<ServerName, ReadonlyArray<string>>> = {
+  chromium: ["Chromium", "Google Chrome"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`),
+  "firefox-esr": ["/Applications/Firefox.app/Contents/MacOS/firefox"]
+}
 
 /** The name of the package, and of its program. Chromium without its windows needs a third less CPU time. */
 const packageOf = (name: ServerName): string => name === "chromium" ? "chromium-headless-shell" : name
 
 const findProgram = (name: ServerName): string | undefined =>
   findBinary(packageOf(name), binaryFolders(name)) ?? findBinary(name, binaryFolders(name)) ??
-    (name === "chromium" ? MAC_BROWSERS.find(existsSync) : undefined)
+    MAC_BROWSERS[name]?.find(existsSync)
 
 /** Finds a server's binary without installing anything. */
 const locateServer = async (name: ServerName): Promise<Program | undefined> => {
@@ -137,10 +143,13 @@ export const installAdvice = (names: ReadonlyArray<ServerName>, platform: NodeJS
   if (platform !== "darwin") {
     return `sudo apt-get install ${names.join(" ")} (on other systems: put these programs into PATH)`
   }
-  const formulas = names.filter((name) => name !== "chromium").map((name) => FORMULAS[name] ?? name)
+  const formulas = names.filter((name) => name !== "chromium" && name !== "firefox-esr").map((name) =>
+    FORMULAS[name] ?? name
+  )
   return [
     ...(formulas.length > 0 ? [`brew install ${formulas.join(" ")}`] : []),
-    ...(names.includes("chromium") ? ["brew install --cask google-chrome"] : [])
+    ...(names.includes("chromium") ? ["brew install --cask google-chrome"] : []),
+    ...(names.includes("firefox-esr") ? ["brew install --cask firefox"] : [])
   ].join(" && ")
 }
 

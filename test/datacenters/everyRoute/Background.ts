@@ -37,6 +37,7 @@ const periodic = [
   "trends",
   "graph-job",
   "view-counts",
+  "poll-endings",
   "keyword-flags",
   "remote-account-ranks"
 ] as const

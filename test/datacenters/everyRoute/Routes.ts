@@ -1,4 +1,5 @@
 /** The routes of the OpenAPI document, and whether the story has shown each at work. */
+import { kinds } from "@rookery/domain/internal/notifications/Notification"
 import { isTrivial, type Json } from "./Answers.ts"
 import type { Step } from "./Stage.ts"
 
@@ -44,4 +45,19 @@ export const problems = (routes: ReadonlyArray<string>, steps: ReadonlyArray<Ste
     if (isEmpty === alwaysEmpty.has(route)) return []
     return [isEmpty ? `${route} only gives empty answers: ${where}` : `${route} is not empty: correct Routes.ts`]
   })
+}
+
+/** Names the query parameters and the types of notifications that the story lacks. */
+export const omissions = ({ paths }: Json, steps: ReadonlyArray<Step>): ReadonlyArray<string> => {
+  const byRoute = Map.groupBy(steps, ({ route }) => route)
+  const unused = namesIn({ paths }).flatMap((route) => {
+    const [method, path] = route.split(" ")
+    const used = new Set(byRoute.get(route)?.flatMap(({ parameters }) => parameters))
+    const all: Array<Json> = paths[path!][method!.toLowerCase()].parameters ?? []
+    const names = all.filter((one) => one.in === "query" && !used.has(one.name)).map(({ name }) => name)
+    return names.length === 0 ? [] : [`${route} is never called with ${names.join(", ")}: ${where}`]
+  })
+  const read = byRoute.get("GET /api/v1/notifications")?.flatMap(({ answer }) => answer.body) ?? []
+  const unread = kinds.filter((kind) => !read.some(({ type }) => type === kind))
+  return [...unused, ...unread.map((kind) => `nobody reads a notification of the type ${kind}: ${where}`)]
 }

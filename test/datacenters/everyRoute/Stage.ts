@@ -18,6 +18,8 @@ export interface Step {
   readonly place: string
   readonly by: string
   readonly route: string
+  /** The names in the query. */
+  readonly parameters: ReadonlyArray<string>
   /** Whether writes have not settled yet. */
   readonly isAtOnce: boolean
   readonly answer: Answer
@@ -75,6 +77,13 @@ const pathOf = (address: string): string => {
   return url.pathname + url.search
 }
 
+/** Above the last of three items, `since_id` and `min_id` choose different ones. */
+export const paging = "limit=3"
+
+/** Returns the value of a parameter in the `Link` header. */
+const linkedIn = ({ headers }: Reply, parameter: string): string | undefined =>
+  headers.get("link")?.split(/[?&>]/).find((pair) => pair.startsWith(`${parameter}=`))?.slice(parameter.length + 1)
+
 const placeInStory = () => /story\/(?!Cast)(\w+\.ts:\d+)/.exec(new Error().stack!)?.[1] ?? "?"
 
 interface Direction {
@@ -101,7 +110,8 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
     const route = routeOf(request) ?? request
     const kind = `${chapter}: ${by}: ${route}`
     counts.set(kind, (counts.get(kind) ?? 0) + 1)
-    const known = { key: `${kind} #${counts.get(kind)}`, place, by, route, isAtOnce: writer !== undefined }
+    const parameters = [...new URLSearchParams(request.split("?")[1]).keys()]
+    const known = { key: `${kind} #${counts.get(kind)}`, place, by, route, parameters, isAtOnce: writer !== undefined }
     return (answer: Answer): Step => ({ ...known, answer: mapped(answer) })
   }
 
@@ -185,6 +195,28 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
         }
         return items
       },
+      /**
+       * Reads an address with each of these queries added, once all writes have settled. `paging` stands for those that
+       * page by ids, and needs a list that is not empty.
+       */
+      vary: async (address: string, ...queries: ReadonlyArray<string>): Promise<void> => {
+        const place = placeInStory()
+        const read = (query: string) => send(place, `GET ${address}${address.includes("?") ? "&" : "?"}${query}`)
+        if (writer !== undefined) await settle()
+        for (const query of queries) {
+          const reply = await read(query)
+          if (query !== paging) continue
+          const id = linkedIn(reply, "max_id") ?? linkedIn(reply, "min_id") ?? linkedIn(reply, "since_id") ??
+            (reply.body.statuses ?? reply.body).at?.(-1)?.id
+          if (id === undefined) faults.push(`${place} ${name}: ${address} has nothing to page through`)
+          else for (const bound of ["max_id", "since_id", "min_id"]) await read(`limit=1&${bound}=${id}`)
+        }
+      },
+      /** Reads an address, and then the page that its cursor names. */
+      twoPages: async (address: string): Promise<void> => {
+        const place = placeInStory()
+        await send(place, `GET ${address}&cursor=${linkedIn(await send(place, `GET ${address}`), "cursor")}`)
+      },
       /** Opens a page, and follows redirects. */
       visit: (address: string, options?: Options) => browse(placeInStory(), `GET ${address}`, undefined, options),
       /** Sends the form of a page. `step` is the button that is pressed. */
@@ -192,12 +224,15 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
         const { action, fields } = filledIn(page, typed, typed["step"] && `name="step" value="${typed["step"]}"`)
         return browse(placeInStory(), `POST ${action}`, fields, options)
       },
-      /** Opens a stream. Returns a function that waits for so many events, closes it, and records them. */
+      /** Opens a stream. Returns a function that waits for so many events, records them, and gives the last cursor. */
       listen: async (address: string) => {
         const [place, path, events] = [placeInStory(), pathOf(address), [] as Array<Json>]
         const [abort, opened] = [new AbortController(), Promise.withResolvers<void>()]
-        const take = ({ data, event }: EventStream.Received) =>
-          event && events.push({ type: event, payload: data.startsWith("{") ? JSON.parse(data) : data })
+        let cursor: string | undefined
+        const take = ({ data, event, id }: EventStream.Received) => {
+          cursor = id ?? cursor
+          if (event) events.push({ type: event, payload: data.startsWith("{") ? JSON.parse(data) : data })
+        }
         const options = { token: self.token, path, cursor: undefined, signal: abort.signal, take }
         const status = EventStream.read(nextFront(), { ...options, onOpen: opened.resolve })
           .catch((error) => abort.signal.aborted ? 200 : Promise.reject(error))
@@ -207,6 +242,7 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
             .catch(() => faults.push(`${place} ${name}: ${path} has ${events.length} of ${count} events`))
           abort.abort()
           steps.push(nextStep(place, name, `GET ${path}`)({ status: await status, headers: {}, body: steady(events) }))
+          return cursor
         }
       }
     })

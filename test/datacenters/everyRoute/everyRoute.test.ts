@@ -1,6 +1,6 @@
 /**
- * Plays one story on one server and on three cells, and compares all answers (I21). The story must use every route of
- * the OpenAPI document. Its chapters are in story/.
+ * Plays one story on one server and on three cells, and compares all answers (I21). The story must use every route and
+ * query parameter of the OpenAPI document, and every type of notification. Its chapters are in story/.
  */
 import { assert, it } from "@effect/vitest"
 import { Effect, References } from "effect"
@@ -22,7 +22,8 @@ const compare = (expected: Expected, step: Stage.Step) =>
 const play = Effect.fnUntraced(function*(cells: 1 | 3, around: Surroundings.Surroundings, expected?: Expected) {
   const servers = yield* Servers.start(cells)
   return yield* Effect.promise(async () => {
-    const routes = Routes.namesIn(await (await fetch(`${servers.cell(0).url}/api/x/openapi.json`)).json())
+    const document = await (await fetch(`${servers.cell(0).url}/api/x/openapi.json`)).json()
+    const routes = Routes.namesIn(document)
     let failures = 0
     const wantsAgain = (step: Stage.Step, attempts: number) => {
       if (expected === undefined || compare(expected, step).every(({ excuse }) => excuse !== undefined)) return false
@@ -34,7 +35,7 @@ const play = Effect.fnUntraced(function*(cells: 1 | 3, around: Surroundings.Surr
     const stage = Stage.make(servers, { routeOf: Routes.makeFinder(routes), wantsAgain })
     const cast = Cast.make(stage, servers, around)
     for (const [name, chapter] of Object.entries(chapters)) await stage.play(name, () => chapter(cast))
-    return { ...stage, routes }
+    return { ...stage, document, routes }
   })
 }, Effect.scoped)
 
@@ -51,13 +52,14 @@ const problems = Effect.gen(function*() {
     ...one.faults.map((fault) => `on one server: ${fault}`),
     ...cells.faults.map((fault) => `on cells: ${fault}`),
     ...Routes.problems(one.routes, one.steps),
+    ...Routes.omissions(one.document, one.steps),
     ...one.steps.filter(({ key }) => !played.has(key)).map(({ place, route }) =>
       `${place} ${route}: not sent to cells`
     ),
     ...found.filter(({ excuse }) => excuse === undefined).map(({ cells, one, path, step }) =>
-      `${step.place} ${step.by}${step.isAtOnce ? ", at once" : ""}: ${step.route}: ${path} is ${
-        shown(cells)
-      } on cells, ` +
+      `${step.place} ${step.by}${
+        step.isAtOnce ? ", at once" : ""
+      }: ${step.route} (${step.parameters.join()}): ${path} is ${shown(cells)} on cells, ` +
       `and ${shown(one)} on one server`
     ),
     ...Exceptions.problems(new Set(found.map(({ excuse }) => excuse)))

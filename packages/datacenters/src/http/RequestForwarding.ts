@@ -7,6 +7,7 @@ import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
 import * as Body from "@rookery/front/internal/http/input/Body"
 import * as Upload from "@rookery/front/internal/http/input/Upload"
 import * as SecurityHeaders from "@rookery/front/internal/http/SecurityHeaders"
+import * as Vary from "@rookery/front/internal/http/Vary"
 import * as Writer from "@rookery/front/internal/http/Writer"
 import * as Counters from "@rookery/observe/internal/Counters"
 import * as Metrics from "@rookery/observe/internal/Metrics"
@@ -76,7 +77,7 @@ const endWhenSilent = (from: IncomingMessage, response: ServerResponse, millis: 
 /** Streams the answer to the client. If one side disconnects, the other connection closes. */
 const pipeResponse = (from: IncomingMessage, response: ServerResponse, silentMillisMax: number): void => {
   endWhenSilent(from, response, silentMillisMax)
-  response.writeHead(from.statusCode!, ForwardedHeaders.ofAnswer(from))
+  response.writeHead(from.statusCode!, Vary.inOneLine(ForwardedHeaders.ofAnswer(from)))
   response.flushHeaders()
   from.on("error", () => response.destroy())
   from.on("close", () => from.complete || response.destroy())
@@ -168,7 +169,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
       headers,
       isStream,
       headMillis: Upload.isMultipart(request) ? limits.uploadMillisMax : limits.headMillis,
-      isRepeatable: !hasBody,
+      isRepeatable: !hasBody && (request.method === "GET" || request.method === "HEAD"),
       write: (to) => {
         if (body !== undefined || !hasBody) to.end(body)
         else request.pipe(to)

@@ -24,8 +24,8 @@ export interface UpstreamRequest {
   /** Writes the body, if any, and ends the request. Called once, after the connection is made. */
   readonly write: (to: ClientRequest) => void
   /**
-   * Whether the request may be sent again if a reused connection turns out to be closed. Only for requests without a
-   * body.
+   * Whether the request may be sent again if a reused connection turns out to be closed. Only for reads without a
+   * body: the other front may have acted before the connection broke.
    */
   readonly isRepeatable: boolean
   /** Maximum time from the last byte of the request to the headers of the answer, in milliseconds. */

@@ -7,10 +7,15 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { bools, int8s } from "@rookery/store/internal/db/Statement"
-import { notificationKind, withdrawNotifications } from "@rookery/store/internal/notifications/NotificationWrites"
+import { unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
+import {
+  insertNotifications,
+  notificationKind,
+  withdrawNotifications
+} from "@rookery/store/internal/notifications/NotificationWrites"
 import { followUpClaimMillis, taskKinds } from "@rookery/store/internal/outbox/OutboxTask"
 import { groupOf, isOpen, reachesFollowers, stored } from "@rookery/store/internal/posts/AudienceSql"
-import { changeKinds, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
+import { changeKinds, repostersOfEdit, tagsOfChanged } from "@rookery/store/internal/posts/PostChanges"
 import { deleteFromConversations, deleteReferences } from "@rookery/store/internal/posts/PostReferences"
 import { unprunedMatch } from "@rookery/store/internal/posts/PostRows"
 import { Clock, Effect } from "effect"
@@ -196,6 +201,13 @@ const leaveConversations = (sql: SqlClient.SqlClient, changes: ReadonlyArray<Rep
     ), ${deleteFromConversations(sql)} SELECT`
 }
 
+/** Call it before `update`. A new version with the same time of its edit, as for a link's card, notifies nobody. */
+const notifyReposters = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
+    WITH ${inputOf(sql, changes)}, changed AS MATERIALIZED (
+      SELECT p.id, p.author, p.parts FROM input i JOIN posts p ON ${sql.literal(unprunedMatch("p.id", "i.id"))}
+      WHERE ${sql.literal(editedAt)} > coalesce(p.edited_at, '-infinity')
+    ), ${insertNotifications(sql, unlessSilenced(sql, "changed", repostersOfEdit(sql)))} SELECT`
+
 const update = (sql: SqlClient.SqlClient, changes: ReadonlyArray<ReplicatedPost>) => sql`
     WITH ${inputOf(sql, changes)}, changed AS (
       UPDATE posts p SET version = i.version, sensitive = i.sensitive, edited_at = ${
@@ -342,7 +354,7 @@ export const posts = (
       ? yield* insert(sql, fresh, now, selection.isSparse ? sharedRow : rowForEach("fanned i"))
       : []
     yield* leaveConversations(sql, edited)
-    if (edited.length > 0) yield* update(sql, edited)
+    if (edited.length > 0) yield* Effect.andThen(notifyReposters(sql, edited), update(sql, edited))
     const known = set.Post.filter((change) => isInGroup(change) && standing.has(change.id))
     if (known.length > 0) yield* addGroups(sql, known)
     const inGroups = [...fresh, ...edited].filter(isInGroup).map(({ id }) => id)

@@ -115,7 +115,8 @@ export const find = Effect.fnUntraced(function*(
 
   return {
     of,
-    tagsOf,
+    // The owner of a group answers for its timeline, also by hashtag.
+    tagsOf: (post) => post.group !== undefined && isOwn(datacenters, post.group) ? post.tags : tagsOf(post),
     mayHaveExpired: ({ author, group, id }) => id < retention.rowsFrom && group === undefined && authors.has(author),
     isSparse: true
   }

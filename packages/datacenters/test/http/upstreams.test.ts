@@ -1,9 +1,11 @@
 /** Tests which front of another datacenter gets a request, and which headers are forwarded. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { createServer, type Server } from "node:http"
+import { createServer, type IncomingMessage, request as send, type RequestListener, type Server } from "node:http"
 import type { AddressInfo } from "node:net"
 import * as ForwardedHeaders from "../../src/http/ForwardedHeaders.ts"
+import { defaults } from "../../src/http/ForwardingLimits.ts"
+import * as RequestForwarding from "../../src/http/RequestForwarding.ts"
 import * as UpstreamClient from "../../src/http/UpstreamClient.ts"
 import * as Upstreams from "../../src/http/Upstreams.ts"
 
@@ -85,20 +87,53 @@ describe("the headers of a forwarded request", () => {
   })
 })
 
+/** Returns the URL. */
+const serve = (listener: RequestListener) =>
+  Effect.acquireRelease(
+    Effect.callback<Server>((resume) => {
+      const made = createServer(listener)
+      made.listen(0, "127.0.0.1", () => resume(Effect.succeed(made)))
+    }),
+    (made) => Effect.sync(() => made.close().closeAllConnections())
+  ).pipe(Effect.map((server) => `http://127.0.0.1:${(server.address() as AddressInfo).port}`))
+
+it.live.each([["GET", 200, 2], ["POST", 503, 1], ["DELETE", 503, 1]] as const)(
+  "a forwarded request without a body is repeated after a broken connection only if it reads: %s",
+  ([method, ...expected]) =>
+    Effect.scoped(Effect.gen(function*() {
+      let arrivals = 0
+      const owner = yield* serve(({ socket, url }, response) => {
+        if (url === "/breaks" && ++arrivals === 1) socket.destroy()
+        else response.writeHead(200, ["vary", "Authorization", "vary", "Accept-Encoding"]).end()
+      })
+      const forwarding = RequestForwarding.make({
+        topology: { datacenters: { own: 0, names: ["east", "west"] }, fronts: [[], [owner]] } as never,
+        limits: { ...defaults, pingMillis: 30_000, socketBufferMax: 1, socketsMax: 1, uploadMillisMax: 30_000 },
+        addressOf: () => "127.0.0.1",
+        run: Effect.runCallback
+      })
+      yield* Effect.addFinalizer(() => Effect.sync(forwarding.close))
+      const front = yield* serve((request, response) =>
+        forwarding.forward(1, request, response, { isStream: false, done: () => {}, onUnreachable: undefined })
+      )
+      const ask = (path: string) =>
+        Effect.callback<IncomingMessage>((resume) => {
+          const sent = send(front + path, { method }, (answer) => {
+            answer.resume().on("end", () => resume(Effect.succeed(answer)))
+          })
+          for (const name of ["content-length", "transfer-encoding"]) sent.removeHeader(name)
+          sent.end()
+        })
+      const first = yield* ask("/")
+      assert.deepStrictEqual([(yield* ask("/breaks")).statusCode, arrivals], expected)
+      assert.deepStrictEqual(first.headersDistinct["vary"], ["Authorization, Accept-Encoding"], "0.5 sends two lines")
+    }))
+)
+
 describe("a front of another datacenter that waits for a request", () => {
   it.live("does not count as unreachable when clients send their bodies too slowly", () =>
     Effect.gen(function*() {
-      const server = yield* Effect.acquireRelease(
-        Effect.callback<Server>((resume) => {
-          const made = createServer((request) => void request.resume())
-          made.listen(0, "127.0.0.1", () => resume(Effect.succeed(made)))
-        }),
-        (made) => Effect.sync(() => {
-          made.closeAllConnections()
-          made.close()
-        })
-      )
-      const upstreams = Upstreams.make([`http://127.0.0.1:${(server.address() as AddressInfo).port}`], 100)
+      const upstreams = Upstreams.make([yield* serve((request) => void request.resume())], 100)
       const client = yield* Effect.acquireRelease(
         Effect.sync(() => UpstreamClient.make({ connectMillis: 5_000, bodyMillis: 200, connectionsMax: 10 })),
         ({ close }) => Effect.sync(close)

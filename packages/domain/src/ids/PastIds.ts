@@ -8,6 +8,9 @@ import * as Snowflake from "./Snowflake.ts"
 /** The time that an id gets for an original time. Both are in milliseconds since 1970. */
 const idMillisOf = (millis: number): number => Math.max(millis, Snowflake.epochMillis + Math.floor(millis / 1000))
 
+/** The lowest id of what was made at this time or later, imported or not. */
+export const floorAt = (millis: number): bigint => Snowflake.floorAt(idMillisOf(millis))
+
 /** The original time of an id, in milliseconds since 1970. Before 21 January 2025 it is cut to whole seconds. */
 export const millisOf = (id: bigint): number => {
   const millis = Snowflake.millisOf(id)

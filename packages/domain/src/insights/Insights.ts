@@ -11,7 +11,8 @@ export const daily = [
   "opened_reports",
   "resolved_reports",
   "tag_accounts",
-  "tag_uses"
+  "tag_uses",
+  "active_app_users"
 ] as const
 
 /** The buckets are languages, names of apps, or as InsightStore.ts describes. */

@@ -2,7 +2,7 @@
  * Parses search queries with Mastodon's syntax: words, "exact phrases", -excluded, #tag, @name, and the operators
  * `from:`, `has:`, `is:`, `language:`, `before:`, `after:` and `during:`. Everything else counts as words.
  */
-import * as Snowflake from "../ids/Snowflake.ts"
+import * as PastIds from "../ids/PastIds.ts"
 import * as HashtagScanner from "../text/HashtagScanner.ts"
 import * as Letters from "../text/Letters.ts"
 import * as IndexTerms from "./IndexTerms.ts"
@@ -76,10 +76,10 @@ const narrow = (bounds: Bounds, name: string, value: string): boolean => {
   if (day === undefined) return false
   const from = name === "after" ? day + dayMillis : name === "during" ? day : undefined
   const to = name === "before" ? day : name === "during" ? day + dayMillis : undefined
-  if (from !== undefined && Snowflake.floorAt(from) - 1n > bounds.above) bounds.above = Snowflake.floorAt(from) - 1n
+  if (from !== undefined && PastIds.floorAt(from) - 1n > bounds.above) bounds.above = PastIds.floorAt(from) - 1n
   if (to !== undefined) {
-    bounds.below = bounds.below === undefined || Snowflake.floorAt(to) < bounds.below
-      ? Snowflake.floorAt(to)
+    bounds.below = bounds.below === undefined || PastIds.floorAt(to) < bounds.below
+      ? PastIds.floorAt(to)
       : bounds.below
   }
   return true

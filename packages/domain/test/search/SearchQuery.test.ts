@@ -1,5 +1,6 @@
 /** Tests how search queries and texts are split into terms. */
 import { assert, describe, it } from "@effect/vitest"
+import * as PastIds from "../../src/ids/PastIds.ts"
 import * as Snowflake from "../../src/ids/Snowflake.ts"
 import * as IndexTerms from "../../src/search/IndexTerms.ts"
 import * as SearchQuery from "../../src/search/SearchQuery.ts"
@@ -64,6 +65,17 @@ describe("a query", () => {
     ])
     assert.deepStrictEqual(shown('"not closed'), ["not@1 closed@2"])
     assert.deepStrictEqual(shown('- "" !! \''), [])
+  })
+
+  it("finds an imported post by its original date", () => {
+    const id = PastIds.make(3, 0)(Date.parse("2021-12-31T23:59:59.999Z"))
+    const finds = (text: string): boolean => {
+      const { above, below = Snowflake.idMax } = SearchQuery.parse(text)
+      return above < id && id < below
+    }
+    const right = ["before:2022-01-01", "during:2021-12-31", "after:2021-12-30", "after:1960-01-01"]
+    const wrong = ["before:2021-12-31", "after:2021-12-31", "during:2025-01-19", "after:2025-01-02"]
+    assert.deepStrictEqual([...right, ...wrong].filter(finds), right)
   })
 
   it("has bounds from its dates, and can be empty", () => {

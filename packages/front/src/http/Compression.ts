@@ -6,6 +6,7 @@ import type { Answer } from "./Answer.ts"
 import * as BufferPool from "./BufferPool.ts"
 import * as Compressible from "./Compressible.ts"
 import type { Request, Route } from "./Route.ts"
+import * as Vary from "./Vary.ts"
 
 type Asking = Pick<Request, "headers">
 
@@ -82,7 +83,7 @@ export const forApi = (isOn: boolean, isBusy: () => boolean) => {
     routes.get(route) ?? routes.set(route, Compressible.isRoute(route)).get(route)!
   return (route: Route, request: Asking, answer: Answer): Answer => {
     // The datacenter that has answered a forwarded request has chosen already.
-    if (!isOn || !takes(route) || answer.headers?.includes(varying) === true) return answer
+    if (!isOn || !takes(route) || Vary.names(answer.headers, varying)) return answer
     const all = answer.headers === undefined ? vary : [...answer.headers, ...vary]
     const [encoding] = accepted(request, cheapestFirst)
     if (encoding === undefined) return { ...answer, headers: all }

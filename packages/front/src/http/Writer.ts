@@ -7,6 +7,7 @@ import * as Cors from "./Cors.ts"
 import { type ApiError, bodyOf } from "./Errors.ts"
 import * as SecurityHeaders from "./SecurityHeaders.ts"
 import * as RequestId from "./telemetry/RequestId.ts"
+import * as Vary from "./Vary.ts"
 
 const jsonType = "application/json; charset=utf-8"
 
@@ -81,7 +82,7 @@ const writeHead = (response: ServerResponse, answer: Answer, own: ReadonlyArray<
   if (link !== undefined) all.push("link", link)
   if (headers !== undefined) all.push(...headers)
   if (cache?.startsWith("public") !== true) all.push(...own)
-  response.writeHead(status, all)
+  response.writeHead(status, Vary.inOneLine(all))
 }
 
 export const error = (

@@ -7,6 +7,7 @@ import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { int8s, type Sql, texts } from "../db/Statement.ts"
+import { isActiveToday, markActive } from "../insights/ActiveDays.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
 
 export interface AppAccount {
@@ -23,6 +24,8 @@ export interface ActedFor {
   readonly username: string
   /** Also true for a frozen account. */
   readonly isSuspended: boolean
+  /** Whether `markActive` has been called today, in UTC. */
+  readonly isActiveToday?: boolean
 }
 
 /**
@@ -54,7 +57,8 @@ export const make = (sql: SqlClient.SqlClient) => ({
     Effect.map(
       sql<ActedFor & { place: number }>`
         SELECT given.place::int - 1 AS place, a.id, a.no, a.shard, a.username,
-          a.disabled_at IS NOT NULL OR ${sql.literal(isFrozen("a.id"))} AS "isSuspended"
+          a.disabled_at IS NOT NULL OR ${sql.literal(isFrozen("a.id"))} AS "isSuspended",
+          ${sql.literal(isActiveToday("a.id", "app_active_days"))} AS "isActiveToday"
         FROM unnest(${int8s(people.map(({ app }) => app))}, ${texts(people.map(({ externalId }) => externalId))})
           WITH ORDINALITY AS given (app, id, place)
         JOIN app_accounts m ON m.app = given.app AND m.id_hash = external_id_hash(given.id)
@@ -65,6 +69,11 @@ export const make = (sql: SqlClient.SqlClient) => ({
         return people.map((_, place) => byPlace.get(place))
       }
     ),
+  /** Records that these accounts have used their app today. */
+  markActive: (accounts: ReadonlyArray<AccountId>): Sql<void> =>
+    Effect.asVoid(sql`
+      WITH used AS (SELECT unnest(${int8s(accounts)}) AS account)
+      ${sql.literal(markActive("SELECT account FROM used", "app_active_days"))}`),
   /** Returns the app's ids by account. Leaves out accounts that are not the app's. */
   externalIdsOf: (app: bigint, accounts: ReadonlyArray<AccountId>): Sql<ReadonlyMap<AccountId, string>> =>
     Effect.map(

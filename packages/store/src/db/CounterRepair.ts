@@ -4,6 +4,7 @@ import { SqlClient, type SqlError } from "effect/sql"
 import { isPrivateGroup } from "../groups/GroupSql.ts"
 import { isInGroup, isOpen } from "../posts/AudienceSql.ts"
 import * as ReactionSql from "../reactions/ReactionSql.ts"
+import { int8s, type Sql } from "./Statement.ts"
 
 const idsPerStep = 1_000
 
@@ -17,6 +18,8 @@ interface Counters {
   readonly isSparse?: true
   /** The right value of each column, for the id `i.id` and the row `c`. */
   readonly columns: Readonly<Record<string, string>>
+  /** For counters that cannot be counted for one id. Their `ids` brings the right values along. */
+  readonly correctAll?: (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>) => Sql<unknown>
 }
 
 const countOf = (rows: string): string => `(SELECT count(*) FROM ${rows})`
@@ -34,6 +37,24 @@ const countedReplies = `posts p WHERE p.reply_to = i.id AND p.deleted_at IS NULL
 const ownReposts = "reposts r WHERE r.post_id = i.id AND NOT is_remote(r.account)"
 const validVotes = "poll_votes v WHERE v.post_id = i.id AND v.ballot = c.ballot"
 const ownAccounts = "SELECT id FROM accounts WHERE NOT remote"
+
+/** No index finds the bookmarks of a post, so this counts all in one scan. */
+const wrongBookmarks = `
+  SELECT post_id AS id, sum(counted) AS counted, sum(stored) AS stored FROM (
+    SELECT post_id, 1 AS counted, 0 AS stored FROM bookmarks
+    UNION ALL SELECT post_id, 0, bookmarks FROM post_counts WHERE bookmarks <> 0
+  ) b GROUP BY post_id HAVING CASE WHEN sum(counted) <> sum(stored)
+    THEN EXISTS (SELECT FROM posts p WHERE p.id = post_id AND p.deleted_at IS NULL) END`
+
+/** Writers do not change the difference, so no row is locked during the scan. Two repairs must not both add it. */
+const correctBookmarks = (sql: SqlClient.SqlClient, ids: ReadonlyArray<bigint>): Sql<unknown> =>
+  sql.withTransaction(Effect.andThen(
+    sql`SELECT 1 FROM pg_advisory_xact_lock(hashtextextended('repair of bookmarks', 0))`,
+    sql`
+      INSERT INTO post_counts AS c (post_id, bookmarks)
+      SELECT id, counted - stored FROM (${sql.literal(wrongBookmarks)}) w WHERE id = ANY(${int8s(ids)}) ORDER BY id
+      ON CONFLICT (post_id) DO UPDATE SET bookmarks = c.bookmarks + excluded.bookmarks`
+  ))
 
 const all: ReadonlyArray<Counters> = [{
   kind: "account",
@@ -80,6 +101,13 @@ const all: ReadonlyArray<Counters> = [{
   isSparse: true,
   columns: { quotes: countOf("quotes q WHERE q.quoted = i.id AND q.is_open AND NOT q.revoked") }
 }, {
+  kind: "post",
+  ids: wrongBookmarks,
+  table: "post_counts",
+  key: "post_id",
+  columns: { bookmarks: "i.counted" },
+  correctAll: correctBookmarks
+}, {
   kind: "poll",
   ids: "SELECT post_id AS id FROM polls WHERE NOT is_remote(post_id)",
   table: "polls",
@@ -110,7 +138,7 @@ const compare = (sql: SqlClient.SqlClient, { columns, ids, key, table }: Counter
   return sql.unsafe<Step["wrong"][number]>(
     `
     SELECT i.id, concat_ws('; ', ${differences.join(", ")}) AS differences
-    FROM (SELECT id FROM (${ids}) ids WHERE id > $1 ORDER BY id LIMIT ${idsPerStep}) i
+    FROM (SELECT * FROM (${ids}) ids WHERE id > $1 ORDER BY id LIMIT ${idsPerStep}) i
     LEFT JOIN LATERAL (SELECT * FROM ${table} WHERE ${key} = i.id LIMIT 1) c ON true ORDER BY i.id`,
     [after]
   )
@@ -143,7 +171,10 @@ export const checkCounters = (
         Effect.fnUntraced(function*(after: bigint) {
           const rows = yield* compare(sql, counters, after)
           const wrong = rows.filter(({ differences }) => differences !== "")
-          if (options.repair) yield* Effect.forEach(wrong, ({ id }) => correct(sql, counters, id), { discard: true })
+          if (options.repair && wrong.length > 0) {
+            const ids = wrong.map(({ id }) => id)
+            yield* counters.correctAll?.(sql, ids) ?? Effect.forEach(ids, (id) => correct(sql, counters, id))
+          }
           done += rows.length
           const step = { kind: counters.kind, share: Math.min(1, done / Number(found!.total)), wrong }
           return [[step], rows.length < idsPerStep ? Option.none() : Option.some(rows.at(-1)!.id)] as const

@@ -97,6 +97,7 @@ import oldServers from "./migrations/0120_old_servers.ts"
 import hiddenStaysHidden from "./migrations/0121_hidden_stays_hidden.ts"
 import formattedTags from "./migrations/0122_formatted_tags.ts"
 import erasure from "./migrations/0123_erasure.ts"
+import appActiveDays from "./migrations/0124_app_active_days.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -195,7 +196,8 @@ const migrations = {
   "0120_old_servers": oldServers,
   "0121_hidden_stays_hidden": hiddenStaysHidden,
   "0122_formatted_tags": formattedTags,
-  "0123_erasure": erasure
+  "0123_erasure": erasure,
+  "0124_app_active_days": appActiveDays
 }
 
 const table = "rookery_migrations"

@@ -192,6 +192,7 @@ export const sweep = (
   yield* drain(operation("sweep.letters", convertLetters(sql)))
   yield* drain(operation("sweep.activity", countActivity(sql)))
   yield* drain(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep)))
+  yield* drain(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep, "app_active_days")))
   yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
   yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
   yield* drain(operation("sweep.leftovers", sweepLeftovers(sql, rowsPerStep)))

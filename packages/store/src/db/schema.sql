@@ -203,6 +203,15 @@ ALTER TABLE app_accounts ADD CONSTRAINT app_accounts_pkey PRIMARY KEY (app, id_h
 CREATE INDEX app_accounts_of_account ON app_accounts USING btree (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON app_accounts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('app', 'id_hash');
 
+CREATE TABLE app_active_days (
+  account bigint NOT NULL,
+  month date NOT NULL,
+  days integer NOT NULL
+) WITH (fillfactor=80);
+ALTER TABLE app_active_days ADD CONSTRAINT app_active_days_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE app_active_days ADD CONSTRAINT app_active_days_pkey PRIMARY KEY (account, month);
+CREATE INDEX app_active_days_month ON app_active_days USING btree (month);
+
 CREATE TABLE app_keys (
   id text NOT NULL,
   app bigint NOT NULL,

@@ -3,7 +3,7 @@
  * to do for them.
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
@@ -44,7 +44,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           id,
           tag,
           posts: Number(posts),
-          lastPostAt: last === null ? null : Snowflake.millisOf(last)
+          lastPostAt: last === null ? null : PastIds.millisOf(last)
         }))
     )
 

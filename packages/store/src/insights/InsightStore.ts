@@ -2,6 +2,7 @@
  * Counts for the staff's charts. They cover the accounts of this datacenter, and their posts. They read all rows of
  * their time, so they prefer a replica.
  */
+import { floorAt } from "@rookery/domain/internal/ids/PastIds"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { Counts, Question } from "@rookery/domain/internal/insights/Insights"
 import * as Insights from "@rookery/domain/internal/insights/Insights"
@@ -11,6 +12,7 @@ import { operations, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { heavyRead } from "../replicas/Routing.ts"
+import type { ActivityTable } from "./ActiveDays.ts"
 
 interface Row {
   readonly bucket: string
@@ -24,10 +26,10 @@ const queriesFor = (
   sql: SqlClient.SqlClient,
   { from, tag, to }: Insights.Question
 ): Readonly<Record<Insights.Name, () => Statement.Statement<Row>>> => {
-  const floorAt = (millis: number): bigint => Snowflake.floorAt(Math.max(millis, Snowflake.epochMillis))
   const dateAt = (millis: number) => sql`${new Date(millis).toISOString().slice(0, 10)}::text::date`
-  const dayOfId = (id: string) =>
-    sql.literal(`(date '1970-01-01' + (((${id} >> 22) + ${Snowflake.epochMillis}) / ${Insights.dayMillis})::int)`)
+  // As `PastIds.millisOf`.
+  const millisOfId = (id: string): string => `least((${id} >> 22) + ${Snowflake.epochMillis}, (${id} >> 22) * 1000)`
+  const dayOfId = (id: string) => sql.literal(`(date '1970-01-01' + (${millisOfId(id)} / ${Insights.dayMillis})::int)`)
   const isOwnAndInTime = (column: string) => {
     const id = sql.literal(column)
     return sql`${id} >= ${floorAt(from)} AND ${id} < ${floorAt(to)} AND NOT is_remote(${id})`
@@ -42,8 +44,8 @@ const queriesFor = (
   const largest = (rows: Statement.Fragment) => sql<Row>`
     SELECT bucket, count(*)::float8 AS count FROM (${rows}) r GROUP BY bucket ORDER BY 2 DESC LIMIT ${bucketsMax}`
 
-  const activity = sql`
-    SELECT account, month + n AS day FROM active_days, generate_series(0, 30) n
+  const activityIn = (table: ActivityTable) => sql`
+    SELECT account, month + n AS day FROM ${sql.literal(table)}, generate_series(0, 30) n
     WHERE month > ${dateAt(from)} - 31 AND month < ${dateAt(to)} AND (days >> n) & 1 = 1
       AND month + n >= ${dateAt(from)} AND month + n < ${dateAt(to)}`
   const members = sql.literal(`accounts a WHERE NOT remote AND disabled_at IS NULL AND ${isPerson("a.id")}`)
@@ -68,11 +70,12 @@ const queriesFor = (
       SELECT ${periodOf("day")} AS bucket, count(*)::float8 AS count FROM joined GROUP BY 1
       UNION ALL
       SELECT ${periodOf("j.day")} || ' ' || ${periodOf("a.day")}, count(DISTINCT j.id)
-      FROM joined j JOIN (${activity}) a ON a.account = j.id GROUP BY 1`
+      FROM joined j JOIN (${activityIn("active_days")}) a ON a.account = j.id GROUP BY 1`
   }
 
   return {
-    active_users: () => perDay("count(DISTINCT account)", activity),
+    active_users: () => perDay("count(DISTINCT account)", activityIn("active_days")),
+    active_app_users: () => perDay("count(DISTINCT account)", activityIn("app_active_days")),
     new_users: () => perDay("count(*)", joined),
     statuses: () => perDay("count(*)", posts),
     interactions: () =>

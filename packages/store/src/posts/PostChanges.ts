@@ -62,12 +62,13 @@ const removalPayload =
 
 const postById = (sql: SqlClient.SqlClient, id: PostId) => Effect.map(postsOf(sql, [id]), ([post]) => post!)
 
-/** Selects the people who reposted the edited post in `changed`, the latest first. */
-const repostersOfEdit = (
+/** Selects this datacenter's people who reposted an edited post in `changed`, the latest first. */
+export const repostersOfEdit = (
   sql: SqlClient.SqlClient
 ) => sql`SELECT r.account, ${notificationKind.update}::int, changed.author, changed.id, false
       FROM changed CROSS JOIN LATERAL (
-        SELECT account FROM reposts WHERE post_id = changed.id ORDER BY wrapper DESC LIMIT ${notifiedMax}
+        SELECT account FROM reposts WHERE post_id = changed.id AND NOT is_remote(account)
+        ORDER BY wrapper DESC LIMIT ${notifiedMax}
       ) r`
 
 /** Selects the people who are mentioned in the edited post. Those who were notified before are not notified again. */

@@ -82,10 +82,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
 
   const tagPage = (query: TagQuery) => {
     const { above, below } = boundsOf(query)
+    // A sparse datacenter stores only the followed hashtags of others' posts. Their owners know which ones they lack.
+    const hasAllTags = sql.literal(query.none.length === 0 ? "" : `AND ${Share.isIn("unasked", "t.post_id")}`)
     return sql<IdRow>`
       SELECT DISTINCT t.post_id AS id FROM post_tags t
       WHERE t.tag = ANY(${texts(query.any)}) AND ${sql.literal(isPublic("t"))} AND t.post_id > ${above}
-        AND t.post_id < ${below}
+        AND t.post_id < ${below} ${hasAllTags}
         ${withMedia(query, "t.post_id")} ${withOrigin(query, "t.post_id")} ${
           onlyVisible(sql, query.shownTo, "t.post_id")
         }

@@ -2,6 +2,7 @@
 import { makePasskey } from "@rookery/testkit/internal/SoftPasskey"
 import { codeOf } from "@rookery/testkit/internal/Totp"
 import { Effect } from "effect"
+import { hash } from "node:crypto"
 import type { Json } from "../Answers.ts"
 import { publicUrl } from "../Servers.ts"
 import { type Actor, refused } from "../Stage.ts"
@@ -19,11 +20,14 @@ const enter = async (browser: Actor) => {
 export const oauth = async ({ actor, cat, client: { client_id, client_secret } }: Cast) => {
   const phone = actor("cat's phone")
   const request = { client_id, redirect_uri: outOfBand, response_type: "code", scope: "read" }
-  const form = await phone.visit(`/oauth/authorize?${new URLSearchParams(request).toString()}`)
+  const code_verifier = "v".repeat(43)
+  const proof = { code_challenge: hash("sha256", code_verifier, "base64url"), code_challenge_method: "S256" }
+  const query = new URLSearchParams({ ...request, ...proof, state: "perch", force_login: "true" })
+  const form = await phone.visit(`/oauth/authorize?${query.toString()}`)
   const question = await phone.submit(form, { step: "log_in", username: emailOf("cat"), password })
   const code = /id="code">([^<]*)</.exec((await phone.submit(question, { step: "allow" })).text)![1]
   const grant = { client_id, client_secret, redirect_uri: outOfBand, grant_type: "authorization_code", code }
-  const { access_token: token } = await phone("POST /oauth/token", grant)
+  const { access_token: token } = await phone("POST /oauth/token", { ...grant, code_verifier })
   phone.self.token = token
   for (const method of ["GET", "POST"]) await phone(`${method} /oauth/userinfo`)
   await phone("GET v1/apps/verify_credentials")
@@ -75,7 +79,7 @@ export const secondFactors = async ({ actor, join, mona }: Cast) => {
   const credential = passkey.create(await ron(`POST ${own}/passkeys/new`, { password }))
   await ron(`POST ${own}/passkeys`, { name: "Phone", credential })
   const phone = actor("ron's phone")
-  const page = await phone.visit("/log-in/passkey")
+  const page = await phone.visit("/log-in/passkey?to=/settings")
   await phone.submit(page, { credential: passkey.get(page) })
   await enter(phone)
 
@@ -93,6 +97,11 @@ export const singleSignOn = async ({ actor, join, olga, provider, servers }: Cas
   await olga("PUT x/admin/sso", provider.settings)
   await olga("GET x/admin/sso")
 
+  const [shy, { code }] = [actor("somebody shy"), await olga("POST x/invitations", {})]
+  const { searchParams } = new URL((await shy.visit(`/log-in/sso?to=/settings&invite_code=${code}`)).location!)
+  const denial = `state=${searchParams.get("state")}&error=access_denied&error_description=No`
+  await shy.visit(`/log-in/sso/callback?${denial}`, refused)
+
   await servers.openOnly(2)
   const zoe = actor("zoe")
   await zoe.submit(await atProvider(zoe, (await zoe.visit("/log-in/sso")).location, "zoe"), {
@@ -106,10 +115,10 @@ export const singleSignOn = async ({ actor, join, olga, provider, servers }: Cas
   await olga(`POST v1/admin/accounts/${id}/action`, { type: "disable" })
   const frozen = actor("zoe, frozen")
   await atProvider(frozen, (await frozen.visit("/log-in/sso")).location, "zoe")
-  await atProvider(frozen, (await frozen.visit("/log-in/sso/confirm")).location, "zoe")
+  await atProvider(frozen, (await frozen.visit("/log-in/sso/confirm?to=/account-status")).location, "zoe")
 
   const sam = await join(actor("sam"), 1)
-  await sam.visit("/log-in")
+  await sam.visit("/log-in?next=/settings")
   await atProvider(sam, (await sam("POST /log-in/sso/link", { password, to: "/settings" })).url, "linked")
   await sam("GET x/account/log-in")
   const browser = actor("sam's browser")

@@ -5,6 +5,7 @@
  *     await ann(`GET v1/lists/${list.id}`)                         // ann reads her own write at once
  *     await bob(`GET v1/lists/${list.id}`, undefined, refused)     // bob comes after replication
  *     await members("GET v1/directory")                            // one member of each cell
+ *     await ann.vary("v1/timelines/public", paging, "local=true")  // one read for each query
  *
  * Let people of different cells meet (Cast.ts). Chapters run in this order, on the same data.
  */
@@ -19,6 +20,7 @@ import * as Integrations from "./Integrations.ts"
 import * as Moderation from "./Moderation.ts"
 import * as People from "./People.ts"
 import * as Posts from "./Posts.ts"
+import * as Queries from "./Queries.ts"
 import * as Reactions from "./Reactions.ts"
 import * as Reading from "./Reading.ts"
 import * as Replies from "./Replies.ts"
@@ -65,5 +67,9 @@ export const chapters: Readonly<Record<string, (cast: Cast) => Promise<unknown>>
   pushAndMail: Integrations.pushAndMail,
   leaving: People.leaving,
   figures: Community.figures,
-  server: Community.server
+  server: Community.server,
+  postQueries: Queries.posts,
+  groupQueries: Queries.groups,
+  notificationQueries: Queries.notifications,
+  peopleQueries: Queries.people
 }

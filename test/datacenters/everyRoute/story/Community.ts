@@ -13,7 +13,7 @@ export const branding = async ({ ann, max, members, mona, olga, staff, visitors 
   await max("POST x/admin/rules", { text: "No ads" })
   const third = await olga("POST x/admin/rules", { text: "No owls" })
   await olga(`PATCH x/admin/rules/${first.id}`, { text: "Be kinder" })
-  await max(`DELETE x/admin/rules/${third.id}`)
+  await max(`DELETE x/admin/rules/${third.id}?reason=Old`)
   await max("GET x/admin/rules")
   await visitors("GET v1/instance/rules")
 
@@ -32,7 +32,7 @@ export const branding = async ({ ann, max, members, mona, olga, staff, visitors 
   for (const page of ["/privacy-policy", "/terms-of-service"]) {
     for (const end of ["", `/${date}`]) await visitors(`GET ${page}${end}`)
   }
-  await mona(`DELETE x/admin/documents/terms/${date}`)
+  await mona(`DELETE x/admin/documents/terms/${date}?reason=Old`)
 
   const emoji = await mona("POST x/admin/emoji", upload(["image"], { shortcode: "rook" }))
   await max("PATCH x/admin/emoji/rook", { category: "Birds" })
@@ -41,13 +41,13 @@ export const branding = async ({ ann, max, members, mona, olga, staff, visitors 
   await visitors(`GET ${emoji.url}`)
   const { id } = await post(ann, "A :rook: in the text")
   await members(`GET v1/statuses/${id}`)
-  await max("DELETE x/admin/emoji/rook")
+  await max("DELETE x/admin/emoji/rook?reason=Old")
   await members(`GET v1/statuses/${id}`)
 
   const logo = await olga("PUT x/admin/logo", upload(["image"]))
   await olga("PATCH x/admin/settings", { title: "Rook Forest", accent_color: "#1a7f37" })
   for (const file of [logo.url, "/favicon.ico", "/theme.css"]) await visitors(`GET ${file}`)
-  await olga("DELETE x/admin/logo")
+  await olga("DELETE x/admin/logo?reason=Old")
 
   await olga("PATCH x/admin/settings", { members_only: true })
   await visitors(`GET v1/statuses/${id}`, undefined, refused)
@@ -63,7 +63,7 @@ export const announcements = async ({ ann, bob, cat, max, members, mona, staff }
   await bob(`POST v1/announcements/${id}/dismiss`)
   await members("GET v1/announcements")
   await staff("GET x/admin/announcements")
-  await max(`DELETE x/admin/announcements/${id}`)
+  await max(`DELETE x/admin/announcements/${id}?reason=Old`)
   await members("GET v1/announcements")
 }
 
@@ -73,6 +73,7 @@ export const figures = async ({ max, mona, olga, staff, visitors }: Cast) => {
   const counted = [
     "members",
     "active_users",
+    "active_app_users",
     "new_users",
     "statuses",
     "interactions",

@@ -40,9 +40,12 @@ export const trends = async (
   for (const job of ["graph-job", "search-index", "trends"] as const) await servers.run(job)
   for (const kind of ["", "/tags", "/statuses", "/links"]) await visitors(`GET v1/trends${kind}`)
   await members("GET x/trends/community")
+  for (const kind of ["", "/tags", "/statuses", "/links"]) await bob.vary(`v1/trends${kind}`, "limit=1&offset=1")
+  await bob.vary("x/trends/community", "limit=40&offset=40")
   for (const kind of ["tags", "statuses", "links", "links/publishers"]) {
     const path = `v1/admin/trends/${kind}`
     const [first] = await staff(`GET ${path}`)
+    await max.vary(path, "limit=1&offset=1")
     await mona(`POST ${path}/${first.id}/reject`)
     await mona(`GET ${path}`)
     await visitors(`GET v1/trends/${kind.split("/")[0]}`)
@@ -60,7 +63,7 @@ export const graph = async ({ ann, bob, cat, dan, eve, fay, members }: Cast) => 
   await ann("GET v2/suggestions")
 }
 
-export const forYou = async ({ ann, fay, members, staff }: Cast) => {
+export const forYou = async ({ ann, bob, fay, members, staff }: Cast) => {
   const path = "x/timelines/for-you"
   const { id } = await post(fay, "Something for you")
   await members(`GET ${path}?mark_seen=false&limit=40`)
@@ -72,4 +75,5 @@ export const forYou = async ({ ann, fay, members, staff }: Cast) => {
   await ann(`GET ${path}/controls`)
   await ann(`DELETE ${path}/show_less?status_id=${id}`)
   await staff("GET x/admin/for_you")
+  await bob.twoPages(`${path}?mark_seen=false&earlier=true&limit=1`)
 }

@@ -1,4 +1,5 @@
 /** An app's feeds for things. */
+import { paging } from "../Stage.ts"
 import { type Cast, post } from "./Cast.ts"
 import { steady } from "./Reading.ts"
 
@@ -18,10 +19,14 @@ export const feeds = async ({ actor, olga, servers, settle }: Cast) => {
   await buyer("GET x/followed_feeds")
   await settle()
   const close = await buyer.listen("v1/streaming/feed?feed=shop:1")
+  const closeNamed = await buyer.listen("v1/streaming?stream=feed&feed=shop:1")
   await post(seller, "On air: fresh plums", { feeds: ["shop:1"] })
   await settle()
   await close(1, steady)
+  await closeNamed(1, steady)
   await buyer("GET x/feeds/shop:1/statuses")
+  await buyer.vary("x/feeds/shop:1/statuses", paging, "activity_type[]=sell", "only_media=true")
+  await buyer.vary("x/followed_feeds", paging)
   await buyer("GET v1/timelines/home")
   await buyer("POST x/feeds/shop:1/unfollow")
   for (const id of ["seller", "buyer"]) await server(`DELETE x/app/accounts/${id}`)

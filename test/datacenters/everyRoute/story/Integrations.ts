@@ -6,7 +6,7 @@ import { Effect } from "effect"
 import { createECDH } from "node:crypto"
 import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, idOf, post } from "./Cast.ts"
 import { ownIds } from "./OwnIds.ts"
 
@@ -32,12 +32,13 @@ export const webhooks = async ({ ann, bob, cat, olga, receiver, settle }: Cast) 
   await deliveries(5)
   await settle()
   await olga("GET x/admin/webhooks")
+  await olga.vary(`${path}/deliveries`, paging, "state=failed")
   receiver.answer = (response) => response.end()
   await olga(`PATCH ${path}`, { enabled: true })
   await olga(`POST ${path}/repeat_failed`)
   await deliveries(5)
   await olga(`GET ${path}`)
-  await olga(`DELETE ${path}`)
+  await olga(`DELETE ${path}?reason=Old`)
 }
 
 export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
@@ -68,9 +69,9 @@ export const apps = async ({ actor, members, olga, servers, settle }: Cast) => {
   for (const id of [42, 43]) await server(`DELETE x/app/accounts/${id}`)
   await settle()
   await server("GET x/app/accounts/42", undefined, refused)
-  await olga(`DELETE ${path}/keys/${key.id}`)
+  await olga(`DELETE ${path}/keys/${key.id}?reason=Old`)
   await server(`GET x/app/accounts?id[]=${account.id}`, undefined, refused)
-  await olga(`DELETE ${path}`)
+  await olga(`DELETE ${path}?reason=Old`)
 }
 
 export const pushAndMail = async ({ actor, ann, bob, olga, pushService, servers, settle }: Cast) => {
@@ -78,10 +79,11 @@ export const pushAndMail = async ({ actor, ann, bob, olga, pushService, servers,
   const keys = { p256dh: createECDH("prime256v1").generateKeys("base64url"), auth: "A".repeat(22) }
   const subscription = { endpoint: pushService.url, keys, standard: true }
   await bob(`POST ${path}`, { subscription, data: { alerts: { follow: true } } })
-  await bob(`DELETE ${path}`)
+  await bob(`DELETE ${path}?endpoint=${pushService.url}`)
   await bob(`POST ${path}`, { subscription, data: { alerts: { follow: true } } })
   await bob(`PUT ${path}`, { data: { alerts: { mention: true } } })
   await bob(`GET ${path}`)
+  await bob(`GET ${path}?endpoint=${pushService.url}`)
   await post(ann, "@bob Your phone rings")
   await settle()
   const { headers } = await vi.waitUntil(() => pushService.requests.pop(), patience)

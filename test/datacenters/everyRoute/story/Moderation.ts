@@ -1,16 +1,18 @@
 /** Reports and sanctions. The reporter, the reported and the staff are in different cells. */
 import { assert, vi } from "@effect/vitest"
+import { formOf } from "@rookery/testkit/internal/files/Documents"
 import { SqlClient } from "effect/sql"
 import type { Json } from "../Answers.ts"
 import { patience } from "../Background.ts"
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, emailOf, idOf, password, post, upload } from "./Cast.ts"
 
 export const reports = async (
   { ann, bob, cat, fay, max, members, mona, olga, servers, settle, staff, visitors }: Cast
 ) => {
   const picture = await fay("POST v2/media", upload(["file"]))
-  const bad = await post(fay, "Cheap feathers", { media_ids: [picture.id] })
+  const file = await fay("POST v2/media", formOf("prices.txt", Buffer.from("Two for one")))
+  const bad = await post(fay, "Cheap feathers", { media_ids: [picture.id, file.id] })
   const [rule] = await ann("GET v1/instance/rules")
   const report = { account_id: idOf(fay), status_ids: [bad.id] }
   const first = await ann("POST v1/reports", { ...report, category: "violation", rule_ids: [rule.id], comment: "Ads" })
@@ -26,6 +28,9 @@ export const reports = async (
     await staff(`GET ${path}`)
   }
   await max(`PUT v1/admin/reports/${first.id}`, { category: "other" })
+  await max(`POST v1/admin/reports/${third.id}/assign_to_self`)
+  const parties = [`account_id=${idOf(bob)}`, `target_account_id=${idOf(fay)}`, `assigned_account_id=${idOf(max)}`]
+  for (const version of ["v1", "x"]) await mona.vary(`${version}/admin/reports`, paging, "resolved=true", ...parties)
   const notes = `x/admin/reports/${first.id}/notes`
   const note = await max(`POST ${notes}`, { text: "Seen before" })
   await mona(`POST ${notes}`, { text: "Twice" })
@@ -38,8 +43,11 @@ export const reports = async (
   await members(`GET v1/statuses/${bad.id}`, undefined, refused)
   const kept = JSON.stringify(await staff(`GET x/admin/reports/${first.id}`))
   await visitors(`GET ${/\/reported-media\/[^"]*/.exec(kept)![0]}`)
+  await visitors(`GET ${kept.split('"').find((text) => text.includes("&format="))}`)
   await olga("POST x/admin/reports/resolve", { ids: [first.id, second.id, third.id] })
   await olga("GET x/admin/reports?resolved=true")
+
+  await bob("GET v1/notifications?types[]=report.decision")
 
   const keyword = await mona("POST x/admin/keywords", { keyword: "plumage" })
   await staff("GET x/admin/keywords")
@@ -54,7 +62,7 @@ export const reports = async (
   }, { ...patience, interval: 100 })
   await settle()
   await staff("GET x/admin/reports")
-  await max(`DELETE x/admin/keywords/${keyword.id}`)
+  await max(`DELETE x/admin/keywords/${keyword.id}?reason=Old`)
 }
 
 export const sanctions = async ({ actor, ann, join, max, members, mona, olga, staff }: Cast) => {
@@ -79,6 +87,7 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
     await mona(`GET ${account}`)
     await members(`GET v1/statuses?id[]=${id}`)
     await ann("GET v1/timelines/home?limit=1")
+    await olga.vary("v1/admin/accounts", "sensitized=true", "silenced=true", "disabled=true")
     await olga(`POST ${admin}/${undo}`)
     await olga(`GET ${account}`)
     await olga(`GET v1/statuses/${id}`)
@@ -94,6 +103,8 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
   await mona(`POST ${own}/suspend`, { reason: "Still loud" })
   await ned("GET v1/timelines/home", undefined, refused)
   await staff("GET x/admin/accounts?suspended=true")
+  await ann.vary(`v1/accounts/relationships?id[]=${idOf(ned)}`, "with_suspended=true", "with_suspended=false")
+  await olga.vary("v1/admin/accounts", "suspended=true")
   const browser = actor("ned's browser")
   await browser.submit(await browser.visit("/log-in"), { username: "ned", password })
   await browser.submit(await browser.visit("/account-status"), { text: "Let me back" })
@@ -103,12 +114,15 @@ export const sanctions = async ({ actor, ann, join, max, members, mona, olga, st
   )
   await olga(`GET ${own}`)
   await ned("GET x/sanctions")
+  await ned.vary("x/sanctions", paging)
+  await mona.vary(`${own}/sanctions`, paging)
+  await olga.vary("x/admin/appeals?state=rejected", paging)
   await max(`POST ${own}/suspend`)
   await mona(`POST ${own}/unsuspend`)
   await mona(`GET ${account}/statuses`)
 
   await mona(`POST ${own}/suspend`)
-  await mona(`DELETE ${admin}`)
+  await mona(`DELETE ${admin}?reason=Loud`)
   await members(`GET ${account}`, undefined, refused)
   await staff(`GET ${admin}`, undefined, refused)
 }

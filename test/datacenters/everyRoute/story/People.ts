@@ -1,5 +1,5 @@
 /** Profiles, and the relations between people. */
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, idOf, password, post, upload } from "./Cast.ts"
 
 export const profiles = async ({ ann, bob, cat, dan, eve, fay, members, visitors }: Cast) => {
@@ -45,6 +45,8 @@ export const follows = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await fay("PATCH v1/accounts/update_credentials", { locked: true })
   for (const person of [ann, bob, cat]) await person(`POST v1/accounts/${idOf(fay)}/follow`)
   await fay("GET v1/follow_requests")
+  await fay.vary("v1/follow_requests", paging)
+  await fay("GET v1/notifications?types[]=follow_request")
   await fay(`POST v1/follow_requests/${idOf(ann)}/authorize`)
   await fay(`POST v1/follow_requests/${idOf(bob)}/reject`)
   await fay("GET v1/follow_requests")
@@ -62,6 +64,8 @@ export const follows = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await bob(`POST v1/accounts/${idOf(cat)}/pin`)
   await bob("GET v1/endorsements")
   await members(`GET v1/accounts/${idOf(bob)}/endorsements`)
+  await ann.vary(`v1/accounts/${idOf(bob)}/endorsements`, paging)
+  await bob.vary("v1/endorsements", paging)
   await bob(`POST v1/accounts/${idOf(ann)}/unendorse`)
   await bob(`POST v1/accounts/${idOf(cat)}/unpin`)
   await members(`GET v1/accounts/${idOf(bob)}/endorsements`)

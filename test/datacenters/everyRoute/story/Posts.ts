@@ -1,5 +1,5 @@
 /** Writing posts, and what people do with them. Ann, bob and cat follow each other, but cat does not follow ann. */
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, idOf, post, upload } from "./Cast.ts"
 
 export const posts = async ({ ann, bob, cat, dan, eve, fay, members, servers, visitors }: Cast) => {
@@ -55,6 +55,7 @@ export const posts = async ({ ann, bob, cat, dan, eve, fay, members, servers, vi
   await cat(`PUT v1/scheduled_statuses/${later.id}`, { scheduled_at: "2098-01-01T00:00:00Z" })
   await cat("GET v1/scheduled_statuses")
   await cat(`GET v1/scheduled_statuses/${later.id}`)
+  await cat.vary("v1/scheduled_statuses", paging)
   await cat(`DELETE v1/scheduled_statuses/${later.id}`)
 }
 
@@ -70,6 +71,7 @@ export const threads = async ({ ann, bob, cat, dan, eve, fay, members, visitors 
   await post(bob, "@fay Any tree", { in_reply_to_id: root.id })
   await members(`GET ${path}/context`)
   await visitors(`GET v1/statuses/${second.id}/context`)
+  await bob.twoPages(`${path}/context?page_size=2&with_hidden=true`)
   await ann(`POST v1/statuses/${first.id}/mute`)
   await ann(`GET ${path}/context`)
   await ann(`POST v1/statuses/${first.id}/unmute`)

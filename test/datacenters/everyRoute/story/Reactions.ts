@@ -1,5 +1,5 @@
 /** People of all cells react to a post. */
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, post } from "./Cast.ts"
 
 export const reactions = async ({ ann, bob, cat, eve, fay, members, settle }: Cast) => {
@@ -19,11 +19,14 @@ export const reactions = async ({ ann, bob, cat, eve, fay, members, settle }: Ca
   await bob("GET v1/notifications?types[]=favourite&limit=4")
 
   await settle()
-  const close = await ann.listen(`v1/streaming/reactions?posts=${id}`)
-  await close(1, (events) => events.slice(0, 1))
+  await cat.vary(reactedBy("🎉"), paging)
+  for (const stream of ["/reactions?", "?stream=reactions&"]) {
+    const close = await ann.listen(`v1/streaming${stream}posts=${id}`)
+    await close(1, (events) => events.slice(0, 1))
+  }
 
   await fay(`DELETE ${reaction}`)
   await ann(`POST ${status}/unfavourite`)
   await members(`GET ${status}`)
-  await bob(`DELETE ${status}`)
+  await bob(`DELETE ${status}?delete_media=true`)
 }

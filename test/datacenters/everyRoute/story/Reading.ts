@@ -1,6 +1,6 @@
 /** Timelines, notifications, and the means to sort them. */
 import type { Json } from "../Answers.ts"
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, idOf, post, upload } from "./Cast.ts"
 
 export const timelines = async ({ ann, bob, cat, dan, eve, fay, members, settle, visitors }: Cast) => {
@@ -92,6 +92,10 @@ export const notifications = async ({ ann, bob, cat, dan, eve, fay, members }: C
   await fay("PUT v2/notifications/policy", { for_not_following: "filter" })
   for (const stranger of [ann, cat, dan, eve]) await post(stranger, `@fay it is me, ${stranger.self.username}`)
   await fay("GET v2/notifications/policy")
+  await fay.vary("v1/notifications/requests", paging)
+  for (const version of ["v1", "v2"]) {
+    for (const part of ["", "/unread_count"]) await fay.vary(`${version}/notifications${part}`, "include_filtered=true")
+  }
   const [a, b, c, d] = (await fay("GET v1/notifications/requests")).map(({ id }: Json) => id)
   await fay(`GET v1/notifications/requests/${a}`)
   await fay(`POST v1/notifications/requests/${a}/accept`)
@@ -165,5 +169,20 @@ export const streams = async ({ ann, bob, cat, members, settle, visitors }: Cast
   await settle()
   await post(cat, "@ann On air for you", { visibility: "direct" })
   await settle()
-  for (const { close, count } of open) await close(count, steady)
+  const cursors = []
+  for (const { close, count } of open) cursors.push(await close(count, steady))
+
+  const named = ["public&only_media=true", `list&list=${list.id}`, `group&group=${group.id}`, "hashtag&tag=live"]
+  const again = []
+  for (const stream of named) again.push(await ann.listen(`v1/streaming?stream=${stream}`))
+  for (const part of ["", "/local"]) again.push(await ann.listen(`v1/streaming/public${part}?only_media=true`))
+  const remote = await ann.listen("v1/streaming/public/remote?only_media=true")
+  await post(cat, "On air again: #live", { media_ids: [(await cat("POST v2/media", upload(["file"]))).id] })
+  await settle()
+  await post(cat, "On air once more in the group", { group_id: group.id })
+  await settle()
+  for (const close of again) await close(1, steady)
+  await remote(0, steady)
+  const resumed = await ann.listen(`x/stream?cursor=${cursors[Object.keys(eventCounts).indexOf("x/stream")]}`)
+  await resumed(1, (events) => steady(events.filter((event) => JSON.stringify(event).includes("On air again"))))
 }

@@ -1,12 +1,13 @@
 /** How the server gets its owner and its members. */
 import { Effect } from "effect"
-import { refused } from "../Stage.ts"
+import { paging, refused } from "../Stage.ts"
 import { type Cast, emailOf, idOf, outOfBand, password, scope } from "./Cast.ts"
 
 export const setup = async (cast: Cast) => {
   const { actor, ann, bob, cat, client, dan, eve, fay, join, max, mona, olga, servers } = cast
   const link = await Effect.runPromise(servers.cell(0).setupLink)
   const server = { title: "Rook Wood", description: "Birds", contact_email: emailOf("hello"), sign_up: "open" }
+  await olga.visit(`${link}&account=new&username=olga&email=${emailOf("olga")}&sign_up=open&readers=members`)
   await olga.submit(await olga.visit(link!), { ...server, username: "olga", email: emailOf("olga"), password })
 
   const program = actor("a client", 1)
@@ -66,6 +67,8 @@ export const invitations = async ({ actor, bob, cat, join, max, servers, staff, 
   await max(`POST x/admin/invitations/${other.id}/revoke`)
   await max("GET x/admin/invitations")
   await cat("GET x/invitations")
+  await cat.vary("x/invitations", paging)
+  await max.vary("x/admin/invitations", paging)
 }
 
 export const applications = async ({ actor, apply, mailedLink, mona, olga, servers, staff }: Cast) => {
@@ -81,11 +84,12 @@ export const applications = async ({ actor, apply, mailedLink, mona, olga, serve
   await servers.openOnly(0)
   const jon = actor("jon")
   const form = { username: "jon", email: emailOf("jon"), password, agreement: "1", reason: "Crows" }
-  await jon.submit(await jon.submit(await jon.visit("/sign-up"), form), { email: emailOf("jon2") })
+  await jon.submit(await jon.submit(await jon.visit("/sign-up?reason=Crows"), form), { email: emailOf("jon2") })
   await jon.submit(await jon.visit(await mailedLink(emailOf("jon2"), "/confirm-email")))
 
   await staff("GET x/admin/overview")
   await staff("GET v1/admin/accounts?pending=true")
+  await mona.vary("x/admin/applications", paging)
   const [second, first] = await staff("GET x/admin/applications")
   await mona(`POST v1/admin/accounts/${first.id}/approve`)
   await mona(`GET v1/admin/accounts/${first.id}`)
@@ -119,6 +123,7 @@ export const blocks = async ({ actor, client, max, mona, servers, staff }: Cast)
     await crow("POST v1/accounts", { username: "crow", email, password, agreement: true, locale: "en" }, refused)
   }
   for (const path of paths) await staff(`GET ${path}`)
-  for (const path of paths) await max(`DELETE ${path}`)
+  for (const kind of Object.keys(kinds)) await max.vary(`v1/admin/${kind}`, paging)
+  for (const path of paths) await max(`DELETE ${path}?reason=Old`)
   await staff("GET v1/admin/ip_blocks")
 }

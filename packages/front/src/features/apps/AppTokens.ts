@@ -3,6 +3,7 @@
  * request. The account comes from a cache like that of other tokens.
  */
 import * as Apps from "@rookery/domain/internal/apps/Apps"
+import type { ActedFor } from "@rookery/store/internal/apps/AppAccounts"
 import { AppStore } from "@rookery/store/internal/apps/AppStore"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -29,10 +30,18 @@ const split = (text: string): readonly [string, string] => {
   return [text.slice(0, colon), text.slice(colon + 1)]
 }
 
+/** A failure must not fail the request. The next load tries again. */
+const markActive =
+  (apps: AppStore["Service"]) => (people: ReadonlyArray<ActedFor | undefined>): Effect.Effect<void> => {
+    const ids = people.flatMap((person) => person?.isActiveToday === false && !person.isSuspended ? [person.id] : [])
+    return ids.length === 0 ? Effect.void : Effect.ignore(apps.markActive(ids), { log: "Debug" })
+  }
+
 /** Loads the accounts for keys of the cache. Their identities allow nothing until a grant is added. */
 const loadPeople = (apps: AppStore["Service"], isLimited: Tokens.IsLimited) => (cacheKeys: ReadonlyArray<string>) =>
   Effect.map(
-    apps.actedFor(cacheKeys.map(split).map(([app, externalId]) => ({ app: BigInt(app), externalId }))),
+    apps.actedFor(cacheKeys.map(split).map(([app, externalId]) => ({ app: BigInt(app), externalId })))
+      .pipe(Effect.tap(markActive(apps))),
     (people) =>
       people.map((person, i): Identity | undefined =>
         person && {

@@ -1,6 +1,7 @@
 /**
  * Sends a mail from a queue, at most once however slow the mail server is. A mail that the server has got in full counts
- * as sent unless the server refuses it: servers that do not answer have usually taken it, and would take each repetition.
+ * as sent unless the server refuses it or hangs up: servers that stay silent have usually taken it, and would take each
+ * repetition.
  */
 import * as Logs from "@rookery/observe/internal/Logs"
 import type { StoreError } from "@rookery/store/internal/StoreError"

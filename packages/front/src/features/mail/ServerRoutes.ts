@@ -124,12 +124,15 @@ interface Outcome {
 
 const outcomeOf = Effect.fnUntraced(function*(server: MailSettings, mail: Mail, millisMax: number) {
   const { isHandedOver, run } = (yield* loadSmtp).attempt(server, mail)
-  const silence = (answer: string): Outcome => ({ result: isHandedOver() ? "unanswered" : "failed", answer })
+  const silence = (answer: string, mayHaveArrived: boolean = isHandedOver()): Outcome => ({
+    result: mayHaveArrived ? "unanswered" : "failed",
+    answer
+  })
   return yield* run.pipe(
     Effect.match({
       onSuccess: (answer): Outcome => ({ result: "accepted", answer }),
-      onFailure: ({ reason, response }): Outcome =>
-        response === undefined ? silence(reason) : { result: "refused", answer: response }
+      onFailure: ({ mayHaveArrived = false, reason, response }): Outcome =>
+        response === undefined ? silence(reason, mayHaveArrived) : { result: "refused", answer: response }
     }),
     Effect.timeoutOrElse({
       duration: millisMax,

@@ -40,7 +40,7 @@ export class MailFailed extends Schema.TaggedError<MailFailed>()("MailFailed", {
   reason: Schema.String,
   /** Whether the mail server refused this mail for good, so that another attempt is useless. */
   isFinal: Schema.Boolean,
-  /** Whether the mail server got the whole mail and gave no answer, so that it has probably taken it. */
+  /** Whether the mail server got the whole mail and gave no answer in time, so that it has probably taken it. */
   mayHaveArrived: Schema.optionalKey(Schema.Boolean),
   /** The mail server's own words, if it has refused something. */
   response: Schema.optionalKey(Schema.String)
@@ -235,11 +235,14 @@ const headersOf = ({ language, listId, threadId, unsubscribeLink }: Mail) => ({
   })
 })
 
+/** A closed connection counts as a temporary refusal instead (RFC 5321, 3.8). */
+const isTimeout = (error: unknown): boolean => Predicate.hasProperty(error, "code") && error.code === "ETIMEDOUT"
+
 /** One attempt to send a mail. */
 export interface Attempt {
   /** Gives the answer with which the mail server takes the mail. An interruption closes the connection. */
   readonly run: Effect.Effect<string, MailFailed>
-  /** Whether the mail server has got the whole mail. */
+  /** Whether the whole mail is written to the connection. */
   readonly isHandedOver: () => boolean
 }
 
@@ -257,7 +260,7 @@ export const attempt = (settings: MailSettings, mail: Mail): Attempt => {
     const message = { from: sender, to: { name: "", address: to }, subject, text, html, headers: headersOf(mail) }
     const { response } = yield* Effect.tryPromise({
       try: (signal) => transport.sendMail({ ...message, signal }),
-      catch: (error) => failureOf(settings, error, isHandedOver && !Predicate.hasProperty(error, "responseCode"))
+      catch: (error) => failureOf(settings, error, isHandedOver && isTimeout(error))
     })
     return quoted(settings, response)
   })

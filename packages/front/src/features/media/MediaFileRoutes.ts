@@ -31,8 +31,9 @@ interface FoundFile {
   readonly isOpen: boolean
 }
 
-/** Parses a single range. For other ranges the answer is the whole file, as HTTP allows. */
-const rangeOf = (request: Request): ByteRange | Suffix | undefined => {
+/** Parses a single range. The answer is the whole file for other ranges, and for a client that has a part of another. */
+const rangeOf = (request: Request, tag: string): ByteRange | Suffix | undefined => {
+  if ((request.headers["if-range"] ?? tag) !== tag) return undefined
   const [, start, end] = /^bytes=(\d{0,12})-(\d{0,12})$/.exec(request.headers.range ?? "") ?? []
   if (start === "") return Number(end) > 0 ? { last: Number(end) } : undefined
   if (start === undefined || (end !== "" && Number(end) < Number(start))) return undefined
@@ -110,7 +111,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => {
             if (isUnchanged(request, tagOf(name!))) {
               return { status: 304, body: "", cache, headers: headersOf(name!, file) }
             }
-            const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request)]
+            const [kind, range] = [Media.isPicture(key) ? pictures : clips, rangeOf(request, tagOf(name!))]
             if (kind.streams >= streamsMax) return yield* Effect.fail(unavailable())
             const found = yield* deps.objects.get(key, range)
             if (found === undefined) return yield* Effect.fail(notFound())

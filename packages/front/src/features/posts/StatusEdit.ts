@@ -76,7 +76,10 @@ const editOnce = Effect.fnUntraced(function*(deps: Needs, me: Account, id: PostI
   const poll = yield* PollInput.editOf(givenPoll, current.poll, hasMedia, yield* Clock.currentTimeMillis)
   const quoting = yield* QuoteInput.ofEdit(input, current)
   const replying = yield* ReplyInput.ofChange(deps, input, current)
-  const needsNoText = hasMedia || Quotes.quotedBy(current) !== null
+  // An import can make a post that has only custom fields and a content warning.
+  const warnsOfCustom = current.text.trim() === "" && current.spoiler !== "" &&
+    CustomInput.replacesText({ ...input, spoiler_text: "" }, current)
+  const needsNoText = hasMedia || warnsOfCustom || Quotes.quotedBy(current) !== null
   const whole = completed(input, current, needsNoText)
   const mayBeBlank = needsNoText || CustomInput.replacesText(whole, current)
   const { language, sensitive, spoiler, text } = yield* StatusInput.contentOf(whole, postCharactersMax, mayBeBlank)

@@ -1,13 +1,16 @@
 /** Tests the figures for the staff's charts, and the review of trends, through the calls of masto. */
 import { assert, it } from "@effect/vitest"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { createRestAPIClient } from "masto"
+import * as Apps from "../../fixtures/Apps.ts"
 import { cutOff, withDatacenters } from "../../fixtures/DatacentersFixture.ts"
 import { withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 import * as SearchAndTrends from "../../fixtures/SearchAndTrends.ts"
+import * as Staff from "../../fixtures/Staff.ts"
 
 const dayMillis = 86_400_000
 const dayAt = (days: number) => new Date(Date.now() + days * dayMillis).toISOString()
@@ -112,5 +115,26 @@ it.live("figures add up the datacenters, and name one that is unavailable", () =
       assert.deepStrictEqual((yield* ask).body.map(({ total }) => total), ["2", "2"])
       cutOff(fixture, 1)
       assert.include((yield* ask).body.error, "The datacenter west")
+    })
+  ))
+
+it.live("an app's active people have a measure of their own, and imported ones count on their original day", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const owner = yield* Staff.member(client, sql, "olga", "owner")
+      const app = yield* Apps.add(client, owner, "Recipes")
+      const [first] = [yield* app.person("1"), yield* app.person("idle")]
+      for (const token of [first.token, yield* Apps.sign(app.signing, "1"), yield* Apps.sign(app.signing, "2")]) {
+        yield* client.ok("GET", Apps.mePath, { token })
+      }
+      const measures = (json: object) => client.ok("POST", "/api/v1/admin/measures", { token: owner.token, json })
+      const active = yield* measures({ keys: ["active_users", "active_app_users"], end_at: dayAt(1) })
+      assert.deepStrictEqual(active.map(({ total }) => total), ["1", "2"])
+
+      const id = PastIds.make(0, 0)(Date.UTC(2021, 5, 2))
+      yield* sql`INSERT INTO accounts (id, shard, username, username_key) VALUES (${id}, 1, 'old', 'old')`
+      const [joined] = yield* measures({ keys: ["new_users"], start_at: "2021-06-01", end_at: "2021-06-03" })
+      assert.deepStrictEqual(joined.data.map(({ value }) => value), ["0", "1", "0"])
     })
   ))

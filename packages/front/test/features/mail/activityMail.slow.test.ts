@@ -35,6 +35,7 @@ const mailServer = Effect.gen(function*() {
         }
         mails.push(mail)
         if (!behaviour.hangsUp) return answer()
+        behaviour.hangsUp = false
         server.hangUp()
       })
   })
@@ -200,11 +201,10 @@ scenario(
     const thread = `<thread.${first.id}@rookery.example>`
     assert.deepStrictEqual([mail.references, mail.inReplyTo], [thread, thread])
 
-    // A mail server that hangs up after the final dot gets the mail once.
+    // A mail server that hangs up after the final dot gets the mail again.
     behaviour.hangsUp = true
     yield* client.post(bob!, "@ann by Friday", { ...inGroup, in_reply_to_id: first.id })
-    assert.strictEqual(only(yield* during("2 hours")).references, thread)
-    behaviour.hangsUp = false
+    assert.deepStrictEqual((yield* during("2 hours")).map(({ references }) => references), [thread, thread])
 
     const quoting = { quoted_status_id: own.id }
     const quote = yield* client.post(bob!, "@ann well said", quoting)
@@ -306,8 +306,7 @@ scenario(
     yield* sql`UPDATE mail_progress SET due_at = now()`
     assert.isEmpty(yield* during("0"))
     behaviour.hangsUp = true
-    only(yield* during("2 days"))
-    behaviour.hangsUp = false
+    assert.lengthOf(yield* during("2 days"), 2)
 
     // The mail about a password overtakes the digest.
     yield* setLevel("saving")

@@ -121,6 +121,13 @@ describe("the owner's mail server", () => {
     })))
 })
 
+it.live("a mail is not sent if the server closes the connection after its 354", () =>
+  Effect.scoped(Effect.gen(function*() {
+    const server = yield* startMailServer({ hideSTARTTLS: true, onData: () => queueMicrotask(() => server.hangUp()) })
+    const failure = yield* Effect.flip(Smtp.make({ smtpUrl: server.url, from })(mail))
+    assert.include(failure, { isFinal: false, mayHaveArrived: false })
+  })))
+
 describe("a mail whose final dot gets no answer yet", () => {
   const waiting = Effect.gen(function*() {
     const dots = yield* Queue.unbounded<(error?: Error) => void>()
@@ -147,12 +154,19 @@ describe("a mail whose final dot gets no answer yet", () => {
       assert.isFalse(row.isSettled)
     })))
 
-  it.effect.each(["the server hangs up", "the time is over", "the front stops"])(
+  it.effect("stays in the queue if the server hangs up", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const { fiber, hangUp, row } = yield* waiting
+      hangUp()
+      assert.include(yield* Effect.flip(Fiber.join(fiber)), { isFinal: false, mayHaveArrived: false })
+      assert.isFalse(row.isSettled)
+    })))
+
+  it.effect.each(["the time is over", "the front stops"])(
     "is not sent again if %s",
     (end) =>
       Effect.scoped(Effect.gen(function*() {
-        const { fiber, hangUp, row } = yield* waiting
-        if (end === "the server hangs up") hangUp()
+        const { fiber, row } = yield* waiting
         if (end === "the time is over") yield* TestClock.adjust("31 minutes")
         yield* end === "the front stops" ? Fiber.interrupt(fiber) : Fiber.join(fiber)
         assert.isTrue(row.isSettled)

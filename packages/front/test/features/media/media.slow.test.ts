@@ -252,6 +252,10 @@ describe("a stored picture", () => {
           [206, `bytes 2-9/${whole.bytes.length}`]
         )
         assert.deepStrictEqual(part.bytes, whole.bytes.subarray(2, 10))
+        for (const known of [tag, `W/${tag}`, '"other"', "Wed, 01 Jan 2025 00:00:00 GMT"]) {
+          const { bytes, status } = yield* fetched(client, url, { range: "bytes=2-9", "if-range": known })
+          assert.deepStrictEqual([status, bytes], known === tag ? [206, part.bytes] : [200, whole.bytes], known)
+        }
         for (const range of ["bytes=-0", "bytes=-", "bytes=9-2", "lines=1-2", "bytes=999999999-"]) {
           assert.deepStrictEqual((yield* fetched(client, url, { range })).status, 200, range)
         }

@@ -1,5 +1,6 @@
 /** Tests an app's custom fields and ids on posts. */
 import { assert, it } from "@effect/vitest"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import * as Sweep from "@rookery/store/internal/db/Sweep"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -100,5 +101,26 @@ it.live("an app's own id makes one post for each author, for good", () =>
       assert.strictEqual((yield* post(ann)).status, 410)
       const tooLong = { ...ann, json: { status: "Soup", external_id: "a".repeat(129) } }
       assert.include((yield* client.call("POST", "/api/v1/statuses", tooLong)).body.error, "external_id")
+    })
+  ))
+
+it.live("edits keep the content warning of an imported post that has custom fields in place of a text", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const ann = yield* client.signUp("ann")
+      const model = yield* client.post(ann, "", { custom: { km: 5 } })
+      const id = PastIds.make(0, 0)(Date.now() - 60_000)
+      yield* (yield* SqlClient.SqlClient)`
+        INSERT INTO posts (id, author, author_no, visibility, parts, spoiler, sensitive)
+        SELECT ${id}, author, author_no, visibility, parts, 'Injury', true FROM posts WHERE id = ${BigInt(model.id)}`
+      const edits = [
+        ["PUT", `v1/statuses/${id}`, { activity_type: "run" }],
+        ["PATCH", `x/statuses/${id}/custom`, { custom: { km: 6 } }],
+        ["PUT", `v1/statuses/${id}`, { status: "", spoiler_text: "Injury", custom: { km: 7 } }]
+      ] as const
+      for (const [method, path, json] of edits) {
+        const edited = yield* client.ok(method, `/api/${path}`, { token: ann.token, json })
+        assert.include(edited, { content: model.content, spoiler_text: "Injury", sensitive: true })
+      }
     })
   ))

@@ -1,7 +1,7 @@
 /** The posts that sanctions name. A suspended or frozen person can read them in no other way. */
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as PastIds from "@rookery/domain/internal/ids/PastIds"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { Sanction } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -34,7 +34,7 @@ export const load = (
           : undefined
         return {
           id: String(id),
-          created_at: new Date(Snowflake.millisOf(id)).toISOString(),
+          created_at: new Date(PastIds.millisOf(id)).toISOString(),
           deleted: post === undefined && !hydration.isUnavailable(id),
           text: [shown?.spoiler, shown && PostText.shownOf(shown)].filter(Boolean).join("\n\n"),
           media_count: shown?.media.length ?? 0
