@@ -8,6 +8,7 @@ import type { Page } from "playwright-core"
 import sharp from "sharp"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
+import { describeComposing } from "./Composing.ts"
 import { callAs, postWith, until, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite()
@@ -241,3 +242,5 @@ describe("a video", () => {
     await close()
   }, longMillisMax)
 })
+
+describeComposing(site)

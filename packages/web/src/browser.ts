@@ -12,9 +12,10 @@ import "./styles/people.css"
 import "./styles/write.css"
 import "./styles/formatting.css"
 import "./styles/timelines.css"
-import { notifyManager, onlineManager } from "@tanstack/react-query"
+import { notifyManager } from "@tanstack/react-query"
 import { currentAccount } from "./auth/Accounts.ts"
 import { keepCopies } from "./offline/Copies.ts"
+import { watchNetwork } from "./offline/Network.ts"
 import { handleTaps } from "./push/Taps.ts"
 import { findRoute, loadPage } from "./Routes.ts"
 import { readFirstPage } from "./start/FirstReads.ts"
@@ -23,8 +24,7 @@ import { preferredLanguage, translations } from "./start/Translations.ts"
 
 const start = async (): Promise<void> => {
   handleTaps()
-  // TanStack Query assumes a network at the start, and would not notice its return.
-  onlineManager.setOnline(navigator.onLine)
+  watchNetwork()
   // By default it tells React of a change after a timer. Until then, a switch that was clicked would jump back.
   notifyManager.setScheduler(queueMicrotask)
   const match = findRoute(location.pathname)

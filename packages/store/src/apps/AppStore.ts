@@ -10,6 +10,7 @@ import * as AppAccounts from "./AppAccounts.ts"
 import * as AppMessageRows from "./AppMessageRows.ts"
 import * as AppPosts from "./AppPosts.ts"
 
+export type { ActedFor } from "./AppAccounts.ts"
 export type { Found, Wanted } from "./AppPosts.ts"
 
 export type { AppMessage } from "./AppMessageRows.ts"

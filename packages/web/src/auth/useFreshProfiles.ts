@@ -4,6 +4,7 @@ import { useEffect, useEffectEvent } from "react"
 import { useApi } from "../api/ApiContext.ts"
 import { ownAccountQuery } from "../api/PeopleQueries.ts"
 import { onNavigation } from "../navigation/History.ts"
+import { isOnline } from "../offline/Network.ts"
 import { updateProfile, useAccounts } from "./Accounts.ts"
 
 /** Reads the own account at the start, when the person returns to the window, and with a new page if it is stale. */
@@ -21,7 +22,7 @@ export const useFreshProfiles = (): void => {
   })
   useEffect(() => {
     // Without a network, the answers are the service worker's old copies.
-    if (navigator.onLine) { for (const account of [own ?? [], others ?? []].flat()) updateProfile(account) }
+    if (isOnline()) { for (const account of [own ?? [], others ?? []].flat()) updateProfile(account) }
   }, [own, others])
   useEffect(() => {
     // The default visibility of posts is part of the account, and the composer keeps a copy.

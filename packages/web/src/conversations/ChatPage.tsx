@@ -12,6 +12,7 @@ import { pathOfGroup } from "../groups/Group.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import { Moved } from "../navigation/Moved.tsx"
 import type { PageProps } from "../navigation/Page.ts"
+import { isOnline } from "../offline/Network.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { say } from "../parts/Messages.tsx"
@@ -33,9 +34,7 @@ const useMarkRead = (people: People, isShown: boolean): void => {
   const queries = useQueryClient()
   const chat = useChats().find(({ key }) => key === keyOf(people))
   const unread = isShown && chat?.isUnread === true ? chat.last.id : undefined
-  const mark = useEffectEvent(() =>
-    void markRead(api, queries, chat!).catch(() => navigator.onLine && say(words.notDone))
-  )
+  const mark = useEffectEvent(() => void markRead(api, queries, chat!).catch(() => isOnline() && say(words.notDone)))
   useEffect(() => {
     if (unread !== undefined) mark()
   }, [unread])

@@ -6,6 +6,8 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { EmojiButton } from "../emoji/EmojiButton.tsx"
+import { pasteFilesTo } from "../fields/Paste.ts"
+import { useGrowing } from "../fields/useGrowing.ts"
 import { PictureList } from "../media/PictureList.tsx"
 import { usePictures } from "../media/usePictures.ts"
 import { navigate } from "../navigation/History.ts"
@@ -19,6 +21,7 @@ import * as Drafts from "../write/drafts/StoredDrafts.ts"
 import { useDraft } from "../write/drafts/useDraft.ts"
 import { WriteIcon } from "../write/Icons.tsx"
 import { acceptedFiles, charactersLeft, isReady, limitsOf, takesFiles } from "../write/Limits.ts"
+import { Notice } from "../write/Notice.tsx"
 import { useForm } from "../write/useForm.ts"
 import { addressed, keyOf, pathOfChat } from "./Chats.ts"
 import { ConfirmRecipients } from "./ConfirmRecipients.tsx"
@@ -78,6 +81,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
     if (maySend) send({ draft, text: draft.text, people, replyTo: last, ...changes })
     field.current!.focus()
   }
+  useGrowing(field)
   useForm(form, { onSend: () => submit(), onFiles: pictures.add })
   useEffect(() => {
     if (hasKeyboard()) field.current!.focus()
@@ -96,7 +100,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
           onCancel={() => (dismiss(), field.current!.focus())}
         />
       )}
-      {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
+      {notice !== undefined && <Notice>{notice}</Notice>}
       <PictureList {...pictures.listOf(draft)} />
       <div className="message-line">
         <input
@@ -129,11 +133,7 @@ export const MessageForm = ({ last, onSent, people }: MessageFormProps): ReactNo
           placeholder={words.conversations.placeholder}
           onChange={({ target }) => (dismiss(), change({ text: target.value }))}
           onKeyDown={(event) => isSendKey(event) && (event.preventDefault(), submit())}
-          onPaste={(event) => {
-            if (event.clipboardData.files.length === 0) return
-            event.preventDefault()
-            pictures.add([...event.clipboardData.files])
-          }}
+          onPaste={pasteFilesTo(pictures.add)}
         />
         <button className="button button-main" disabled={!maySend}>{words.conversations.send}</button>
       </div>

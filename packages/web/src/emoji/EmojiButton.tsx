@@ -1,21 +1,12 @@
 /** A button that adds an emoji to a text field, at the cursor. The picker loads when it is first opened. */
 import smiley from "@phosphor-icons/core/assets/regular/smiley.svg?raw"
 import { lazy, type ReactNode, type RefObject, useRef, useState } from "react"
+import { type Field, insert } from "../fields/Insert.ts"
 import { Drawing } from "../parts/Icon.tsx"
 import { Late } from "../parts/Late.tsx"
 import { useWords } from "../words/Words.ts"
 
 const EmojiPicker = lazy(() => import("./EmojiPicker.tsx"))
-
-type Field = HTMLInputElement | HTMLTextAreaElement
-
-/** The field's `onChange` runs, as if somebody had typed the text. */
-const insert = (field: Field, text: string): void => {
-  const end = field.value.length
-  field.focus()
-  field.setRangeText(text, field.selectionStart ?? end, field.selectionEnd ?? end, "end")
-  field.dispatchEvent(new Event("input", { bubbles: true }))
-}
 
 interface EmojiChooserProps {
   readonly label: string
@@ -62,6 +53,6 @@ export const EmojiChooser = (
 export const EmojiButton = ({ field }: { readonly field: RefObject<Field | null> }): ReactNode => (
   <EmojiChooser
     label={useWords().threads.emoji.add}
-    onChoose={(emoji) => field.current && insert(field.current, emoji)}
+    onChoose={(emoji) => field.current && insert(field.current, { text: emoji })}
   />
 )

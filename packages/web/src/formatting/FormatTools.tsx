@@ -12,27 +12,16 @@ import type { Format } from "@rookery/domain/internal/formatting/Formats"
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import * as Reading from "@rookery/domain/internal/formatting/Reading"
 import { type ReactNode, type RefObject, useDeferredValue, useEffect, useEffectEvent, useState } from "react"
+import { insert } from "../fields/Insert.ts"
 import { Drawing } from "../parts/Icon.tsx"
 import { directionOfHtml, withDirections } from "../posts/Direction.ts"
 import { useTexts } from "../words/Areas.ts"
 import { formatting } from "../words/en/community/formatting.ts"
-import { type Change, changeOfInput, type MarkName, markNames, markOfKey, marks } from "./Marks.ts"
+import { changeOfInput, type MarkName, markNames, markOfKey, marks } from "./Marks.ts"
 
 const icons = { bold, italics, strike, code, link, quotation, bullets, numbers }
 
 const isApple = (): boolean => /Mac|iPhone|iPad/.test(navigator.userAgent)
-
-/** The field's `onChange` runs, as if somebody had typed the marks. */
-const applyTo = (field: HTMLTextAreaElement, { end, selected, start, text }: Change): void => {
-  field.focus()
-  field.setSelectionRange(start, end)
-  // oxlint-disable-next-line typescript/no-deprecated -- Nothing else keeps the history that Ctrl+Z needs.
-  if (!document.execCommand("insertText", false, text)) {
-    field.setRangeText(text)
-    field.dispatchEvent(new Event("input", { bubbles: true }))
-  }
-  field.setSelectionRange(...selected)
-}
 
 const lineMarks: ReadonlySet<string> = new Set(["<p>", "</p>", "<br />"])
 
@@ -99,7 +88,7 @@ export const useFormatTools = ({ field, format, isOffered, onFormat }: FormatOpt
   const [isOpen, setOpen] = useState(false)
   const add = (name: MarkName): void => {
     const { selectionEnd, selectionStart, value } = field.current!
-    applyTo(field.current!, marks[name].apply(value, selectionStart, selectionEnd))
+    insert(field.current!, marks[name].apply(value, selectionStart, selectionEnd))
     if (format !== "markdown") onFormat("markdown")
   }
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {
@@ -116,7 +105,7 @@ export const useFormatTools = ({ field, format, isOffered, onFormat }: FormatOpt
     const change = selectionStart === selectionEnd ? changeOfInput(value, selectionStart, event) : undefined
     if (change === undefined) return
     event.preventDefault()
-    applyTo(field.current!, change)
+    insert(field.current!, change)
   })
   useEffect(() => {
     const stop = new AbortController()

@@ -6,6 +6,7 @@ import type { ReactNode } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
+import { useIsMembersOnly } from "../logIn/MembersOnly.ts"
 import { isMissing } from "../navigation/MissingPage.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { nameOf } from "../posts/Addresses.ts"
@@ -113,7 +114,10 @@ interface AudienceNoteProps {
 export const AudienceNote = ({ audience, visibility }: AudienceNoteProps): ReactNode => {
   const { group, problem } = audience
   const texts = useGroupTexts()
-  const text = group === undefined ? texts.readers[visibility] : texts.audience[group.visibility](nameOf(group))
+  const narrower = useIsMembersOnly() ? texts.membersOnly : undefined
+  const text = group === undefined
+    ? { ...texts.readers, ...narrower?.readers }[visibility]
+    : { ...texts.audience, ...narrower?.audience }[group.visibility](nameOf(group))
   return (
     <p className="audience" aria-live="polite">
       {iconOf(audience, visibility)}

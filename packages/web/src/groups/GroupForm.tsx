@@ -12,6 +12,7 @@ import { useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, type SubmitEvent, useId, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import { limitedTo } from "../LimitedTo.ts"
+import { useIsMembersOnly } from "../logIn/MembersOnly.ts"
 import { Switch } from "../parts/Switch.tsx"
 import { useReplyTexts } from "../replies/Texts.ts"
 import { useWords } from "../words/Words.ts"
@@ -53,6 +54,7 @@ const Choice = ({ children, isOn, name, onChoose }: ChoiceProps): ReactNode => (
 const TextFields = ({ group }: { readonly group: Group | undefined }): ReactNode => {
   const words = useWords()
   const texts = useGroupTexts()
+  const { seenByAll } = useIsMembersOnly() ? texts.membersOnly : texts
   const name = { name: "displayName", defaultValue: group?.displayName, ...limitedTo(Limits.displayNameMax) }
   const note = { name: "note", defaultValue: group?.noteSource, ...limitedTo(Limits.noteMax) }
   const rules = { name: "rules", defaultValue: group?.rules, ...limitedTo(rulesMax) }
@@ -77,7 +79,7 @@ const TextFields = ({ group }: { readonly group: Group | undefined }): ReactNode
         </Field>
       )}
       <Field label={texts.description}>{(field) => <textarea {...field} {...note} dir="auto" />}</Field>
-      <Field label={words.rules} hint={texts.seenByAll}>
+      <Field label={words.rules} hint={seenByAll}>
         {(field) => <textarea {...field} {...rules} dir="auto" />}
       </Field>
     </>

@@ -8,7 +8,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
-import { Guard } from "../parts/Late.tsx"
+import { BrokenIfOnline, Guard } from "../parts/Late.tsx"
 import { Empty } from "../parts/States.tsx"
 import { watchGroup } from "../streaming/Stream.ts"
 import { catchUp } from "../timelines/CatchUp.ts"
@@ -72,7 +72,7 @@ export const GroupPosts = ({ group }: { readonly group: Group }): ReactNode => {
       {isMember(group) && !mayStartThreads(group) && <p className="thread-gap">{onlyModerators}</p>}
       {me !== undefined && isMember(group) && mayStartThreads(group) && (
         <div className="home-box">
-          <Guard failed={null}>
+          <Guard failed={<BrokenIfOnline />}>
             <Suspense>
               <WriteBox me={me} group={group.id} onSent={show} />
             </Suspense>

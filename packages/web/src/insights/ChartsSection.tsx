@@ -1,7 +1,7 @@
 /** Charts of members, sign-ups, activity and retention, for admins. */
 import "../styles/insights.css"
 import { dayMillis } from "@rookery/domain/internal/insights/Insights"
-import { useQuery } from "@tanstack/react-query"
+import { useQuery, type UseQueryResult } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { type ReactNode, useState } from "react"
 import { useApi } from "../api/ApiContext.ts"
@@ -57,24 +57,36 @@ interface ChartsProps {
   readonly keys?: ReadonlyArray<(typeof allKeys)[number]>
 }
 
-export const Charts = ({ days, keys = allKeys }: ChartsProps): ReactNode => {
-  const texts = useTexts("insights", insights)
+const useMeasures = (days: number, keys: ReadonlyArray<string>): UseQueryResult<Array<mastodon.v1.admin.Measure>> => {
   const api = useApi()
-  const query = useQuery({
+  return useQuery({
     queryKey: ["admin", "measures", days, keys],
     queryFn: () =>
       api.v1.admin.measures.create({
         // masto's type lacks the keys that only Rookery has.
-        keys: keys as ReadonlyArray<string> as ReadonlyArray<mastodon.v1.admin.MeasureKey>,
+        keys: keys as ReadonlyArray<mastodon.v1.admin.MeasureKey>,
         startAt: new Date(today().getTime() - (days - 1) * dayMillis).toISOString(),
         endAt: today().toISOString()
       })
   })
+}
+
+/** Most servers have no apps. It asks by itself, since a datacenter that still runs 0.5 fails the request. */
+const AppChart = ({ days }: Pick<ChartsProps, "days">): ReactNode => {
+  const texts = useTexts("insights", insights)
+  const [measure] = useMeasures(days, ["active_app_users"]).data ?? []
+  return measure !== undefined && (measure.total !== "0" || measure.previousTotal !== "0") &&
+    <Chart label={texts.measures.active_app_users} measure={measure} />
+}
+
+export const Charts = ({ days, keys = allKeys }: ChartsProps): ReactNode => {
+  const texts = useTexts("insights", insights)
   return (
-    <Loaded query={query}>
+    <Loaded query={useMeasures(days, keys)}>
       {(measures) => (
         <div className="charts">
           {keys.map((key, i) => <Chart key={key} label={texts.measures[key]} measure={measures[i]!} />)}
+          <AppChart days={days} />
         </div>
       )}
     </Loaded>

@@ -19,3 +19,5 @@ export const useIsShutOut = (): boolean => {
   const { data: instance } = useQuery(instanceQuery(useApi()))
   return useMe() === undefined && isMembersOnly(instance)
 }
+
+export const useIsMembersOnly = (): boolean => isMembersOnly(useQuery(instanceQuery(useApi())).data)

@@ -18,10 +18,10 @@ import type { TimelineName } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { LogInFirst } from "../logIn/LogInFirst.tsx"
 import { isForVisitors, useIsShutOut } from "../logIn/MembersOnly.ts"
-import { Guard } from "../parts/Late.tsx"
-import { Failed, Loading } from "../parts/States.tsx"
+import { Broken, BrokenDialog, Guard } from "../parts/Late.tsx"
+import { Loading } from "../parts/States.tsx"
 import { findRoute, loadPage, pageOf } from "../Routes.ts"
-import { type Entry, startPage, useDialogPage, useEntry } from "./History.ts"
+import { type Entry, leave, startPage, useDialogPage, useEntry } from "./History.ts"
 import { overlays } from "./Keys.ts"
 import { type Match, MatchContext } from "./Page.ts"
 import { VisitContext } from "./Visit.ts"
@@ -63,8 +63,8 @@ const LoadedPage = ({ match, search }: { readonly match: Match; readonly search:
   }
   const props = { params: match.params, query: new URLSearchParams(search) }
   if (page !== undefined) return <MatchContext value={match}>{createElement(page, props)}</MatchContext>
-  // After an update of the server, only a new start finds the code.
-  return hasFailed ? <Failed onRetry={() => location.reload()} /> : <Loading />
+  if (!hasFailed) return <Loading />
+  return match.route.isDialog === true ? <BrokenDialog onClose={leave} /> : <Broken />
 }
 
 /** Returns the entries whose pages stay in memory: the current one, and those that were shown last. */
@@ -138,7 +138,7 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
       <Activity key={key} mode={key === entry.key ? "visible" : "hidden"}>
         <VisitContext value={key === firstKey ? undefined : key}>
           {match === undefined ? missing : (
-            <Guard failed={<Failed onRetry={() => location.reload()} />}>
+            <Guard failed={<Broken />}>
               <LoadedPage match={match} search={search} />
             </Guard>
           )}
@@ -149,7 +149,11 @@ export const Pages = ({ missing }: { readonly missing: ReactNode }): ReactNode =
   return (
     <>
       {pages}
-      {current !== entry && <LoadedPage key={current.key} match={findRoute(current.path)!} search={current.search} />}
+      {current !== entry && (
+        <Guard key={current.key} failed={<BrokenDialog onClose={leave} />}>
+          <LoadedPage match={findRoute(current.path)!} search={current.search} />
+        </Guard>
+      )}
     </>
   )
 }

@@ -1,21 +1,12 @@
 /** One line that says that there is no network. */
 import { type ReactNode, useSyncExternalStore } from "react"
 import { useWords } from "../words/Words.ts"
+import { isOnline, onNetworkChange } from "./Network.ts"
 
-const subscribe = (listener: () => void): () => void => {
-  window.addEventListener("online", listener)
-  window.addEventListener("offline", listener)
-  return () => {
-    window.removeEventListener("online", listener)
-    window.removeEventListener("offline", listener)
-  }
-}
-
-/** Whether the browser has a network. */
-export const useOnline = (): boolean => useSyncExternalStore(subscribe, () => navigator.onLine, () => true)
+/** Whether the server can be reached. */
+export const useOnline = (): boolean => useSyncExternalStore(onNetworkChange, isOnline, () => true)
 
 export const OfflineNote = (): ReactNode => {
   const words = useWords()
-  const isOnline = useOnline()
-  return !isOnline && <output className="offline">{words.offline}</output>
+  return !useOnline() && <output className="offline">{words.offline}</output>
 }

@@ -3,6 +3,7 @@ import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query
 import { type ReactElement, type ReactNode, type Ref, useCallback, useEffect, useRef } from "react"
 import { WindowVirtualizer, type WindowVirtualizerHandle } from "virtua"
 import { type Identified, itemsOf, type Page } from "../api/Pages.ts"
+import * as Network from "../offline/Network.ts"
 import { useOnline } from "../offline/OfflineNote.tsx"
 import { isServer } from "../Platform.ts"
 import { useWords } from "../words/Words.ts"
@@ -56,8 +57,7 @@ export const ListEnd = ({ query }: { readonly query: Paged }): ReactNode => {
   const loadMore = useCallback(() => void fetchNextPage({ cancelRefetch: false }), [fetchNextPage])
   useEffect(() => {
     if (!isFetchNextPageError) return
-    window.addEventListener("online", loadMore)
-    return () => window.removeEventListener("online", loadMore)
+    return Network.onNetworkChange(() => Network.isOnline() && loadMore())
   }, [isFetchNextPageError, loadMore])
   const count = data?.pages.reduce((sum, { items }) => sum + items.length, 0) ?? 0
   if (!hasNextPage) return count >= longMin && <p className="list-end">{words.endOfList}</p>

@@ -10,7 +10,7 @@ import { laterRepliesQuery, postQuery, threadQuery } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
 import { isMissing, Missing } from "../navigation/MissingPage.tsx"
 import type { PageProps } from "../navigation/Page.ts"
-import { Guard } from "../parts/Late.tsx"
+import { Broken, Guard } from "../parts/Late.tsx"
 import { ListEnd } from "../parts/LongList.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Failed, Loading, PartialNote } from "../parts/States.tsx"
@@ -62,7 +62,7 @@ const MainPost = ({ isJoined, post }: { readonly post: Post; readonly isJoined: 
       <PostView post={post} isMain isAnswer isJoined={isJoined} />
       {me !== undefined && (
         <div className="reply-box">
-          <Guard failed={<Failed onRetry={() => location.reload()} />}>
+          <Guard failed={<Broken />}>
             <Suspense>
               <WriteBox me={me} post={post} />
             </Suspense>

@@ -15,7 +15,9 @@ import { NoSuchPage } from "../navigation/MissingPage.tsx"
 import { Pages } from "../navigation/Pages.tsx"
 import { OfflineNote } from "../offline/OfflineNote.tsx"
 import { Dialogs } from "../parts/Dialogs.tsx"
+import { Broken, Guard } from "../parts/Late.tsx"
 import { Messages, say } from "../parts/Messages.tsx"
+import { logInPath } from "../posts/Addresses.ts"
 import { findRoute, loadPage } from "../Routes.ts"
 import { sessionOf } from "../start/Session.ts"
 import { useLive } from "../streaming/useLive.ts"
@@ -34,7 +36,8 @@ const useRefusals = (queries: QueryClient, me: SignedIn | undefined): void => {
     if (!(error instanceof MastoHttpError)) return
     if (error.statusCode === 401 && me !== undefined && isSignedIn(me)) {
       remove(me.id)
-      say(words.loggedOut(me.acct))
+      const logIn = logInPath(location.pathname + location.search)
+      say(words.loggedOut(me.acct), { label: words.logIn, run: () => location.assign(logIn) })
     } else if (error.message === lockedOut && location.pathname !== sanctionsPath) navigate(sanctionsPath)
   })
   useEffect(() =>
@@ -98,7 +101,9 @@ const App = ({ locale }: { readonly locale: Locale }): ReactNode => {
   useEffect(handleKeys, [])
   return (
     <LocaleProvider locale={locale}>
-      <Session key={me?.token} me={me} />
+      <Guard key={me?.token} failed={<Broken />}>
+        <Session me={me} />
+      </Guard>
     </LocaleProvider>
   )
 }

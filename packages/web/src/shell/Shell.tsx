@@ -15,6 +15,7 @@ import { useIsShutOut } from "../logIn/MembersOnly.ts"
 import { useLogInPath } from "../logIn/Return.ts"
 import { useUnread } from "../notifications/useUnread.ts"
 import { Icon, type IconName } from "../parts/Icon.tsx"
+import { Guard } from "../parts/Late.tsx"
 import { Logo } from "../parts/Logo.tsx"
 import { pathOfAccount } from "../posts/Addresses.ts"
 import { SearchBox } from "../search/SearchBox.tsx"
@@ -81,9 +82,11 @@ const AdminItem = lazy(() => import("../admin/AdminItem.tsx"))
 /** `useFreshProfiles` keeps the own account current. */
 const StaffItem = ({ path }: { readonly path: string }): ReactNode =>
   isModerator(useQuery({ ...ownAccountQuery(useApi()), enabled: false }).data) && (
-    <Suspense>
-      <AdminItem current={currentOf(path, "/admin")} />
-    </Suspense>
+    <Guard failed={null}>
+      <Suspense>
+        <AdminItem current={currentOf(path, "/admin")} />
+      </Suspense>
+    </Guard>
   )
 
 /** A longer name of the server needs more than two lines, and is set smaller. */

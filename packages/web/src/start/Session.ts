@@ -3,6 +3,7 @@ import { type DehydratedState, hydrate, QueryClient } from "@tanstack/react-quer
 import { MastoHttpError } from "masto"
 import type { Api } from "../api/Api.ts"
 import { makeApi } from "../api/ApiContext.ts"
+import { isOnline } from "../offline/Network.ts"
 
 export interface Session {
   /** Undefined for a visitor. */
@@ -15,8 +16,7 @@ export interface Session {
 const unusedMillis = 3_600_000
 
 /** Whether another attempt would get the same answer. */
-const isFinal = (error: Error): boolean =>
-  !navigator.onLine || (error instanceof MastoHttpError && error.statusCode === 404)
+const isFinal = (error: Error): boolean => !isOnline() || (error instanceof MastoHttpError && error.statusCode === 404)
 
 const makeQueries = (): QueryClient =>
   new QueryClient({

@@ -11,6 +11,7 @@ import { renewAfter } from "../api/Freshness.ts"
 import { home } from "../api/Queries.ts"
 import { receiveAnnouncement } from "../community/Queries.ts"
 import { reloadMessages } from "../conversations/Queries.ts"
+import { isOnline, onNetworkChange } from "../offline/Network.ts"
 import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
@@ -96,8 +97,8 @@ export const useLive = (token: string): void => {
       return hasJustOpened ? catchUpWithOpening(api, queries) : catchUp(api, queries, home)
     }
     const begin = (): void => void queries.setQueryData(begunKey, true)
-    const timer = setTimeout(begin, navigator.onLine && !document.hidden ? beginMillisMax : 0)
-    let isStart = navigator.onLine
+    const timer = setTimeout(begin, isOnline() && !document.hidden ? beginMillisMax : 0)
+    let isStart = isOnline()
     const onOpen = (): Promise<boolean> => {
       const loading = loadMissed(isStart)
       isStart = false
@@ -106,7 +107,7 @@ export const useLive = (token: string): void => {
     }
     const update = (): void => {
       stop?.()
-      stop = document.hidden || !navigator.onLine
+      stop = document.hidden || !isOnline()
         ? undefined
         : listen(token, onOpen, (event) => receive(queries, event))
       // The reader may have used another device during a break.
@@ -116,7 +117,8 @@ export const useLive = (token: string): void => {
     update()
     const ending = new AbortController()
     const { signal } = ending
-    for (const name of ["visibilitychange", "online", "offline"]) window.addEventListener(name, update, { signal })
+    window.addEventListener("visibilitychange", update, { signal })
+    signal.addEventListener("abort", onNetworkChange(update))
     // A new service worker has no copy of what loaded before it.
     if ("serviceWorker" in navigator) {
       navigator.serviceWorker.addEventListener("controllerchange", () => void loadMissed(), { signal })

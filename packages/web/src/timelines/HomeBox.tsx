@@ -2,7 +2,7 @@
 import { lazy, type ReactNode, Suspense, useState } from "react"
 import { home } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
-import { Guard } from "../parts/Late.tsx"
+import { BrokenIfOnline, Guard } from "../parts/Late.tsx"
 import { useShowWaiting } from "./NewPosts.tsx"
 
 const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
@@ -13,7 +13,7 @@ export const HomeBox = (): ReactNode => {
   const [isWide] = useState(() => matchMedia("(min-width: 700px)").matches)
   return isWide && (
     <div className="home-box">
-      <Guard failed={null}>
+      <Guard failed={<BrokenIfOnline />}>
         <Suspense>
           <WriteBox me={me} onSent={show} />
         </Suspense>

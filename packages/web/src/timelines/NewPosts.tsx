@@ -9,6 +9,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
+import { isOnline } from "../offline/Network.ts"
 import { useWords } from "../words/Words.ts"
 import { awayKey } from "./Away.ts"
 import { catchUp } from "./CatchUp.ts"
@@ -47,7 +48,7 @@ const usePolling = (name: TimelineName, millis: number | undefined): void => {
   const api = useApi()
   const queries = useQueryClient()
   const poll = useEffectEvent(() => {
-    if (!document.hidden && navigator.onLine) void catchUp(api, queries, name)
+    if (!document.hidden && isOnline()) void catchUp(api, queries, name)
   })
   useEffect(() => {
     if (millis === undefined || !polledKinds.has(name.kind)) return

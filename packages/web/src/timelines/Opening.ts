@@ -8,6 +8,7 @@ import { startWith } from "../api/Cache.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { Page } from "../api/Pages.ts"
 import { home, readTimeline } from "../api/Queries.ts"
+import { isOnline } from "../offline/Network.ts"
 import { awayKey, missedDuringBreak } from "./Away.ts"
 import { forgetParents, loadParents } from "./Parents.ts"
 import { loadPlace } from "./Place.ts"
@@ -35,7 +36,7 @@ const readAround = async (api: Api, newest: Page<Post>, place: string) => {
 }
 
 const unlessOffline = (error: unknown): undefined => {
-  if (navigator.onLine) throw error
+  if (isOnline()) throw error
 }
 
 const open = async (api: Api, queries: QueryClient, account: string) => {

@@ -5,6 +5,7 @@ import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
 import { readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
 import { VisitContext } from "../navigation/Visit.ts"
+import { isOnline } from "../offline/Network.ts"
 import { ListEnd } from "../parts/LongList.tsx"
 import { Failed, Loading, PartialNote } from "../parts/States.tsx"
 import { KindContext } from "./Kind.ts"
@@ -59,7 +60,7 @@ const shortMax = 5
  */
 const useRefill = (isShort: boolean, refetch: () => unknown): void => {
   const wasShown = useRef(false)
-  const refill = useEffectEvent(() => void (isShort && navigator.onLine && refetch()))
+  const refill = useEffectEvent(() => void (isShort && isOnline() && refetch()))
   useEffect(() => {
     if (wasShown.current) refill()
     wasShown.current = true

@@ -79,6 +79,8 @@ export const ar: Required<Words> = {
   // States
   loading: "جارٍ التحميل",
   notLoaded: "تعذّر التحميل.",
+  mayBeUpdated: "ربما جرى تحديث التطبيق.",
+  reload: "إعادة التحميل",
   tryAgain: "إعادة المحاولة",
   offline: "لا يوجد اتصال. يظهر ما تم تحميله سابقًا.",
   partial: "يتعذر الوصول إلى جزء من الخدمة الآن. قد لا يظهر بعض المحتوى.",

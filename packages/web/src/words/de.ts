@@ -60,6 +60,8 @@ export const de: Required<Words> = {
   // States
   loading: "Wird geladen",
   notLoaded: "Das konnte nicht geladen werden.",
+  mayBeUpdated: "Vielleicht wurde die App aktualisiert.",
+  reload: "Neu laden",
   tryAgain: "Erneut versuchen",
   offline: "Offline. Du siehst, was schon geladen war.",
   partial: "Ein Teil des Dienstes ist gerade nicht erreichbar. Hier kann etwas fehlen.",

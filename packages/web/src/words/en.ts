@@ -56,6 +56,8 @@ export const en = {
   // States
   loading: "Loading",
   notLoaded: "This couldn’t be loaded.",
+  mayBeUpdated: "The app may have been updated.",
+  reload: "Reload",
   tryAgain: "Try again",
   offline: "Offline. Showing what was loaded.",
   partial: "Part of the service can’t be reached right now. Something may be missing.",

@@ -61,6 +61,8 @@ export const es: Required<Words> = {
   // States
   loading: "Cargando",
   notLoaded: "No se pudo cargar.",
+  mayBeUpdated: "Puede que la aplicación se haya actualizado.",
+  reload: "Recargar",
   tryAgain: "Reintentar",
   offline: "Sin conexión. Ves lo que ya se había cargado.",
   partial: "Una parte del servicio no está disponible ahora. Puede faltar algo.",

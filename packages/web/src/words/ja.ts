@@ -57,6 +57,8 @@ export const ja: Required<Words> = {
   // States
   loading: "読み込み中",
   notLoaded: "読み込めませんでした。",
+  mayBeUpdated: "アプリが更新された可能性があります。",
+  reload: "再読み込み",
   tryAgain: "再試行",
   offline: "オフラインです。読み込み済みの内容を表示しています。",
   partial: "現在、サービスの一部に接続できません。表示されていない内容があるかもしれません。",

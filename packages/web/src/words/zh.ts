@@ -57,6 +57,8 @@ export const zh: Required<Words> = {
   // States
   loading: "加载中",
   notLoaded: "加载失败。",
+  mayBeUpdated: "应用可能已更新。",
+  reload: "重新加载",
   tryAgain: "重试",
   offline: "当前离线，显示的是已加载的内容。",
   partial: "部分服务暂时无法连接，可能缺少一些内容。",

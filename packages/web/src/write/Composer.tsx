@@ -24,6 +24,7 @@ import type { Draft, Part } from "./drafts/Draft.ts"
 import { addPart, changePart, partsOf, removePart } from "./drafts/ThreadParts.ts"
 import { useDraft } from "./drafts/useDraft.ts"
 import { isReady, limitsOf } from "./Limits.ts"
+import { Notice } from "./Notice.tsx"
 import { Parent } from "./Parent.tsx"
 import { PartFields } from "./PartFields.tsx"
 import type { Target } from "./Send.ts"
@@ -160,7 +161,7 @@ export const Composer = (
           {button}
         </header>
       )}
-      {notice !== undefined && <p className="notice" role="alert">{notice}</p>}
+      {notice !== undefined && <Notice>{notice}</Notice>}
       <AudienceNote audience={audience} visibility={whole.visibility!} />
       <div className="composer-body">
         {isTargetGone && <p className="notice" role="alert">{words.targetGone}</p>}
@@ -185,12 +186,12 @@ export const Composer = (
             isPublished={isPublished}
             isCurrent={part === current}
             currentField={field}
+            preview={formatTools.previewOf(part.text)}
             onFocus={() => setCurrent(part.id)}
             onChange={changeOne(part)}
             onFiles={addFiles}
             onRemove={parts.length > 1 ? () => remove(part, i) : undefined}
           >
-            {formatTools.previewOf(part.text)}
             <PictureList {...pictures.listOf(part)} />
             {i === 0 && <DraftQuote draft={whole} isPublished={isPublished} onChange={change} />}
           </PartFields>

@@ -31,12 +31,14 @@ interface PartFieldsProps {
   readonly onFiles: (files: ReadonlyArray<File>) => void
   /** Undefined for the only post of a draft. */
   readonly onRemove: (() => void) | undefined
-  /** Its preview and its pictures. */
+  /** It comes last, since it is as long as the text. */
+  readonly preview: ReactNode
+  /** Its pictures and its quote. */
   readonly children: ReactNode
 }
 
 export const PartFields = (props: PartFieldsProps): ReactNode => {
-  const { children, isPublished, limits, me, number, onChange, onFocus, onRemove, part, ...box } = props
+  const { children, isPublished, limits, me, number, onChange, onFocus, onRemove, part, preview, ...box } = props
   const { threads, write: words } = useWords()
   const texts = useTexts("video", video)
   const { isSensitive = false, pictures, poll, text, warning } = part
@@ -75,6 +77,7 @@ export const PartFields = (props: PartFieldsProps): ReactNode => {
             onChange={(next) => onChange({ poll: next })}
           />
         )}
+        {preview}
       </div>
       {onRemove && (
         <span className="part-tools">

@@ -11,6 +11,7 @@ import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
 import { showQuoted } from "../api/Freshness.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
+import { isOnline } from "../offline/Network.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
 import type { Words } from "../words/Words.ts"
@@ -141,7 +142,7 @@ export const brokenRule = (error: unknown): keyof typeof ruleTexts | undefined =
 
 /** Says what went wrong, and what to do. */
 export const problemOf = (error: unknown, words: Words["write"]): string => {
-  if (!navigator.onLine) return words.offline
+  if (!isOnline()) return words.offline
   if (!(error instanceof MastoHttpError)) return words.notSent
   if (isRefusal(error.message) || brokenRule(error) !== undefined) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut

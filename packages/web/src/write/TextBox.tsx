@@ -11,6 +11,8 @@ import {
   useState
 } from "react"
 import { Name } from "../community/CustomEmoji.tsx"
+import { insert } from "../fields/Insert.ts"
+import { pasteFilesTo } from "../fields/Paste.ts"
 import { Avatar } from "../parts/Avatar.tsx"
 import { directionOfField } from "../posts/Direction.ts"
 import { useWords } from "../words/Words.ts"
@@ -41,8 +43,15 @@ const optionId = (list: string, index: number): string => `${list}-${index}`
 
 const Suggestions = ({ id, onChoose, selected, suggestions }: SuggestionsProps): ReactNode => {
   const words = useWords().write
+  const list = useRef<HTMLDivElement>(null)
+  const count = suggestions.length
+  // Enter takes the selected one, so it must be in sight.
+  useLayoutEffect(() => {
+    if (count === 0) return
+    for (const one of [list.current, list.current!.children[selected]]) one?.scrollIntoView({ block: "nearest" })
+  }, [count, selected])
   return (
-    <div id={id} className="suggestions" role="listbox" aria-label={words.suggestions(suggestions.length)}>
+    <div ref={list} id={id} className="suggestions" role="listbox" aria-label={words.suggestions(suggestions.length)}>
       {suggestions.map((suggestion, i) => (
         // The text keeps the focus, so a press must not take it.
         <button
@@ -78,7 +87,7 @@ const Suggestions = ({ id, onChoose, selected, suggestions }: SuggestionsProps):
 }
 
 /** Returns the suggestions for the text at the cursor, and what keys do to them. */
-const useCompletion = (value: string, onComplete: (text: string, cursor: number) => void) => {
+const useCompletion = (value: string, field: RefObject<HTMLTextAreaElement | null>) => {
   const [cursor, setCursor] = useState(value.length)
   const [selected, setSelected] = useState(0)
   /** The word for which the person has closed the suggestions. */
@@ -88,7 +97,9 @@ const useCompletion = (value: string, onComplete: (text: string, cursor: number)
   const choose = (suggestion: Suggestion): void => {
     const result = complete(value, typed!, suggestion.value)
     setSelected(0)
-    onComplete(result.text, result.cursor)
+    const [start, end] = [typed!.start, value.length - (result.text.length - result.cursor)]
+    insert(field.current!, { text: result.text.slice(start, result.cursor), start, end })
+    setCursor(result.cursor)
   }
   const keys: Readonly<Record<string, () => void>> = {
     ArrowDown: () => setSelected((selected + 1) % suggestions.length),
@@ -104,7 +115,7 @@ const useCompletion = (value: string, onComplete: (text: string, cursor: number)
     event.preventDefault()
     act()
   }
-  return { suggestions, selected: Math.min(selected, suggestions.length - 1), choose, onKeyDown, setCursor }
+  return { suggestions, selected: Math.min(selected, suggestions.length - 1), choose, onKeyDown, cursor, setCursor }
 }
 
 export const TextBox = (
@@ -113,11 +124,7 @@ export const TextBox = (
   const words = useWords().write
   const list = useId()
   const field = useRef<HTMLTextAreaElement>(null)
-  const nextCursor = useRef<number>(undefined)
-  const { choose, onKeyDown, selected, setCursor, suggestions } = useCompletion(value, (text, cursor) => {
-    nextCursor.current = cursor
-    onChange(text)
-  })
+  const { choose, cursor, onKeyDown, selected, setCursor, suggestions } = useCompletion(value, field)
   useImperativeHandle(isCurrent ? currentField : undefined, () => field.current!, [])
   // After layout effects, since a dialog sets the focus in one.
   useEffect(() => {
@@ -127,12 +134,6 @@ export const TextBox = (
     current.focus()
     current.setSelectionRange(current.value.length, current.value.length)
   }, [isCurrent])
-  useLayoutEffect(() => {
-    if (nextCursor.current === undefined) return
-    field.current!.setSelectionRange(nextCursor.current, nextCursor.current)
-    setCursor(nextCursor.current)
-    nextCursor.current = undefined
-  })
   const isOpen = isCurrent && suggestions.length > 0
   return (
     <div className="text-box">
@@ -155,16 +156,15 @@ export const TextBox = (
           }}
           onSelect={(event) => setCursor(event.currentTarget.selectionStart)}
           onKeyDown={onKeyDown}
-          onPaste={(event) => {
-            const files = [...event.clipboardData.files]
-            if (files.length === 0) return
-            event.preventDefault()
-            onFiles(files)
-          }}
+          onPaste={pasteFilesTo(onFiles)}
         />
+        {isOpen && (
+          <div className="text-box-cursor" data-text={value.slice(0, cursor)}>
+            <Suggestions id={list} suggestions={suggestions} selected={selected} onChoose={choose} />
+          </div>
+        )}
       </div>
       <output className="hidden">{isOpen && words.suggestions(suggestions.length)}</output>
-      {isOpen && <Suggestions id={list} suggestions={suggestions} selected={selected} onChoose={choose} />}
     </div>
   )
 }

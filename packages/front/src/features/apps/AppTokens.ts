@@ -3,8 +3,7 @@
  * request. The account comes from a cache like that of other tokens.
  */
 import * as Apps from "@rookery/domain/internal/apps/Apps"
-import type { ActedFor } from "@rookery/store/internal/apps/AppAccounts"
-import { AppStore } from "@rookery/store/internal/apps/AppStore"
+import { type ActedFor, AppStore } from "@rookery/store/internal/apps/AppStore"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, type Scope } from "effect"

@@ -4,6 +4,7 @@ import italicIcon from "@phosphor-icons/core/assets/regular/text-italic.svg?raw"
 import { keepPreviousData, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useAdmin } from "../../api/Admin.ts"
+import { insert } from "../../fields/Insert.ts"
 import { Drawing, Icon } from "../../parts/Icon.tsx"
 import { reasonOf } from "../../parts/ReasonOf.ts"
 import { directionOfHtml } from "../../posts/Direction.ts"
@@ -84,10 +85,7 @@ export const MarkdownField = ({ defaultValue = "", kind, label }: MarkdownFieldP
       field.selectionStart,
       field.selectionEnd
     )
-    field.setRangeText(replacement, from, to)
-    field.focus()
-    field.setSelectionRange(caret, caret)
-    setText(field.value)
+    insert(field, { text: replacement, start: from, end: to, selected: [caret, caret] })
   }
   return (
     <div className="markdown-field">

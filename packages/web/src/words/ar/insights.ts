@@ -8,6 +8,7 @@ export const insights = {
     members: "الأعضاء",
     new_users: "التسجيلات",
     active_users: "الأشخاص النشطون",
+    active_app_users: "الأشخاص النشطون في التطبيقات",
     statuses: "المنشورات",
     interactions: "الإعجابات وإعادات النشر والردود",
     opened_reports: "البلاغات"

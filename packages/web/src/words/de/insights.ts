@@ -8,6 +8,7 @@ export const insights = {
     members: "Mitglieder",
     new_users: "Registrierungen",
     active_users: "Aktive Personen",
+    active_app_users: "Aktive Personen in Apps",
     statuses: "Beiträge",
     interactions: "„Gefällt mir“, geteilte Beiträge und Antworten",
     opened_reports: "Meldungen"

@@ -8,6 +8,7 @@ export const insights = {
     members: "Members",
     new_users: "Sign-ups",
     active_users: "Active people",
+    active_app_users: "Active people in apps",
     statuses: "Posts",
     interactions: "Likes, reposts and replies",
     opened_reports: "Reports"

@@ -8,6 +8,7 @@ export const insights = {
     members: "Miembros",
     new_users: "Registros",
     active_users: "Personas activas",
+    active_app_users: "Personas activas en aplicaciones",
     statuses: "Publicaciones",
     interactions: "Me gusta, republicaciones y respuestas",
     opened_reports: "Denuncias"

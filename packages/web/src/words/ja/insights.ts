@@ -8,6 +8,7 @@ export const insights = {
     members: "メンバー",
     new_users: "新規登録",
     active_users: "アクティブな人",
+    active_app_users: "アプリでアクティブな人",
     statuses: "投稿",
     interactions: "いいね・リポスト・返信",
     opened_reports: "通報"

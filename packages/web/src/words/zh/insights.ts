@@ -8,6 +8,7 @@ export const insights = {
     members: "成员",
     new_users: "注册",
     active_users: "活跃人数",
+    active_app_users: "应用活跃人数",
     statuses: "帖子",
     interactions: "点赞、转发和回复",
     opened_reports: "举报"

@@ -4,6 +4,8 @@ import { useQuery } from "@tanstack/react-query"
 import type { Post } from "../../api/Api.ts"
 import { useApi } from "../../api/ApiContext.ts"
 import { instanceQuery } from "../../api/Queries.ts"
+import { useLocale } from "../../words/Words.ts"
+import { languagesIn } from "../Languages.ts"
 import { preferencesQuery } from "../Queries.ts"
 import { type Draft, type Visibility, visibilityOfReply } from "./Draft.ts"
 import { partsOf, withParts } from "./ThreadParts.ts"
@@ -20,6 +22,7 @@ interface Defaults {
  * Returns who sees the post, its language, and whether its pictures are sensitive, unless the author has chosen that.
  */
 export const useDefaults = (parent: Post | undefined): Defaults => {
+  const { code } = useLocale()
   const { data: preferences } = useQuery(preferencesQuery(useApi()))
   const statuses: { readonly supportedMimeTypes?: ReadonlyArray<string> } & object | undefined = useQuery(
     instanceQuery(useApi())
@@ -29,7 +32,7 @@ export const useDefaults = (parent: Post | undefined): Defaults => {
   return {
     format: statuses?.supportedMimeTypes?.includes(contentTypes.markdown) === true ? "markdown" : undefined,
     visibility: parent === undefined ? preferred : visibilityOfReply(parent.visibility, preferred),
-    language: preferences?.["posting:default:language"] ?? navigator.language.split("-")[0]!,
+    language: preferences?.["posting:default:language"] ?? languagesIn([navigator.language])[0] ?? code,
     isSensitive: preferences?.["posting:default:sensitive"] ?? true
   }
 }

@@ -83,6 +83,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `النشر في ${isolated(name)}. يمكن للجميع رؤيته.`,
     private: (name) => `لا يراه إلا أعضاء ${isolated(name)}.`
   },
+  membersOnly: {
+    seenByAll: "يرى جميع أعضاء هذا الخادم الاسم والوصف والقواعد، حتى في المجموعة الخاصة.",
+    audience: { public: (name) => `النشر في ${isolated(name)}. يمكن لجميع أعضاء هذا الخادم رؤيته.` },
+    readers: {
+      public: "يمكن لجميع أعضاء هذا الخادم رؤيته.",
+      unlisted: "يمكن لجميع أعضاء هذا الخادم رؤيته، لكنه لا يظهر في الخطوط الزمنية العامة."
+    }
+  },
   readers: {
     public: "يمكن للجميع رؤيته.",
     unlisted: "يمكن للجميع رؤيته، لكنه لا يظهر في الخطوط الزمنية العامة.",

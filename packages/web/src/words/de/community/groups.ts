@@ -69,6 +69,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `Beitrag in ${name}. Alle können ihn sehen.`,
     private: (name) => `Nur Mitglieder von ${name} können das sehen.`
   },
+  membersOnly: {
+    seenByAll: "Name, Beschreibung und Regeln sehen alle Mitglieder dieses Servers, auch bei einer privaten Gruppe.",
+    audience: { public: (name) => `Beitrag in ${name}. Alle Mitglieder dieses Servers können das sehen.` },
+    readers: {
+      public: "Alle Mitglieder dieses Servers können das sehen.",
+      unlisted: "Alle Mitglieder dieses Servers können das sehen, aber es erscheint nicht in öffentlichen Timelines."
+    }
+  },
   readers: {
     public: "Alle können das sehen.",
     unlisted: "Alle können das sehen, aber es erscheint nicht in öffentlichen Timelines.",

@@ -68,6 +68,14 @@ export const groups = {
     public: (name: string) => `Posting in ${name}. Anyone can see this.`,
     private: (name: string) => `Only members of ${name} can see this.`
   },
+  membersOnly: {
+    seenByAll: "All members of this server can see the name, description and rules, even of a private group.",
+    audience: { public: (name: string) => `Posting in ${name}. All members of this server can see this.` },
+    readers: {
+      public: "All members of this server can see this.",
+      unlisted: "All members of this server can see this, but it stays out of public timelines."
+    }
+  },
   readers: {
     public: "Anyone can see this.",
     unlisted: "Anyone can see this, but it stays out of public timelines.",

@@ -69,6 +69,15 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `Publicas en ${name}. Cualquiera puede verlo.`,
     private: (name) => `Solo los miembros de ${name} pueden verlo.`
   },
+  membersOnly: {
+    seenByAll:
+      "Todos los miembros de este servidor pueden ver el nombre, la descripción y las reglas, incluso de un grupo privado.",
+    audience: { public: (name) => `Publicas en ${name}. Todos los miembros de este servidor pueden verlo.` },
+    readers: {
+      public: "Todos los miembros de este servidor pueden verlo.",
+      unlisted: "Todos los miembros de este servidor pueden verlo, pero no aparece en las cronologías públicas."
+    }
+  },
   readers: {
     public: "Cualquiera puede verlo.",
     unlisted: "Cualquiera puede verlo, pero no aparece en las cronologías públicas.",

@@ -69,6 +69,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `${name}に投稿します。誰でも見られます。`,
     private: (name) => `${name}のメンバーだけが見られます。`
   },
+  membersOnly: {
+    seenByAll: "名前・説明・ルールは、非公開グループでもこのサーバーのメンバー全員が見られます。",
+    audience: { public: (name) => `${name}に投稿します。このサーバーのメンバー全員が見られます。` },
+    readers: {
+      public: "このサーバーのメンバー全員が見られます。",
+      unlisted: "このサーバーのメンバー全員が見られますが、公開タイムラインには表示されません。"
+    }
+  },
   readers: {
     public: "誰でも見られます。",
     unlisted: "誰でも見られますが、公開タイムラインには表示されません。",

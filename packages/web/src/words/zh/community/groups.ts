@@ -69,6 +69,14 @@ export const groups: AreaTexts["groups"] = {
     public: (name) => `发布到${name}，所有人可见。`,
     private: (name) => `仅${name}的成员可见。`
   },
+  membersOnly: {
+    seenByAll: "即使是私密群组，名称、简介和规则也对本站所有成员可见。",
+    audience: { public: (name) => `发布到${name}，本站所有成员可见。` },
+    readers: {
+      public: "本站所有成员可见。",
+      unlisted: "本站所有成员可见，但不会出现在公共时间线。"
+    }
+  },
   readers: {
     public: "所有人可见。",
     unlisted: "所有人可见，但不会出现在公共时间线。",
