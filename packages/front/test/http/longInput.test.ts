@@ -45,6 +45,13 @@ const bodies: ReadonlyArray<Row> = [
   }],
   [422, /visibility/, "POST", `/api/v1/statuses?status=x&${"a=1&".repeat(999)}visibility=wrong`],
   [422, /visibility/, "POST", "/api/v1/statuses", multipart('"status"', '"visibility"; filename="blob"')],
+  [
+    422,
+    /avatar takes only one file/,
+    "PATCH",
+    "/api/v1/accounts/update_credentials",
+    multipart('"avatar"; filename="a.png"', '"avatar"; filename="b.png"')
+  ],
   [422, /too many values/, "PATCH", "/api/v1/accounts/update_credentials", multipart(...noIds(100), "locked")],
   [
     422,

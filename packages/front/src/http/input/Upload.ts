@@ -75,6 +75,8 @@ const full = new ApiError({
   retryAfter,
   close: true
 })
+const repeated = (name: string): ApiError =>
+  new ApiError({ status: 422, error: `Validation failed: ${name} takes only one file in a request`, close: true })
 const malformed = badRequest("The multipart body is malformed")
 
 export const isMultipart = (request: IncomingMessage): boolean =>
@@ -179,11 +181,12 @@ export const make = (limits: UploadLimits): Uploads => {
     stream.on("end", () => done(Buffer.concat(pieces)))
   }
 
-  /** Collects the files that the route takes. If two have the same name, the first counts. */
+  /** Collects the files that the route takes. A second one of the same name is refused, since it would be lost. */
   const collect = (parser: BusboyInstance, names: FileNames, share: Share, parts: Parts, fail: Fail): void => {
     parser.on("file", (name, stream, fileName: string | undefined) => {
       // When the parser stops, each of its file streams fails too.
       stream.on("error", () => fail(malformed))
+      if (parts.files.has(name)) fail(repeated(name))
       if (!names.includes(name) || parts.files.has(name)) return void stream.resume()
       parts.files.set(name, Buffer.alloc(0))
       // Browsers send a quotation mark like this, and leave percent signs as they are.
