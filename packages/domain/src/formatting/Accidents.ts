@@ -7,6 +7,9 @@ export const hide = (signs: string): string => hidden.repeat(signs.length)
 /** The shrug, the star's keycap, and names in programs. */
 const fixed = /\\_\(ツ\)_\/|\*\ufe0f?\u20e3|__[a-z0-9]+__(?=\.[a-z]|\()|__(?:init|main|name|proto|pycache|tests)__/gi
 
+/** The name of a custom emoji, and a figure that lies on the floor, such as `_(:3」∠)_`. */
+const withOwnUnderscores = /(?<![a-z0-9]):\w{2,64}:|_\((?:[:：][3зЗ]|┐)[^()\n]{1,8}\)_/gi
+
 /** Code comes first, so that its backticks are passed over. Then a backtick for an apostrophe, and short brackets. */
 const candidates = /`[^`\n]{0,200}`|[a-z]`(?:[dmnst]|ll|re|ve)\b|[(（][^()（）\n]{2,14}[)）]/gi
 
@@ -47,5 +50,6 @@ const withoutPaths = (line: string): string => {
 /** The result is as long as the text. */
 export const without = (text: string): string => {
   const masked = text.replaceAll(fixed, hide).replaceAll(candidates, withoutFace)
+    .replaceAll(withOwnUnderscores, (found) => found.replaceAll("_", hidden))
   return masked.includes("\\") ? masked.split("\n").map(withoutPaths).join("\n") : masked
 }

@@ -38,10 +38,16 @@ const signOf = ({ ends, text }: Line): string => text.charAt((ends.at(-1) ?? 0) 
 const restOf = ({ ends, text }: Line): string => text.slice(ends.at(-1))
 const isAmount = (line: Line): boolean => /^[\p{N}\p{Sc}]/u.test(restOf(line).trimStart())
 
-/** Returns the lines whose sign says more than a bullet would: pros and cons, sums, a footnote, `8)`. */
+const germanMonth = /^ (?:Januar|Jänner|Februar|März|April|Mai|Ju[nl]i|August|September|Oktober|November|Dezember)\b/
+
+/** A list would count on, and show `1. Juni` below `1. Mai` as `2. Juni`. */
+const isDate = (line: Line): boolean => signOf(line) === "." && germanMonth.test(restOf(line))
+
+/** Returns the lines whose sign says more than a bullet would: pros and cons, sums, dates, a footnote, `8)`. */
 const falseItems = (lines: ReadonlyArray<Line>): ReadonlyArray<Line> => {
   const items = lines.filter((line) => !line.isCode && line.ends.length > 0 && signOf(line) !== ">")
   if (items.length === 1) return items.filter((one) => signOf(one) === "-" ? isAmount(one) : signOf(one) !== ".")
+  if (items.every(isDate)) return items
   const pluses = items.filter((one) => signOf(one) === "+")
   const columns = new Set(pluses.map(({ ends }) => ends.at(-1)))
   const minuses = items.filter((one) => signOf(one) === "-" && columns.has(one.ends.at(-1)))

@@ -40,6 +40,13 @@ const isClosed = (line: Pieces): boolean => {
   return tags.split("<").length - 1 === 2 * (tags.split("</").length - 1)
 }
 
+/** A row is one line, so `<br>` is the only way to break a line in a cell. */
+const withBreaks = (piece: Piece): Pieces =>
+  piece.kind !== "text" ? [piece] : piece.words.split(/<br ?\/?>/i).flatMap((words, i) => [
+    ...i === 0 ? [] : [mark("<br />", " ")],
+    { ...piece, words }
+  ])
+
 const rowOf = (cells: ReadonlyArray<Pieces>, labels: ReadonlyArray<string> = []): Pieces =>
   cells.flatMap((cell, i) => [
     ...i === 0 ? [] : [mark(labels[i] ? ` · ${escape(labels[i])}: ` : " · ", " · ")],
@@ -53,7 +60,7 @@ const rowOf = (cells: ReadonlyArray<Pieces>, labels: ReadonlyArray<string> = [])
 export const blocksOf = (content: Pieces, open: string, close: string): Pieces | undefined => {
   if (!content.some(({ words }) => words.includes("|"))) return undefined
   const lines = splitAt(content, ({ html }) => html === "<br />")
-  const cells = lines.map(cellsOf)
+  const cells = lines.map((line) => cellsOf(line.flatMap(withBreaks)))
   const dashesAt = cells.findIndex((row, i) =>
     row !== undefined && row.length > 0 && row.length === cells[i - 1]?.length && cells[i + 1] !== undefined &&
     row.every((cell) => /^:?-+:?$/.test(wordsOf(cell)))

@@ -20,10 +20,11 @@ export interface Decided {
   readonly unclear: ReadonlyArray<ReadonlyArray<string>>
 }
 
-/** Emphasis around the name alone, or around its whole line, leaves no doubt. */
+/** Emphasis around the name alone, or around its whole line, leaves no doubt. But `_user_id` may begin none. */
 const isClear = (source: string, opener: { start: number; end: number }, token: TextTokens.Part): boolean =>
   opener.end === token.start ||
-  ((source[opener.start - 1] ?? "\n") === "\n" && /^[ .!?。]{0,4}(?:\n|$)/.test(source.slice(token.end, token.end + 5)))
+  ((source[opener.start - 1] ?? "\n") === "\n" && !/^[a-z0-9]+_/i.test(source.slice(opener.end, token.start)) &&
+    /^[ .!?。]{0,4}(?:\n|$)/.test(source.slice(token.end, token.end + 5)))
 
 /** The name with and without the underscores that may end emphasis. */
 export const spellingsOf = (name: string): ReadonlyArray<string> =>

@@ -48,6 +48,8 @@ it.each([
   [`[a](https://b.example 'c" @ann')`, link("a", 'https://b.example" title="c&quot; @ann', "b.example")],
   ['[a](https://b.example "c")', link("a", 'https://b.example" title="c', "b.example")],
   ["[Apple](https://b.example/Apple_Inc.)", link("Apple", "https://b.example/Apple_Inc.", "b.example")],
+  [":_a_b: :c__d_: _:e_f:_ :_g_:", ":_a_b: :c__d_: <em>:e_f:</em> :_g_:"],
+  ["_(┐「ε:)_ _(aside)_", "_(┐「ε:)_ <em>(aside)</em>"],
   ["_only for you, @bob_", "<em>only for you, {@bob}</em>"],
   [
     "__in the #garden__ _at https://a.example/b_",
@@ -72,6 +74,11 @@ it.each([
     "a&lt;b\n\n\t@c\n\nd"
   ],
   ["> ```my *words*\n> a", "<blockquote><pre><code>my *words*\na</code></pre></blockquote>", "“my *words*\na”"],
+  [
+    "a | b\n-|-\nc<br>d | `<br>`",
+    "<p><strong>a · b</strong></p><ul><li>c<br />d · <code>&lt;br&gt;</code></li></ul>",
+    "<strong>a · b</strong>\n\n• c\nd · &lt;br&gt;"
+  ],
   ["is ~~not~~ on", "<p>is <del>not</del> on</p>", "is ~~not~~ on"],
   ["```bicep\n# a\n+ b\n- c\n```", '<pre><code class="language-bicep"># a\n+ b\n- c</code></pre>', "# a\n+ b\n- c"],
   ["```terraform\na```\n@b", '<pre><code class="language-terraform">a</code></pre><p>{@b}</p>', "a\n\n{@b}"],
@@ -115,6 +122,7 @@ it.each([
   ["_only for you, @bob_", "bob", ""],
   ["_@ann_ and _@bob_, `_a` @cat_", "ann bob cat_", ""],
   ["my _id is wrong, @bob_ look", "bob", "bob_"],
+  ["_user_id is wrong, @bob_", "bob", "bob_"],
   ["_hi @bob_ and bye_", "bob_", "bob"],
   ["_a\n\nfor @bob_", "bob_", "bob"],
   ["**@ann**a", "ann", "anna"]
