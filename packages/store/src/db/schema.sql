@@ -102,6 +102,7 @@ ALTER TABLE accounts ADD CONSTRAINT accounts_pkey PRIMARY KEY (id);
 ALTER TABLE accounts ADD CONSTRAINT accounts_role_check CHECK ((role = ANY (ARRAY['moderator'::text, 'owner'::text])));
 ALTER TABLE accounts ADD CONSTRAINT accounts_username_taken UNIQUE (username_key);
 CREATE INDEX accounts_name_words ON accounts USING gin (name_words) WITH (fastupdate=off);
+CREATE INDEX accounts_not_discoverable ON accounts USING btree (id) WHERE NOT discoverable;
 CREATE INDEX accounts_not_indexable ON accounts USING btree (id) WHERE NOT indexable;
 CREATE INDEX accounts_owners ON accounts USING btree (id) WHERE role = 'owner'::text;
 CREATE INDEX accounts_staff ON accounts USING btree (id) WHERE admin OR role IS NOT NULL;
@@ -1529,6 +1530,7 @@ CREATE INDEX posts_deleted ON posts USING btree (deleted_at) WHERE deleted_at IS
 CREATE INDEX posts_direct ON posts USING btree (id) WHERE visibility = 3 AND deleted_at IS NULL;
 CREATE INDEX posts_for_followers ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 2 AND ((parts ->> 'group'::text)::bigint) IS NULL;
 CREATE INDEX posts_gone_of_author ON posts USING btree (author, id) WHERE deleted_at IS NOT NULL;
+CREATE INDEX posts_not_trending ON posts USING btree (id) WHERE sensitive OR deleted_at IS NOT NULL;
 CREATE INDEX posts_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL;
 CREATE INDEX posts_of_group ON posts USING btree (((parts ->> 'group'::text)::bigint), id DESC) WHERE deleted_at IS NULL AND ((parts ->> 'group'::text)::bigint) IS NOT NULL;
 CREATE INDEX posts_open_of_author ON posts USING btree (author, id DESC) WHERE deleted_at IS NULL AND visibility <= 1;

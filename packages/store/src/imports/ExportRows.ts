@@ -61,6 +61,10 @@ export type Source<E> = (kind: Kind, after: Place | null) => Effect.Effect<Reado
 
 const rowsMax = 1_000
 
+/** With the emoji that a block, a ban or a suspension withholds. */
+const likes = `(SELECT account, post_id, id, coalesce(l.emoji, w.emoji) AS emoji
+  FROM likes l LEFT JOIN withheld_reactions w USING (account, post_id)) likes`
+
 /** A like whose custom emoji is deleted shows as a plain one. Shortcodes are the names in ASCII. */
 const shownEmoji = `CASE WHEN octet_length(emoji) > length(emoji)
   OR EXISTS (SELECT FROM custom_emoji WHERE shortcode = likes.emoji) THEN emoji END`
@@ -146,7 +150,7 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
       ),
     post: posts,
     like: (after) =>
-      owned(`SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM likes WHERE account = m.account`, after)
+      owned(`SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM ${likes} WHERE account = m.account`, after)
   }
   return (kind: Kind, after: Place | null) => pages[kind](after)
 }
