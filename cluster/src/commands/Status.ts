@@ -73,9 +73,7 @@ const show = Effect.gen(function*() {
   yield* Console.log([
     ...(processes.length === 0 ? ["nothing serves this database"] : processes.map(({ line }) => line)),
     ...LevelReport.describe(yield* LevelReport.read),
-    ...(yield* SqlClient.SqlClient.use(OnlineChanges.pending)).map((change) =>
-      `building in the background: ${OnlineChanges.describe(change)}`
-    ),
+    ...(yield* SqlClient.SqlClient.use(OnlineChanges.report)),
     ...(yield* ReadReplicas.describe),
     `fan-out backlog: ${number(backlog.rows)} rows, the oldest ${(backlog.oldestMillis / 1000).toFixed(1)} s old`,
     `${number(totals.accounts)} accounts, ${number(totals.posts)} posts`,

@@ -9,9 +9,10 @@ import {
   requireSchema,
   schemaOf
 } from "@rookery/store/internal/db/Migrate"
+import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
 import { requireRights } from "@rookery/store/internal/db/ServerChecks"
 import { Console, Effect, Redacted } from "effect"
-import type { SqlClient } from "effect/sql"
+import { SqlClient } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
 import * as database from "../admin/Database.ts"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
@@ -30,7 +31,16 @@ export const forCluster = (configuration: Configuration) =>
 export const program = Effect.scoped(Effect.gen(function*() {
   const configuration = yield* load
   const found = yield* database.find(configuration)
-  yield* on(found.url, Derive.retryPolicy(configuration), configuration.shardsPerGroup, forCluster(configuration))
+  const showRest = Effect.flatMap(
+    SqlClient.SqlClient.use(OnlineChanges.report),
+    Effect.forEach((line) => Console.log(line), { discard: true })
+  )
+  yield* on(
+    found.url,
+    Derive.retryPolicy(configuration),
+    configuration.shardsPerGroup,
+    Effect.andThen(forCluster(configuration), showRest)
+  )
   yield* Console.log(`${found.what} is up to date`)
 }))
 

@@ -16,7 +16,7 @@ const publicUrl = "https://rookery.example"
 const get = async (port: number, path: string, token: string) => {
   const answer = await fetch(`http://127.0.0.1:${port}${path}`, { headers: { authorization: `Bearer ${token}` } })
   // Each server signs the addresses of private pictures with a key of its own.
-  const body: unknown = JSON.parse((await answer.text()).replaceAll(/\?expires=[^"]*/g, ""))
+  const body: unknown = JSON.parse((await answer.text()).replaceAll(/(\?ticket=\d+)\.[^"]*/g, "$1"))
   return { status: answer.status, link: answer.headers.get("link"), body }
 }
 

@@ -5,6 +5,7 @@
 import { Cause, Effect, Predicate, Schedule } from "effect"
 import { Migrator, type SqlClient, type SqlError } from "effect/sql"
 import { allTables } from "../backup/Layout.ts"
+import * as Blockers from "./Blockers.ts"
 import { schemaLock } from "./Partitions.ts"
 import type { Sql } from "./Statement.ts"
 
@@ -20,18 +21,11 @@ const rounds = { schedule: Schedule.spaced("2 seconds"), times: 100 }
 /** Other sessions keep a migration from its locks. */
 class TableBusy extends Error {}
 
-/** Names the oldest sessions that hold a lock `l`. Their statements may have private text, so they are left out. */
+/** `lock` is a condition on `pg_locks`. */
 const holdersOf = (sql: SqlClient.SqlClient, lock: string): Sql<string> =>
   Effect.map(
-    Effect.andThen(
-      sql`SELECT FROM pg_stat_clear_snapshot()`,
-      sql.unsafe<{ holder: string }>(`
-        SELECT format('%s (%s)', coalesce(nullif(application_name, ''), backend_type, 'a session'), concat_ws(', ',
-          'process ' || pid, state, 'for ' || round(date_part('epoch', clock_timestamp() - xact_start)) || ' s')) AS holder
-        FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()
-          AND pid IN (SELECT pid FROM pg_locks l WHERE granted AND ${lock}) ORDER BY xact_start LIMIT 3`)
-    ),
-    (rows) => rows.map(({ holder }) => holder).join(", ") || "short transactions"
+    Blockers.describe(sql, `SELECT pid FROM pg_locks WHERE granted AND ${lock}`),
+    (holders) => holders || "short transactions"
   )
 
 /** Takes `schemaLock` for the transaction. No request waits for that, and a backup may hold it for hours. */

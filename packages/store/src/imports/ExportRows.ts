@@ -150,7 +150,10 @@ export const make = (sql: SqlClient.SqlClient, app: ImportingApp) => {
       ),
     post: posts,
     like: (after) =>
-      owned(`SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM ${likes} WHERE account = m.account`, after)
+      owned(
+        `SELECT post_id, id, json_build_object('emoji', ${shownEmoji}) FROM ${likes} WHERE account = m.account`,
+        after
+      )
   }
   return (kind: Kind, after: Place | null) => pages[kind](after)
 }

@@ -140,10 +140,10 @@ const postsWithInteractions = (
       AND ${sql.literal(Share.isIn(share, "post_id"))}
     ORDER BY post_id DESC LIMIT ${countsMax}
   ), ranked AS MATERIALIZED (
-    SELECT *, row_number() OVER (ORDER BY ln(likes + reposts) * 2 + ln(2::float8) * (post_id >> 22)::float8 / ${halfLifeMillis}::float8 DESC) AS rank
-    FROM recent WHERE likes + reposts >= ${accountsMin} ORDER BY rank
+    SELECT * FROM recent WHERE likes + reposts >= ${accountsMin}
+    ORDER BY ln(likes + reposts) * 2 + ln(2::float8) * (post_id >> 22)::float8 / ${halfLifeMillis}::float8 DESC
   ), eligible AS MATERIALIZED (
-    SELECT one.*, r.likes, r.reposts, r.rank FROM ranked r CROSS JOIN LATERAL (
+    SELECT one.*, r.likes, r.reposts, row_number() OVER (ROWS UNBOUNDED PRECEDING) AS rank FROM ranked r CROSS JOIN LATERAL (
       SELECT p.id, p.author, s.run, s.community FROM posts p JOIN accounts a ON a.id = p.author ${
         sql.literal(withCommunity)
       }

@@ -137,10 +137,11 @@ it.live(
       yield* inOther("BEGIN", "UPDATE posts SET text = 'one' WHERE id = 1")
       const building = yield* Effect.forkChild(Effect.flip(step))
       const builder =
-        sql`SELECT pid FROM pg_stat_progress_create_index WHERE datname = current_database() AND lockers_total > 0`
+        sql`SELECT pid FROM pg_stat_progress_create_index WHERE datname = current_database() AND current_locker_pid > 0`
       const [{ pid }] = yield* until(builder, (rows) => rows.length > 0)
       yield* sql`UPDATE posts SET text = 'two' WHERE id = 2`
       assert.isFalse(yield* step)
+      assert.include((yield* OnlineChanges.report(sql))[0], "; waiting for monthly report (process ")
       const during = yield* restore
       yield* Effect.all([sql`SELECT pg_terminate_backend(${pid}::int)`, Fiber.join(building), inOther("COMMIT")])
       assert.isTrue((yield* indexes(sql)).some(({ every, valid }) => valid < every))

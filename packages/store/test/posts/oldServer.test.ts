@@ -98,16 +98,19 @@ layer(Database.layer, { excludeTestServices: true })("an old server", (it) => {
       const [ann, ...fans] = yield* Database.people(4)
       yield* sql`
         WITH made AS (
-          INSERT INTO posts (id, author, author_no, visibility)
+          INSERT INTO posts (id, author, author_no, visibility, sensitive)
           SELECT ${
             Snowflake.floorAt(daysAgo(0.1))
-          }::bigint + n, ${ann.id}, ${ann.no}::int, 0 FROM generate_series(1, 1000) n RETURNING id, author
+          }::bigint + (n::bigint << 22), ${ann.id}, ${ann.no}::int, 0, n > 700 FROM generate_series(1, 1000) n RETURNING id, author
         ), tagged AS (INSERT INTO post_tags SELECT id, 'elm', author, 0 FROM made),
         liked AS (INSERT INTO likes SELECT a.id, made.id FROM made, accounts a WHERE a.id IN ${sql.in(idsOf(fans))})
         INSERT INTO post_counts (post_id, likes) SELECT id, 3 FROM made`
-      const refresh = trends.refresh(Date.now(), { halfLifeMillis: 21_600_000, accountsMin: 3, everyMillis: 0 })
+      const rules = { halfLifeMillis: 21_600_000, accountsMin: 3, everyMillis: 0 }
+      const refresh = trends.refresh(Date.now(), rules)
       const [, lookups] = yield* Database.withLookups(["accounts", "authors"], refresh)
       assert.lengthOf(yield* trends.posts, 2)
       assert.isBelow(lookups, 500)
+      // The sensitive ones rank first, and take no place.
+      assert.isAtLeast((yield* trends.candidates(Date.now(), rules)).posts.length, 200)
     }))
 })

@@ -17,6 +17,9 @@ export const indexesOf = (sql: SqlClient.SqlClient, table: string): Sql<Readonly
       i.indisunique AS "isUnique", c.relname::text AS name, i.indisvalid AS "isValid"
     FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid WHERE i.indrelid = ${table}::text::regclass ORDER BY i.indexrelid`
 
+/** Ours, and one that operators set for a role. */
+const timeLimits = ["statement_timeout", "transaction_timeout", "lock_timeout"]
+
 /** Runs a statement outside any transaction, without time limits. */
 export type Run = (text: string) => Sql<ReadonlyArray<object>>
 
@@ -30,12 +33,8 @@ export const inSession = <A>(sql: SqlClient.SqlClient, use: (run: Run) => Sql<A>
     const run: Run = (text) => connection.executeUnprepared(text, [], undefined)
     if ((yield* run(`SELECT WHERE pg_try_advisory_lock(${maintenanceLock})`)).length === 0) return undefined
     // These fail only with the connection, which ends the settings and the lock as well.
-    const last = [
-      "RESET statement_timeout",
-      "RESET transaction_timeout",
-      `SELECT pg_advisory_unlock(${maintenanceLock})`
-    ]
+    const last = [...timeLimits.map((name) => `RESET ${name}`), `SELECT pg_advisory_unlock(${maintenanceLock})`]
     yield* Effect.addFinalizer(() => Effect.ignore(Effect.forEach(last, run)))
-    yield* Effect.forEach(["SET statement_timeout = 0", "SET transaction_timeout = 0"], run)
+    yield* Effect.forEach(timeLimits, (name) => run(`SET ${name} = 0`))
     return yield* use(run)
   }))

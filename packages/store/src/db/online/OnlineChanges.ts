@@ -7,6 +7,7 @@ import type { SqlClient } from "effect/sql"
 import { reachesFollowersInCatalog } from "../../posts/AudienceSql.ts"
 import * as EarlyReplies from "../../posts/EarlyReplies.ts"
 import * as Exclusions from "../../trends/Exclusions.ts"
+import * as Blockers from "../Blockers.ts"
 import type { Sql } from "../Statement.ts"
 import { bytesOf, type Change, partsOf, smallBytesMax } from "./Change.ts"
 import * as IndexBuild from "./IndexBuild.ts"
@@ -40,7 +41,14 @@ export const pending = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Pending>> =
     (found) => found.flat()
   )
 
-export const describe = ({ name, share }: Pending): string => `${name} (${Math.floor(100 * share)} %)`
+/** One line about what is left and who holds it up, or none. */
+export const report = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<string>> =>
+  Effect.gen(function*() {
+    const left = (yield* pending(sql)).map(({ name, share }) => `${name} (${Math.floor(100 * share)} %)`)
+    if (left.length === 0) return []
+    const blockers = yield* Blockers.describe(sql, "SELECT current_locker_pid FROM pg_stat_progress_create_index")
+    return [`left for upgraded runners to build: ${left.join(", ")}${blockers && `; waiting for ${blockers}`}`]
+  })
 
 /** For a migration or a restore, whose transaction has the tables to itself. */
 export const finishWhileLocked = (sql: SqlClient.SqlClient, which: "small tables" | "all tables"): Sql<void> =>
