@@ -7,8 +7,11 @@ import type { Bus } from "@rookery/bus/internal/Bus"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as SlotAllocator from "@rookery/domain/internal/structures/SlotAllocator"
-import type { PostStore, RecentInteractionsRow } from "@rookery/store/internal/posts/PostStore"
-import * as RecentInteractions from "@rookery/store/internal/posts/RecentInteractions"
+import {
+  type PostStore,
+  recentInteractionsMax,
+  type RecentInteractionsRow
+} from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as LoadingCache from "../cache/LoadingCache.ts"
@@ -47,7 +50,7 @@ export interface Fillable {
   ) => Effect.Effect<A, E>
 }
 
-export const { postsMax } = RecentInteractions
+export const postsMax = recentInteractionsMax
 
 const bytesMax = 32 * 1024 * 1024
 /** Every change is announced, so the lifetime matters only if a runner alone could not reach the bus. Milliseconds. */

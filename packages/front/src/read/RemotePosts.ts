@@ -3,8 +3,7 @@
  */
 import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
-import type { PagePost } from "@rookery/store/internal/posts/PostRows"
-import type { PostEdit } from "@rookery/store/internal/posts/PostStore"
+import type { PagePost, PostEdit } from "@rookery/store/internal/posts/PostStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { PublicTimelinePageQuery } from "@rookery/store/internal/timelines/PublicTimelineStore"
 import { Effect } from "effect"

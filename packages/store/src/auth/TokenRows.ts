@@ -6,7 +6,7 @@ import * as AccountRows from "../accounts/AccountRows.ts"
 import type { AccountRow } from "../accounts/AccountTypes.ts"
 import { type Sql, texts } from "../db/Statement.ts"
 import { isFrozen } from "../moderation/sanctions/Restrictions.ts"
-import type { RecentInteractionsRow } from "../posts/PostTypes.ts"
+import { recentInteractionsMax, type RecentInteractionsRow } from "../posts/PostTypes.ts"
 import * as RecentInteractions from "../posts/RecentInteractions.ts"
 import type { BlocksAndMutesRow } from "../relations/RelationTypes.ts"
 import * as ViewerRelations from "../relations/ViewerRelations.ts"
@@ -70,9 +70,7 @@ const followees = `CASE WHEN own.following + own."privateGroups" <= ${followeesM
   SELECT coalesce(string_agg(int8send(followee), '' ORDER BY followee), '') FROM follows WHERE follower = i.viewer AND active) END`
 
 const selectCallers = `
-  SELECT ${tokenColumns}, own.*, ${followees} AS followees, ${
-    RecentInteractions.columns(RecentInteractions.postsMax)
-  }, (
+  SELECT ${tokenColumns}, own.*, ${followees} AS followees, ${RecentInteractions.columns(recentInteractionsMax)}, (
     SELECT json_agg(json_build_object('no', r.no, 'bits', r.bits, 'languages', r.languages, 'id', r.id::text))
     FROM (${ViewerRelations.reasons(limit)} ${limit}) r
   ) AS reasons

@@ -21,13 +21,14 @@ import type { StoreError } from "../StoreError.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
 import { publish, publishTogether } from "./PostPublish.ts"
-import { forPage, type PagePost, postsOf } from "./PostRows.ts"
+import { forPage, postsOf } from "./PostRows.ts"
 import {
   type EditChange,
   type InteractingAccount,
   type LikeChange,
   type LikerQuery,
   NoMedia,
+  type PagePost,
   type PostEdit,
   type PublishRow,
   type ViewerStateRow

@@ -134,3 +134,11 @@ export interface InteractingAccount {
   readonly id: AccountId
   readonly cursor: bigint
 }
+
+export interface PagePost extends Post {
+  /** Everybody who has reposted it. Missing if those are none, or many. */
+  readonly reposters?: ReadonlyArray<AccountId>
+}
+
+/** Posts for each kind of action. Even people who like much have as many only in days, and most pages are newer. */
+export const recentInteractionsMax = 256

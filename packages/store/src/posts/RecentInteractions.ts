@@ -15,9 +15,6 @@ const emojiOf = (limit: number): string => `(
     SELECT post_id, emoji FROM likes WHERE account = i.viewer AND emoji IS NOT NULL ORDER BY post_id DESC LIMIT ${limit}
   ) newest)`
 
-/** Posts for each kind of action. Even people who like much have as many only in days, and most pages are newer. */
-export const postsMax = 256
-
 /** The columns of a `RecentInteractionsRow` for `i.viewer`. */
 export const columns = (limit: number): string => `i.viewer, ${postsIn("likes", limit)} AS liked,
   ${postsIn("reposts", limit)} AS reposted, ${postsIn("bookmarks", limit)} AS bookmarked,

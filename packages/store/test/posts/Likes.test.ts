@@ -100,8 +100,8 @@ layer(Database.layer, { excludeTestServices: true })("a batch of likes", (it) =>
         WHERE indrelid::regclass::text IN ('likes', 'notifications', 'post_counts')`
       // A transaction keeps to one connection, and so to its plans.
       yield* sql.withTransaction(Effect.gen(function*() {
-        yield* sql`TRUNCATE likes, withheld_reactions, notifications, post_counts CASCADE`
-        yield* sql`ANALYZE likes, notifications, post_counts CASCADE`
+        yield* sql`TRUNCATE likes, withheld_reactions, notifications, post_counts`
+        yield* sql`ANALYZE likes, notifications, post_counts`
         yield* round
         const many = sql`FROM generate_series(1, 500) i`
         yield* sql`INSERT INTO likes (account, post_id) SELECT i, ${hers.id}::bigint ${many}`
