@@ -6,6 +6,7 @@ import * as Seeded from "@rookery/testkit/internal/Seeded"
 import { Deferred, Effect, Fiber, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import type { AccountRow } from "../../src/accounts/AccountStore.ts"
+import * as PostErasure from "../../src/erasure/PostErasure.ts"
 import { PostStore } from "../../src/posts/PostStore.ts"
 import {
   type Position,
@@ -89,6 +90,20 @@ layer(Database.layer, { excludeTestServices: true })("StreamEventStore", (it) =>
       const next = yield* readOn(bob!, position)
       assert.deepStrictEqual(next.events.map(({ id, kind }) => ({ id, kind })), [{ id: hers.id, kind: 2 }])
       assert.deepStrictEqual((yield* readOn(bob!, next.position)).events, [])
+    }))
+
+  it.effect("tells the follower of a hashtag of a deletion, also when the post is erased", () =>
+    Effect.gen(function*() {
+      const [sql, [ann, bob]] = [yield* SqlClient.SqlClient, yield* people(2)]
+      yield* sql`INSERT INTO followed_tags (account, tag) VALUES (${bob!.id}, 'heron')`
+      const { id } = yield* post(ann!, { text: "#heron" })
+      yield* settled
+      const from = yield* (yield* StreamEventStore).currentPosition
+      yield* (yield* PostStore).remove(id)
+      for (let i = 0; i < 2; i++) yield* PostErasure.erase(sql, [id])
+      assert.isEmpty(yield* sql`SELECT FROM post_changes WHERE 'heron' = ANY(tags)`)
+      yield* settled
+      assert.deepStrictEqual((yield* readOn(bob!, from)).events.map((event) => [event.id, event.kind]), [[id, 2]])
     }))
 
   it.effect("waits for a transaction that commits late, and then returns its events once", () =>
