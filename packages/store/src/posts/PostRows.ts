@@ -10,7 +10,6 @@ import type { SqlClient, SqlError, Statement } from "effect/sql"
 import { chunkColumn, restoreTexts, textLocations } from "../archive/Reader.ts"
 import { int8s } from "../db/Statement.ts"
 import { mediaOf, type StoredMedia } from "../media/MediaRows.ts"
-import type { PagePost } from "./PostTypes.ts"
 import { isAmong, rangeOf, recentMillis } from "./RecentPosts.ts"
 
 /** Mentions as stored in the database, with ids as decimal strings. */
@@ -123,6 +122,11 @@ export const postsOf = (
   const read = (wanted: ReadonlyArray<bigint>) =>
     sql<PostRow>`${sql.literal(selectPosts)} WHERE ${isAmong(sql, "p.id", wanted)} ${also}`
   return Effect.map(Effect.flatMap(read(ids), (rows) => restoreTexts(sql, rows, read)), (rows) => rows.map(postOf))
+}
+
+export interface PagePost extends Post {
+  /** Everybody who has reposted it. Missing if those are none, or many. */
+  readonly reposters?: ReadonlyArray<AccountId>
 }
 
 const repostersMax = 128

@@ -21,14 +21,13 @@ import type { StoreError } from "../StoreError.ts"
 import { commitLikes, setLikes } from "./Likes.ts"
 import * as PostChanges from "./PostChanges.ts"
 import { publish, publishTogether } from "./PostPublish.ts"
-import { forPage, postsOf } from "./PostRows.ts"
+import { forPage, type PagePost, postsOf } from "./PostRows.ts"
 import {
   type EditChange,
   type InteractingAccount,
   type LikeChange,
   type LikerQuery,
   NoMedia,
-  type PagePost,
   type PostEdit,
   type PublishRow,
   type ViewerStateRow
@@ -39,6 +38,7 @@ import * as ReplyBranches from "./ReplyBranches.ts"
 import type { ShownTo } from "./ShownTo.ts"
 import { onlyVisible } from "./ShownToSql.ts"
 
+export type { PagePost } from "./PostRows.ts"
 export * from "./PostTypes.ts"
 
 /** Maximum depth when reading the posts above or below a post. */

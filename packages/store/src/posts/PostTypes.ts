@@ -135,10 +135,5 @@ export interface InteractingAccount {
   readonly cursor: bigint
 }
 
-export interface PagePost extends Post {
-  /** Everybody who has reposted it. Missing if those are none, or many. */
-  readonly reposters?: ReadonlyArray<AccountId>
-}
-
 /** Posts for each kind of action. Even people who like much have as many only in days, and most pages are newer. */
 export const recentInteractionsMax = 256
