@@ -92,6 +92,16 @@ export const describeComposing = (site: () => Site) => describe("the composer", 
       await page.keyboard.press("Enter")
     }
     assert.match(await field(page).inputValue(), /^@kenji \*\*Bring[^@]*@kenji $/)
+
+    // A resting pointer must not look like the choice that Enter takes.
+    const hashtags = [{ name: "heron" }, { name: "herring" }]
+    await page.route("**/api/v2/search?*", (route) => route.fulfill({ json: { hashtags } }))
+    await page.keyboard.type("#her")
+    const option = (name: string) => page.getByRole("option", { name })
+    const colorOf = (name: string) =>
+      option(name).evaluate((one) => one.ownerDocument.defaultView!.getComputedStyle(one).backgroundColor)
+    await option("#herring").hover()
+    assert.notStrictEqual(await colorOf("#herring"), await colorOf("#heron"))
     await close()
   })
 
