@@ -15,6 +15,7 @@ it("no source repeats work by itself, unless it has a reason here", () => {
     "packages/store/src/db/connections/PrimaryWatch.ts": "within a round",
     "packages/store/src/replicas/GuardedConnection.ts": "within a read",
     "cluster/src/admin/AdminInvalidations.ts": "within a round",
+    "cluster/src/jobs/OnlineChanges.ts": "within a round",
     "cluster/src/servers/EmbeddedPostgres.ts": "only during the start",
     "cluster/src/local/CellNats.ts": "keeps a child process, whose failure ends the program",
     "packages/front/src/features/mail/Delivery.ts": "within one delivery"

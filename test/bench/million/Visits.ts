@@ -61,7 +61,7 @@ const visitors = Effect.fnUntraced(function*({ onAnswer, people, port, seed }: V
           failures[failure] = (failures[failure] ?? 0) + 1
           resolve(undefined)
         })
-      }).finally(() => onAnswer?.(kind))
+      }).then((answer) => onAnswer?.(kind).then(() => answer) ?? answer)
     const home = await send("home", "/api/v1/timelines/home?limit=20", undefined, dueAt)
     const posts = (JSON.parse(home?.toString() ?? "[]") as Array<Status>).map((status) => (status.reblog ?? status).id)
     await send("notifications", "/api/v2/notifications?limit=20")

@@ -1,6 +1,5 @@
 /** Columns of accounts, and their conversion. */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import { isGroup } from "../groups/GroupSql.ts"
 import type { AccountRow } from "./AccountTypes.ts"
 import { allFollowers } from "./FollowerSql.ts"
 

@@ -94,7 +94,8 @@ const callersOf = (rows: ReadonlyArray<CallerRow>): Callers => {
     found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner }))
     if (account === null || row.id !== account || accounts.has(account)) continue
     accounts.set(account, AccountRows.accountOf(row))
-    interactions.push(row)
+    const { bookmarked, emoji = null, liked, reposted, viewer, voted } = row
+    interactions.push({ viewer, liked, reposted, bookmarked, voted, emoji })
     if (row.followees !== null) followed.set(account, row.followees)
     if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))
   }

@@ -15,7 +15,7 @@ import * as AcceptedFiles from "./AcceptedFiles.ts"
 import * as Recognition from "./Recognition.ts"
 
 export interface FileUpload {
-  readonly limit: KindLimit
+  readonly limit?: KindLimit
   /** Continues a refusal that has named the accepted pictures and clips. Empty if no files are accepted. */
   readonly accepted: () => string
   /** Returns undefined if no files are accepted, or if this one has no format of theirs. It may then be a picture. */

@@ -96,7 +96,7 @@ const add = (deps: Needs, version: 1 | 2): Route => {
       return Answer.json(MediaJson.entity(media, deps.settings))
     }))
   const spool = clipUpload?.spool
-  const limited = fileUpload === undefined ? route : { ...route, kindLimit: fileUpload.limit }
+  const limited = fileUpload?.limit === undefined ? route : { ...route, kindLimit: fileUpload.limit }
   return spool === undefined ? withFiles(["file"], limited) : { ...withFiles(["file", "thumbnail"], limited), spool }
 }
 

@@ -4,6 +4,8 @@ import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { relationsMax } from "@rookery/store/internal/auth/TokenRows"
 import { importAccounts } from "@rookery/store/internal/graph/BulkImport"
+import { PostStore } from "@rookery/store/internal/posts/PostStore"
+import { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
@@ -15,7 +17,7 @@ const counts = () =>
   ["OAuthStore.callers", "OAuthStore.tokens", "AccountStore.byNos", "RelationStore.blocksAndMutes"]
     .map((name) => counterOf(`rookery_postgres_operations_total{operation="${name}"}`))
 
-it.live("one query loads the token, the account and the relations, as the three separate ones do", () =>
+it.live("one query loads the token and what pages need of its owner, as the separate ones do", () =>
   withFronts(2, ([first, second]) =>
     Effect.gen(function*() {
       const [ann, bob, cyd, dan] = yield* Effect.forEach(["ann", "bob", "cyd", "dan"], first.signUp)
@@ -35,6 +37,7 @@ it.live("one query loads the token, the account and the relations, as the three 
       assert.strictEqual((yield* read(blocked)).status, 404)
       assert.lengthOf((yield* read(filtered)).body.filtered, 1)
 
+      yield* ofAnn(`/api/v1/statuses/${filtered}/favourite`)
       const oauth = yield* OAuthStore
       for (const { id, token } of [ann, bob, dan]) {
         const [hashes, ids] = [[Secrets.digest(token), "unknown"], [BigInt(id)]]
@@ -43,7 +46,9 @@ it.live("one query loads the token, the account and the relations, as the three 
         assert.deepStrictEqual(yield* oauth.callers(hashes), {
           tokens: yield* oauth.tokens(hashes),
           accounts: yield* (yield* AccountStore).byIds(ids),
-          relations: [relations]
+          relations: [relations],
+          followees: new Map([[ids[0], new Uint8Array(0)], ...yield* (yield* FollowStore).followees(ids)]),
+          interactions: yield* (yield* PostStore).recentInteractions(ids, 10)
         })
       }
 
