@@ -40,19 +40,23 @@ interface Options {
   /** A story about people has the default settings, and they log in at each visit. */
   readonly isStory?: boolean
   readonly isEmpty?: boolean
+  /** Default: Chromium. */
+  readonly browser?: Effect.Effect<Browser, unknown, Scope.Scope>
   readonly more?: Effect.Effect<Readonly<Record<string, string>>, unknown, Scope.Scope>
 }
 
-const start = Effect.fnUntraced(function*({ isEmpty, isStory, more = Effect.succeed({}) }: Options) {
-  const dataDir = yield* Program.folder
-  const data = isEmpty
-    ? { databaseUrl: yield* TestCluster.database(inject("postgresUrl")), seeded: nobody }
-    : yield* SeededData.copyTo(dataDir)
-  const env = { INSTANCE_TITLE: "Testville", ...!isStory && forFeatures, ...yield* more }
-  const { url } = yield* startOne(dataDir, { ...env, DATABASE_URL: data.databaseUrl })
-  const site: Site = { ...data, url, browser: yield* startTestBrowser, ...!isStory && { logins: new Map() } }
-  return site
-})
+const start = Effect.fnUntraced(
+  function*({ browser = startTestBrowser, isEmpty, isStory, more = Effect.succeed({}) }: Options) {
+    const dataDir = yield* Program.folder
+    const data = isEmpty
+      ? { databaseUrl: yield* TestCluster.database(inject("postgresUrl")), seeded: nobody }
+      : yield* SeededData.copyTo(dataDir)
+    const env = { INSTANCE_TITLE: "Testville", ...!isStory && forFeatures, ...yield* more }
+    const { url } = yield* startOne(dataDir, { ...env, DATABASE_URL: data.databaseUrl })
+    const site: Site = { ...data, url, browser: yield* browser, ...!isStory && { logins: new Map() } }
+    return site
+  }
+)
 
 const startMillisMax = 240_000
 
@@ -88,7 +92,9 @@ const watch = (page: Page, problems: Array<string>): void => {
   page.on("pageerror", (error) => problems.push(`error: ${error.message}`))
   page.on("requestfailed", (request) => {
     const reason = request.failure()?.errorText ?? ""
-    if (reason !== "net::ERR_ABORTED") problems.push(`request: ${request.url()} ${reason}`)
+    if (reason !== "net::ERR_ABORTED" && reason !== "NS_BINDING_ABORTED") {
+      problems.push(`request: ${request.url()} ${reason}`)
+    }
   })
 }
 
