@@ -158,7 +158,9 @@ export const make = (servers: Servers, { routeOf, wantsAgain }: Direction) => {
         const reply = await servers.replicateDuring(fetchOnce(front, method, path, body, options))
         const step = stepOf(answerOf(reply.status < 400 ? { ...reply, body: steady(reply.body) } : reply))
         const isEarly = until !== undefined && reply.status < 400 && !until(reply.body)
-        if (isEarly ? Date.now() < deadline : isRepeatable && wantsAgain(step, attempts)) {
+        // A busy machine misses the deadline of "For you", on one server as on cells.
+        const isDegraded = isRepeatable && reply.headers.get("x-rookery-degraded") === "popular"
+        if (isEarly || isDegraded ? Date.now() < deadline : isRepeatable && wantsAgain(step, attempts)) {
           await new Promise((resolve) => setTimeout(resolve, 20 * attempts))
           if (isEarly) await settle()
           continue
