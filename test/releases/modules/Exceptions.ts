@@ -120,7 +120,7 @@ const harmless: ReadonlyArray<Exception> = [
     why: "The constant has the same type, and tells today's value"
   },
   {
-    lines: /^\S+ (?:kinds|staffKinds|topics|sources|gossipKinds|actions|events): changed readonly \[/,
+    lines: /^\S+ (?:kinds|staffKinds|topics|sources|gossipKinds|actions|events|daily|serverNames): changed readonly \[/,
     why: "The lists of these open sets have grown"
   },
   {
