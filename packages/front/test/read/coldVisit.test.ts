@@ -8,6 +8,9 @@ import { eventually, withFronts } from "../fixtures/FrontFixture.ts"
 /** Finishing an outbox row is batched, and no request waits for it. */
 const isFollowUp = (text: string) => text.includes("DELETE FROM outbox")
 
+/** Nothing expires or checks a home timeline meanwhile, however slow the machine is. */
+const limits = { accountMillis: 600_000, tokenMillis: 600_000, homeCheckMillis: 600_000 }
+
 it.live("a cold visit sends few statements, and its reads write nothing", () => {
   const sent: Array<string> = []
   return withFronts(2, ([warm, cold]) =>
@@ -61,7 +64,7 @@ it.live("a cold visit sends few statements, and its reads write nothing", () => 
       yield* settled
       const [, second] = yield* cold.ok("GET", "/api/v1/timelines/home?limit=2", { token: ann.token })
       assert.deepStrictEqual([second.account.id, second.reblog.id], [dan.id, original.id])
-    })).pipe(
+    }), { limits }).pipe(
       Effect.provideService(
         Statement.CurrentTransformer,
         (statement) => Effect.as(Effect.sync(() => sent.push(statement.compile()[0])), statement)
