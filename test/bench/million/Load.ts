@@ -164,7 +164,8 @@ export const load = Effect.fnUntraced(function*(people: People.People, set: Data
   if (set.isOld) yield* OldServer.beforeRows(sql, now)
   const indexes = yield* dropIndexes(sql, [...truncated, "accounts", "oauth_tokens", "engagements"])
   yield* sql.withTransaction(Effect.gen(function*() {
-    yield* sql.unsafe(`TRUNCATE withheld_reactions, ${truncated.join(", ")}`)
+    // The tables that refer to these differ between releases, and all are still empty.
+    yield* sql.unsafe(`TRUNCATE ${truncated.join(", ")} CASCADE`)
     yield* say(`loading ${people.count} people`)
     yield* insertAccounts(sql, ids)
     yield* insertTokens(sql, ids, tokenOf)
