@@ -6,6 +6,8 @@ import type { Configuration } from "@rookery/config/internal/Load"
 import * as Entities from "@rookery/entities/internal/Entities"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
 import * as Logs from "@rookery/observe/internal/Logs"
+import { LikeAll, PublishAll, Publisher } from "@rookery/protocol/internal/Publisher"
+import { ReadMemory, TimelineShard } from "@rookery/protocol/internal/TimelineShard"
 import { refuseNewerSchema } from "@rookery/store/internal/db/Migrate"
 import { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { SearchStore } from "@rookery/store/internal/search/SearchStore"
@@ -31,6 +33,7 @@ import * as SecretsJob from "../jobs/SecretsJob.ts"
 import { withPorts } from "../local/FreePort.ts"
 import * as SingleProcessFile from "../local/SingleProcessFile.ts"
 import * as Keys from "../secrets/Keys.ts"
+import * as LocalCalls from "../sharding/LocalCalls.ts"
 import * as LocalSharding from "../sharding/LocalSharding.ts"
 import * as OpsServer from "../telemetry/OpsServer.ts"
 import * as ScalingSignals from "../telemetry/ScalingSignals.ts"
@@ -63,9 +66,9 @@ const layerInfrastructure = (configuration: derive.WithPorts, postgresUrl: strin
     Layer.provideMerge(DatabaseLock.layer("alone", end)),
     Layer.provideMerge(Storage.layerPostgres(storage))
   )
-  return Layer.merge(LocalSharding.layer(derive.knobs(configuration)), Storage.layer(storage)).pipe(
-    Layer.provideMerge(database)
-  )
+  const localCalls = LocalCalls.layer({ [TimelineShard.type]: [ReadMemory], [Publisher.type]: [PublishAll, LikeAll] })
+  const sharding = Layer.provideMerge(localCalls, LocalSharding.layer(derive.knobs(configuration)))
+  return Layer.merge(sharding, Storage.layer(storage)).pipe(Layer.provideMerge(database))
 }
 
 /** Runs when the server answers. */
