@@ -68,7 +68,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       tokens: (tokenHashes: ReadonlyArray<string>): Sql<ReadonlyArray<TokenInUse>> =>
         TokenRows.tokens(sql, tokenHashes),
       /** Like `tokens`, with what the next request of each owner will need. */
-      callers: (tokenHashes: ReadonlyArray<string>) => TokenRows.callers(sql, tokenHashes),
+      callers: (tokenHashes: ReadonlyArray<string>, areReturning?: boolean) =>
+        TokenRows.callers(sql, tokenHashes, areReturning),
       revoke: (tokenHash: string) =>
         Effect.map(
           sql`UPDATE oauth_tokens SET revoked_at = now()

@@ -50,10 +50,13 @@ export interface Callers {
 }
 
 /** The account's columns are null if the token has no owner. */
-interface CallerRow extends TokenRow, AccountRows.Row, RecentInteractionsRow {
-  readonly followees: Uint8Array | null
+interface CallerRow extends TokenRow, AccountRows.Row {
   /** JSON cannot hold ids as numbers. */
   readonly reasons: ReadonlyArray<Omit<ViewerRelations.Reason, "id"> & { readonly id: string | null }> | null
+}
+
+interface RareCallerRow extends CallerRow, RecentInteractionsRow {
+  readonly followees: Uint8Array | null
 }
 
 /**
@@ -69,13 +72,16 @@ const followeesMax = 500
 const followees = `CASE WHEN own.following + own."privateGroups" <= ${followeesMax} THEN (
   SELECT coalesce(string_agg(int8send(followee), '' ORDER BY followee), '') FROM follows WHERE follower = i.viewer AND active) END`
 
-const selectCallers = `
-  SELECT ${tokenColumns}, own.*, ${followees} AS followees, ${RecentInteractions.columns(recentInteractionsMax)}, (
+const selectCallers = (more: string): string => `
+  SELECT ${tokenColumns}, own.*${more}, (
     SELECT json_agg(json_build_object('no', r.no, 'bits', r.bits, 'languages', r.languages, 'id', r.id::text))
     FROM (${ViewerRelations.reasons(limit)} ${limit}) r
   ) AS reasons
   FROM oauth_tokens t CROSS JOIN LATERAL (SELECT t.account AS viewer) i
   LEFT JOIN LATERAL (${AccountRows.selectAccounts} WHERE a.id = t.account LIMIT 1) own ON true`
+
+const selectReturning = selectCallers("")
+const selectRare = selectCallers(`, ${followees} AS followees, ${RecentInteractions.columns(recentInteractionsMax)}`)
 
 const relationsOf = (viewer: AccountId, reasons: NonNullable<CallerRow["reasons"]>): BlocksAndMutesRow =>
   ViewerRelations.rowOf(
@@ -83,7 +89,7 @@ const relationsOf = (viewer: AccountId, reasons: NonNullable<CallerRow["reasons"
     reasons.map((one) => ({ ...one, id: one.id === null ? null : AccountId.make(BigInt(one.id)) }))
   )
 
-const callersOf = (rows: ReadonlyArray<CallerRow>): Callers => {
+const callersOf = (rows: ReadonlyArray<CallerRow | RareCallerRow>): Callers => {
   const found: Array<TokenInUse> = []
   const accounts = new Map<AccountId, AccountRow>()
   const relations: Array<BlocksAndMutesRow> = []
@@ -94,13 +100,21 @@ const callersOf = (rows: ReadonlyArray<CallerRow>): Callers => {
     found.push(tokenOf({ tokenHash, appId, account, scopes, createdAt, usedAt, owner }))
     if (account === null || row.id !== account || accounts.has(account)) continue
     accounts.set(account, AccountRows.accountOf(row))
+    if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))
+    if (!("viewer" in row)) continue
     const { bookmarked, emoji = null, liked, reposted, viewer, voted } = row
     interactions.push({ viewer, liked, reposted, bookmarked, voted, emoji })
     if (row.followees !== null) followed.set(account, row.followees)
-    if (reasons === null || reasons.length <= relationsMax) relations.push(relationsOf(account, reasons ?? []))
   }
   return { tokens: found, accounts: [...accounts.values()], relations, followees: followed, interactions }
 }
 
-export const callers = (sql: SqlClient.SqlClient, hashes: ReadonlyArray<string>): Sql<Callers> =>
-  Effect.map(sql<CallerRow>`${sql.literal(selectCallers)} WHERE ${validAmong(sql, hashes)}`, callersOf)
+/** `areReturning` leaves out followees and interactions. */
+export const callers = (
+  sql: SqlClient.SqlClient,
+  hashes: ReadonlyArray<string>,
+  areReturning = false
+): Sql<Callers> => {
+  const select = sql.literal(areReturning ? selectReturning : selectRare)
+  return Effect.map(sql<CallerRow | RareCallerRow>`${select} WHERE ${validAmong(sql, hashes)}`, callersOf)
+}

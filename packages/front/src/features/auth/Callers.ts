@@ -1,12 +1,14 @@
 /**
  * Loads tokens that are not in the cache. Their owners have not sent a request for a while, so their accounts,
- * relations, followees and interactions are missing too. One query fills all these caches.
+ * relations, followees and interactions are missing too. One query fills all these caches. The last two outlast a
+ * token, so they are left out for people who were here a moment ago.
  */
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { Effect } from "effect"
 import type * as Interactions from "../../read/Interactions.ts"
 import type * as RenderedAccounts from "../../read/RenderedAccounts.ts"
 import type * as ViewerContext from "../../read/ViewerContext.ts"
+import type { LoadMissing } from "./Tokens.ts"
 
 export const tokensOf =
   (
@@ -14,9 +16,9 @@ export const tokensOf =
     accounts: RenderedAccounts.Fillable,
     viewerContext: ViewerContext.Fillable,
     interactions: Interactions.Fillable
-  ): OAuthStore["Service"]["tokens"] =>
-  (hashes) =>
-    oauth.callers(hashes).pipe(
+  ): LoadMissing =>
+  (hashes, areReturning) =>
+    oauth.callers(hashes, areReturning).pipe(
       // The counters of a remote account come from its datacenter.
       (query) =>
         accounts.fillAccountsDuring((offer) =>

@@ -46,6 +46,12 @@ interface Store extends Pick<OAuthStore["Service"], "markUsed" | "tokens"> {
   readonly markUsedLater?: OAuthStore["Service"]["markUsed"]
 }
 
+/** `areReturning`: all of these tokens were in use within `returningMillis`. */
+export type LoadMissing = (hashes: ReadonlyArray<string>, areReturning?: boolean) => ReturnType<Store["tokens"]>
+
+/** For so long, a front keeps both the followees and the interactions of a person. */
+const returningMillis = 120_000
+
 /** Tokens in one query, and tokens that may wait. Many people who are not in the cache may connect at the same time. */
 const tokensAtOnce = 256
 const waitingMax = 16_384
@@ -89,10 +95,17 @@ const identities = (oauth: Store, isLimited: IsLimited) => (hashes: ReadonlyArra
 type Query = (hashes: ReadonlyArray<string>) => Effect.Effect<ReadonlyArray<Identity | undefined>, StoreError>
 
 /** Caches `entriesMax` identities by their `tokenHash`, for `millis` each. `query` reloads those that are in use. */
-export const makeCached = (query: Query, entriesMax: number, millis: number, queryMissing: Query = query) =>
+export const makeCached = (
+  query: Query,
+  entriesMax: number,
+  millis: number,
+  queryMissing: (hashes: ReadonlyArray<string>, areReturning: boolean) => ReturnType<Query> = (hashes) => query(hashes)
+) =>
   Effect.gen(function*() {
     const cache = makeCache(entriesMax, millis)
     const load = cache.filledBy(query)
+    const isReturning = (tokenHash: string): boolean =>
+      (cache.get(tokenHash)?.readAt ?? Number.NEGATIVE_INFINITY) > performance.now() - returningMillis
     const loads = yield* Batcher.make<string, Identity | undefined, StoreError>({
       inFlightMax: 2,
       batchMax: tokensAtOnce,
@@ -100,7 +113,7 @@ export const makeCached = (query: Query, entriesMax: number, millis: number, que
         waitingMax,
         full: () => new StoreError({ operation: "tokens", cause: new Error("too many tokens wait") })
       },
-      send: cache.filledBy(queryMissing)
+      send: cache.filledBy((hashes) => queryMissing(hashes, hashes.every(isReturning)))
     })
     const fork = yield* FiberSet.makeRuntime()
     const refreshAhead = RefreshAhead.make<string>({
@@ -133,9 +146,12 @@ export const make = (
   entriesMax: number,
   millis: number,
   isLimited: IsLimited = () => true,
-  loadMissing: Store["tokens"] = oauth.tokens
+  loadMissing: LoadMissing = (hashes) => oauth.tokens(hashes)
 ): Effect.Effect<Tokens, never, Scope.Scope> => {
-  const missing = identities({ ...oauth, markUsed: oauth.markUsed, tokens: loadMissing }, isLimited)
+  const missing = (hashes: ReadonlyArray<string>, areReturning: boolean) => {
+    const tokens = () => loadMissing(hashes, areReturning)
+    return identities({ ...oauth, markUsed: oauth.markUsed, tokens }, isLimited)(hashes)
+  }
   return Effect.map(
     makeCached(identities(oauth, isLimited), entriesMax, millis, missing),
     ({ get, known, ...byHash }) => ({

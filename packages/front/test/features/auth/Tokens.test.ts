@@ -132,6 +132,23 @@ describe("tokens", () => {
       assert.isTrue(yield* isLoaded("c"))
     }))
 
+  it.live("that expired a moment ago are loaded as returning, unless a new one shares their query", () =>
+    Effect.gen(function*() {
+      const clock = yield* clockAt(1)
+      const { store } = makeStore([token("one", 1n), token("other", 2n)])
+      const returning: Array<boolean | undefined> = []
+      const tokens = yield* Tokens.make(store, 100, 30_000, undefined, (hashes, areReturning) => {
+        returning.push(areReturning)
+        return store.tokens(hashes)
+      })
+      const steps = [[1, ["one"]], [40_000, ["one"]], [80_000, ["one", "other"]], [210_000, ["one"]]] as const
+      for (const [now, hashes] of steps) {
+        clock.mockReturnValue(now)
+        yield* Effect.forEach(hashes, tokens.resolveHash, { concurrency: 2 })
+      }
+      assert.deepStrictEqual(returning, [false, true, false, false])
+    }))
+
   it.live("in use are loaded again before they expire, and a revoked one is then forgotten", () =>
     Effect.gen(function*() {
       const clock = yield* clockAt(1)

@@ -50,6 +50,11 @@ it.live("one query loads the token and what pages need of its owner, as the sepa
           followees: new Map([[ids[0], new Uint8Array(0)], ...yield* (yield* FollowStore).followees(ids)]),
           interactions: yield* (yield* PostStore).recentInteractions(ids, 10)
         })
+        assert.deepStrictEqual(yield* oauth.callers(hashes, true), {
+          ...yield* oauth.callers(hashes),
+          followees: new Map(),
+          interactions: []
+        })
       }
 
       yield* importAccounts(
