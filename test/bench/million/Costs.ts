@@ -6,17 +6,12 @@ import { microsOf } from "../harness/ProcessCpu.ts"
 import type { Table } from "../harness/Table.ts"
 import type { Data } from "./Data.ts"
 import * as Server from "./Server.ts"
+import type { Counts } from "./Statements.ts"
 import * as Visits from "./Visits.ts"
 
 /** Visits of each phase, at full scale. */
 const visits = { warm: 900, counted: 300, warmer: 1_100, timed: 1_500 }
 const atOnce = 16
-
-interface Counts {
-  statements: number
-  buffers: number
-  read: number
-}
 
 const totals = `
   SELECT sum(calls)::float8 AS statements, sum(shared_blks_hit + shared_blks_read)::float8 AS buffers,

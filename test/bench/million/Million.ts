@@ -12,11 +12,12 @@ import * as Answers from "./Answers.ts"
 import * as Costs from "./Costs.ts"
 import * as Data from "./Data.ts"
 import { dataSets } from "./DataSets.ts"
+import * as Jobs from "./Jobs.ts"
 import { millionReport } from "./Report.ts"
 import * as Run from "./Run.ts"
 import * as Upgrade from "./Upgrade.ts"
 
-const allParts = ["visits", "bare", "costs", "nightly", "answers", "upgrade"] as const
+const allParts = ["visits", "bare", "costs", "jobs", "nightly", "answers", "upgrade"] as const
 const full = { rates: [250, 500, 750, 1_000, 1_250, 1_500], warm: 20, rounds: 1 }
 /** With fewer, the graph has no room for 20 follows each. */
 const peopleMin = 1_000
@@ -46,7 +47,7 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     folder
   })
   const all = [undefined, ...other === undefined ? [] : [other]].map((checkout) => {
-    const runs: Run.Runs = { name: basename(checkout ?? "this checkout"), visits: [], costs: [], nightly: [] }
+    const runs: Run.Runs = { name: basename(checkout ?? "this checkout"), visits: [], costs: [], jobs: [], nightly: [] }
     return { plan: { ...load, checkout }, runs }
   })
   const comparisons: Array<Table> = []
@@ -54,13 +55,14 @@ const measure = Effect.fnUntraced(function*(options: BenchOptions) {
     comparisons.push(yield* Upgrade.measure(data, all[1]!.plan, options))
   }
   if (other !== undefined && parts.includes("answers")) comparisons.push(yield* Answers.compare(data, other, options))
-  const bare: Run.Runs = { name: "bare server", visits: [], costs: [], nightly: [] }
+  const bare: Run.Runs = { name: "bare server", visits: [], costs: [], jobs: [], nightly: [] }
   for (let round = 0; round < rounds; round++) {
     // The checkouts alternate in running first, so slow changes of the machine affect both.
     for (const { plan, runs } of round % 2 === 0 ? all : all.toReversed()) {
       yield* say(`round ${round + 1}: ${runs.name}`)
       if (parts.includes("visits")) runs.visits.push(yield* Run.visits(data, plan, options))
       if (parts.includes("costs")) runs.costs.push(yield* Costs.measure(data, plan.checkout, options))
+      if (parts.includes("jobs")) runs.jobs.push(yield* Jobs.measure(data, plan.checkout, options))
       if (parts.includes("nightly")) runs.nightly.push(yield* Run.nightly(data, plan, options))
     }
     if (parts.includes("bare")) bare.visits.push(yield* Run.visits(data, { ...all[0]!.plan, isBare: true }, options))

@@ -2,6 +2,7 @@
 import type { Goal, Report } from "../harness/Bench.ts"
 import { format, type Table } from "../harness/Table.ts"
 import * as Costs from "./Costs.ts"
+import * as Jobs from "./Jobs.ts"
 import { indexedShare } from "./Load.ts"
 import { p99MillisMax, type Runs, type Step, totalOf } from "./Run.ts"
 import { kinds } from "./Visits.ts"
@@ -59,11 +60,31 @@ const tablesOf = (all: ReadonlyArray<Runs>): Array<Table> => {
     )
   }, {
     title: "Nightly: influence and communities",
-    columns: ["", "s", "phases, s", "CPU, s", "MB with Postgres before", "at most"],
+    columns: [
+      "",
+      "s",
+      "phases, s",
+      "CPU, s",
+      "MB with Postgres before",
+      "at most",
+      "statements",
+      "buffers",
+      "those read"
+    ],
     rows: all.flatMap(({ name, nightly }) =>
       nightly.map((
         run
-      ) => [name, run.seconds, listed(run.phases), listed(run.cpuSeconds), totalOf(run.before), totalOf(run.peak)])
+      ) => [
+        name,
+        run.seconds,
+        listed(run.phases),
+        listed(run.cpuSeconds),
+        totalOf(run.before),
+        totalOf(run.peak),
+        run.counts.statements,
+        run.counts.buffers,
+        run.counts.read
+      ])
     )
   }]
 }
@@ -104,7 +125,9 @@ export const millionReport = (
   checkouts: ReadonlyArray<Runs>,
   comparisons: ReadonlyArray<Table> = []
 ): Report<MillionData> => ({
-  tables: [...tablesOf(checkouts), Costs.tableOf(checkouts), ...comparisons].filter(({ rows }) => rows.length > 0),
+  tables: [...tablesOf(checkouts), Costs.tableOf(checkouts), Jobs.tableOf(checkouts), ...comparisons].filter((
+    { rows }
+  ) => rows.length > 0),
   charts: [],
   goals: goalsOf(checkouts[0]!.visits),
   data: { people, ageHours, indexedShare, checkouts }

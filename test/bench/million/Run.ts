@@ -8,7 +8,9 @@ import { microsOf } from "../harness/ProcessCpu.ts"
 import { format } from "../harness/Table.ts"
 import type { Costs } from "./Costs.ts"
 import type { Data } from "./Data.ts"
+import type { Jobs } from "./Jobs.ts"
 import * as Server from "./Server.ts"
+import * as Statements from "./Statements.ts"
 import * as Visits from "./Visits.ts"
 
 export const p99MillisMax = 100
@@ -81,11 +83,12 @@ export const visits = Effect.fnUntraced(function*(data: Data, plan: RunPlan, opt
   return { startSeconds: server.startSeconds, steps }
 }, Effect.scoped)
 
-/** Computes influence and communities on an idle server, and removes them again. */
+/** Computes influence and communities on an idle server, and removes them again. The other jobs count too. */
 export const nightly = Effect.fnUntraced(function*(data: Data, { checkout }: RunPlan, options: BenchOptions) {
   const { folder } = yield* data.copyFor(checkout)
   // A million people have slightly more or fewer follows than the default allows.
-  const server = yield* Server.start(folder, checkout, options, { GRAPH_FOLLOWS_MAX: "100000000" })
+  const server = yield* Server.start(folder, checkout, options, { GRAPH_FOLLOWS_MAX: "100000000" }, true)
+  const count = yield* Statements.counter(server.statisticsUrl)
   const sql = <A extends object>(text: string) => query<A>(server.postgresUrl, text)
   const clear = Effect.andThen(sql("DELETE FROM graph_runs"), sql("TRUNCATE graph_scores, community_trends"))
   yield* Effect.acquireRelease(clear, () => Effect.orDie(clear))
@@ -105,15 +108,19 @@ export const nightly = Effect.fnUntraced(function*(data: Data, { checkout }: Run
     lookedAt = performance.now()
     return run!.isDone
   })
-  yield* sql("INSERT INTO graph_runs (started_at) VALUES (NULL)")
-  yield* server.profiled("nightly", Metrics.until("the graph job", nightlySecondsMax, 1_000, isDone))
+  const job = Effect.andThen(
+    sql("INSERT INTO graph_runs (started_at) VALUES (NULL)"),
+    Metrics.until("the graph job", nightlySecondsMax, 1_000, isDone)
+  )
+  const [, { total: counts }] = yield* server.profiled("nightly", count(job))
   const cpuSeconds = microsOf(cpuBefore, yield* server.cpu, 1e6)
-  return { seconds: (lookedAt - begun) / 1_000, phases, cpuSeconds, before, peak }
+  return { seconds: (lookedAt - begun) / 1_000, phases, cpuSeconds, before, peak, counts }
 }, Effect.scoped)
 
 export interface Runs {
   readonly name: string
   readonly visits: Array<Effect.Success<ReturnType<typeof visits>>>
   readonly costs: Array<Costs>
+  readonly jobs: Array<Jobs>
   readonly nightly: Array<Effect.Success<ReturnType<typeof nightly>>>
 }

@@ -1,0 +1,32 @@
+/** Counts the statements of a server and their buffers, with `pg_stat_statements`. */
+import { Effect } from "effect"
+import { connect } from "../clients/Query.ts"
+
+export interface Counts {
+  statements: number
+  buffers: number
+  read: number
+}
+
+export interface Counted {
+  readonly total: Counts
+  /** The ten with the most buffers. */
+  readonly heaviest: ReadonlyArray<Counts & { readonly query: string }>
+}
+
+const each = `
+  SELECT calls::float8 AS statements, (shared_blks_hit + shared_blks_read)::float8 AS buffers,
+    shared_blks_read::float8 AS read, query
+  FROM pg_stat_statements WHERE dbid = (SELECT oid FROM pg_database WHERE datname = 'postgres') ORDER BY 2 DESC`
+
+/** Returns a function that counts what the server sends while an effect runs. It resets the statistics. */
+export const counter = (statisticsUrl: string) =>
+  Effect.map(connect(statisticsUrl), (sql) =>
+    Effect.fnUntraced(function*<A, E, R>(effect: Effect.Effect<A, E, R>) {
+      yield* sql`SELECT 1 FROM pg_stat_statements_reset()`
+      const result = yield* effect
+      const rows = yield* sql.unsafe<Counted["heaviest"][number]>(each)
+      const sum = (name: keyof Counts): number => rows.reduce((total, row) => total + row[name], 0)
+      const total = { statements: sum("statements"), buffers: sum("buffers"), read: sum("read") }
+      return [result, { total, heaviest: rows.slice(0, 10) } satisfies Counted] as const
+    }))
