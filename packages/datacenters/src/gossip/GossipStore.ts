@@ -17,6 +17,7 @@ import * as Outgoing from "../postgres/Outgoing.ts"
 import * as Repair from "../postgres/Repair.ts"
 import { addTexts, postsWithoutText } from "../postgres/SearchRemoteText.ts"
 import { changeOf, pollKind, type Settings } from "../postgres/Settings.ts"
+import * as Tombstones from "../postgres/Tombstones.ts"
 import type { PostContent } from "../posts/PostContent.ts"
 import * as LocalInterests from "../rows/LocalInterests.ts"
 import * as Retention from "../rows/Retention.ts"
@@ -32,9 +33,6 @@ export * from "./GossipTypes.ts"
 
 /** Maximum number of saved refused messages. */
 const refusedMax = 1_000
-
-/** Maximum number of tombstones that one sweep deletes. */
-const sweptMax = 5_000
 
 const makeRefused = (sql: SqlClient.SqlClient) => ({
   keep: (origin: string, reason: string, data: Uint8Array) =>
@@ -59,25 +57,6 @@ const placeholders = (sql: SqlClient.SqlClient, after: AccountId | undefined, li
         AND id > ${after ?? 0n} ORDER BY id LIMIT ${limit}`,
     (rows) => rows.map((row) => row.id)
   )
-
-/** Keeps tombstones that have replies, since threads are found through them. */
-const sweep = (sql: SqlClient.SqlClient, { tombstoneMillis }: Settings) =>
-  sql.withTransaction(Effect.gen(function*() {
-    yield* sql`SELECT set_config('rookery.quiet', 'on', true)`
-    const gone = yield* sql`
-      WITH old AS MATERIALIZED (
-        SELECT id FROM posts p WHERE deleted_at < now() - ${BigInt(tombstoneMillis)} * interval '1 millisecond'
-          AND NOT EXISTS (SELECT FROM posts r WHERE r.reply_to = p.id) ORDER BY deleted_at LIMIT ${sweptMax}
-      ), unmentioned AS (
-        DELETE FROM post_mentions m USING old WHERE m.post_id = old.id
-      ), uncounted AS (
-        DELETE FROM post_counts_elsewhere e USING old WHERE e.post_id = old.id
-      ), unsummed AS (
-        DELETE FROM post_counts c USING old WHERE c.post_id = old.id
-      )
-      DELETE FROM posts WHERE id = ANY(ARRAY(SELECT id FROM old)) AND deleted_at IS NOT NULL RETURNING 1`
-    return gone.length
-  }))
 
 const enableOn = (sql: SqlClient.SqlClient, datacenters: Datacenters) =>
   operation(
@@ -215,7 +194,7 @@ const make = (settings: Settings) =>
         addTexts: (contents: ReadonlyArray<PostContent>, unknown: ReadonlyArray<PostId>) =>
           addTexts(sql, contents, unknown),
         /** Deletes expired tombstones that no thread refers to. Returns how many. Call it every few minutes. */
-        sweep: sweep(sql, settings)
+        sweep: Tombstones.makeSweep(sql, settings.tombstoneMillis)
       }),
       /**
        * Writes the list of datacenters into the database, which starts the recording of changes. Idempotent. Fails if the

@@ -13,6 +13,7 @@ import { Effect, Schedule } from "effect"
 import { SqlClient } from "effect/sql"
 import { GossipStore } from "../../src/gossip/GossipStore.ts"
 import type { ReplicatedPost } from "../../src/messages/ReplicatedChange.ts"
+import * as Tombstones from "../../src/postgres/Tombstones.ts"
 import * as GossipFixture from "./GossipFixture.ts"
 
 const { account, apply, replicateAll, follow, post, takeOutgoing, makeDatacenters } = GossipFixture
@@ -241,5 +242,26 @@ describe("replication of posts", () => {
       assert.deepStrictEqual(confirmed.unknownAccounts, [])
       assert.deepInclude(yield* postOf(south!, kept!), { version: 1 })
       assert.isUndefined(yield* postOf(south!, gone!))
+    })))
+
+  it.live("the sweep of tombstones looks at a few each time, goes on after those with replies, and comes back", () =>
+    Effect.scoped(Effect.gen(function*() {
+      const [north] = yield* makeDatacenters(2)
+      yield* north!.run(Effect.gen(function*() {
+        const sql = yield* SqlClient.SqlClient
+        const first = GossipFixture.idOf(0, Date.now())
+        // Five tombstones of one moment. The first four have replies.
+        yield* sql.withTransaction(Effect.andThen(
+          sql`SET LOCAL session_replication_role = replica`,
+          sql`
+          INSERT INTO posts (id, author, author_no, visibility, deleted_at, reply_to)
+          SELECT ${first}::bigint + n, 1, 1, 0, CASE WHEN n <= 5 THEN now() - interval '1 day' END,
+            CASE WHEN n > 5 THEN ${first}::bigint + n - 5 END FROM generate_series(1, 9) n`
+        ))
+        const sweep = Tombstones.makeSweep(sql, 1_000, 2)
+        assert.deepStrictEqual(yield* Effect.replicateEffect(sweep, 3), [0, 0, 1])
+        yield* sql`UPDATE posts SET reply_to = NULL WHERE reply_to = ${first + 1n}`
+        assert.strictEqual(yield* sweep, 1)
+      }))
     })))
 })
