@@ -98,6 +98,7 @@ import hiddenStaysHidden from "./migrations/0121_hidden_stays_hidden.ts"
 import formattedTags from "./migrations/0122_formatted_tags.ts"
 import erasure from "./migrations/0123_erasure.ts"
 import appActiveDays from "./migrations/0124_app_active_days.ts"
+import sweepPositions from "./migrations/0125_sweep_positions.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -197,7 +198,8 @@ const migrations = {
   "0121_hidden_stays_hidden": hiddenStaysHidden,
   "0122_formatted_tags": formattedTags,
   "0123_erasure": erasure,
-  "0124_app_active_days": appActiveDays
+  "0124_app_active_days": appActiveDays,
+  "0125_sweep_positions": sweepPositions
 }
 
 const table = "rookery_migrations"

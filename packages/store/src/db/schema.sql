@@ -112,6 +112,8 @@ CREATE TRIGGER account_enabled AFTER UPDATE OF disabled_at ON accounts FOR EACH 
 CREATE TRIGGER account_record_erased AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION account_record_erased();
 CREATE TRIGGER attribution_changed AFTER UPDATE OF attribution_domains ON accounts FOR EACH ROW WHEN (old.attribution_domains <> new.attribution_domains AND NOT new.remote) EXECUTE FUNCTION attribution_changed();
 CREATE TRIGGER attribution_removed AFTER DELETE ON accounts FOR EACH ROW WHEN (old.attribution_domains <> '{}'::text[] AND NOT old.remote) EXECUTE FUNCTION attribution_changed();
+CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION group_ended();
+CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_name_remembered AFTER DELETE ON accounts FOR EACH ROW WHEN (NOT old.remote) EXECUTE FUNCTION group_name_remembered();
 CREATE TRIGGER group_owner_away AFTER UPDATE OF disabled_at, gone ON accounts FOR EACH ROW WHEN (new.disabled_at IS NOT NULL AND (old.disabled_at IS NULL OR new.gone <> old.gone)) EXECUTE FUNCTION group_owner_away('id');
 CREATE TRIGGER remote_group_name_remembered AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone AND old.username <> ''::text) EXECUTE FUNCTION group_name_remembered();
@@ -479,6 +481,12 @@ CREATE TABLE email_domain_refusals (
 );
 ALTER TABLE email_domain_refusals ADD CONSTRAINT email_domain_refusals_pkey PRIMARY KEY (block, day, network);
 
+CREATE TABLE ended_groups (
+  account bigint NOT NULL,
+  ended_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE ended_groups ADD CONSTRAINT ended_groups_pkey PRIMARY KEY (account);
+
 CREATE TABLE endorsements (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -754,6 +762,7 @@ CREATE TABLE group_events (
   created_at timestamp with time zone DEFAULT now() NOT NULL
 );
 ALTER TABLE group_events ADD CONSTRAINT group_events_pkey PRIMARY KEY (id);
+CREATE INDEX group_events_age ON group_events USING btree (created_at);
 CREATE INDEX group_events_of_person ON group_events USING btree (group_id, account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON group_events DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER notify_of_group_event AFTER INSERT OR UPDATE ON group_events FOR EACH ROW WHEN (NOT new.withdrawn AND new.kind >= 13 AND new.kind <= 17 AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_group_event();
@@ -1067,11 +1076,13 @@ CREATE TABLE mail_progress (
 ALTER TABLE mail_progress ADD CONSTRAINT mail_progress_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
 ALTER TABLE mail_progress ADD CONSTRAINT mail_progress_pkey PRIMARY KEY (account);
 CREATE INDEX mail_progress_due ON mail_progress USING btree (due_at) WHERE due_at IS NOT NULL;
+CREATE INDEX mail_progress_notified ON mail_progress USING btree (notified_at) WHERE notified_at IS NOT NULL;
 
 CREATE TABLE mail_search (
   single boolean DEFAULT true NOT NULL,
   after bigint DEFAULT 0 NOT NULL,
-  due_at timestamp with time zone NOT NULL
+  due_at timestamp with time zone NOT NULL,
+  checked_to timestamp with time zone
 );
 ALTER TABLE mail_search ADD CONSTRAINT mail_search_pkey PRIMARY KEY (single);
 ALTER TABLE mail_search ADD CONSTRAINT mail_search_single_check CHECK (single);
@@ -1777,6 +1788,7 @@ ALTER TABLE reports ADD CONSTRAINT reports_pkey PRIMARY KEY (id);
 CREATE INDEX reports_of_reporter ON reports USING btree (reporter, id DESC);
 CREATE INDEX reports_of_target ON reports USING btree (target, id DESC);
 CREATE INDEX reports_open ON reports USING btree (id DESC) WHERE resolved_at IS NULL;
+CREATE INDEX reports_resolution ON reports USING btree (resolved_at);
 CREATE INDEX reports_resolved ON reports USING btree (id DESC) WHERE resolved_at IS NOT NULL;
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON reports DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER notify_of_decision AFTER UPDATE OF resolved_at ON reports FOR EACH ROW WHEN (old.resolved_at IS NULL AND new.resolved_at IS NOT NULL) EXECUTE FUNCTION notify_of_decision('id');
@@ -1960,6 +1972,12 @@ ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_pkey PRIMARY KEY (single);
 ALTER TABLE sso_provider ADD CONSTRAINT sso_provider_single_check CHECK (single);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sso_provider DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('single');
 
+CREATE TABLE sweep_positions (
+  name text NOT NULL,
+  page integer NOT NULL
+);
+ALTER TABLE sweep_positions ADD CONSTRAINT sweep_positions_pkey PRIMARY KEY (name);
+
 CREATE TABLE table_fills (
   name text NOT NULL,
   first_id bigint NOT NULL,
@@ -1983,6 +2001,7 @@ CREATE TABLE thread_locks (
   group_id bigint NOT NULL
 );
 ALTER TABLE thread_locks ADD CONSTRAINT thread_locks_pkey PRIMARY KEY (thread);
+CREATE INDEX thread_locks_of_group ON thread_locks USING btree (group_id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON thread_locks DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('thread');
 CREATE TRIGGER webhook_thread_locked AFTER INSERT OR DELETE ON thread_locks FOR EACH ROW EXECUTE FUNCTION webhook_thread_locked();
 

@@ -29,7 +29,7 @@ export const sweepOld = (sql: SqlClient.SqlClient, days: number, rows: number): 
     sql`
       DELETE FROM group_events WHERE id IN (
         SELECT id FROM group_events WHERE created_at < now() - ${days}::int * interval '1 day'
-        ORDER BY id LIMIT ${rows} FOR UPDATE SKIP LOCKED
+        ORDER BY created_at LIMIT ${rows} FOR UPDATE SKIP LOCKED
       ) RETURNING 1`,
     (deleted) => deleted.length
   )

@@ -5,7 +5,8 @@
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Clock, Effect } from "effect"
-import type { SqlClient } from "effect/sql"
+import type { SqlClient, Statement } from "effect/sql"
+import { inSlice } from "../db/Slices.ts"
 import type { Sql } from "../db/Statement.ts"
 import { groupOf } from "../posts/AudienceSql.ts"
 import { remove, removeReposts } from "../posts/PostChanges.ts"
@@ -21,36 +22,57 @@ const creationMillis = 60_000
 /** A datacenter may be cut off for days, and then does not know which picture a group shows. */
 const pictureMillis = 7 * 86_400_000
 
-/** Returns how many rows it changed. Call it until that is 0. */
-export const sweepGroups = (sql: SqlClient.SqlClient): Sql<number> => Effect.gen(function*() {
+const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: Statement.Fragment) {
+  const groups = sql`(SELECT account FROM ended_groups UNION SELECT account FROM ${slice} s)`
   const now = yield* Clock.currentTimeMillis
   // Only its own datacenter can tell a deleted account from one that has not arrived yet.
   const deleted = sql`
-    SELECT g.account FROM groups g LEFT JOIN accounts a ON a.id = g.account
+    SELECT g.account FROM ${groups} g LEFT JOIN accounts a ON a.id = g.account
     WHERE coalesce(a.gone, NOT is_remote(g.account) AND g.account < ${Snowflake.floorAt(now - creationMillis)})`
   const posts = yield* sql<{ id: PostId }>`
-    SELECT p.id FROM (${deleted}) g JOIN posts p ON ${sql.literal(groupOf("p"))} = g.account
-    WHERE p.deleted_at IS NULL AND NOT is_remote(p.id) LIMIT ${postsPerStep}`
+    SELECT p.id FROM (${deleted} OFFSET 0) g CROSS JOIN LATERAL (
+      SELECT id FROM posts p WHERE ${
+        sql.literal(groupOf("p"))
+      } = g.account AND deleted_at IS NULL AND NOT is_remote(id) OFFSET 0
+    ) p LIMIT ${postsPerStep}`
   for (const { id } of posts) yield* Effect.andThen(remove(sql, id), removeReposts(sql, id, repostsMax))
   const pictures = yield* sql`
     WITH deleted AS MATERIALIZED (${deleted}), unruled AS (
-      UPDATE groups SET rules = '' WHERE account IN (TABLE deleted) AND NOT is_remote(account) AND rules <> ''
+      UPDATE groups SET rules = '' WHERE account = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(account) AND rules <> ''
     ), unowned AS (
-      DELETE FROM group_roles WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+      DELETE FROM group_roles WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), uninvited AS (
-      DELETE FROM group_invitations WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+      DELETE FROM group_invitations WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), unlocked AS (
-      DELETE FROM thread_locks WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+      DELETE FROM thread_locks WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), forgotten AS (
-      DELETE FROM group_events WHERE group_id IN (TABLE deleted) AND NOT is_remote(group_id)
+      DELETE FROM group_events WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     )
-    UPDATE media m SET expires_at = now() FROM groups g LEFT JOIN accounts a ON a.id = g.account AND NOT a.gone
-    WHERE m.account = g.account AND m.expires_at IS NULL AND m.id < ${Snowflake.floorAt(now - pictureMillis)}
-      AND NOT m.objects && ARRAY[a.avatar, a.header] RETURNING 1`
+    UPDATE media m SET expires_at = now()
+    WHERE m.account = ANY(ARRAY(${groups})) AND m.expires_at IS NULL AND (m.id < ${
+      Snowflake.floorAt(now - pictureMillis)
+    }) IS TRUE
+      AND NOT EXISTS (SELECT FROM accounts a WHERE a.id = m.account AND NOT a.gone AND m.objects && ARRAY[a.avatar, a.header] OFFSET 0)
+    RETURNING 1`
   const ownerless = yield* sql<{ id: AccountId }>`
-    SELECT g.account AS id FROM groups g JOIN authors w ON w.account = g.account AND w.followers + w.followers_elsewhere > 0
-    WHERE NOT is_remote(g.account) AND NOT EXISTS (
-      SELECT FROM group_roles r WHERE r.group_id = g.account AND r.role = 'owner' AND can_act_in_group(r.account, g.account))`
+    SELECT g.account AS id FROM ${slice} g
+    WHERE NOT is_remote(g.account) AND (SELECT followers + followers_elsewhere FROM authors WHERE account = g.account) > 0
+    AND NOT EXISTS (
+      SELECT FROM group_roles r WHERE r.group_id = g.account AND r.role = 'owner' AND can_act_in_group(r.account, g.account) OFFSET 0)`
   const inherited = yield* Effect.forEach(ownerless, ({ id }) => sql`SELECT WHERE keep_group_owner(${id})`)
   return posts.length + pictures.length + inherited.flat().length
 })
+
+/**
+ * Looks at the groups that were deleted lately, and at a slice of the others. Returns how many rows it changed. Call it
+ * until that is 0.
+ */
+export const sweepGroups = (sql: SqlClient.SqlClient): Sql<number> =>
+  Effect.tap(
+    inSlice(sql, "groups", (slice) => sweepAmong(sql, slice)),
+    // For an hour, since a post may be committed after the deletion of its group.
+    (changed) =>
+      changed > 0
+        ? Effect.void
+        : Effect.asVoid(sql`DELETE FROM ended_groups WHERE ended_at < now() - interval '1 hour'`)
+  )

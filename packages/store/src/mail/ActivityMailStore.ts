@@ -1,16 +1,17 @@
 /**
  * Members' choices of mails about activity, and the queue of members for whom one may be due. Posts and likes write
- * nothing for it: a search goes through the members who want mail, and looks at their newest notifications.
+ * nothing for it: a search looks at the members whose notifications have just become old enough. For digests and changed
+ * choices, it also goes round all members who want mail, a part each time.
  */
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { Choices, Defaults } from "@rookery/domain/internal/mail/MailChoices"
 import { groupKinds, type NotificationKind } from "@rookery/domain/internal/notifications/Notification"
 import { Context, Effect } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type Statement } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { kindNumbers } from "../notifications/NotificationRows.ts"
-import { newestBefore, recipients, unreadInterval } from "./MailRecipients.ts"
+import { newestBefore, pauseInterval, recipients, unreadInterval } from "./MailRecipients.ts"
 
 export interface Recipient extends Choices {
   readonly id: AccountId
@@ -56,14 +57,13 @@ export const mailedKinds: ReadonlyArray<NotificationKind> = [
 /** How long a front has for one step of the search, in milliseconds. */
 const stepMillis = 60_000
 
+/** One step covers at most this much time. After a longer gap, the steps go back a day, since no mail has older news. */
+const spanInterval = "interval '2 minutes'"
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  /** Queues those of the next members for whom a mail may be due. The others skip their likes and reposts for good. */
-  const queueAmong = (defaults: Defaults, after: bigint, limit: number) => {
-    const members = defaults.mail_notifications || defaults.mail_digest !== "off"
-      ? sql`SELECT id FROM accounts WHERE NOT remote`
-      : sql`SELECT account AS id FROM mail_choices`
-    return sql<{ last: bigint | null; count: number }>`
-      WITH batch AS MATERIALIZED (SELECT id FROM (${members}) m WHERE id > ${after} ORDER BY id LIMIT ${limit}),
+  /** Queues those of the members for whom a mail may be due. The others skip their likes and reposts for good. */
+  const queueAmong = (defaults: Defaults, members: Statement.Fragment) => sql<{ last: bigint | null; count: number }>`
+      WITH batch AS MATERIALIZED (${members}),
       wanting AS MATERIALIZED (
         SELECT r.id, r."isDigestDue", r."notifiedUpTo",
           CASE WHEN r."mayBeNotified" THEN ${newestBefore(sql, unreadInterval)} ELSE 0 END AS overdue
@@ -82,23 +82,46 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         WHERE p.due_at IS NULL
       )
       SELECT max(id) AS last, count(*)::int AS count FROM batch`
+
+  const nextMembers = (defaults: Defaults, after: bigint, limit: number) => {
+    const members = defaults.mail_notifications || defaults.mail_digest !== "off"
+      ? sql`SELECT id FROM accounts WHERE NOT remote`
+      : sql`SELECT account AS id FROM mail_choices`
+    return sql`SELECT id FROM (${members}) m WHERE id > ${after} ORDER BY id LIMIT ${limit}`
+  }
+
+  /** Those for whom a notification became old enough, or the pause after a mail ended. Times are Postgres' texts. */
+  const membersBetween = (from: string, to: string) => {
+    const wasBefore = (interval: string) => sql`
+      BETWEEN ${from}::text::timestamptz - ${sql.literal(interval)} AND ${to}::text::timestamptz - ${
+        sql.literal(interval)
+      }`
+    return sql`
+      SELECT account AS id FROM (SELECT account, kind FROM notifications WHERE created_at ${
+        wasBefore(unreadInterval)
+      } OFFSET 0) n
+      WHERE kind = ANY(${kindNumbers(mailedKinds)})
+      UNION SELECT account FROM mail_progress WHERE notified_at ${wasBefore(pauseInterval)}`
   }
 
   /**
-   * Takes the next step of the search, which all fronts share. After the last member, it rests for `restMillis`.
-   * Returns whether another step follows at once.
+   * Takes the next step of the search, which all fronts share. Once it has caught up, it looks at the next `limit`
+   * members, and rests for `restMillis`. Returns whether another step follows at once.
    */
   const search = Effect.fnUntraced(function*(defaults: Defaults, limit: number, restMillis: number) {
-    const [turn] = yield* sql<{ after: bigint }>`
+    const since = sql.literal("greatest(coalesce(checked_to, now()), now() - interval '1 day')")
+    const until = sql`${since} + ${sql.literal(spanInterval)}`
+    const [turn] = yield* sql<{ after: bigint; from: string; to: string; isBehind: boolean }>`
       INSERT INTO mail_search AS s (due_at) VALUES (${Claims.after(sql, stepMillis)})
-      ON CONFLICT (single) DO UPDATE SET due_at = excluded.due_at WHERE s.due_at <= now() RETURNING after`
+      ON CONFLICT (single) DO UPDATE SET due_at = excluded.due_at WHERE s.due_at <= now()
+      RETURNING after, ${since}::text AS "from", least(${until}, now())::text AS "to", ${until} < now() AS "isBehind"`
     if (turn === undefined) return false
-    const { count, last } = (yield* queueAmong(defaults, turn.after, limit))[0]!
-    const goesOn = count === limit
-    yield* sql`UPDATE mail_search SET after = ${goesOn ? last : 0n}, due_at = ${
-      Claims.after(sql, goesOn ? 0 : restMillis)
-    }`
-    return goesOn
+    yield* queueAmong(defaults, membersBetween(turn.from, turn.to))
+    const [part] = turn.isBehind ? [] : yield* queueAmong(defaults, nextMembers(defaults, turn.after, limit))
+    yield* sql`
+      UPDATE mail_search SET after = ${part === undefined ? turn.after : part.count === limit ? part.last : 0n},
+        checked_to = ${turn.to}::text::timestamptz, due_at = ${Claims.after(sql, turn.isBehind ? 0 : restMillis)}`
+    return turn.isBehind
   })
 
   const change = (account: AccountId, set: ReturnType<typeof Claims.after>) =>

@@ -5,7 +5,7 @@ import type { SqlClient, Statement } from "effect/sql"
 
 /** How long a notification stays unread before it causes a mail, and the least time between two such mails. */
 export const unreadInterval = "interval '10 minutes'"
-const pauseInterval = "interval '1 hour'"
+export const pauseInterval = "interval '1 hour'"
 
 const marker = (timeline: (typeof markerTimelines)[number]): string =>
   `coalesce((SELECT last_read_id FROM markers WHERE account = a.id AND timeline = ${

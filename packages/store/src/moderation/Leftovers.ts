@@ -1,6 +1,7 @@
 /** Erases rows of replicated tables that one datacenter wrote while another deleted what they belong to. */
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import { inSlice } from "../db/Slices.ts"
 
 /** Only its own datacenter can tell a deleted account from one that has not arrived yet. */
 const accountIsDeleted = "NOT is_remote(t.account) AND NOT EXISTS (SELECT FROM accounts WHERE id = t.account)"
@@ -28,12 +29,19 @@ const conditions = {
   report_notes: reportIsDeleted
 }
 
-/** Deletes at most `rows` of each table. Returns how many. */
+/** Deletes at most `rows` of a slice of each table. Returns how many. */
 export const sweepLeftovers = (sql: SqlClient.SqlClient, rows: number): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
-    Effect.forEach(Object.entries(conditions), ([table, condition]) => sql`
-      DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
-        SELECT ctid FROM ${sql(table)} t WHERE ${sql.literal(condition)} LIMIT ${rows} FOR UPDATE SKIP LOCKED
-      )) RETURNING 1`),
-    (deleted) => deleted.flat().length
+    Effect.forEach(Object.entries(conditions), ([table, condition]) =>
+      inSlice(sql, table, (slice) =>
+        Effect.map(
+          sql`
+        DELETE FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
+          SELECT ctid FROM ${sql(table)} WHERE ctid = ANY(ARRAY(
+            SELECT ctid FROM ${slice} t WHERE ${sql.literal(condition)} LIMIT ${rows}
+          )) FOR UPDATE SKIP LOCKED
+        )) RETURNING 1`,
+          (deleted) => deleted.length
+        ))),
+    (counts) => counts.reduce((a, b) => a + b)
   )

@@ -21,6 +21,14 @@ const all: ReadonlyArray<Change> = [
   }),
   ...Exclusions.indexes.map(IndexBuild.of),
   IndexBuild.of({ name: "for_you_less_of_post", table: "for_you_less", shape: "USING btree (post_id)" }),
+  IndexBuild.of({ name: "group_events_age", table: "group_events", shape: "USING btree (created_at)" }),
+  IndexBuild.of({ name: "thread_locks_of_group", table: "thread_locks", shape: "USING btree (group_id)" }),
+  IndexBuild.of({ name: "reports_resolution", table: "reports", shape: "USING btree (resolved_at)" }),
+  IndexBuild.of({
+    name: "mail_progress_notified",
+    table: "mail_progress",
+    shape: "USING btree (notified_at) WHERE (notified_at IS NOT NULL)"
+  }),
   TableFill.of(EarlyReplies.table)
 ]
 

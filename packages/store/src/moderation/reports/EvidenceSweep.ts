@@ -4,7 +4,8 @@
  */
 import * as Options from "@rookery/domain/internal/instance/Options"
 import { Effect } from "effect"
-import type { SqlClient, SqlError } from "effect/sql"
+import type { SqlClient, SqlError, Statement } from "effect/sql"
+import { inSlice } from "../../db/Slices.ts"
 import { int8s, texts } from "../../db/Statement.ts"
 import { type ExpiredMedia, purposes, states } from "../../media/MediaRows.ts"
 
@@ -30,17 +31,23 @@ export const withCopies = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, 
 /**
  * Erases the evidence of reports that were resolved long enough ago. If the reported account is deleted, the report
  * goes too; only the account's own datacenter can tell that from an account that has not arrived yet.
+ * It looks at the reports whose time ran out in the last hour, and at a slice of the others.
  */
-const eraseDue = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
+const eraseDue = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: Statement.Fragment) {
   const [stored = {}] = yield* sql<Record<string, unknown>>`
     SELECT value AS report_evidence_days FROM server_options WHERE name = 'report_evidence_days'`
   const days = Options.ofStored(stored).report_evidence_days
+  const until = sql`now() - ${days}::int * interval '1 day'`
   const due = yield* sql<{ id: bigint; isOrphan: boolean }>`
     SELECT r.id, o."isOrphan" FROM reports r CROSS JOIN LATERAL (
       SELECT NOT is_remote(r.target) AND NOT EXISTS (SELECT FROM accounts WHERE id = r.target) AS "isOrphan"
     ) o
-    WHERE r.resolved_at <= now() - ${days}::int * interval '1 day'
-      AND (o."isOrphan" OR r.id IN (SELECT report FROM report_evidence UNION SELECT report FROM report_files))
+    WHERE r.id = ANY(ARRAY(
+        SELECT id FROM reports WHERE resolved_at BETWEEN ${until} - interval '1 hour' AND ${until}
+        UNION ALL SELECT id FROM ${slice} s WHERE resolved_at <= ${until}
+      )) AND (r.resolved_at <= ${until}) IS TRUE AND (o."isOrphan"
+        OR EXISTS (SELECT FROM report_evidence WHERE report = r.id OFFSET 0)
+        OR EXISTS (SELECT FROM report_files WHERE report = r.id OFFSET 0))
     LIMIT ${reportsPerStep} FOR UPDATE OF r SKIP LOCKED`
   if (due.length === 0) return 0
   const all = int8s(due.map(({ id }) => id))
@@ -54,7 +61,8 @@ const eraseDue = Effect.fnUntraced(function*(sql: SqlClient.SqlClient) {
   return due.length
 })
 
-export const eraseEvidence = (sql: SqlClient.SqlClient): Step => sql.withTransaction(eraseDue(sql))
+export const eraseEvidence = (sql: SqlClient.SqlClient): Step =>
+  inSlice(sql, "reports", (slice) => sql.withTransaction(eraseDue(sql, slice)))
 
 /** Hands copies that no report needs back to the media sweep, as expired rows. They wait while their id has a row. */
 export const releaseCopies = (sql: SqlClient.SqlClient): Step =>

@@ -34,8 +34,8 @@ const usualPollMillis = 60_000
 /** The pause after a failure is this many polls, and doubles. All attempts together take about five hours. */
 const retryPolls = 5
 const attemptsMax = 7
-/** Members in one step of the search, and the pause between two steps. */
-const membersPerStep = 1_000
+/** Members whom the search looks at in each poll without a cause, and the pause between two steps that catch up. */
+const membersPerStep = 5_000
 const stepPauseMillis = 100
 
 const count = (result: string): void => void Metrics.activityMails.at(result).value++
