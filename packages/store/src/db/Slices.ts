@@ -13,17 +13,16 @@ const slicesMax = 200
 
 /**
  * Runs `step` on the rows of the current slice of `table`, and returns how many it changed. The next slice follows once
- * that is 0. `rows` is a subquery with `ctid` and all columns. `name` tells apart several sweeps of one table.
+ * that is 0. `rows` is a subquery with `ctid` and all columns.
  */
 export const inSlice = (
   sql: SqlClient.SqlClient,
   table: string,
-  step: (rows: Statement.Fragment) => Sql<number>,
-  name = table
+  step: (rows: Statement.Fragment) => Sql<number>
 ): Sql<number> =>
   Effect.gen(function*() {
     const [found] = yield* sql<{ page: number | null; pages: number }>`
-      SELECT (SELECT page FROM sweep_positions WHERE name = ${name}),
+      SELECT (SELECT page FROM sweep_positions WHERE name = ${table}),
         (pg_relation_size(${table}::text::regclass) / current_setting('block_size')::int)::int AS pages`
     const { page, pages } = found!
     const size = Math.max(pagesMin, Math.ceil(pages / slicesMax))
@@ -33,7 +32,7 @@ export const inSlice = (
       SELECT ctid, * FROM ${sql(table)} WHERE ctid >= ${first}::text::tid AND ctid < ${end}::text::tid OFFSET 0)`)
     if (changed === 0 && pages > size) {
       yield* sql`
-        INSERT INTO sweep_positions VALUES (${name}, ${
+        INSERT INTO sweep_positions VALUES (${table}, ${
           from + size
         }) ON CONFLICT (name) DO UPDATE SET page = excluded.page`
     }

@@ -3,7 +3,6 @@ import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
-import { inSlice } from "../db/Slices.ts"
 import { int4s, type Sql, texts } from "../db/Statement.ts"
 
 const remove = (sql: SqlClient.SqlClient, ids: Statement.Fragment): Sql<number> =>
@@ -19,19 +18,18 @@ const remove = (sql: SqlClient.SqlClient, ids: Statement.Fragment): Sql<number> 
     return rows.length
   })
 
-/** Deletes the deliveries of removed hooks, and the old ones in a slice of the table. Returns how many, at most `limit`. */
+/** Deletes the deliveries of removed hooks, and old ones. Returns how many, at most `limit`. */
 export const sweepOld = (sql: SqlClient.SqlClient, limit: number): Sql<number> =>
-  inSlice(sql, "webhook_deliveries", (slice) =>
-    remove(
-      sql,
-      sql`WITH RECURSIVE used (hook) AS (
+  remove(
+    sql,
+    sql`WITH RECURSIVE used (hook) AS (
         SELECT min(hook) FROM webhook_deliveries
         UNION ALL SELECT (SELECT min(hook) FROM webhook_deliveries WHERE hook > used.hook) FROM used WHERE hook IS NOT NULL
       )
       SELECT id FROM webhook_deliveries WHERE hook = ANY(ARRAY(TABLE used EXCEPT SELECT id FROM webhooks))
-      UNION ALL SELECT id FROM ${slice} d WHERE queued_at < now() - ${Webhooks.keptDays}::int * interval '1 day'
+      UNION ALL SELECT id FROM webhook_deliveries WHERE queued_at < now() - ${Webhooks.keptDays}::int * interval '1 day'
       LIMIT ${limit}`
-    ))
+  )
 
 /** Deletes deliveries beyond the number that a hook keeps. Returns how many, at most `limit`. */
 export const sweepSurplus = (sql: SqlClient.SqlClient, limit: number, keptMax = Webhooks.keptMax): Sql<number> =>

@@ -106,11 +106,15 @@ layer(Database.layer, { excludeTestServices: true })("background work on large t
 
   it.effect("goes round a table, again and again", () =>
     Effect.gen(function*() {
-      const { deliveries } = sweepsOf(yield* SqlClient.SqlClient)
+      const { leftovers } = sweepsOf(yield* SqlClient.SqlClient)
+      const before = yield* countOf("group_roles")
       for (const rest of [0, 1]) {
-        yield* run(`UPDATE webhook_deliveries SET queued_at = now() - interval '8 days' WHERE id % 500 = ${rest}`)
-        yield* Effect.replicateEffect(deliveries, 40)
-        assert.strictEqual(yield* countOf("webhook_deliveries"), many - (rest + 1) * many / 500)
+        // There are no accounts below `first`.
+        yield* run(`UPDATE group_roles SET account = 1 WHERE group_id % 500 = ${rest}`)
+        assert.strictEqual(yield* countOf("group_roles WHERE account = 1"), many / 500)
+        const left = Effect.andThen(leftovers, countOf("group_roles WHERE account = 1"))
+        assert.strictEqual(yield* Effect.repeat(left, { until: (count) => count === 0, times: 40 }), 0)
       }
+      assert.strictEqual(yield* countOf("group_roles"), before - 2 * many / 500)
     }))
 })

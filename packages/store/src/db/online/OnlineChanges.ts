@@ -23,6 +23,7 @@ const all: ReadonlyArray<Change> = [
   IndexBuild.of({ name: "for_you_less_of_post", table: "for_you_less", shape: "USING btree (post_id)" }),
   IndexBuild.of({ name: "group_events_age", table: "group_events", shape: "USING btree (created_at)" }),
   IndexBuild.of({ name: "thread_locks_of_group", table: "thread_locks", shape: "USING btree (group_id)" }),
+  IndexBuild.of({ name: "webhook_deliveries_age", table: "webhook_deliveries", shape: "USING btree (queued_at)" }),
   IndexBuild.of({ name: "reports_resolution", table: "reports", shape: "USING btree (resolved_at)" }),
   IndexBuild.of({
     name: "mail_progress_notified",
