@@ -10,9 +10,11 @@ import type { BenchOptions } from "../harness/Bench.ts"
 import type { Table } from "../harness/Table.ts"
 import { temporaryFolder } from "../harness/TemporaryFolder.ts"
 import type { Data } from "./Data.ts"
-import type { Outcome } from "./jobRounds.ts"
 import * as Server from "./Server.ts"
 import * as Statements from "./Statements.ts"
+
+/** How a round ended. */
+export type Outcome = "done" | "failed" | "listens"
 
 /** The first round may make up for the time in which no server ran. */
 const rounds = 3

@@ -7,8 +7,7 @@ import { createServer } from "node:http"
 import { dirname, join } from "node:path"
 import { setTimeout } from "node:timers/promises"
 import { pathToFileURL } from "node:url"
-
-export type Outcome = "done" | "failed" | "listens"
+import type { Outcome } from "./Jobs.ts"
 
 /** Their round never ends. */
 const watchers = new Set(["database-lock", "postgres-primary"])
