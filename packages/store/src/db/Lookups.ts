@@ -11,12 +11,13 @@ export const hasRow = (table: string, condition: string): string =>
  * A subquery for `LATERAL` or `EXISTS` that finds a row by a unique key, with its `ctid` as `place`. `key` maps the
  * columns of the index, in its order, to SQL expressions. For plain equalities the planner may take any index that has
  * one of the columns, and then read all likes of a post to find one. Only the unique index has the order used here.
+ * `partial` is the condition of a smaller index on the same columns.
  */
-export const uniqueLookup = (table: string, key: Readonly<Record<string, string>>): string => {
+export const uniqueLookup = (table: string, key: Readonly<Record<string, string>>, partial = "true"): string => {
   const [columns, values] = [Object.keys(key), Object.values(key)]
   const [names, wanted] = [columns.join(", "), values.join(", ")]
   return `(SELECT * FROM (
     SELECT ctid AS place, * FROM ${table} WHERE (${names}) >= (${wanted}) AND ${columns[0]} <= ${values[0]}
-    ORDER BY ${names} LIMIT 1
+      AND ${partial} ORDER BY ${names} LIMIT 1
   ) next WHERE (${names}) = (${wanted}) OFFSET 0)`
 }

@@ -17,10 +17,12 @@ import {
   matchesFilter,
   notificationOf,
   objectOf,
-  senderCondition,
+  ownerOf,
+  senderAllowedForOwner,
   type StoredNotification,
   subjectOf,
-  visibleCondition
+  visibleCondition,
+  visibleToOwner
 } from "./NotificationRows.ts"
 import { type NotificationFilter, type NotificationGroup, samplesMax } from "./NotificationTypes.ts"
 
@@ -69,7 +71,7 @@ const checkedMax = 100
 /**
  * Describes the group of each row in `reps (id, key, kind, object, from_account, created_at)`, which must be visible.
  * The samples and the count leave out people whom the owner blocked or muted, and those whom their policy filtered,
- * unless `includeFiltered`. The page begins at the id `from`.
+ * unless `includeFiltered`. The page begins at the id `from`. The statement must have `ownerOf`.
  */
 const described = (
   sql: SqlClient.SqlClient,
@@ -96,7 +98,7 @@ const described = (
         ARRAY[reps.from_account]) AS sample
       FROM (
         SELECT n.id, n.from_account, n.id = reps.id OR ${
-          sql.literal(senderCondition)
+          sql.literal(senderAllowedForOwner)
         } AS is_allowed FROM notifications n
         WHERE whole.count > 1 AND ${inGroup(sql, account)} AND ${isIncluded}
         ORDER BY n.id DESC LIMIT ${checkedMax}
@@ -120,7 +122,7 @@ const walk = (
   grouped: ReadonlyArray<NotificationKind>
 ) => {
   const key = keyOf(sql, grouped)
-  const matches = matchesFilter(sql, account, filter)
+  const matches = matchesFilter(sql, account, filter, visibleToOwner)
   // From the top, the first notification of a group is its head.
   const newer = !upwards && below === idMax && limit <= rememberedMax ? sql`NULL` : sql`(
       SELECT n.id FROM notifications n
@@ -131,7 +133,8 @@ const walk = (
   const remembered = sql.literal(`[1:${rememberedMax}]`)
   // The first row is only the bound. Postgres sets up each copy of `matches` on every call, so there are few.
   return sql`
-      WITH RECURSIVE walk (id, key, kind, object, from_account, created_at, head, seen, heads, found) AS (
+      WITH RECURSIVE ${ownerOf(sql, account)},
+      walk (id, key, kind, object, from_account, created_at, head, seen, heads, found) AS (
         SELECT ${start}::bigint, NULL::text, NULL::smallint, NULL::bigint, NULL::bigint, NULL::timestamptz, NULL::bigint,
           '{}'::text[], '{}'::bigint[], 0
         UNION ALL
@@ -195,7 +198,7 @@ const keyed = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string): 
 export const group = (sql: SqlClient.SqlClient, account: AccountId, groupKey: string) =>
   Effect.map(
     sql<GroupRow>`
-      WITH reps AS MATERIALIZED (
+      WITH ${ownerOf(sql, account)}, reps AS MATERIALIZED (
         SELECT n.id, ${groupKey}::text AS key, n.kind, n.object, n.from_account, n.created_at FROM notifications n
         WHERE ${keyed(sql, account, groupKey)} AND ${sql.literal(visibleCondition)} ORDER BY n.id DESC LIMIT 1
       )

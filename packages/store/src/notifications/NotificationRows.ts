@@ -59,41 +59,69 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
 export const kindNumbers = (kinds: ReadonlyArray<Notification.NotificationKind>) =>
   int2s(kinds.map(Notification.numberOf))
 
+/** Whether the owner of `n` has any row of a kind, as the CTE `ownerOf` names them. */
+type OwnerHas = (rows: "blocks" | "blockers" | "mutes" | "muted_threads") => string
+
+/**
+ * A CTE for statements that check many notifications of one person. Most people block and mute nobody, and then need
+ * no such lookups for each notification.
+ */
+export const ownerOf = (
+  sql: SqlClient.SqlClient,
+  account: AccountId
+): Statement.Fragment => sql`owner AS MATERIALIZED (SELECT
+    EXISTS (SELECT FROM blocks WHERE account = ${account}) AS blocks,
+    EXISTS (SELECT FROM blocks WHERE target = ${account}) AS blockers,
+    EXISTS (SELECT FROM mutes WHERE account = ${account}) AS mutes,
+    EXISTS (SELECT FROM conversation_mutes WHERE account = ${account}) AS muted_threads)`
+
+const knownOwner: OwnerHas = (rows) => `(SELECT ${rows} FROM owner)`
+const anyOwner: OwnerHas = () => "true"
+
+const isMutedThread = "account = n.account AND thread = coalesce(p.conversation, p.id) AND created_at <= n.created_at"
+
 /** The post of `n` still exists, its group is not silenced, and the owner had not muted its conversation before. */
-const hasObject = `(n.object = 0 OR EXISTS (SELECT FROM ${
+const hasObject = (
+  has: OwnerHas
+): string => `(n.object = 0 OR EXISTS (SELECT FROM ${
   postWith("n.object", "id, author, conversation, deleted_at, parts")
-} p WHERE p.deleted_at IS NULL AND ${hearsGroupOf("n.account", "p")} AND NOT EXISTS (
-  SELECT FROM conversation_mutes q
-  WHERE q.account = n.account AND q.thread = coalesce(p.conversation, p.id) AND q.created_at <= n.created_at)))`
+} p WHERE p.deleted_at IS NULL AND ${hearsGroupOf("n.account", "p")}
+  AND NOT (${has("muted_threads")} AND ${hasRow("conversation_mutes", isMutedThread)})))`
 
 const isActiveMute = "notifications AND (expires_at IS NULL OR expires_at > now())"
 
 /** The SQL function `hears` for the two people of `n`. A call would set up these lookups again for each row. */
-const hearsSender = `(NOT is_remote(n.account) AND ${hasRow("authors", "account = n.from_account AND NOT disabled")}
-  AND NOT ${hasRow("blocks", "account = n.account AND target = n.from_account")}
-  AND NOT ${hasRow("blocks", "account = n.from_account AND target = n.account")}
-  AND NOT ${hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)})`
+const hearsSender = (has: OwnerHas): string => `(NOT is_remote(n.account)
+  AND ${hasRow("authors", "account = n.from_account AND NOT disabled")}
+  AND NOT (${has("blocks")} AND ${hasRow("blocks", "account = n.account AND target = n.from_account")})
+  AND NOT (${has("blockers")} AND ${hasRow("blocks", "account = n.from_account AND target = n.account")})
+  AND NOT (${has("mutes")} AND ${
+    hasRow("mutes", `account = n.account AND target = n.from_account AND ${isActiveMute}`)
+  }))`
 
 /**
  * The sender of `n` is neither blocked nor muted, and its post still exists. People are also notified of the end of
  * their own polls. Blocks and mutes do not apply to notifications for or from the staff (`0061_reports`). Those
  * about groups and decided reports have their own rules (`0107_group_events`). Nothing hides the message of an app.
  */
-const allowedWith = (objectCondition: string): string => `CASE
+const allowedWith = (has: OwnerHas, objectCondition = hasObject(has)): string => `CASE
   WHEN n.kind = ${Notification.numberOf("app.message")} THEN true
   WHEN n.kind >= ${
     Notification.numberOf(Notification.ownKinds[0])
   } THEN shows_own_notification(n.account, n.kind, -n.object)
   WHEN n.object < 0 THEN shows_staff_notification(n.account, n.kind, -n.object, n.from_account)
-  ELSE (n.account = n.from_account OR ${hearsSender}) AND ${objectCondition} END`
+  ELSE (n.account = n.from_account OR ${hearsSender(has)}) AND ${objectCondition} END`
 
-export const allowedCondition = allowedWith(hasObject)
-
-/** The same for a notification whose post is that of a newer, allowed one. */
-export const senderCondition = allowedWith("true")
+export const allowedCondition = allowedWith(anyOwner)
 
 /** The person may see `n` in their list. */
 export const visibleCondition = `NOT n.dismissed AND ${allowedCondition}`
+
+/** The same in a statement that has `ownerOf`. */
+export const visibleToOwner = `NOT n.dismissed AND ${allowedWith(knownOwner)}`
+
+/** `allowedCondition` for a notification whose post is that of a newer, allowed one. It needs `ownerOf`. */
+export const senderAllowedForOwner = allowedWith(knownOwner, "true")
 
 /** `n` is about no post, or about one that the viewer may see. */
 export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment =>
@@ -103,7 +131,8 @@ export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo): Statement
 export const matchesFilter = (
   sql: SqlClient.SqlClient,
   account: AccountId,
-  filter: NotificationFilter
+  filter: NotificationFilter,
+  isVisible: string = visibleCondition
 ): Statement.Fragment => sql`n.account = ${account} AND ${MergedKinds.matches(sql, filter)}
     AND (${filter.from ?? null}::bigint IS NULL OR n.from_account = ${filter.from ?? null}::bigint)
-    AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(visibleCondition)}`
+    AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(isVisible)}`

@@ -5,11 +5,12 @@ import { hasRow, uniqueLookup } from "../db/Lookups.ts"
 /** What all spellings of an emoji have in common: it lacks U+FE0F. */
 export const bare = (emoji: string): string => `replace(${emoji}, chr(65039), '')`
 
-const emojiIn = (table: string, account: string, post: string): string =>
-  `(SELECT l.emoji FROM ${uniqueLookup(table, { account, post_id: post })} l)`
+const emojiIn = (table: string, account: string, post: string, partial?: string): string =>
+  `(SELECT l.emoji FROM ${uniqueLookup(table, { account, post_id: post }, partial)} l)`
 
-/** The emoji of a like by somebody of this datacenter. NULL if there is none. */
-export const ownEmojiOf = (account: string, post: string): string => emojiIn("likes", account, post)
+/** The emoji of a like by somebody of this datacenter. NULL if there is none, which a small index tells. */
+export const ownEmojiOf = (account: string, post: string): string =>
+  emojiIn("likes", account, post, "emoji IS NOT NULL")
 
 /** The same for anybody's like of a post of this datacenter. */
 export const emojiOf = (account: string, post: string): string =>

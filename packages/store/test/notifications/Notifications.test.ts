@@ -264,6 +264,8 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
       yield* like(fans[0], other.id)
       const groups = store.groups(ann.id, all, newest, groupable)
       assert.strictEqual((yield* Database.withLookups(["authors"], groups))[1], fans.length + 1)
+      const hiding = ["blocks", "mutes", "conversation_mutes"]
+      assert.strictEqual((yield* Database.withLookups(hiding, groups))[1], 4, "for the owner, and for no notification")
       assert.deepStrictEqual(yield* Database.withLookups(["authors"], list(ann, { kinds: ["follow"] })), [[], 0])
 
       const [blocked, blocking, muted, suspended, stillHeard, mutedBefore, ...rest] = fans
@@ -281,6 +283,31 @@ layer(Database.layer, { excludeTestServices: true })("notifications", (it) => {
         SELECT from_account AS id FROM notifications n WHERE account = ${ann.id} AND hears(account, from_account)
         ORDER BY n.id DESC`
       assert.deepStrictEqual(byFunction.map(({ id }) => id), heard)
+    }))
+
+  it.effect("hide a group by one block, mute or muted thread, when its owner has no other", () =>
+    Effect.gen(function*() {
+      const [store, sql] = [yield* NotificationStore, yield* SqlClient.SqlClient]
+      const block = (from, to) =>
+        sql`INSERT INTO blocks (account, target, account_no, target_no) VALUES (${from.id}, ${to.id}, ${from.no}, ${to.no})`
+      const ways = [
+        block,
+        (ann, bob) => block(bob, ann),
+        (ann, bob) => sql`
+          INSERT INTO mutes (account, target, account_no, target_no, notifications)
+          VALUES (${ann.id}, ${bob.id}, ${ann.no}, ${bob.no}, true)`,
+        (ann, _, id) =>
+          sql`INSERT INTO conversation_mutes (account, thread, created_at) VALUES (${ann.id}, ${id}, '2000-01-01')`
+      ]
+      for (const hide of ways) {
+        const [ann, bob] = yield* people(2)
+        const { id } = yield* post(ann)
+        yield* like(bob, id)
+        const groups = store.groups(ann.id, all, newest, groupable)
+        assert.lengthOf(yield* groups, 1)
+        yield* hide(ann, bob, id)
+        assert.isEmpty(yield* groups, String(hide))
+      }
     }))
 
   it.effect(`are paged so that each group appears once, however groups interleave (seed ${seed})`, () =>
