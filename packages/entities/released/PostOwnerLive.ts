@@ -1,8 +1,8 @@
 /** `PostOwnerLive` for programs that were written against a release. Runners do not use it. */
 import { Effect, Layer } from "effect"
-import * as Liking from "../src/posts/Liking.ts"
-import * as Live from "../src/posts/PostOwnerLive.ts"
-import * as PostOwners from "../src/posts/PostOwners.ts"
+import * as Liking from "../src/postOwner/Liking.ts"
+import * as Live from "../src/postOwner/PostOwnerLive.ts"
+import * as PostOwners from "../src/postOwner/PostOwners.ts"
 import type { InteractionBatches } from "./InteractionBatches.ts"
 import * as LateDeletions from "./LateDeletions.ts"
 

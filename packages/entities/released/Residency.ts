@@ -1,8 +1,8 @@
 /** `Residency` for programs that were written against a release. */
-import * as Live from "../src/timelines/memory/Residency.ts"
+import * as Live from "../src/userTimeline/Residency.ts"
 import { asFiber } from "./AsFiber.ts"
 
-export * from "../src/timelines/memory/Residency.ts"
+export * from "../src/userTimeline/Residency.ts"
 
 /** @public */
 export const keepCurrent = asFiber(Live.keepCurrent)

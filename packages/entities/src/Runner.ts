@@ -13,7 +13,7 @@ import * as NotificationDelivery from "./notifications/NotificationDelivery.ts"
 import * as OutboxClaims from "./outbox/OutboxClaims.ts"
 import * as Runtime from "./Runtime.ts"
 import type { Settings } from "./Settings.ts"
-import * as TimelineMemory from "./timelines/memory/TimelineMemory.ts"
+import * as TimelineMemory from "./userTimeline/TimelineMemory.ts"
 
 /** @public Release 0.2 exports it from here. */
 export type { Actors } from "./ActorClients.ts"

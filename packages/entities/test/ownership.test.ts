@@ -10,8 +10,8 @@ const having = (texts) =>
   sources.filter(([, source]) => texts.some((text) => source.includes(text))).map(([path]) => path)
 
 it("only a person's Session connects and disconnects them", () => {
-  assert.deepStrictEqual(having(["SessionTable.connect(", "SessionTable.disconnect("]), ["streaming/SessionLive.ts"])
-  assert.deepStrictEqual(having(["frontsOf.set(", "frontsOf.delete(", "frontsOf as "]), ["streaming/SessionTable.ts"])
+  assert.deepStrictEqual(having(["SessionState.connect(", "SessionState.disconnect("]), ["streaming/SessionLive.ts"])
+  assert.deepStrictEqual(having(["frontsOf.set(", "frontsOf.delete(", "frontsOf as "]), ["streaming/SessionState.ts"])
 })
 
 it("only the module of UserTimeline changes home timelines", () => {

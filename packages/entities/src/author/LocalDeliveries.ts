@@ -6,9 +6,9 @@ import type { PrefetchWindows } from "@rookery/fanout/internal/DeliveryQueues"
 import { kinds, type RecordHeader, type RecordView } from "@rookery/protocol/internal/DeliveryBatch"
 import type { Effect } from "effect"
 import type { PauseGuard } from "../PauseGuard.ts"
-import * as SessionTable from "../streaming/SessionTable.ts"
-import * as Prefetch from "../timelines/memory/Prefetch.ts"
-import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
+import * as SessionState from "../session/SessionState.ts"
+import * as Prefetch from "../userTimeline/Prefetch.ts"
+import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 
 /**
  * Maximum readers of one shard in one synchronous write. Larger records go through the delivery queues, which yield to
@@ -58,7 +58,7 @@ export const make = ({ guard, shards }: LocalDeliveriesOptions): Deliver => {
   }
 
   const flush = (): void => {
-    for (const shard of unflushed) SessionTable.flush(shard.sessions)
+    for (const shard of unflushed) SessionState.flush(shard.sessions)
     unflushed.clear()
   }
 

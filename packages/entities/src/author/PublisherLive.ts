@@ -4,7 +4,7 @@ import * as LikeBatch from "@rookery/protocol/internal/likes/LikeBatch"
 import { Publisher } from "@rookery/protocol/internal/Publisher"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
-import type { Liking } from "../posts/Liking.ts"
+import type { Liking } from "../postOwner/Liking.ts"
 import type { Authors } from "./Authors.ts"
 
 export const PublisherLive = (

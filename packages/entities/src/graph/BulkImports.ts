@@ -10,10 +10,10 @@ import { Effect } from "effect"
 import type { PostDelivery } from "../author/PostDelivery.ts"
 import type { PostInvalidations } from "../Invalidations.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as Residency from "../timelines/memory/Residency.ts"
-import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
 import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as Residency from "../userTimeline/Residency.ts"
+import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
 import type { GraphMemory } from "./SharedFollows.ts"
 
 type Needs =

@@ -7,7 +7,7 @@ import { graphListMax } from "@rookery/store/internal/graph/GraphStore"
 import { Effect } from "effect"
 import type { FollowerCache } from "../author/FollowerCache.ts"
 import type { Settings } from "../Settings.ts"
-import type { ShardWindows } from "../timelines/memory/ShardWindows.ts"
+import type { ShardWindows } from "../userTimeline/ShardWindows.ts"
 
 /** Leave out `followerCache` if its sets are incomplete. They lack followers in other datacenters. */
 export const make = (shards: ReadonlyMap<number, ShardWindows>, followerCache?: FollowerCache): ActorLists => ({

@@ -20,8 +20,8 @@ import { kinds } from "@rookery/protocol/internal/EventBatch"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
 import { Effect, Latch, Stream } from "effect"
-import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
 import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
+import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 
 /** Maximum hashtags in memory, with up to 5 kB each. The least recently read are dropped first. */
 const tagsMax = 5_000

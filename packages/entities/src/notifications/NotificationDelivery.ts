@@ -15,8 +15,8 @@ import { type Cause, Effect, Latch } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as SessionTable from "../streaming/SessionTable.ts"
-import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
+import * as SessionState from "../session/SessionState.ts"
+import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
 
 export type Needs =
   & Runtime
@@ -83,7 +83,7 @@ const sendToShard = (
 ): Effect.Effect<void, CallError | Cause.UnknownError> =>
   Effect.suspend((): Effect.Effect<void, CallError | Cause.UnknownError> => {
     const own = runner.shards.get(shard)
-    if (own !== undefined && runner.guard.trusted()) return Effect.try(() => SessionTable.notify(own.sessions, events))
+    if (own !== undefined && runner.guard.trusted()) return Effect.try(() => SessionState.notify(own.sessions, events))
     return runner.actors.timelineShard(runner.directory.timelineShardId(shard)).Notify({
       events: EventBatch.encode(events)
     }).pipe(

@@ -2,8 +2,8 @@
 import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
 import type { ShardDirectory } from "@rookery/protocol/internal/ShardDirectory"
 import type { PauseGuard } from "../PauseGuard.ts"
-import * as Prefetch from "./memory/Prefetch.ts"
-import * as ShardWindows from "./memory/ShardWindows.ts"
+import * as Prefetch from "../userTimeline/Prefetch.ts"
+import * as ShardWindows from "../userTimeline/ShardWindows.ts"
 
 export interface Needs {
   readonly shards: ReadonlyMap<number, ShardWindows.ShardWindows>

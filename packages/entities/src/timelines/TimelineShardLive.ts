@@ -10,18 +10,18 @@ import { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect, Stream } from "effect"
 import { Entity, Sharding } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
-import * as Modes from "../author/Modes.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as FrontFeeds from "../streaming/FrontFeeds.ts"
-import * as SessionTable from "../streaming/SessionTable.ts"
+import * as FrontFeeds from "../session/FrontFeeds.ts"
+import * as SessionState from "../session/SessionState.ts"
 import { orUnavailable } from "../Unavailability.ts"
-import * as FollowChanges from "./memory/FollowChanges.ts"
-import * as ShardWindows from "./memory/ShardWindows.ts"
-import type { TimelineMemory } from "./memory/TimelineMemory.ts"
+import * as FollowChanges from "../userTimeline/FollowChanges.ts"
+import * as ShardWindows from "../userTimeline/ShardWindows.ts"
+import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import * as TimelineReads from "../userTimeline/TimelineReads.ts"
+import * as Modes from "./Modes.ts"
 import * as PublicTimelineCache from "./PublicTimelineCache.ts"
 import * as RunnerDeliveries from "./RunnerDeliveries.ts"
-import * as TimelineReads from "./TimelineReads.ts"
 
 type Needs =
   & Runtime
@@ -39,7 +39,7 @@ const acquire = (runner: Needs, shardNo: number) =>
     }),
     (shard) =>
       Effect.sync(() => {
-        SessionTable.closeAll(shard.sessions)
+        SessionState.closeAll(shard.sessions)
         ShardWindows.clear(shard)
         if (runner.shards.get(shardNo) === shard) runner.shards.delete(shardNo)
       })
@@ -119,10 +119,10 @@ export const TimelineShardLive = (runner: Needs, openFeed = FrontFeeds.make(runn
             )
           ),
         Notify: ({ payload }) =>
-          whenTrusted(Effect.sync(() => SessionTable.notify(shard.sessions, EventBatch.decode(payload.events)))),
+          whenTrusted(Effect.sync(() => SessionState.notify(shard.sessions, EventBatch.decode(payload.events)))),
         Online: ({ payload }) =>
           whenTrusted(Effect.sync(() => {
-            const online = WordCodec.words(payload.people).filter((no) => SessionTable.isOnline(shard.sessions, no))
+            const online = WordCodec.words(payload.people).filter((no) => SessionState.isOnline(shard.sessions, no))
             return new Uint8Array(online.buffer)
           })),
         PublicTimelinePosts: ({ payload }) =>

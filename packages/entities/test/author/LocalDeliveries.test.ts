@@ -5,10 +5,10 @@ import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Effect, Queue } from "effect"
 import { setImmediate } from "node:timers/promises"
 import * as LocalDeliveries from "../../src/author/LocalDeliveries.ts"
-import * as SessionTable from "../../src/streaming/SessionTable.ts"
-import * as ResidentWindow from "../../src/timelines/memory/ResidentWindow.ts"
-import * as ShardWindows from "../../src/timelines/memory/ShardWindows.ts"
+import * as SessionState from "../../src/session/SessionState.ts"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
+import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
+import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
 
 const author = 5
 const header = { kind: kinds.push, lo: 100, hi: 0, authorNo: author, epoch: 1 }
@@ -25,8 +25,8 @@ const pulled = PulledAuthors.make({
 const makeLocal = (trusted = true) => {
   const shard = ShardWindows.make(1, pulled)
   const addReader = (no: number) => {
-    const resident = ResidentWindow.make(no, BigInt(no), 8, 0)
-    ResidentWindow.mergeLoaded(resident, {
+    const resident = UserTimelineState.make(no, BigInt(no), 8, 0)
+    UserTimelineState.mergeLoaded(resident, {
       followees: Uint32Array.of(author, no),
       hidden: new Uint32Array(0),
       entries: [],
@@ -41,7 +41,7 @@ const makeLocal = (trusted = true) => {
   return { shard, readers, deliver }
 }
 
-const posts = ({ window }: ResidentWindow.ResidentWindow) =>
+const posts = ({ window }: UserTimelineState.ResidentWindow) =>
   Array.from({ length: window.length }, (_, rank) => TimelineWindow.loAt(window, rank))
 
 const numbers = Uint32Array.of(10, 11, 12)
@@ -67,7 +67,7 @@ describe("LocalDeliveries", () => {
   it("prefetches only readers that get no message, and writes nothing", () => {
     const { readers, shard } = makeLocal()
     const looked: Array<number> = []
-    class Watched extends Map<number, ResidentWindow.ResidentWindow> {
+    class Watched extends Map<number, UserTimelineState.ResidentWindow> {
       override get(no: number) {
         looked.push(no)
         return super.get(no)
@@ -83,8 +83,8 @@ describe("LocalDeliveries", () => {
   it.effect("sends the live events of one turn together, without a timer", () =>
     Effect.gen(function*() {
       const { deliver, shard } = makeLocal()
-      const feed = yield* SessionTable.open(shard.sessions, "front")
-      SessionTable.connect(shard.sessions, 10, "front")
+      const feed = yield* SessionState.open(shard.sessions, "front")
+      SessionState.connect(shard.sessions, 10, "front")
       const received = Effect.map(
         Queue.clear(feed),
         (chunks) =>

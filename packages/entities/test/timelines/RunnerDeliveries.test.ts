@@ -4,10 +4,10 @@ import * as RunnerBatch from "@rookery/protocol/internal/RunnerBatch"
 import * as WordCodec from "@rookery/protocol/internal/WordCodec"
 import { Effect } from "effect"
 import * as DeliveryTransport from "../../src/author/DeliveryTransport.ts"
-import * as ResidentWindow from "../../src/timelines/memory/ResidentWindow.ts"
-import * as ShardWindows from "../../src/timelines/memory/ShardWindows.ts"
 import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
 import * as RunnerDeliveries from "../../src/timelines/RunnerDeliveries.ts"
+import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
+import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
 
 const { delivered, unavailable, wrongRunner } = RunnerBatch.statuses
 const authorNo = 5
@@ -24,9 +24,9 @@ const pulled = PulledAuthors.make({
 const makeRunner = ({ holdsLock = () => true, trusted = () => true } = {}) => {
   const shards = new Map([1, 2, 3].map((no) => [no, ShardWindows.make(no, pulled)]))
   const residents = [...shards.values()].map((shard) => {
-    const resident = ResidentWindow.make(reader, BigInt(reader), 8, 0)
+    const resident = UserTimelineState.make(reader, BigInt(reader), 8, 0)
     const followees = Uint32Array.of(authorNo, reader)
-    ResidentWindow.mergeLoaded(resident, { followees, hidden: new Uint32Array(0), entries: [], floor: 0n, tags: [] })
+    UserTimelineState.mergeLoaded(resident, { followees, hidden: new Uint32Array(0), entries: [], floor: 0n, tags: [] })
     shard.byNo.set(reader, resident)
     return resident
   })

@@ -3,7 +3,7 @@ import { LocalNo, PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import * as PendingLiveEvents from "../../src/streaming/PendingLiveEvents.ts"
+import * as PendingLiveEvents from "../../src/userTimeline/PendingLiveEvents.ts"
 
 const minute = 60_000
 /** An id created `agoMillis` ago. */

@@ -11,10 +11,10 @@ import { snapshotFailures } from "@rookery/observe/internal/Metrics"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/internal/timelines/SnapshotStore"
 import { Effect } from "effect"
-import type { Runtime } from "../../Runtime.ts"
-import { floorOf, pulledOf, type ResidentWindow } from "./ResidentWindow.ts"
+import type { Runtime } from "../Runtime.ts"
 import type { ShardWindows } from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
+import { floorOf, pulledOf, type ResidentWindow } from "./UserTimelineState.ts"
 
 type Needs = Runtime & Pick<TimelineMemory, "guard" | "pulled" | "shards">
 

@@ -4,10 +4,10 @@ import { StreamMoves } from "@rookery/protocol/internal/BusMessages"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Effect, Exit, Fiber, Queue, Schema, Scope, Stream } from "effect"
 import { TestClock } from "effect/testing"
-import * as FrontFeeds from "../../src/streaming/FrontFeeds.ts"
-import * as SentChunks from "../../src/streaming/SentChunks.ts"
-import * as SessionTable from "../../src/streaming/SessionTable.ts"
-import * as SharedFeed from "../../src/streaming/SharedFeed.ts"
+import * as FrontFeeds from "../../src/session/FrontFeeds.ts"
+import * as SentChunks from "../../src/session/SentChunks.ts"
+import * as SessionState from "../../src/session/SessionState.ts"
+import * as SharedFeed from "../../src/session/SharedFeed.ts"
 
 const { update } = EventBatch.kinds
 const start = 1_000_000
@@ -24,16 +24,16 @@ const setUp = Effect.fnUntraced(function*(request: { readonly sharedBy?: string 
     [1, 2, 3],
     Effect.fnUntraced(function*(shard) {
       const scope = yield* Scope.fork(yield* Effect.scope)
-      const sessions = SessionTable.make()
+      const sessions = SessionState.make()
       let isOwned = true
       const source = { shard, sessions, bus: { publish }, isOwned: () => isOwned }
       const stream = yield* Scope.provide(open(source, { front: "front", ...request }), scope)
       // As in the cluster, asking for the next chunk acknowledges the last one.
       const next = Effect.map(yield* Stream.toPull(stream), ([chunk]) => chunk)
       assert.isEmpty(yield* next)
-      SessionTable.connect(sessions, 10 * shard, "front")
+      SessionState.connect(sessions, 10 * shard, "front")
       const close = Scope.close(scope, Exit.void)
-      const post = (id: bigint) => SessionTable.enqueue(sessions, 10 * shard, update, id, 1)
+      const post = (id: bigint) => SessionState.enqueue(sessions, 10 * shard, update, id, 1)
       return { sessions, next, close, post, move: Effect.suspend(() => (isOwned = false, close)) }
     })
   )
@@ -65,7 +65,7 @@ describe("the feeds of a front at one runner", () => {
     Effect.gen(function*() {
       const { two } = yield* setUp({})
       two.post(7n)
-      SessionTable.flush(two.sessions)
+      SessionState.flush(two.sessions)
       assert.deepStrictEqual(
         yield* two.next,
         EventBatch.encode([{ kind: update, postId: 7n, authorNo: 1, people: [20] }])
@@ -76,7 +76,7 @@ describe("the feeds of a front at one runner", () => {
     Effect.gen(function*() {
       const { one, two } = yield* setUp()
       for (let id = 0; id <= SharedFeed.pendingWordsMax / 16; id++) one.post(BigInt(id))
-      assert.isFalse(SessionTable.isOnline(two.sessions, 20))
+      assert.isFalse(SessionState.isOnline(two.sessions, 20))
       for (const { next } of [one, two]) assert.propertyVal(yield* Effect.flip(next), "_tag", "Unavailable")
     }))
 })
@@ -93,7 +93,7 @@ describe("a runner whose front dies", () => {
       const acknowledged = yield* Effect.forkChild(one.next, { startImmediately: true })
       clock.now += SentChunks.writeMillisMax - 1
       yield* two.move
-      SessionTable.disconnect(three.sessions, 30, "front")
+      SessionState.disconnect(three.sessions, 30, "front")
       yield* Effect.all([Fiber.interrupt(acknowledged), one.close, three.close])
       assert.deepStrictEqual(yield* report, [{
         closed: [{ person: 10, since: clock.now - 5_000, sent: [[update, 7n, start]] }],

@@ -6,14 +6,15 @@ import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import type { EdgeRow } from "@rookery/store/internal/relations/FollowStore"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
-import type { Runtime } from "../../Runtime.ts"
-import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
-import * as SessionTable from "../../streaming/SessionTable.ts"
-import * as PulledAuthors from "../PulledAuthors.ts"
+import type { Runtime } from "../Runtime.ts"
+import * as SessionState from "../session/SessionState.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as PendingLiveEvents from "./PendingLiveEvents.ts"
 import * as Residency from "./Residency.ts"
-import * as ResidentWindow from "./ResidentWindow.ts"
 import * as ShardWindows from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
+import type { ResidentWindow } from "./UserTimelineState.ts"
+import * as UserTimelineState from "./UserTimelineState.ts"
 
 type Needs = Runtime & TimelineMemory
 
@@ -25,7 +26,7 @@ export interface FollowChange {
   readonly following: boolean
 }
 
-type BackfillError = ResidentWindow.LoadError | PulledAuthors.RefreshError
+type BackfillError = UserTimelineState.LoadError | PulledAuthors.RefreshError
 
 type NewestOf = TimelineStore["Service"]["newestOf"]
 
@@ -36,14 +37,14 @@ type NewestOf = TimelineStore["Service"]["newestOf"]
 const fill = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   authorNo: number,
   ids: ReadonlyArray<bigint>,
   limit: number
 ): void => {
-  if (resident.followees === undefined || !ResidentWindow.accepts(resident, authorNo)) return
-  const taken = ids.filter((id) => ResidentWindow.deliver(resident, Snowflake.high(id), Snowflake.low(id), authorNo))
-  if (SessionTable.isOnline(shard.sessions, resident.readerNo)) {
+  if (resident.followees === undefined || !UserTimelineState.accepts(resident, authorNo)) return
+  const taken = ids.filter((id) => UserTimelineState.deliver(resident, Snowflake.high(id), Snowflake.low(id), authorNo))
+  if (SessionState.isOnline(shard.sessions, resident.readerNo)) {
     PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, taken, runner.now())
   }
   const oldest = ids.at(-1)
@@ -71,7 +72,7 @@ export const backfill = (
     if (pulled?.feedCache !== undefined) yield* PulledAuthors.refresh(runner.pulled, pulled)
     const author = AccountId.make(followee.id)
     const limit = runner.settings.windowEntriesMax
-    const newest = yield* newestOf([{ author, since: ResidentWindow.floorOf(resident.window) }], limit)
+    const newest = yield* newestOf([{ author, since: UserTimelineState.floorOf(resident.window) }], limit)
     fill(runner, shard, resident, followee.no, newest.get(author) ?? [], limit)
   })
 
@@ -89,7 +90,7 @@ const inOrder = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
   change: { readonly readerNo: number; readonly followVersion: number }
-): ResidentWindow.ResidentWindow | undefined => {
+): ResidentWindow | undefined => {
   const resident = shard.byNo.get(change.readerNo)
   if (resident === undefined) return undefined
   if (resident.followees === undefined) {
@@ -140,16 +141,16 @@ export const applyRelation = (
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void
     const { otherNo } = change
-    const accepted = ResidentWindow.accepts(resident, otherNo)
-    if (change.following) ResidentWindow.follow(resident, otherNo)
-    else ResidentWindow.unfollow(resident, otherNo)
+    const accepted = UserTimelineState.accepts(resident, otherNo)
+    if (change.following) UserTimelineState.follow(resident, otherNo)
+    else UserTimelineState.unfollow(resident, otherNo)
     if (change.hidden) {
-      ResidentWindow.hide(resident, otherNo)
+      UserTimelineState.hide(resident, otherNo)
       Residency.hideUntil(runner, resident, change.hiddenMillis)
       return Effect.void
     }
-    ResidentWindow.unhide(resident, otherNo)
-    if (accepted || !ResidentWindow.accepts(resident, otherNo)) return Effect.void
+    UserTimelineState.unhide(resident, otherNo)
+    if (accepted || !UserTimelineState.accepts(resident, otherNo)) return Effect.void
     return backfill(runner, shard, newestOf, change.readerNo, { no: otherNo, id: change.other }, undefined)
   })
 
@@ -164,10 +165,10 @@ export const apply = (
     const resident = inOrder(runner, shard, change)
     if (resident === undefined) return Effect.void
     if (!change.following) {
-      ResidentWindow.unfollow(resident, change.followeeNo)
+      UserTimelineState.unfollow(resident, change.followeeNo)
       return Effect.void
     }
-    ResidentWindow.follow(resident, change.followeeNo)
+    UserTimelineState.follow(resident, change.followeeNo)
     resident.filling++
     const followee = { no: change.followeeNo, id: change.followee }
     return backfill(runner, shard, newestOf, change.readerNo, followee, undefined).pipe(

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { PostId } from "@rookery/domain/internal/ids/Ids"
 import { Effect, Fiber, Latch } from "effect"
-import * as PostOwners from "../../src/posts/PostOwners.ts"
+import * as PostOwners from "../../src/postOwner/PostOwners.ts"
 
 const id = PostId.make(1n)
 

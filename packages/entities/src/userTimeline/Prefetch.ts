@@ -6,7 +6,8 @@
  * step for all readers of a group have many misses in progress at the same time.
  */
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
-import * as ResidentWindow from "./ResidentWindow.ts"
+import type { ResidentWindow } from "./UserTimelineState.ts"
+import * as UserTimelineState from "./UserTimelineState.ts"
 
 /**
  * Maximum readers in a group. A delivery touches some 600 bytes for each reader, so a group fits into the cache of one
@@ -20,7 +21,7 @@ export const smallRecordMax = 64
 /**
  * The current group. All shards of the process share it, since it is filled and run within one turn of the event loop.
  */
-const residents: Array<ResidentWindow.ResidentWindow> = []
+const residents: Array<ResidentWindow> = []
 const followees: Array<Uint32Array> = []
 const authors = new Uint32Array(groupMax)
 let pending = 0
@@ -52,7 +53,7 @@ const contents = (): void => {
   for (let i = 0; i < pending; i++) {
     const { window } = residents[i]!
     const numbers = followees[i]!
-    seen ^= numbers[ResidentWindow.guess(numbers, authors[i]!)]! ^ TimelineWindow.loAt(window, window.length - 1)
+    seen ^= numbers[UserTimelineState.guess(numbers, authors[i]!)]! ^ TimelineWindow.loAt(window, window.length - 1)
   }
 }
 
@@ -67,7 +68,7 @@ export const run = (): void => {
 
 /** Adds the readers `numbers[from…to)` of a shard, who will get a post of this author. A full group runs at once. */
 export const add = (
-  byNo: ReadonlyMap<number, ResidentWindow.ResidentWindow>,
+  byNo: ReadonlyMap<number, ResidentWindow>,
   authorNo: number,
   numbers: Uint32Array,
   from: number,

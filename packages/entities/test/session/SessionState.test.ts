@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Effect, Queue } from "effect"
-import * as SessionTable from "../../src/streaming/SessionTable.ts"
+import * as SessionState from "../../src/session/SessionState.ts"
 
 const notification = (id: bigint, ...people: Array<number>): EventBatch.LiveEvent => ({
   kind: EventBatch.kinds.notification,
@@ -17,25 +17,25 @@ const drain = (feed: Queue.Dequeue<Uint8Array, unknown>) =>
 describe("SessionTable", () => {
   it.effect("sends a repeated notification once to each front of its person", () =>
     Effect.gen(function*() {
-      const table = SessionTable.make()
-      const [one, two] = [yield* SessionTable.open(table, "one"), yield* SessionTable.open(table, "two")]
-      SessionTable.connect(table, 1, "one")
-      SessionTable.connect(table, 1, "two")
-      SessionTable.connect(table, 2, "one")
-      SessionTable.notify(table, [notification(7n, 1), notification(8n, 2), notification(9n, 3)])
-      SessionTable.notify(table, [notification(8n, 2), notification(7n, 1)])
+      const table = SessionState.make()
+      const [one, two] = [yield* SessionState.open(table, "one"), yield* SessionState.open(table, "two")]
+      SessionState.connect(table, 1, "one")
+      SessionState.connect(table, 1, "two")
+      SessionState.connect(table, 2, "one")
+      SessionState.notify(table, [notification(7n, 1), notification(8n, 2), notification(9n, 3)])
+      SessionState.notify(table, [notification(8n, 2), notification(7n, 1)])
       assert.deepStrictEqual(yield* drain(one), [notification(7n, 1), notification(8n, 2)])
       assert.deepStrictEqual(yield* drain(two), [notification(7n, 1)])
     }))
 
   it.effect("remembers a bounded number of notifications", () =>
     Effect.gen(function*() {
-      const table = SessionTable.make()
-      SessionTable.notify(table, Array.from({ length: 10_000 }, (_, i) => notification(BigInt(i + 1), 1)))
+      const table = SessionState.make()
+      SessionState.notify(table, Array.from({ length: 10_000 }, (_, i) => notification(BigInt(i + 1), 1)))
       assert.strictEqual(table.delivered.size, 4_096)
-      const feed = yield* SessionTable.open(table, "one")
-      SessionTable.connect(table, 1, "one")
-      SessionTable.notify(table, [notification(10_000n, 1), notification(10_001n, 1)])
+      const feed = yield* SessionState.open(table, "one")
+      SessionState.connect(table, 1, "one")
+      SessionState.notify(table, [notification(10_000n, 1), notification(10_001n, 1)])
       assert.deepStrictEqual(yield* drain(feed), [notification(10_001n, 1)])
     }))
 })

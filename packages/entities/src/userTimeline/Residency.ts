@@ -14,37 +14,37 @@ import {
 import { NotFound } from "@rookery/protocol/internal/Errors"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Cause, Deferred, Effect, Option } from "effect"
-import type { Runtime } from "../../Runtime.ts"
-import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
-import * as SessionTable from "../../streaming/SessionTable.ts"
-import * as PulledAuthors from "../PulledAuthors.ts"
-import * as ResidentWindow from "./ResidentWindow.ts"
+import type { Runtime } from "../Runtime.ts"
+import * as SessionState from "../session/SessionState.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as PendingLiveEvents from "./PendingLiveEvents.ts"
 import * as ShardWindows from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
+import type { ResidentWindow } from "./UserTimelineState.ts"
+import * as UserTimelineState from "./UserTimelineState.ts"
 
 type Needs = Runtime & TimelineMemory
 
 /** How often a load runs again because the follow set changed meanwhile. */
 const loadsMax = 5
 
-export const LoadAbandoned = ResidentWindow.LoadAbandoned
-export type LoadAbandoned = ResidentWindow.LoadAbandoned
+export const LoadAbandoned = UserTimelineState.LoadAbandoned
+export type LoadAbandoned = UserTimelineState.LoadAbandoned
 
 /** Shortest time until a window is loaded again because a mute ends. Milliseconds. */
 const hiddenMillisMin = 250
 
 /** Records when a mute ends. An earlier end stays. */
-export const hideUntil = (runner: Needs, resident: ResidentWindow.ResidentWindow, millis: number | null): void => {
+export const hideUntil = (runner: Needs, resident: ResidentWindow, millis: number | null): void => {
   if (millis === null) return
   resident.hiddenUntil = Math.min(resident.hiddenUntil, runner.now() + Math.max(millis, hiddenMillisMin))
 }
 
 /** Whether a mute has ended since the load. Then the window lacks posts of the account that was muted. */
-export const isOutdated = (runner: Needs, resident: ResidentWindow.ResidentWindow): boolean =>
-  resident.hiddenUntil <= runner.now()
+export const isOutdated = (runner: Needs, resident: ResidentWindow): boolean => resident.hiddenUntil <= runner.now()
 
 /** Makes the window the last to be evicted. */
-export const noteRead = (runner: Needs, resident: ResidentWindow.ResidentWindow): void => {
+export const noteRead = (runner: Needs, resident: ResidentWindow): void => {
   resident.lastReadAt = runner.now()
 }
 
@@ -52,12 +52,12 @@ export const noteRead = (runner: Needs, resident: ResidentWindow.ResidentWindow)
 const addPendingEvents = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   parts: ReadonlyArray<Uint8Array>
 ): void => {
   const { readerNo, alreadySent, window } = resident
   resident.alreadySent = undefined
-  if (!SessionTable.isOnline(shard.sessions, readerNo)) return
+  if (!SessionState.isOnline(shard.sessions, readerNo)) return
   for (const part of parts) {
     PendingLiveEvents.add(
       shard.pendingEvents,
@@ -68,11 +68,11 @@ const addPendingEvents = (
   }
 }
 
-const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow.ResidentWindow) =>
+const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow) =>
   Effect.gen(function*() {
     const loaded = yield* runner.loader.load(
       AccountId.make(resident.reader),
-      SessionTable.isOnline(shard.sessions, resident.readerNo)
+      SessionState.isOnline(shard.sessions, resident.readerNo)
     )
     if (shard.byNo.get(resident.readerNo) !== resident) return yield* Effect.fail(new LoadAbandoned())
     if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
@@ -80,14 +80,14 @@ const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Res
     for (const row of loaded.modes) PulledAuthors.enter(runner.pulled, row)
     resident.followVersion = loaded.followVersion
     addPendingEvents(runner, shard, resident, loaded.entries)
-    ResidentWindow.mergeLoaded(resident, loaded)
+    UserTimelineState.mergeLoaded(resident, loaded)
     ShardWindows.addTagReader(shard, resident)
     if (resident.tags.length > 0) runner.followedTags.isNeeded.openUnsafe()
     hideUntil(runner, resident, loaded.hiddenMillis)
     return true
   })
 
-const load = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow.ResidentWindow) =>
+const load = (runner: Needs, shard: ShardWindows.ShardWindows, resident: ResidentWindow) =>
   loadOnce(runner, shard, resident).pipe(
     Effect.repeat({ until: (isLoaded) => isLoaded, times: loadsMax }),
     Effect.flatMap((isLoaded) => (isLoaded ? Effect.void : Effect.fail(new LoadAbandoned())))
@@ -99,10 +99,10 @@ const retryMillis = 250
 const startLoad = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   pauseMillis = 0
 ): void => {
-  const loading = Deferred.makeUnsafe<void, ResidentWindow.LoadError>()
+  const loading = Deferred.makeUnsafe<void, UserTimelineState.LoadError>()
   resident.loading = loading
   const loaded = load(runner, shard, resident)
   const loadAndReport = (pauseMillis === 0 ? loaded : Effect.delay(loaded, pauseMillis)).pipe(
@@ -127,8 +127,8 @@ const startLoad = (
 const failed = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
-  cause: Cause.Cause<ResidentWindow.LoadError>
+  resident: ResidentWindow,
+  cause: Cause.Cause<UserTimelineState.LoadError>
 ): void => {
   const isEnd = Cause.hasInterrupts(cause) ||
     Option.exists(Cause.findErrorOption(cause), (error) => error instanceof NotFound)
@@ -136,12 +136,12 @@ const failed = (
   else reload(runner, shard, resident, retryMillis)
 }
 
-const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: ResidentWindow.ResidentWindow): boolean =>
-  loading !== undefined || SessionTable.isOnline(shard.sessions, readerNo)
+const isHeld = (shard: ShardWindows.ShardWindows, { loading, readerNo }: ResidentWindow): boolean =>
+  loading !== undefined || SessionState.isOnline(shard.sessions, readerNo)
 
 /** Evicts the least recently read windows, down to 90 % of the limit. Windows of online readers stay. */
 const evict = (runner: Needs): void => {
-  const candidates: Array<[shard: ShardWindows.ShardWindows, resident: ResidentWindow.ResidentWindow]> = []
+  const candidates: Array<[shard: ShardWindows.ShardWindows, resident: ResidentWindow]> = []
   for (const shard of runner.shards.values()) {
     for (const resident of shard.byNo.values()) {
       if (!isHeld(shard, resident)) candidates.push([shard, resident])
@@ -158,10 +158,10 @@ const evict = (runner: Needs): void => {
 const register = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  { reader, readerNo }: Pick<ResidentWindow.ResidentWindow, "reader" | "readerNo">,
+  { reader, readerNo }: Pick<ResidentWindow, "reader" | "readerNo">,
   pauseMillis?: number
-): ResidentWindow.ResidentWindow => {
-  const resident = ResidentWindow.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
+): ResidentWindow => {
+  const resident = UserTimelineState.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
   shard.byNo.set(readerNo, resident)
   residentTimelines.value++
   startLoad(runner, shard, resident, pauseMillis)
@@ -177,7 +177,7 @@ export const touch = (
   shard: ShardWindows.ShardWindows,
   readerNo: number,
   reader: bigint
-): ResidentWindow.ResidentWindow => {
+): ResidentWindow => {
   const present = shard.byNo.get(readerNo)
   if (present !== undefined && isOutdated(runner, present)) ShardWindows.forget(shard, readerNo)
   else if (present !== undefined) {
@@ -194,22 +194,22 @@ export const touch = (
 export const extend = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: ResidentWindow.ResidentWindow
+  resident: ResidentWindow
 ): Effect.Effect<void, StoreError> =>
   Effect.suspend(() => {
     if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
     const { followVersion, window } = resident
-    const floor = ResidentWindow.floorOf(window)
+    const floor = UserTimelineState.floorOf(window)
     const latePosts = resident.latePosts = TimelineWindow.make(window.capacityMax)
     return runner.loader.loadWhole(AccountId.make(resident.reader)).pipe(
       Effect.map((rows) => {
         // A window that was dropped has another floor too.
         if (
           rows?.followVersion !== followVersion || resident.followVersion !== followVersion ||
-          ResidentWindow.floorOf(window) !== floor
+          UserTimelineState.floorOf(window) !== floor
         ) return
         addPendingEvents(runner, shard, resident, [rows.entries])
-        ResidentWindow.extend(resident, rows.entries, rows.floor, latePosts)
+        UserTimelineState.extend(resident, rows.entries, rows.floor, latePosts)
         windowExtensions.value++
       }),
       Effect.ensuring(Effect.sync(() => void (resident.latePosts = undefined)))
@@ -223,12 +223,12 @@ export const extend = (
 export const reload = (
   runner: Needs,
   shard: ShardWindows.ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   pauseMillis?: number
 ): void => {
   const alreadySent = new Set([...resident.alreadySent ?? [], ...PendingLiveEvents.newestOf(resident.window)])
   ShardWindows.forget(shard, resident.readerNo)
-  if (!SessionTable.isOnline(shard.sessions, resident.readerNo)) return
+  if (!SessionState.isOnline(shard.sessions, resident.readerNo)) return
   register(runner, shard, resident, pauseMillis).alreadySent = alreadySent
 }
 
@@ -249,7 +249,7 @@ export const keepCurrent = (runner: Needs) =>
       for (const shard of runner.shards.values()) {
         PendingLiveEvents.prune(
           shard.pendingEvents,
-          (readerNo) => SessionTable.isOnline(shard.sessions, readerNo),
+          (readerNo) => SessionState.isOnline(shard.sessions, readerNo),
           runner.now()
         )
         for (const person of shard.sessions.frontsOf.keys()) {
@@ -285,5 +285,5 @@ export const dropAwayPeople = <R>(runner: Needs, mustSave: Effect.Effect<boolean
 }
 
 /** Waits until the window is loaded. */
-export const ready = (resident: ResidentWindow.ResidentWindow): Effect.Effect<void, ResidentWindow.LoadError> =>
+export const ready = (resident: ResidentWindow): Effect.Effect<void, UserTimelineState.LoadError> =>
   resident.loading === undefined ? Effect.void : Deferred.await(resident.loading)

@@ -10,15 +10,15 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { SnapshotStore, type WindowSnapshot } from "@rookery/store/internal/timelines/SnapshotStore"
 import { TimelineStore, type WindowRows } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect, type Scope } from "effect"
-import type { Settings } from "../../Settings.ts"
-import type * as ResidentWindow from "./ResidentWindow.ts"
+import type { Settings } from "../Settings.ts"
+import type * as UserTimelineState from "./UserTimelineState.ts"
 
 /** Maximum readers in one query, for first loads and for whole windows, and number of parallel queries. */
 const readersMax = 256
 const wholeReadersMax = 64
 const queriesMax = 2
 
-export interface Loaded extends ResidentWindow.Loaded {
+export interface Loaded extends UserTimelineState.Loaded {
   readonly followVersion: number
   /** As in `WindowRows`. */
   readonly hiddenMillis: number | null

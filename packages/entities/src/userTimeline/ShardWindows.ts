@@ -4,17 +4,18 @@ import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWind
 import { deliveries, residentTimelines } from "@rookery/observe/internal/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
-import * as PendingLiveEvents from "../../streaming/PendingLiveEvents.ts"
-import * as SessionTable from "../../streaming/SessionTable.ts"
-import * as PublicTimelineCache from "../PublicTimelineCache.ts"
-import * as PulledAuthors from "../PulledAuthors.ts"
+import * as SessionState from "../session/SessionState.ts"
+import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as PendingLiveEvents from "./PendingLiveEvents.ts"
 import * as Prefetch from "./Prefetch.ts"
-import * as ResidentWindow from "./ResidentWindow.ts"
+import type { ResidentWindow } from "./UserTimelineState.ts"
+import * as UserTimelineState from "./UserTimelineState.ts"
 
 export interface ShardWindows {
   readonly shard: number
-  readonly byNo: Map<number, ResidentWindow.ResidentWindow>
-  readonly sessions: SessionTable.SessionTable
+  readonly byNo: Map<number, ResidentWindow>
+  readonly sessions: SessionState.SessionTable
   readonly publicTimelines: PublicTimelineCache.PublicTimelineCache
   /** The readers who follow each hashtag, by local number. Only those with a loaded window. */
   readonly tagReaders: Map<string, Set<number>>
@@ -32,7 +33,7 @@ const announcedMax = 256
 export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: Slab): ShardWindows => ({
   shard,
   byNo: new Map(),
-  sessions: SessionTable.make(),
+  sessions: SessionState.make(),
   publicTimelines: PublicTimelineCache.make(),
   tagReaders: new Map(),
   pulled,
@@ -55,7 +56,7 @@ export const forget = (shard: ShardWindows, readerNo: number): void => {
 }
 
 /** Records which hashtags the reader of a loaded window follows. */
-export const addTagReader = (shard: ShardWindows, { readerNo, tags }: ResidentWindow.ResidentWindow): void => {
+export const addTagReader = (shard: ShardWindows, { readerNo, tags }: ResidentWindow): void => {
   for (const tag of tags) {
     const readers = shard.tagReaders.get(tag)
     if (readers === undefined) shard.tagReaders.set(tag, new Set([readerNo]))
@@ -74,11 +75,11 @@ const idOf = (record: DeliveryBatch.RecordView): bigint => (BigInt(record.hi) <<
 /** Whether the post is in the timeline already, but its reader has not got the live event yet. */
 const isEventPending = (
   shard: ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   record: DeliveryBatch.RecordView
 ): boolean => {
   const { readerNo, window } = resident
-  if (ResidentWindow.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
+  if (UserTimelineState.isInUnloadedPart(resident, record.hi, record.lo, record.authorNo)) return true
   return shard.pendingEvents.has(readerNo) && TimelineWindow.has(window, record.hi, record.lo) &&
     PendingLiveEvents.take(shard.pendingEvents, readerNo, idOf(record))
 }
@@ -96,13 +97,13 @@ const pushTo = (shard: ShardWindows, record: DeliveryBatch.RecordView, from: num
     const readerNo = words[i]!
     const resident = shard.byNo.get(readerNo)
     if (resident === undefined) continue
-    const isNew = ResidentWindow.deliver(resident, hi, lo, authorNo)
+    const isNew = UserTimelineState.deliver(resident, hi, lo, authorNo)
     if (isNew) delivered++
     if (
       anyoneOnline && (isNew || isEventPending(shard, resident, record)) &&
-      SessionTable.isOnline(shard.sessions, readerNo)
+      SessionState.isOnline(shard.sessions, readerNo)
     ) {
-      SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, idOf(record), authorNo)
+      SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.update, idOf(record), authorNo)
       hasEvents = true
     }
   }
@@ -140,17 +141,17 @@ const announce = (shard: ShardWindows, record: DeliveryBatch.RecordView): void =
   if (shard.sessions.frontsOf.size === 0 || !TimelineWindow.insert(shard.announced, hi, lo, authorNo)) return
   for (const person of shard.sessions.frontsOf.keys()) {
     const resident = shard.byNo.get(person)
-    if (resident?.followees === undefined || !ResidentWindow.accepts(resident, authorNo)) continue
+    if (resident?.followees === undefined || !UserTimelineState.accepts(resident, authorNo)) continue
     // The post was pushed, and the live event was sent then.
     if (TimelineWindow.has(resident.window, hi, lo) && !isEventPending(shard, resident, record)) continue
-    SessionTable.enqueue(shard.sessions, person, EventBatch.kinds.update, idOf(record), authorNo)
+    SessionState.enqueue(shard.sessions, person, EventBatch.kinds.update, idOf(record), authorNo)
   }
 }
 
 /** Adds a post to all followers' windows, for an author whom this runner no longer pulls. */
 const pushToFollowers = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   for (const resident of shard.byNo.values()) {
-    ResidentWindow.deliver(resident, record.hi, record.lo, record.authorNo)
+    UserTimelineState.deliver(resident, record.hi, record.lo, record.authorNo)
   }
 }
 
@@ -162,19 +163,19 @@ const refresh = (shard: ShardWindows, record: DeliveryBatch.RecordView): void =>
 }
 
 /** Whether the reader follows the author. True while the window is loading, since the reader may follow them. */
-const followsAuthor = ({ followees }: ResidentWindow.ResidentWindow, authorNo: number): boolean =>
-  followees === undefined || ResidentWindow.follows(followees, authorNo)
+const followsAuthor = ({ followees }: ResidentWindow, authorNo: number): boolean =>
+  followees === undefined || UserTimelineState.follows(followees, authorNo)
 
 /** Removes a deleted post from one window, and records the live event for a reader who is online. */
 const removeFrom = (
   shard: ShardWindows,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   record: DeliveryBatch.RecordView
 ): void => {
   const { authorNo, hi, lo } = record
   if (TimelineWindow.remove(resident.window, hi, lo)) resident.dirty = true
-  if (!SessionTable.isOnline(shard.sessions, resident.readerNo) || !followsAuthor(resident, authorNo)) return
-  SessionTable.enqueue(shard.sessions, resident.readerNo, EventBatch.kinds.delete, idOf(record), authorNo)
+  if (!SessionState.isOnline(shard.sessions, resident.readerNo) || !followsAuthor(resident, authorNo)) return
+  SessionState.enqueue(shard.sessions, resident.readerNo, EventBatch.kinds.delete, idOf(record), authorNo)
 }
 
 /**
@@ -199,16 +200,16 @@ const edit = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   if (shard.sessions.frontsOf.size === 0) return
   const isPulled = shard.pulled.byNo.has(authorNo)
   for (const readerNo of from === to ? shard.sessions.frontsOf.keys() : words.subarray(from, to)) {
-    if (!SessionTable.isOnline(shard.sessions, readerNo)) continue
+    if (!SessionState.isOnline(shard.sessions, readerNo)) continue
     const resident = shard.byNo.get(readerNo)
     if (resident?.followees === undefined || !followsAuthor(resident, authorNo)) continue
     if (
       !isPulled && !TimelineWindow.has(resident.window, hi, lo) &&
-      !ResidentWindow.isInUnloadedPart(resident, hi, lo, authorNo)
+      !UserTimelineState.isInUnloadedPart(resident, hi, lo, authorNo)
     ) {
       continue
     }
-    SessionTable.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
+    SessionState.enqueue(shard.sessions, readerNo, EventBatch.kinds.edit, idOf(record), authorNo)
   }
 }
 
@@ -221,17 +222,17 @@ export const announceToTagReaders = (
   const readers = new Set(tags.flatMap((tag) => [...shard.tagReaders.get(tag) ?? []]))
   for (const readerNo of readers) {
     const resident = shard.byNo.get(readerNo)
-    if (resident === undefined || !SessionTable.isOnline(shard.sessions, readerNo)) continue
+    if (resident === undefined || !SessionState.isOnline(shard.sessions, readerNo)) continue
     if (
       kind === EventBatch.kinds.delete
         ? followsAuthor(resident, authorNo)
-        : ResidentWindow.accepts(resident, authorNo)
+        : UserTimelineState.accepts(resident, authorNo)
     ) {
       continue
     }
-    SessionTable.enqueue(shard.sessions, readerNo, kind, id, authorNo)
+    SessionState.enqueue(shard.sessions, readerNo, kind, id, authorNo)
   }
-  if (readers.size > 0) SessionTable.flush(shard.sessions)
+  if (readers.size > 0) SessionState.flush(shard.sessions)
 }
 
 const take = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
@@ -249,7 +250,7 @@ export const deliverBatch = (shard: ShardWindows, batch: Uint8Array): void => {
     end: Prefetch.run
   }
   DeliveryBatch.decode(batch, (record) => take(shard, record), look)
-  SessionTable.flush(shard.sessions)
+  SessionState.flush(shard.sessions)
 }
 
 /** Adds the readers of a small batch to the group that `Prefetch.run` loads. */
@@ -259,13 +260,13 @@ export const addToPrefetch = (shard: ShardWindows, batch: Uint8Array): void =>
 /** Like {@link deliverBatch}, after {@link addToPrefetch}. */
 export const deliverPrefetched = (shard: ShardWindows, batch: Uint8Array): void => {
   DeliveryBatch.decode(batch, (record) => take(shard, record))
-  SessionTable.flush(shard.sessions)
+  SessionState.flush(shard.sessions)
 }
 
 /** Applies one record from this process. */
 export const deliverOne = (shard: ShardWindows, record: DeliveryBatch.RecordView): void => {
   take(shard, record)
-  SessionTable.flush(shard.sessions)
+  SessionState.flush(shard.sessions)
 }
 
 /**
@@ -278,9 +279,9 @@ export const absorbFeedCache = (
   feedCache: TimelineWindow.TimelineWindow
 ): void => {
   for (const resident of shard.byNo.values()) {
-    if (!ResidentWindow.accepts(resident, authorNo)) continue
+    if (!UserTimelineState.accepts(resident, authorNo)) continue
     for (let rank = 0; rank < feedCache.length; rank++) {
-      ResidentWindow.deliver(
+      UserTimelineState.deliver(
         resident,
         TimelineWindow.hiAt(feedCache, rank),
         TimelineWindow.loAt(feedCache, rank),

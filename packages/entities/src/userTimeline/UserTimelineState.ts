@@ -9,7 +9,7 @@ import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWind
 import type { NotFound } from "@rookery/protocol/internal/Errors"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import type { Deferred } from "effect"
-import type { PulledAuthor, PulledAuthors } from "../PulledAuthors.ts"
+import type { PulledAuthor, PulledAuthors } from "../timelines/PulledAuthors.ts"
 
 /** The window was dropped during its load, by a pause, an eviction or a move of the shard. The caller should retry. */
 export class LoadAbandoned {

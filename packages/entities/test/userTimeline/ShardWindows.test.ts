@@ -6,10 +6,10 @@ import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import * as WordCodec from "@rookery/protocol/internal/WordCodec"
 import { Effect, Queue } from "effect"
-import * as SessionTable from "../../../src/streaming/SessionTable.ts"
-import * as ResidentWindow from "../../../src/timelines/memory/ResidentWindow.ts"
-import * as ShardWindows from "../../../src/timelines/memory/ShardWindows.ts"
-import * as PulledAuthors from "../../../src/timelines/PulledAuthors.ts"
+import * as SessionState from "../../src/session/SessionState.ts"
+import * as PulledAuthors from "../../src/timelines/PulledAuthors.ts"
+import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
+import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
 
 const author = 5
 const makeShard = (slab?: WindowSlab.Slab) =>
@@ -30,8 +30,8 @@ const addReader = (
   followees: ReadonlyArray<number> = [author],
   floor = 0n
 ) => {
-  const resident = ResidentWindow.make(no, BigInt(no), 8, 0, shard.slab)
-  ResidentWindow.mergeLoaded(resident, {
+  const resident = UserTimelineState.make(no, BigInt(no), 8, 0, shard.slab)
+  UserTimelineState.mergeLoaded(resident, {
     followees: Uint32Array.from([no, ...followees]).sort(),
     hidden: new Uint32Array(0),
     entries: [],
@@ -54,7 +54,7 @@ const deliver = (
   ShardWindows.deliverBatch(shard, WordCodec.bytes(out))
 }
 
-const ids = (resident: ResidentWindow.ResidentWindow): Array<number> =>
+const ids = (resident: UserTimelineState.ResidentWindow): Array<number> =>
   Array.from({ length: resident.window.length }, (_, rank) => TimelineWindow.loAt(resident.window, rank))
 
 const pull = (shard: ShardWindows.ShardWindows, feedCache?: TimelineWindow.TimelineWindow) => {
@@ -65,13 +65,13 @@ const pull = (shard: ShardWindows.ShardWindows, feedCache?: TimelineWindow.Timel
 }
 
 /** Counts how many windows are read. */
-class CountedWindows extends Map<number, ResidentWindow.ResidentWindow> {
+class CountedWindows extends Map<number, UserTimelineState.ResidentWindow> {
   looks = 0
-  override get(no: number): ResidentWindow.ResidentWindow | undefined {
+  override get(no: number): UserTimelineState.ResidentWindow | undefined {
     this.looks++
     return super.get(no)
   }
-  override values(): MapIterator<ResidentWindow.ResidentWindow> {
+  override values(): MapIterator<UserTimelineState.ResidentWindow> {
     this.looks += this.size
     return super.values()
   }
@@ -88,35 +88,35 @@ describe("ShardWindows", () => {
   it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
     Effect.gen(function*() {
       const shard = makeShard()
-      const feed = yield* SessionTable.open(shard.sessions, "f1")
+      const feed = yield* SessionState.open(shard.sessions, "f1")
       const reader = addReader(shard, 10, [author], 50n)
-      SessionTable.connect(shard.sessions, 10, "f1")
+      SessionState.connect(shard.sessions, 10, "f1")
       reader.latePosts = TimelineWindow.make(8)
       for (const [kind, post] of [["push", 60], ["push", 30], ["edit", 40]] as const) deliver(shard, kind, post, [10])
       assert.deepStrictEqual((yield* received(feed)).map(([, post]) => post), [60, 30, 40])
       // The window no longer has 55, so it was deleted during the load.
-      ResidentWindow.extend(
+      UserTimelineState.extend(
         reader,
         EntryBytes.of([55n, 40n, 20n].map((id) => ({ id, authorNo: author }))),
         20n,
         reader.latePosts
       )
-      assert.deepStrictEqual([ids(reader), ResidentWindow.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
+      assert.deepStrictEqual([ids(reader), UserTimelineState.floorOf(reader.window)], [[20, 30, 40, 60], 20n])
     }))
 
   it.effect("sends one live event for a post that was loaded before its fan-out, if the window still has it", () =>
     Effect.gen(function*() {
       const shard = makeShard()
-      const feed = yield* SessionTable.open(shard.sessions, "f1")
+      const feed = yield* SessionState.open(shard.sessions, "f1")
       const [reader, leaver] = [addReader(shard, 10), addReader(shard, 11)]
-      for (const no of [10, 11]) SessionTable.connect(shard.sessions, no, "f1")
+      for (const no of [10, 11]) SessionState.connect(shard.sessions, no, "f1")
       const [hi, lo] = [1_000_000, 7]
       const id = (BigInt(hi) << 32n) | BigInt(lo)
       for (const resident of [reader, leaver]) {
         TimelineWindow.insert(resident.window, hi, lo, author)
         shard.pendingEvents.set(resident.readerNo, { ids: new Set([id]), until: Number.POSITIVE_INFINITY })
       }
-      ResidentWindow.unfollow(leaver, author)
+      UserTimelineState.unfollow(leaver, author)
       const record = {
         kind: DeliveryBatch.kinds.push,
         hi,
@@ -142,7 +142,7 @@ describe("ShardWindows", () => {
       ShardWindows.forget(shard, no)
       assert.deepStrictEqual(ids(reader), [])
       assert.isFalse(
-        ResidentWindow.deliver(reader, 0, no * 100 + 13, author),
+        UserTimelineState.deliver(reader, 0, no * 100 + 13, author),
         "a stale reference cannot write into another window"
       )
     }
@@ -260,8 +260,8 @@ describe("ShardWindows", () => {
       const shard = makeShard()
       addReader(shard, 10)
       addReader(shard, 11, [])
-      const queue = yield* SessionTable.open(shard.sessions, "front")
-      for (const no of [10, 11]) assert.isTrue(SessionTable.connect(shard.sessions, no, "front"))
+      const queue = yield* SessionState.open(shard.sessions, "front")
+      for (const no of [10, 11]) assert.isTrue(SessionState.connect(shard.sessions, no, "front"))
       deliver(shard, "push", 100, [10, 11])
       deliver(shard, "refresh", 100)
       pull(shard, TimelineWindow.make(8))
@@ -276,8 +276,8 @@ describe("ShardWindows", () => {
     Effect.gen(function*() {
       const shard = makeShard()
       for (const no of [10, 11, 12]) addReader(shard, no)
-      const queue = yield* SessionTable.open(shard.sessions, "front")
-      for (const no of [10, 11]) SessionTable.connect(shard.sessions, no, "front")
+      const queue = yield* SessionState.open(shard.sessions, "front")
+      for (const no of [10, 11]) SessionState.connect(shard.sessions, no, "front")
       deliver(shard, "push", 100, [10, 12])
       deliver(shard, "edit", 100)
       const { edit, update } = EventBatch.kinds
@@ -288,31 +288,31 @@ describe("ShardWindows", () => {
 describe("SessionTable", () => {
   it.effect("lists a person as online while one of their fronts has a feed", () =>
     Effect.gen(function*() {
-      const table = SessionTable.make()
-      assert.isFalse(SessionTable.connect(table, 1, "a"), "a front without a feed would get no events")
-      const a = yield* SessionTable.open(table, "a")
-      yield* SessionTable.open(table, "b")
-      for (const front of ["a", "b", "a"]) SessionTable.connect(table, 1, front)
-      assert.strictEqual(SessionTable.frontCount(table, 1), 2)
-      SessionTable.close(table, "a", a)
-      assert.strictEqual(SessionTable.frontCount(table, 1), 1)
-      SessionTable.disconnect(table, 1, "b")
-      assert.isFalse(SessionTable.isOnline(table, 1))
+      const table = SessionState.make()
+      assert.isFalse(SessionState.connect(table, 1, "a"), "a front without a feed would get no events")
+      const a = yield* SessionState.open(table, "a")
+      yield* SessionState.open(table, "b")
+      for (const front of ["a", "b", "a"]) SessionState.connect(table, 1, front)
+      assert.strictEqual(SessionState.frontCount(table, 1), 2)
+      SessionState.close(table, "a", a)
+      assert.strictEqual(SessionState.frontCount(table, 1), 1)
+      SessionState.disconnect(table, 1, "b")
+      assert.isFalse(SessionState.isOnline(table, 1))
     }))
 
   it.effect("disconnects a front that does not read, and lets it connect again", () =>
     Effect.gen(function*() {
-      const table = SessionTable.make()
-      const queue = yield* SessionTable.open(table, "slow")
-      SessionTable.connect(table, 1, "slow")
-      for (let post = 0; post <= SessionTable.feedChunksMax; post++) {
-        SessionTable.enqueue(table, 1, EventBatch.kinds.update, BigInt(post), author)
-        SessionTable.flush(table)
+      const table = SessionState.make()
+      const queue = yield* SessionState.open(table, "slow")
+      SessionState.connect(table, 1, "slow")
+      for (let post = 0; post <= SessionState.feedChunksMax; post++) {
+        SessionState.enqueue(table, 1, EventBatch.kinds.update, BigInt(post), author)
+        SessionState.flush(table)
       }
-      assert.isFalse(SessionTable.isOnline(table, 1))
+      assert.isFalse(SessionState.isOnline(table, 1))
       const drained = yield* Effect.exit(Effect.forever(Queue.take(queue)))
       assert.strictEqual(drained._tag, "Failure")
-      yield* SessionTable.open(table, "slow")
-      assert.isTrue(SessionTable.connect(table, 1, "slow"))
+      yield* SessionState.open(table, "slow")
+      assert.isTrue(SessionState.connect(table, 1, "slow"))
     }))
 })

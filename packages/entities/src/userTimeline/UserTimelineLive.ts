@@ -21,11 +21,11 @@ import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
-import * as FollowChanges from "../timelines/memory/FollowChanges.ts"
-import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import { orUnavailable, unlessMoving } from "../Unavailability.ts"
+import * as FollowChanges from "./FollowChanges.ts"
 import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import * as RelationWriter from "./RelationWriter.ts"
+import type { TimelineMemory } from "./TimelineMemory.ts"
 
 type Needs =
   & Runtime

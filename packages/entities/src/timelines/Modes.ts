@@ -5,9 +5,9 @@ import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
 import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
-import * as ShardWindows from "../timelines/memory/ShardWindows.ts"
-import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
-import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as ShardWindows from "../userTimeline/ShardWindows.ts"
+import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import * as PulledAuthors from "./PulledAuthors.ts"
 
 type Needs = Runtime & Pick<TimelineMemory, "pulled" | "shards">
 

@@ -9,12 +9,12 @@ import type { Unavailable } from "@rookery/protocol/internal/Errors"
 import { Array as Arr, Effect, Predicate, Queue, Schema, type Scope, Stream } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as SentChunks from "./SentChunks.ts"
-import * as SessionTable from "./SessionTable.ts"
+import * as SessionState from "./SessionState.ts"
 import * as SharedFeed from "./SharedFeed.ts"
 
 export interface FeedSource {
   readonly shard: number
-  readonly sessions: SessionTable.SessionTable
+  readonly sessions: SessionState.SessionTable
   /** False once the shard is leaving this runner. Then its feeds end although their fronts live. */
   readonly isOwned: () => boolean
   readonly bus: Pick<Bus["Service"], "publish">
@@ -70,18 +70,18 @@ export const make = ({ now, runFork }: Pick<Runtime, "now" | "runFork">): OpenFe
   }
 
   return Effect.fnUntraced(function*({ bus, isOwned, sessions, shard }, { front, sharedBy }) {
-    const queue = yield* SessionTable.open(sessions, front)
+    const queue = yield* SessionState.open(sessions, front)
     // A feed that has been replaced already only needs to report its failure.
     if (sharedBy === undefined || sessions.feeds.get(front)?.queue !== queue) {
-      yield* Effect.addFinalizer(() => Effect.sync(() => SessionTable.close(sessions, front, queue)))
+      yield* Effect.addFinalizer(() => Effect.sync(() => SessionState.close(sessions, front, queue)))
       return Stream.concat(feedOpened, Stream.fromQueue(queue))
     }
     const feed = feeds.get(sharedBy) ?? SharedFeed.make()
     feeds.set(sharedBy, feed)
-    const member = SessionTable.share(sessions, front, shard, feed)
+    const member = SessionState.share(sessions, front, shard, feed)
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
-        const people = SessionTable.close(sessions, front, queue)
+        const people = SessionState.close(sessions, front, queue)
         if (people.length > 0 && isOwned()) reportLater(bus, feed, people)
         if (feed.members.size === 0 && feeds.get(sharedBy) === feed) feeds.delete(sharedBy)
       })

@@ -3,13 +3,13 @@ import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
 import * as ClusterHealth from "@rookery/observe/internal/ClusterHealth"
 import { pauses } from "@rookery/observe/internal/Metrics"
 import { Effect } from "effect"
-import * as FollowedTags from "../../hashtags/FollowedTags.ts"
-import * as PauseGuard from "../../PauseGuard.ts"
-import type { Runtime } from "../../Runtime.ts"
-import * as SessionTable from "../../streaming/SessionTable.ts"
-import * as FeedCacheReader from "../FeedCacheReader.ts"
-import * as PublicTimelineCache from "../PublicTimelineCache.ts"
-import * as PulledAuthors from "../PulledAuthors.ts"
+import * as FollowedTags from "../hashtags/FollowedTags.ts"
+import * as PauseGuard from "../PauseGuard.ts"
+import type { Runtime } from "../Runtime.ts"
+import * as SessionState from "../session/SessionState.ts"
+import * as FeedCacheReader from "../timelines/FeedCacheReader.ts"
+import * as PublicTimelineCache from "../timelines/PublicTimelineCache.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
 import * as ShardWindows from "./ShardWindows.ts"
 import * as WindowLoader from "./WindowLoader.ts"
 
@@ -32,7 +32,7 @@ const drop = ({ followedTags, pulled, shards }: Pick<TimelineMemory, "followedTa
   for (const shard of shards.values()) {
     ShardWindows.clear(shard)
     // People get no live events without a window. Their fronts now connect them again, which loads it.
-    SessionTable.closeAll(shard.sessions)
+    SessionState.closeAll(shard.sessions)
   }
   PulledAuthors.dropFeedCaches(pulled)
 }
@@ -53,7 +53,7 @@ export const make = ({ now, runFork, settings }: Runtime) =>
       now: () => performance.now(),
       access: ClusterHealth.shardAccess,
       // Fronts must look for the owner again: perhaps only this runner has lost Postgres.
-      onLocksLost: () => shards.forEach((shard) => SessionTable.closeAll(shard.sessions)),
+      onLocksLost: () => shards.forEach((shard) => SessionState.closeAll(shard.sessions)),
       onPause: () => drop({ followedTags, pulled, shards })
     })
     const loader = yield* WindowLoader.make(settings)

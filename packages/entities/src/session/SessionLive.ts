@@ -5,10 +5,10 @@ import { Effect } from "effect"
 import { Entity } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as Residency from "../timelines/memory/Residency.ts"
-import type { TimelineMemory } from "../timelines/memory/TimelineMemory.ts"
 import { orUnavailable } from "../Unavailability.ts"
-import * as SessionTable from "./SessionTable.ts"
+import * as Residency from "../userTimeline/Residency.ts"
+import type { TimelineMemory } from "../userTimeline/TimelineMemory.ts"
+import * as SessionState from "./SessionState.ts"
 
 type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
 
@@ -28,17 +28,17 @@ export const SessionLive = (runner: Needs) =>
       return Session.of({
         Connect: ({ payload }) =>
           Effect.flatMap(withShard, (shard) => {
-            if (!SessionTable.connect(shard.sessions, payload.accountNo, payload.front)) return Effect.fail(noFeed)
+            if (!SessionState.connect(shard.sessions, payload.accountNo, payload.front)) return Effect.fail(noFeed)
             // The window decides which live events a person gets. Wait for its load: if the load finds a post first,
             // its delivery is not new, and there would be no live event.
             return orUnavailable(Residency.ready(Residency.touch(runner, shard, payload.accountNo, BigInt(entityId))))
           }),
         Disconnect: ({ payload }) =>
-          Effect.map(withShard, (shard) => SessionTable.disconnect(shard.sessions, payload.accountNo, payload.front)),
+          Effect.map(withShard, (shard) => SessionState.disconnect(shard.sessions, payload.accountNo, payload.front)),
         Presence: ({ payload }) =>
           Effect.sync(() => {
             const shard = runner.shards.get(shardNo)
-            const fronts = shard === undefined ? 0 : SessionTable.frontCount(shard.sessions, payload.accountNo)
+            const fronts = shard === undefined ? 0 : SessionState.frontCount(shard.sessions, payload.accountNo)
             return { online: fronts > 0, fronts }
           })
       })

@@ -10,11 +10,12 @@ import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineSt
 import { Effect } from "effect"
 import * as FollowedTags from "../hashtags/FollowedTags.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as Residency from "./memory/Residency.ts"
-import * as ResidentWindow from "./memory/ResidentWindow.ts"
-import type { ShardWindows } from "./memory/ShardWindows.ts"
-import type { TimelineMemory } from "./memory/TimelineMemory.ts"
-import * as PulledAuthors from "./PulledAuthors.ts"
+import * as PulledAuthors from "../timelines/PulledAuthors.ts"
+import * as Residency from "./Residency.ts"
+import type { ShardWindows } from "./ShardWindows.ts"
+import type { TimelineMemory } from "./TimelineMemory.ts"
+import type { ResidentWindow } from "./UserTimelineState.ts"
+import * as UserTimelineState from "./UserTimelineState.ts"
 
 type Needs = Runtime & TimelineMemory
 
@@ -29,11 +30,11 @@ const abandonedMax = 3
 /** Reads the page from memory. Returns undefined if a feed cache or a followed hashtag must be loaded first. */
 const fromMemory = (
   runner: Needs,
-  resident: ResidentWindow.ResidentWindow,
+  resident: ResidentWindow,
   request: PageBatch.PageRequest
 ): TimelinePage.MemoryPage | undefined => {
   const sources = [resident.window]
-  for (const pulled of ResidentWindow.pulledOf(resident, runner.pulled)) {
+  for (const pulled of UserTimelineState.pulledOf(resident, runner.pulled)) {
     if (!PulledAuthors.isReady(pulled)) return undefined
     if (runner.now() - pulled.readAt > runner.settings.feedCacheMaxAgeMillis && pulled.loading === undefined) {
       runner.runFork(Effect.ignore(PulledAuthors.refresh(runner.pulled, pulled)))
@@ -48,10 +49,10 @@ const fromMemory = (
 
 const loadFeedCaches = (
   runner: Needs,
-  resident: ResidentWindow.ResidentWindow
+  resident: ResidentWindow
 ): Effect.Effect<void, PulledAuthors.RefreshError> =>
   Effect.forEach(
-    ResidentWindow.pulledOf(resident, runner.pulled).filter((pulled) => pulled.feedCache === undefined),
+    UserTimelineState.pulledOf(resident, runner.pulled).filter((pulled) => pulled.feedCache === undefined),
     (pulled) => PulledAuthors.refresh(runner.pulled, pulled),
     { concurrency: "unbounded", discard: true }
   ).pipe(Effect.andThen(FollowedTags.ensureLoaded(runner.followedTags, resident.tags)))
@@ -62,7 +63,7 @@ const loadFeedCaches = (
  */
 const completeFrom = (
   readHomePage: ReadHomePage,
-  { tags }: ResidentWindow.ResidentWindow,
+  { tags }: ResidentWindow,
   request: PageBatch.PageRequest,
   page: TimelinePage.MemoryPage
 ) => {
@@ -95,7 +96,7 @@ const readSlowly = (
   shard: ShardWindows,
   readHomePage: ReadHomePage,
   request: PageBatch.PageRequest
-): Effect.Effect<PageBatch.PageAnswer, ResidentWindow.LoadError | PulledAuthors.RefreshError> =>
+): Effect.Effect<PageBatch.PageAnswer, UserTimelineState.LoadError | PulledAuthors.RefreshError> =>
   Effect.gen(function*() {
     const resident = Residency.touch(runner, shard, request.readerNo, request.reader)
     yield* Residency.ready(resident)
