@@ -28,7 +28,7 @@ export const make = (claimMillis: number, hooks: Commits.PublishHooks) =>
     const group = yield* Batcher.make({ batchMax: Commits.postsMax, send })
 
     const commit: Publishing["commit"] = Effect.fnUntraced(function*(state, requestKey, draft) {
-      const forget = (): void => void (state.row = undefined)
+      const forget = (): void => AuthorState.setRow(state, undefined)
       const generation = state.source.generation()
       const attempt = Effect.mapError(group.request({ state, requestKey, draft }), (error) => {
         forget()

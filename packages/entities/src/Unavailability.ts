@@ -19,13 +19,13 @@ const reasonOf = (error: unknown): string =>
  */
 export const shardMoves = (): Unavailable => new Unavailable({ reason: "the shard moves to another runner" })
 
-/** Sends a message to the actor's own shard, unless that is moving. */
+/** Changes something on the actor's own shard, unless that is moving. */
 export const unlessMoving = <A, E>(
   { holdsLock }: ShardDirectory,
   shard: number,
-  message: Effect.Effect<A, E>
+  change: Effect.Effect<A, E>
 ): Effect.Effect<A, E | Unavailable> =>
-  Effect.suspend((): Effect.Effect<A, E | Unavailable> => holdsLock(shard) ? message : Effect.fail(shardMoves()))
+  Effect.suspend((): Effect.Effect<A, E | Unavailable> => holdsLock(shard) ? change : Effect.fail(shardMoves()))
 
 /** Turns any error into `Unavailable`, and logs it. */
 export const orUnavailable = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, Unavailable, R> =>

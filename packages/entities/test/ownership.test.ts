@@ -1,3 +1,4 @@
+/** The check of imports finds calls and assignments. This finds changes inside the containers of a state. */
 import { assert, it } from "@effect/vitest"
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -7,22 +8,27 @@ const sources = globSync("**/*.ts", { cwd: root }).map((path) =>
   [path, readFileSync(join(root, path), "utf8")] as const
 )
 const having = (texts) =>
-  sources.filter(([, source]) => texts.some((text) => source.includes(text))).map(([path]) => path)
+  sources.filter(([, source]) => texts.some((text) => source.includes(text))).map(([path]) => path).sort()
+const calls = (object, methods) => methods.map((method) => `${object}.${method}(`)
+const ofArrays = ["push", "pop", "shift", "unshift", "splice"]
 
 it("only a person's Session connects and disconnects them", () => {
-  assert.deepStrictEqual(having(["SessionState.connect(", "SessionState.disconnect("]), ["streaming/SessionLive.ts"])
-  assert.deepStrictEqual(having(["frontsOf.set(", "frontsOf.delete(", "frontsOf as "]), ["streaming/SessionState.ts"])
+  assert.deepStrictEqual(having(calls("SessionState", ["connect", "disconnect"])), ["session/SessionLive.ts"])
+  assert.deepStrictEqual(having([...calls("frontsOf", ["set", "delete"]), "frontsOf as "]), ["session/SessionState.ts"])
 })
 
-it("only the module of UserTimeline changes home timelines", () => {
-  const changes = ["make", "deliver", "mergeLoaded", "follow", "unfollow", "hide", "unhide"]
-  const fields = ["followVersion", "followVersionMin", "followees", "hiddenUntil", "lastReadAt", "loading", "window"]
-  const found = having([
-    ...changes.map((name) => `ResidentWindow.${name}(`),
-    ...fields.map((name) => `resident.${name} = `),
-    ...["insert", "remove", "raiseFloor"].map((name) => `TimelineWindow.${name}(resident.`),
-    ...["set", "delete", "clear"].map((name) => `shard.byNo.${name}(`)
+it("only UserTimeline changes home timelines", () => {
+  const changes = ["insert", "remove", "removeAuthor", "raiseFloor", "clear", "release"]
+  assert.deepStrictEqual(having(calls("TimelineWindow", changes).map((call) => `${call}resident.`)), [
+    "userTimeline/UserTimelineState.ts"
   ])
-  assert.isNotEmpty(found)
-  assert.deepStrictEqual(found.filter((path) => !path.startsWith("timelines/memory/")), [])
+  assert.deepStrictEqual(having(calls("shard.byNo", ["set", "delete", "clear"])), [
+    "userTimeline/Residency.ts",
+    "userTimeline/ShardWindows.ts"
+  ])
+})
+
+it("only an Author and a PostOwner change their queues", () => {
+  assert.deepStrictEqual(having(calls("mailbox", ofArrays)), ["author/AuthorState.ts"])
+  assert.deepStrictEqual(having(calls("owner.waiting", ofArrays)), ["postOwner/PostOwnerState.ts"])
 })

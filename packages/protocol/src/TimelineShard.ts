@@ -1,5 +1,5 @@
 /**
- * Messages of the TimelineShard actor. It holds the home timelines (windows) of all people on one cluster shard, and
+ * Messages of the TimelineShard actor. It hosts the home timelines (windows) of all people on one cluster shard, and
  * never ends while the shard is here. `ShardDirectory` finds its entity id, which must hash to the shard.
  *
  * Frequent messages are binary: `DeliveryBatch`, `RunnerBatch`, `PageBatch` and `EventBatch`.
@@ -49,6 +49,7 @@ export const ApplyModes = Rpc.make("ApplyModes", { payload: { modes: Schema.Arra
 
 /**
  * Updates the reader's window after a follow or unfollow. `followVersion` is the new version of the reader's follows.
+ * Only runners of release 0.5 and earlier send it.
  */
 export const ChangeFollow = Rpc.make("ChangeFollow", {
   payload: {

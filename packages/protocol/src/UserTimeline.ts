@@ -2,8 +2,8 @@
  * Messages of the UserTimeline actor. It is the only writer of one account's relations to others: follows, blocks,
  * mutes and answers to follow requests. Its entity id is the account's id in decimal.
  *
- * The account's home timeline lies in the memory of its shard. Deliveries and reads for many people reach it through
- * `TimelineShard`, so that they start no actor.
+ * Its state is the account's home timeline. Deliveries and reads for many people reach it through `TimelineShard`, so
+ * that they start no entity.
  */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { Schema } from "effect"

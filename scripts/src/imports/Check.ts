@@ -2,6 +2,7 @@
 import { glob, readdir, readFile, writeFile } from "node:fs/promises"
 import { dirname, join, posix, relative, sep } from "node:path"
 import { isDeepStrictEqual } from "node:util"
+import { outsiderProblems, stateProblems } from "./Actors.ts"
 import { bareVisibilityProblems } from "./BareVisibilities.ts"
 import { cycleProblems } from "./Cycles.ts"
 import { datacenterProblems } from "./Datacenters.ts"
@@ -56,9 +57,11 @@ export const checkSource = (
   })
   const reads = mayReadEnvironment(place) ? [] : facts.environmentReads
   const datacenters = place.isTest ? [] : datacenterProblems(path, facts)
+  const isLive = !place.isTest && !place.isAdapter
   return [
     ...wrongImports,
     ...datacenters,
+    ...isLive ? outsiderProblems(path, text, facts.imports.map((one) => one.text)) : [],
     ...rawFieldProblems(path, text),
     ...bareVisibilityProblems(path, text),
     ...reads.map(({ line, text: what }) => `${path}:${line}: packages never read the environment (${what})`)
@@ -133,6 +136,7 @@ export const checkProject = async (
       ...problems,
       ...folderProblems([...paths]),
       ...cycleProblems(imports),
+      ...stateProblems(files),
       ...await checkSqlFunctions(root),
       ...await checkExports(root, files, save)
     ]

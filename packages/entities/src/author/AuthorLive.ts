@@ -46,7 +46,7 @@ export const AuthorLive = (runner: FanoutDriver.Needs & Pick<OutboxClaims, "with
             AuthorState.applyEdge(state, payload.edge)
             const row = yield* AuthorState.row(state)
             const followers = yield* AuthorState.followers(state)
-            state.row = { ...row, followers: followers.count }
+            AuthorState.setRow(state, { ...row, followers: followers.count })
             yield* reconsiderLater
             return AuthorState.modeRow(row)
           })),

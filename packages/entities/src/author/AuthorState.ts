@@ -1,13 +1,20 @@
 /**
- * State of one Author actor: its row and its followers. Both are loaded again from the database when they may be stale.
+ * The state of an `Author` actor, and every change of it: its row, its followers, and its mailbox of new posts. The row
+ * and the followers are loaded again from the database when they may be stale.
+ *
+ * The actor is a plain object, so that a post can afford to start it (docs/decisions/0192). `Authors.ts` starts and stops
+ * the actors of a runner, and gives their posts turns. `AuthorLive.ts` handles all other messages.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import * as FollowerSet from "@rookery/fanout/internal/FollowerSet"
+import type * as Tracing from "@rookery/observe/internal/Tracing"
 import type { Edge, ModeRow } from "@rookery/protocol/internal/Author"
-import { NotFound } from "@rookery/protocol/internal/Errors"
+import { NotFound, type Refused, type Unavailable } from "@rookery/protocol/internal/Errors"
 import type { AuthorRow } from "@rookery/store/internal/author/AuthorStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Semaphore } from "effect"
+import * as StaleVersions from "../StaleVersions.ts"
 import type { CachedFollowers, FollowerCache } from "./FollowerCache.ts"
 
 export interface AuthorState {
@@ -26,6 +33,30 @@ export interface AuthorState {
   backlog: number
 }
 
+export type Answer = Post | Unavailable | NotFound | Refused
+
+export interface AuthorActor extends AuthorState {
+  /** Posts that wait for a turn, oldest first. */
+  mailbox: Array<Submission>
+  /** Whether it waits for a turn or has one. It has one at a time, so its posts commit in the order of the mailbox. */
+  isBusy: boolean
+  /** The cluster's entities that pass messages to it now: one or none, except while one replaces another. */
+  entities: number
+  /** When it last had a post, in milliseconds since 1970. */
+  usedAt: number
+}
+
+/** A post in a mailbox. */
+export interface Submission {
+  readonly state: AuthorActor
+  readonly requestKey: string
+  readonly draft: PostDraft
+  readonly trace: Tracing.Parent | undefined
+  readonly answer: (answer: Answer) => void
+  /** How many commits found that another owner had written the author's row. */
+  retries: number
+}
+
 export const make = (account: AccountId, source: FollowerCache): AuthorState => ({
   account,
   row: undefined,
@@ -36,6 +67,14 @@ export const make = (account: AccountId, source: FollowerCache): AuthorState => 
   transition: Semaphore.makeUnsafe(1),
   backlog: 0
 })
+
+export const makeActor = (account: AccountId, source: FollowerCache): AuthorActor =>
+  Object.assign(make(account, source), { mailbox: [], isBusy: false, entities: 0, usedAt: 0 })
+
+/** Takes the row as it is now. With undefined, the next use loads it. */
+export const setRow = (state: AuthorState, row: AuthorRow | undefined): void => {
+  state.row = row
+}
 
 /** The next use loads the row again, and checks the followers against it. */
 export const forget = (state: AuthorState): void => {
@@ -135,3 +174,57 @@ export const modeRow = (row: AuthorRow): ModeRow => ({
   mode: row.mode,
   epoch: row.epoch
 })
+
+export const beginFanout = (state: AuthorState): void => {
+  state.backlog++
+}
+
+export const endFanout = (state: AuthorState): void => {
+  state.backlog--
+}
+
+/** The actor may have missed edges. From now on it gets them all, since the entity ends with its shard. */
+export const attachEntity = (actor: AuthorActor): void => {
+  forget(actor)
+  actor.entities++
+}
+
+export const detachEntity = (actor: AuthorActor): void => {
+  actor.entities--
+}
+
+/** Puts a post into its author's mailbox. Returns true if the actor must now ask for a turn. */
+export const submit = (submission: Submission, now: number): boolean => {
+  const { state } = submission
+  const wasIdle = !state.isBusy
+  state.usedAt = now
+  state.mailbox.push(submission)
+  state.isBusy = true
+  return wasIdle
+}
+
+/** Takes the oldest posts out of the mailbox, for a commit. */
+export const takePosts = (actor: AuthorActor, countMax: number): Array<Submission> => actor.mailbox.splice(0, countMax)
+
+/** Returns true if the actor needs another turn. */
+export const endTurn = (actor: AuthorActor): boolean => actor.isBusy = actor.mailbox.length > 0
+
+/** Takes a post back, unless its commit has begun. */
+export const withdraw = (submission: Submission): void => {
+  const { mailbox } = submission.state
+  const at = mailbox.indexOf(submission)
+  if (at >= 0) mailbox.splice(at, 1)
+}
+
+/** Nobody knows whether the commit happened. So the version is unknown too. */
+export const onFailure = ({ answer, state }: Submission, error: Unavailable): void => {
+  state.row = undefined
+  answer(error)
+}
+
+/** Puts a post back at the head of the mailbox. Call it for the newest first. */
+export const onStale = (submission: Submission): void => {
+  submission.state.row = undefined
+  if (submission.retries++ < StaleVersions.retriesMax) submission.state.mailbox.unshift(submission)
+  else submission.answer(StaleVersions.exhausted())
+}

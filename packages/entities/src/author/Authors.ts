@@ -13,13 +13,13 @@ import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { PostStore, type PublishResult } from "@rookery/store/internal/posts/PostStore"
 import { Cause, Duration, Effect, type Scope } from "effect"
 import { ShardingConfig } from "effect/cluster"
-import * as AuthorActor from "./AuthorActor.ts"
+import type * as StaleVersions from "../StaleVersions.ts"
 import * as AuthorState from "./AuthorState.ts"
 import * as Commits from "./Commits.ts"
 import * as NewPosts from "./NewPosts.ts"
 
-type Actor = AuthorActor.AuthorActor
-type Submission = AuthorActor.Submission
+type Actor = AuthorState.AuthorActor
+type Submission = AuthorState.Submission
 
 /** How often idle actors are stopped, in milliseconds. */
 const stopMillis = 3_000
@@ -31,7 +31,7 @@ export interface Authors {
    * Puts each post into the mailbox of its author, whose shard this runner must have. Returns the answers in order,
    * when each post is refused, or committed and in its author's own window.
    */
-  readonly publish: (posts: ReadonlyArray<NewPost>) => Effect.Effect<ReadonlyArray<AuthorActor.Answer>>
+  readonly publish: (posts: ReadonlyArray<NewPost>) => Effect.Effect<ReadonlyArray<AuthorState.Answer>>
 }
 
 /**
@@ -45,9 +45,29 @@ const afterNextCommitIsSent = Effect.callback<void>((resume) => {
 const failAll = (submissions: ReadonlyArray<Submission>, cause: Cause.Cause<unknown>) =>
   Effect.suspend(() => {
     const error = new Unavailable({ reason: String(Cause.squash(cause)) })
-    for (const submission of submissions) AuthorActor.onFailure(submission, error)
+    for (const submission of submissions) AuthorState.onFailure(submission, error)
     return Cause.hasDies(cause) ? Effect.logError("a commit of posts failed", cause) : Effect.void
   })
+
+/**
+ * Learns what a commit did with a post. Returns the post if it exists now, and otherwise answers. `generation` is that
+ * of the follower cache before the commit.
+ */
+const onResult = (
+  { answer, state, trace }: Submission,
+  result: StaleVersions.Current<PublishResult>,
+  generation: number
+): NewPosts.NewPost | undefined => {
+  if (result._tag === "Published") {
+    // Without an entity it gets no edges, and cannot tell whether its shard was on another runner meanwhile.
+    if (state.entities === 0) AuthorState.forgetOlderThan(state, result.author)
+    AuthorState.learn(state, result.author, generation)
+    return { state, post: result.post, outboxId: result.outboxId, trace, answer }
+  }
+  if (result._tag === "Repeated") return { state, post: result.post, outboxId: undefined, trace, answer }
+  answer(Commits.refusalOf(result))
+  return undefined
+}
 
 /** Returns the function that commits the next posts of some actors. Each gets the same share of the commit. */
 const makeTurn = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
@@ -60,16 +80,16 @@ const makeTurn = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
       const stale: Array<Submission> = []
       results.forEach((result, i) => {
         if (result._tag === "Stale") return void stale.push(submissions[i]!)
-        const post = AuthorActor.onResult(submissions[i]!, result, since)
+        const post = onResult(submissions[i]!, result, since)
         if (post !== undefined) committed.push(post)
       })
-      stale.toReversed().forEach(AuthorActor.onStale)
+      stale.toReversed().forEach(AuthorState.onStale)
       runner.runFork(Effect.map(afterNextCommitIsSent, () => deliver(committed)))
     }
 
     return (actors: ReadonlyArray<Actor>): Effect.Effect<void> => {
       const share = Math.floor(Commits.postsMax / actors.length)
-      const submissions = actors.flatMap(({ mailbox }) => mailbox.splice(0, share))
+      const submissions = actors.flatMap((actor) => AuthorState.takePosts(actor, share))
       if (submissions.length === 0) return Effect.void
       const generation = runner.followerCache.generation()
       return commit(submissions).pipe(
@@ -88,14 +108,13 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
       send: (actors: ReadonlyArray<Actor>) => Effect.map(takeTurn(actors), () => actors.map(endTurn))
     })
     const endTurn = (actor: Actor): void => {
-      actor.isBusy = actor.mailbox.length > 0
-      if (actor.isBusy) turns.add(actor)
+      if (AuthorState.endTurn(actor)) turns.add(actor)
     }
 
     const actorOf = (account: AccountId): Actor => {
       const known = running.get(account)
       if (known !== undefined) return known
-      const actor = AuthorActor.make(account, runner.followerCache)
+      const actor = AuthorState.makeActor(account, runner.followerCache)
       running.set(account, actor)
       authorStarts.value++
       return actor
@@ -117,14 +136,12 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
       Effect.acquireRelease(
         Effect.sync(() => {
           const actor = actorOf(account)
-          // It may have missed edges. From now on it gets them all, since the entity ends with its shard.
-          AuthorState.forget(actor)
-          actor.entities++
+          AuthorState.attachEntity(actor)
           return actor
         }),
         (actor) =>
           Effect.sync(() => {
-            actor.entities--
+            AuthorState.detachEntity(actor)
             stopIfIdle(actor)
           })
       )
@@ -132,23 +149,20 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
     const publish: Authors["publish"] = (posts) =>
       posts.length === 0 ? Effect.succeed([]) : Effect.callback((resume) => {
         const [trace, now] = [Tracing.current(), runner.now()]
-        const answers: Array<AuthorActor.Answer> = []
+        const answers: Array<AuthorState.Answer> = []
         let open = posts.length
         const submissions = posts.map(({ author, draft, requestKey }, i) => {
           const state = actorOf(author)
-          const answer = (one: AuthorActor.Answer): void => {
+          const answer = (one: AuthorState.Answer): void => {
             if (answers[i] !== undefined) return
             answers[i] = one
             if (--open === 0) resume(Effect.succeed(answers))
           }
           const submission: Submission = { state, requestKey, draft, trace, answer, retries: 0 }
-          state.usedAt = now
-          state.mailbox.push(submission)
-          if (!state.isBusy) turns.add(state)
-          state.isBusy = true
+          if (AuthorState.submit(submission, now)) turns.add(state)
           return submission
         })
-        return Effect.sync(() => submissions.forEach(AuthorActor.withdraw))
+        return Effect.sync(() => submissions.forEach(AuthorState.withdraw))
       })
 
     return { hold, publish } satisfies Authors

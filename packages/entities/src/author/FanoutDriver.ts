@@ -176,13 +176,13 @@ export const deliverRemote = (
   task: Extract<Task["task"], { readonly _tag: "Fanout" }>
 ): Effect.Effect<void, DriveError> =>
   Effect.suspend(() => {
-    state.backlog++
+    AuthorState.beginFanout(state)
     const startedAt = runner.now()
     const progress = ShardBitmap.make(runner.directory.shardCount, noProgress)
     return Invalidations.parentsChanged(runner, [{ ...task, author: state.account }]).pipe(
       Effect.andThen(deliverToFollowers(runner, state, progress, task.postId)),
       Effect.map(() => fanoutSeconds.observe((runner.now() - startedAt) / 1_000)),
-      Effect.ensuring(Effect.sync(() => state.backlog--))
+      Effect.ensuring(Effect.sync(() => AuthorState.endFanout(state)))
     )
   })
 
@@ -268,7 +268,7 @@ export const drive = (
       const full = Effect.fail(new Busy({ message: "too many fan-outs on this runner" }))
       return Effect.andThen(Effect.ignore(runner.releaseOutboxRow(row.id, row.progress)), full)
     }
-    state.backlog++
+    AuthorState.beginFanout(state)
     const startedAt = runner.now()
     const progress = ShardBitmap.make(runner.directory.shardCount, row.progress)
     runner.driving.set(row.id, progress)
@@ -282,7 +282,7 @@ export const drive = (
       Effect.tapError(() => Effect.ignore(runner.releaseOutboxRow(row.id, progress))),
       Effect.ensuring(Effect.sync(() => {
         runner.driving.delete(row.id)
-        state.backlog--
+        AuthorState.endFanout(state)
       }))
     )
   })

@@ -44,7 +44,7 @@ const write = (
     const wanted = change(row)
     if (wanted === undefined) return { row, outboxId: undefined }
     const written = yield* authors.setMode(state.account, row.version, wanted)
-    state.row = written?.row
+    AuthorState.setRow(state, written?.row)
     return written
   })
   return StaleVersions.retry(attempt)
@@ -113,7 +113,7 @@ export const resume = (
   authors: AuthorStore["Service"]
 ): Effect.Effect<void, TransitionError> => {
   const whole = Effect.gen(function*() {
-    state.row = undefined // An operator may have changed the row.
+    AuthorState.setRow(state, undefined) // An operator may have changed the row.
     yield* finish(runner, state, authors)
     yield* move(runner, state, authors)
   })

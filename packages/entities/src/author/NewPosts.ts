@@ -87,12 +87,12 @@ const deliverAll = (runner: Needs, deliveries: ReadonlyArray<Delivery>, isFull: 
     const ends = deliveries.map((delivery): Done => (isDelivered) => {
       delivery.hasFailed ||= !isDelivered
       if (--delivery.open > 0) return
-      delivery.of.state.backlog--
+      AuthorState.endFanout(delivery.of.state)
       if (!delivery.hasFailed) fanoutSeconds.observe((runner.now() - startedAt) / 1_000)
       if (--open === 0) resume(Effect.void)
     })
     deliveries.forEach((delivery, i) => {
-      delivery.of.state.backlog++
+      AuthorState.beginFanout(delivery.of.state)
       toAuthor(runner, delivery.of, ends[i])
     })
     if (isFull) return

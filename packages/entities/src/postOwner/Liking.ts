@@ -11,7 +11,8 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arrays, Effect, type Scope } from "effect"
 import type { PostInvalidations } from "../Invalidations.ts"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
-import * as PostOwners from "./PostOwners.ts"
+import type { PostOwners } from "./PostOwners.ts"
+import * as PostOwnerState from "./PostOwnerState.ts"
 
 export type Needs = NotificationDelivery.Needs & Pick<PostInvalidations, "interacted">
 
@@ -21,7 +22,7 @@ export type Liking = (likes: ReadonlyArray<Like>) => Effect.Effect<ReadonlyArray
 /** A like that has its turn. */
 interface Admitted {
   readonly like: Like
-  readonly owner: PostOwners.Owner
+  readonly owner: PostOwnerState.Owner
 }
 
 /** Most likes in one statement. Its joins compare each like with each post. */
@@ -45,7 +46,7 @@ const risenLikes = (batch: ReadonlyArray<Admitted>, { posts }: CommittedLikes): 
 
 export const make = (
   runner: Needs,
-  owners: PostOwners.PostOwners
+  owners: PostOwners
 ): Effect.Effect<Liking, never, PostStore | Scope.Scope> =>
   Effect.gen(function*() {
     const posts = yield* PostStore
@@ -57,7 +58,7 @@ export const make = (
     const commit = Effect.fnUntraced(function*(batch: ReadonlyArray<Admitted>) {
       const since = Date.now()
       const committed = yield* posts.commitLikes(batch.map(({ like }) => like))
-      for (const { owner } of batch) PostOwners.setCounters(owner, committed.posts.get(owner.id))
+      for (const { owner } of batch) PostOwnerState.setCounters(owner, committed.posts.get(owner.id))
       const accounts = new Set(batch.map(({ like }) => like.account))
       yield* runner.interacted([...committed.posts.keys()], [...accounts], {
         since,
@@ -67,7 +68,7 @@ export const make = (
       const lacking = new Set(batch.filter((one) => needsPost(one) && !one.owner.copy).map(({ owner }) => owner))
       if (lacking.size > 0) {
         const found = new Map((yield* posts.byIds(Array.from(lacking, ({ id }) => id))).map((post) => [post.id, post]))
-        for (const owner of lacking) PostOwners.setPost(owner, found.get(owner.id))
+        for (const owner of lacking) PostOwnerState.setPost(owner, found.get(owner.id))
       }
       return batch.map((one, i) => outcomeOf(one, committed.states[i]!))
     })

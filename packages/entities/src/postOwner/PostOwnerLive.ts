@@ -1,6 +1,6 @@
 /**
- * Handles the messages to one `PostOwner`. The actor's state, and the order of its changes, are in `PostOwners.ts`,
- * where the likes of an envelope find them too.
+ * Handles the messages to one `PostOwner`. The actor's state, and the order of its changes, are in `PostOwnerState.ts`.
+ * The likes of an envelope use the same.
  */
 import { Bus } from "@rookery/bus/internal/Bus"
 import * as Groups from "@rookery/domain/internal/groups/Groups"
@@ -28,7 +28,8 @@ import type { VoteBatches } from "../polls/VoteBatches.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
 import type { Liking } from "./Liking.ts"
-import * as PostOwners from "./PostOwners.ts"
+import type { PostOwners } from "./PostOwners.ts"
+import * as PostOwnerState from "./PostOwnerState.ts"
 
 export type Needs =
   & Runtime
@@ -39,7 +40,7 @@ export type Needs =
 
 /** What all `PostOwner` actors of a runner share. */
 interface Shared {
-  readonly owners: PostOwners.PostOwners
+  readonly owners: PostOwners
   readonly liking: Liking
   readonly votes: VoteBatches
 }
@@ -107,7 +108,10 @@ export const PostOwnerLive = (runner: Needs, { liking, owners, votes }: Shared) 
           id,
           "alone",
           (owner) =>
-            Effect.tap(change, (post) => Effect.sync(() => PostOwners.setPost(owner, isDeletion ? undefined : post)))
+            Effect.tap(
+              change,
+              (post) => Effect.sync(() => PostOwnerState.setPost(owner, isDeletion ? undefined : post))
+            )
         ).pipe(Effect.mapError(asAnswer))
 
       const load = Effect.flatMap(

@@ -1,4 +1,4 @@
-/** Implements the `Session` actor. Its connections lie in its shard's `SessionTable`, and outlive it. */
+/** Handles the messages to one `Session` actor, whose state is in `SessionState.ts`. */
 import { Unavailable } from "@rookery/protocol/internal/Errors"
 import { Session } from "@rookery/protocol/internal/Session"
 import { Effect } from "effect"

@@ -1,7 +1,10 @@
 /**
- * The state of all `Session` actors of one shard: the fronts that each person is connected to. Each front has one
- * bounded event feed, which the shard's `TimelineShard` actor serves. Only a person's actor connects them. A connection
- * ends through it too, or with its feed.
+ * The state of the `Session` actors of one shard, and every change of it. A person's state is their entry in the table:
+ * the fronts through which they are connected.
+ *
+ * - Only the person's actor connects them (`SessionLive.ts`). A connection ends through it too, or with its feed.
+ * - Each front has one bounded feed of live events (`FrontFeeds.ts`).
+ * - The shard hosts the table, so events for many people start no entity, and the state outlives the entity.
  */
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
 import { liveEvents, sessions } from "@rookery/observe/internal/Metrics"

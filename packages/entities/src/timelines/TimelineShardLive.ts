@@ -1,4 +1,7 @@
-/** Implements the `TimelineShard` actor, which gives other processes access to the windows of one shard. */
+/**
+ * Implements `TimelineShard`. It hosts the states of the `UserTimeline` and `Session` actors of one shard, and hands
+ * them what arrives in batches.
+ */
 import { Bus } from "@rookery/bus/internal/Bus"
 import { awaitingLocks, Unavailable } from "@rookery/protocol/internal/Errors"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
@@ -105,6 +108,7 @@ export const TimelineShardLive = (runner: Needs, openFeed = FrontFeeds.make(runn
             return load ? Effect.andThen(TimelineReads.loadWindows(runner, shards, requests), whenReadable(read)) : read
           })),
         ApplyModes: ({ payload }) => orUnavailable(Modes.apply(runner, payload.modes)),
+        // Only `UserTimeline` actors of earlier releases send this one.
         ChangeFollow: ({ payload }) => orUnavailable(FollowChanges.apply(runner, shard, newestOf, payload)),
         ChangeRelation: ({ payload }) => orUnavailable(FollowChanges.applyRelation(runner, shard, newestOf, payload)),
         Backfill: ({ payload }) =>

@@ -1,7 +1,6 @@
 /** Applies follows, unfollows, blocks and mutes to the reader's window in memory. */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import type { EdgeRow } from "@rookery/store/internal/relations/FollowStore"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
@@ -48,9 +47,7 @@ const fill = (
     PendingLiveEvents.add(shard.pendingEvents, resident.readerNo, taken, runner.now())
   }
   const oldest = ids.at(-1)
-  if (ids.length === limit && oldest !== undefined) {
-    TimelineWindow.raiseFloor(resident.window, Snowflake.high(oldest), Snowflake.low(oldest))
-  }
+  if (ids.length === limit && oldest !== undefined) UserTimelineState.raiseFloor(resident, oldest)
 }
 
 /** Reads the followee's newest posts into the reader's window, if it is resident. */
@@ -94,7 +91,7 @@ const inOrder = (
   const resident = shard.byNo.get(change.readerNo)
   if (resident === undefined) return undefined
   if (resident.followees === undefined) {
-    resident.followVersionMin = Math.max(resident.followVersionMin, change.followVersion)
+    UserTimelineState.requireFollowVersion(resident, change.followVersion)
     return undefined
   }
   if (change.followVersion <= resident.followVersion) return undefined
@@ -102,7 +99,7 @@ const inOrder = (
     Residency.reload(runner, shard, resident)
     return undefined
   }
-  resident.followVersion = change.followVersion
+  UserTimelineState.setFollowVersion(resident, change.followVersion)
   return resident
 }
 
@@ -114,7 +111,7 @@ export const reloadIfBehind = (runner: Needs, { followerNo, followerShard, follo
   const shard = runner.shards.get(followerShard)
   const resident = shard?.byNo.get(followerNo)
   if (shard === undefined || resident === undefined) return
-  if (resident.followees === undefined) resident.followVersionMin = Math.max(resident.followVersionMin, followVersion)
+  if (resident.followees === undefined) UserTimelineState.requireFollowVersion(resident, followVersion)
   else if (resident.followVersion < followVersion) Residency.reload(runner, shard, resident)
 }
 
@@ -169,12 +166,12 @@ export const apply = (
       return Effect.void
     }
     UserTimelineState.follow(resident, change.followeeNo)
-    resident.filling++
+    UserTimelineState.beginBackfill(resident)
     const followee = { no: change.followeeNo, id: change.followee }
     return backfill(runner, shard, newestOf, change.readerNo, followee, undefined).pipe(
       Effect.onExit((exit) =>
         Effect.sync(() => {
-          resident.filling--
+          UserTimelineState.endBackfill(resident)
           // The window has the follow but not the posts. Drop it, since a repeat of the change would be ignored.
           if (exit._tag === "Failure" && shard.byNo.get(change.readerNo) === resident) {
             ShardWindows.forget(shard, change.readerNo)

@@ -19,7 +19,6 @@ import * as Invalidations from "../Invalidations.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
-import { unlessMoving } from "../Unavailability.ts"
 
 type Needs = Runtime & ActorClients & Pick<OutboxClaims, "finishOutboxRow">
 
@@ -40,10 +39,12 @@ export interface RelationWriterDeps {
   /** The follow version that a commit expects. It is read again after a stale write. */
   readonly loadReader: Effect.Effect<{ readonly followVersion: number }, StoreError | NotFound>
   readonly forgetReader: () => void
+  readonly changeOwnWindow: (change: WindowChange) => Effect.Effect<void, CallError>
   readonly deliverEdgeLater: (edge: EdgeRow, outboxId: bigint) => Effect.Effect<void>
 }
 
-const updateWindow = (runner: Needs, { readerShard, ...change }: WindowChange) =>
+/** Sends a change to the shard that hosts the window. */
+export const updateWindow = (runner: Needs, { readerShard, ...change }: WindowChange) =>
   runner.actors.timelineShard(runner.directory.timelineShardId(readerShard)).ChangeRelation({
     readerNo: change.readerNo,
     followVersion: change.followVersion,
@@ -90,11 +91,7 @@ export const make = (runner: Needs, deps: RelationWriterDeps): RelationWriter =>
       outboxId === undefined ? Effect.void : runner.finishOutboxRow(outboxId)
     )
     return Effect.andThen(
-      Effect.forEach(
-        own,
-        (window) => unlessMoving(runner.directory, window.readerShard, updateWindow(runner, window)),
-        { discard: true }
-      ),
+      Effect.forEach(own, (window) => deps.changeOwnWindow(window), { discard: true }),
       Effect.catch(
         toOthers,
         (error) => Effect.logDebug("a window could not be updated; the outbox will retry it", error)

@@ -3,7 +3,6 @@
  * are merged, and none is lost.
  */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import {
   residentTimelines,
@@ -37,7 +36,7 @@ const hiddenMillisMin = 250
 /** Records when a mute ends. An earlier end stays. */
 export const hideUntil = (runner: Needs, resident: ResidentWindow, millis: number | null): void => {
   if (millis === null) return
-  resident.hiddenUntil = Math.min(resident.hiddenUntil, runner.now() + Math.max(millis, hiddenMillisMin))
+  UserTimelineState.hideUntil(resident, runner.now() + Math.max(millis, hiddenMillisMin))
 }
 
 /** Whether a mute has ended since the load. Then the window lacks posts of the account that was muted. */
@@ -45,7 +44,7 @@ export const isOutdated = (runner: Needs, resident: ResidentWindow): boolean => 
 
 /** Makes the window the last to be evicted. */
 export const noteRead = (runner: Needs, resident: ResidentWindow): void => {
-  resident.lastReadAt = runner.now()
+  UserTimelineState.noteRead(resident, runner.now())
 }
 
 /** Remembers loaded posts whose fan-out has not arrived, so that online readers still get the live event. */
@@ -56,7 +55,7 @@ const addPendingEvents = (
   parts: ReadonlyArray<Uint8Array>
 ): void => {
   const { readerNo, alreadySent, window } = resident
-  resident.alreadySent = undefined
+  UserTimelineState.setAlreadySent(resident, undefined)
   if (!SessionState.isOnline(shard.sessions, readerNo)) return
   for (const part of parts) {
     PendingLiveEvents.add(
@@ -78,7 +77,7 @@ const loadOnce = (runner: Needs, shard: ShardWindows.ShardWindows, resident: Res
     if (loaded === undefined) return yield* Effect.fail(new NotFound({ what: "account" }))
     if (loaded.followVersion < resident.followVersionMin) return false
     for (const row of loaded.modes) PulledAuthors.enter(runner.pulled, row)
-    resident.followVersion = loaded.followVersion
+    UserTimelineState.setFollowVersion(resident, loaded.followVersion)
     addPendingEvents(runner, shard, resident, loaded.entries)
     UserTimelineState.mergeLoaded(resident, loaded)
     ShardWindows.addTagReader(shard, resident)
@@ -103,12 +102,12 @@ const startLoad = (
   pauseMillis = 0
 ): void => {
   const loading = Deferred.makeUnsafe<void, UserTimelineState.LoadError>()
-  resident.loading = loading
+  UserTimelineState.setLoading(resident, loading)
   const loaded = load(runner, shard, resident)
   const loadAndReport = (pauseMillis === 0 ? loaded : Effect.delay(loaded, pauseMillis)).pipe(
     Effect.onExit((exit) =>
       Effect.sync(() => {
-        resident.loading = undefined
+        UserTimelineState.setLoading(resident, undefined)
         if (exit._tag === "Failure" && shard.byNo.get(resident.readerNo) === resident) {
           failed(runner, shard, resident, exit.cause)
         }
@@ -181,7 +180,7 @@ export const touch = (
   const present = shard.byNo.get(readerNo)
   if (present !== undefined && isOutdated(runner, present)) ShardWindows.forget(shard, readerNo)
   else if (present !== undefined) {
-    present.lastReadAt = runner.now()
+    noteRead(runner, present)
     return present
   }
   return register(runner, shard, { reader, readerNo })
@@ -200,7 +199,7 @@ export const extend = (
     if (!resident.isPartial || resident.latePosts !== undefined) return Effect.void
     const { followVersion, window } = resident
     const floor = UserTimelineState.floorOf(window)
-    const latePosts = resident.latePosts = TimelineWindow.make(window.capacityMax)
+    const latePosts = UserTimelineState.beginExtension(resident)
     return runner.loader.loadWhole(AccountId.make(resident.reader)).pipe(
       Effect.map((rows) => {
         // A window that was dropped has another floor too.
@@ -212,7 +211,7 @@ export const extend = (
         UserTimelineState.extend(resident, rows.entries, rows.floor, latePosts)
         windowExtensions.value++
       }),
-      Effect.ensuring(Effect.sync(() => void (resident.latePosts = undefined)))
+      Effect.ensuring(Effect.sync(() => UserTimelineState.endExtension(resident)))
     )
   })
 
@@ -229,7 +228,7 @@ export const reload = (
   const alreadySent = new Set([...resident.alreadySent ?? [], ...PendingLiveEvents.newestOf(resident.window)])
   ShardWindows.forget(shard, resident.readerNo)
   if (!SessionState.isOnline(shard.sessions, resident.readerNo)) return
-  register(runner, shard, resident, pauseMillis).alreadySent = alreadySent
+  UserTimelineState.setAlreadySent(register(runner, shard, resident, pauseMillis), alreadySent)
 }
 
 /**

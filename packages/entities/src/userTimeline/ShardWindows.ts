@@ -1,4 +1,7 @@
-/** The windows of one shard, and how deliveries change them. Plain code over maps and typed arrays. */
+/**
+ * The `UserTimeline` states that one shard hosts, and how a batch of deliveries reaches them. Plain code over maps and
+ * typed arrays.
+ */
 import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
 import { deliveries, residentTimelines } from "@rookery/observe/internal/Metrics"
@@ -51,7 +54,7 @@ export const forget = (shard: ShardWindows, readerNo: number): void => {
     const readers = shard.tagReaders.get(tag)
     if (readers?.delete(readerNo) === true && readers.size === 0) shard.tagReaders.delete(tag)
   }
-  TimelineWindow.release(resident.window)
+  UserTimelineState.release(resident)
   residentTimelines.value--
 }
 
@@ -173,7 +176,7 @@ const removeFrom = (
   record: DeliveryBatch.RecordView
 ): void => {
   const { authorNo, hi, lo } = record
-  if (TimelineWindow.remove(resident.window, hi, lo)) resident.dirty = true
+  UserTimelineState.remove(resident, hi, lo)
   if (!SessionState.isOnline(shard.sessions, resident.readerNo) || !followsAuthor(resident, authorNo)) return
   SessionState.enqueue(shard.sessions, resident.readerNo, EventBatch.kinds.delete, idOf(record), authorNo)
 }
@@ -278,17 +281,5 @@ export const absorbFeedCache = (
   authorNo: number,
   feedCache: TimelineWindow.TimelineWindow
 ): void => {
-  for (const resident of shard.byNo.values()) {
-    if (!UserTimelineState.accepts(resident, authorNo)) continue
-    for (let rank = 0; rank < feedCache.length; rank++) {
-      UserTimelineState.deliver(
-        resident,
-        TimelineWindow.hiAt(feedCache, rank),
-        TimelineWindow.loAt(feedCache, rank),
-        authorNo
-      )
-    }
-    TimelineWindow.raiseFloor(resident.window, feedCache.floorHi, TimelineWindow.floorLo(feedCache))
-    resident.dirty = true
-  }
+  for (const resident of shard.byNo.values()) UserTimelineState.absorb(resident, authorNo, feedCache)
 }

@@ -14,7 +14,7 @@ import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import type { ShardWindows } from "./ShardWindows.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
-import { floorOf, pulledOf, type ResidentWindow } from "./UserTimelineState.ts"
+import { floorOf, noteSnapshot, pulledOf, type ResidentWindow } from "./UserTimelineState.ts"
 
 type Needs = Runtime & Pick<TimelineMemory, "guard" | "pulled" | "shards">
 
@@ -81,7 +81,7 @@ const saveBatch = (runner: Needs, batch: ReadonlyArray<DirtyWindow>, below: bigi
     const copies = batch
       .filter((window) => window.resident.dirty && isResident(runner, window) && isWhole(runner, window.resident))
       .map(({ resident }) => {
-        resident.dirty = false
+        noteSnapshot(resident)
         return { reader: AccountId.make(resident.reader), snapshot: snapshotOf(resident, below) }
       })
     if (copies.length > 0) yield* snapshots.saveWindows(copies)

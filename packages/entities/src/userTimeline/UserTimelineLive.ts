@@ -1,14 +1,13 @@
 /**
  * Implements the `UserTimeline` actor. It writes the follows, blocks and mutes of one account, one change at a time.
- * Then it updates the followee's Author actor and the windows.
- *
- * Its home timeline lies in the memory of its shard, and outlives it. `timelines/memory/` makes every change to it.
+ * Then it changes its own window (`UserTimelineState.ts`), and tells the actors of the other account.
  */
 import { Bus } from "@rookery/bus/internal/Bus"
 import { AccountId, type LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { type CallError, NotFound, Refused, Unavailable } from "@rookery/protocol/internal/Errors"
 import { type FollowFlags, UserTimeline } from "@rookery/protocol/internal/UserTimeline"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import { type EdgeRow, type FollowResult, FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import { type RelationChange, RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -21,8 +20,9 @@ import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
 import * as StaleVersions from "../StaleVersions.ts"
-import { orUnavailable, unlessMoving } from "../Unavailability.ts"
+import { orUnavailable } from "../Unavailability.ts"
 import * as FollowChanges from "./FollowChanges.ts"
+import * as OwnWindow from "./OwnWindow.ts"
 import * as PendingFollowRequests from "./PendingFollowRequests.ts"
 import * as RelationWriter from "./RelationWriter.ts"
 import type { TimelineMemory } from "./TimelineMemory.ts"
@@ -42,12 +42,26 @@ type Needs =
  */
 const applyMillisMax = 250
 
+/** The window of another person, or one whose shard has moved since the commit, needs a message. */
+const backfill = (runner: Needs, reader: AccountId, edge: EdgeRow, mode: ModeRow): Effect.Effect<void, CallError> => {
+  const { followee, followeeNo, follower, followerNo: readerNo, followerShard } = edge
+  const { directory, loader, shards } = runner
+  const own = follower === reader && directory.holdsLock(followerShard) ? shards.get(followerShard) : undefined
+  return own === undefined
+    ? runner.actors.timelineShard(directory.timelineShardId(followerShard))
+      .Backfill({ readerNo, followeeNo, followee, mode })
+    : orUnavailable(
+      FollowChanges.backfill(runner, own, loader.newestOf, readerNo, { no: followeeNo, id: followee }, mode)
+    )
+}
+
 /**
  * Updates the followee's Author, adds the followee's posts to the follower's window, and deletes the outbox row.
  * Repeats are harmless.
  */
 const deliverEdge = (
   runner: Needs,
+  reader: AccountId,
   edge: EdgeRow,
   outboxId: bigint,
   onApplied = () => {}
@@ -63,14 +77,7 @@ const deliverEdge = (
       }
     })
     onApplied()
-    if (edge.active) {
-      yield* runner.actors.timelineShard(runner.directory.timelineShardId(edge.followerShard)).Backfill({
-        readerNo: edge.followerNo,
-        followeeNo: edge.followeeNo,
-        followee: edge.followee,
-        mode
-      })
-    }
+    if (edge.active) yield* backfill(runner, reader, edge, mode)
     yield* runner.finishOutboxRow(outboxId)
   }).pipe(Effect.timeout(runner.settings.claimMillis))
 
@@ -80,12 +87,12 @@ export const UserTimelineLive = (runner: Needs) =>
       const { entityId } = yield* Entity.CurrentAddress
       const reader = AccountId.make(BigInt(entityId))
       const shardNo = runner.directory.shardOf(entityId)
-      const shard = runner.actors.timelineShard(runner.directory.timelineShardId(shardNo))
       const follows = yield* FollowStore
       const accounts = yield* AccountStore
       const relations = yield* RelationStore
       const bus = yield* Bus
       const turn = Semaphore.makeUnsafe(1)
+      /** Each commit names this version, so Postgres refuses those of a former owner. */
       let known: { readonly followVersion: number; readonly no: LocalNo } | undefined
 
       const loadReader = Effect.gen(function*() {
@@ -112,8 +119,13 @@ export const UserTimelineLive = (runner: Needs) =>
         Effect.gen(function*() {
           const { no } = yield* loadReader
           known = { no, followVersion }
-          const change = shard.ChangeFollow({ readerNo: no, followVersion, followeeNo, followee, following })
-          yield* unlessMoving(runner.directory, shardNo, Effect.timeout(change, runner.settings.messageTimeoutMillis))
+          yield* OwnWindow.changeFollow(runner, shardNo, {
+            readerNo: no,
+            followVersion,
+            followeeNo,
+            followee,
+            following
+          })
         })
 
       /** Starts the delivery of an edge. Returns an effect that waits until the Author knows it. */
@@ -123,7 +135,7 @@ export const UserTimelineLive = (runner: Needs) =>
           const applied = Latch.makeUnsafe()
           runner.runFork(
             Effect.catch(
-              deliverEdge(runner, edge, outboxId, () => applied.openUnsafe()),
+              deliverEdge(runner, reader, edge, outboxId, () => applied.openUnsafe()),
               (error) => Effect.logDebug("a follow could not be delivered; the outbox will retry it", error)
             )
           )
@@ -183,6 +195,7 @@ export const UserTimelineLive = (runner: Needs) =>
         reader,
         loadReader,
         forgetReader,
+        changeOwnWindow: (window) => OwnWindow.changeRelation(runner, window.readerShard, window),
         deliverEdgeLater: (edge, outboxId) => Effect.asVoid(deliverEdgeLater(edge, outboxId))
       })
 
@@ -208,7 +221,7 @@ export const UserTimelineLive = (runner: Needs) =>
             FollowChanges.reloadIfBehind(runner, row.task.edge)
             // The process that wrote the edge may have ended before it announced this.
             yield* Invalidations.relationsChanged(bus, [follower, followee])
-            yield* deliverEdge(runner, row.task.edge, row.id)
+            yield* deliverEdge(runner, reader, row.task.edge, row.id)
           }
           if (row?.task._tag === "Relation") yield* RelationWriter.deliver(runner, row.task.windows, row.id)
           if (row?.task._tag === "Unlocked") {

@@ -1,6 +1,11 @@
 /**
- * One reader's home timeline in memory: the window, and the data that decides which posts enter it. Plain code on the
- * hot path.
+ * The state of a `UserTimeline` actor, and every change of it: one person's home timeline in memory, and the data that
+ * decides which posts enter it. Plain code on the hot path.
+ *
+ * - Follows, blocks and mutes reach it through `UserTimelineLive.ts`, which commits them, and `FollowChanges.ts`.
+ * - Posts and reads come in batches for a whole shard, which hosts the states (`ShardWindows.ts`, `TimelineReads.ts`).
+ *   So they start no entity, and the state outlives the entity.
+ * - `Residency.ts` loads and drops it, and `SnapshotSaver.ts` copies it.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { Slab } from "@rookery/domain/internal/structures/WindowSlab"
@@ -158,6 +163,31 @@ export const deliver = (resident: ResidentWindow, hi: number, lo: number, author
   return true
 }
 
+/** Removes a deleted post. */
+export const remove = (resident: ResidentWindow, hi: number, lo: number): void => {
+  if (TimelineWindow.remove(resident.window, hi, lo)) resident.dirty = true
+}
+
+/** Copies the posts of an author who is no longer pulled, and raises the floor to that of their feed cache. */
+export const absorb = (resident: ResidentWindow, authorNo: number, feedCache: TimelineWindow.TimelineWindow): void => {
+  if (!accepts(resident, authorNo)) return
+  for (let rank = 0; rank < feedCache.length; rank++) {
+    deliver(resident, TimelineWindow.hiAt(feedCache, rank), TimelineWindow.loAt(feedCache, rank), authorNo)
+  }
+  TimelineWindow.raiseFloor(resident.window, feedCache.floorHi, TimelineWindow.floorLo(feedCache))
+  resident.dirty = true
+}
+
+/** Records the version of the follow set that the window has from now on. */
+export const setFollowVersion = (resident: ResidentWindow, followVersion: number): void => {
+  resident.followVersion = followVersion
+}
+
+/** Makes the running load repeat if it has read an older follow set. */
+export const requireFollowVersion = (resident: ResidentWindow, followVersion: number): void => {
+  resident.followVersionMin = Math.max(resident.followVersionMin, followVersion)
+}
+
 const withMember = (numbers: Uint32Array, no: number): Uint32Array => {
   if (includes(numbers, no)) return numbers
   const next = new Uint32Array(numbers.length + 1)
@@ -171,6 +201,19 @@ export const follow = (resident: ResidentWindow, authorNo: number): void => {
   resident.followees = withMember(resident.followees!, authorNo)
   resident.pulledVersion = -1
   resident.dirty = true
+}
+
+export const beginBackfill = (resident: ResidentWindow): void => {
+  resident.filling++
+}
+
+export const endBackfill = (resident: ResidentWindow): void => {
+  resident.filling--
+}
+
+/** Declares the window incomplete below this id. */
+export const raiseFloor = (resident: ResidentWindow, id: bigint): void => {
+  TimelineWindow.raiseFloor(resident.window, Snowflake.high(id), Snowflake.low(id))
 }
 
 /** Removes a followee and all their posts. */
@@ -187,6 +230,11 @@ export const hide = (resident: ResidentWindow, authorNo: number): void => {
   resident.pulledVersion = -1
   TimelineWindow.removeAuthor(resident.window, authorNo)
   resident.dirty = true
+}
+
+/** Records when a mute ends, in milliseconds since 1970. An earlier end stays. */
+export const hideUntil = (resident: ResidentWindow, end: number): void => {
+  resident.hiddenUntil = Math.min(resident.hiddenUntil, end)
 }
 
 /** Stops hiding an author. A backfill adds their earlier posts. Returns false if they were not hidden. */
@@ -212,6 +260,15 @@ export interface Loaded {
   readonly tags: ReadonlyArray<string>
 }
 
+/** Begins a load, or with undefined ends it. */
+export const setLoading = (resident: ResidentWindow, loading: ResidentWindow["loading"]): void => {
+  resident.loading = loading
+}
+
+export const setAlreadySent = (resident: ResidentWindow, ids: ResidentWindow["alreadySent"]): void => {
+  resident.alreadySent = ids
+}
+
 /** Merges loaded entries with the posts that were delivered during the load. */
 export const mergeLoaded = (resident: ResidentWindow, { entries, floor, followees, hidden, tags }: Loaded): void => {
   const { window } = resident
@@ -225,6 +282,14 @@ export const mergeLoaded = (resident: ResidentWindow, { entries, floor, followee
   resident.isPartial = floor > 0n && window.length < window.capacityMax
   resident.pulledVersion = -1
   resident.dirty = true
+}
+
+/** Begins the load of older entries. Returns where posts below the floor wait until {@link endExtension}. */
+export const beginExtension = (resident: ResidentWindow): TimelineWindow.TimelineWindow =>
+  resident.latePosts = TimelineWindow.make(resident.window.capacityMax)
+
+export const endExtension = (resident: ResidentWindow): void => {
+  resident.latePosts = undefined
 }
 
 /**
@@ -270,3 +335,14 @@ export const pulledOf = (resident: ResidentWindow, table: PulledAuthors): Readon
   }
   return resident.pulled
 }
+
+export const noteRead = (resident: ResidentWindow, now: number): void => {
+  resident.lastReadAt = now
+}
+
+export const noteSnapshot = (resident: ResidentWindow): void => {
+  resident.dirty = false
+}
+
+/** Frees the window's memory. Code that still holds it finds it empty. */
+export const release = (resident: ResidentWindow): void => TimelineWindow.release(resident.window)

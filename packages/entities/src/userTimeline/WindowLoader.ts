@@ -33,6 +33,8 @@ export interface WindowLoader {
   readonly load: (reader: AccountId, isOnline: boolean) => Effect.Effect<Loaded | undefined, StoreError>
   /** Loads as many entries as a window can hold. */
   readonly loadWhole: (reader: AccountId) => Effect.Effect<WindowRows | undefined, StoreError>
+  /** Loads the newest posts of authors, for the window of a new follower. */
+  readonly newestOf: TimelineStore["Service"]["newestOf"]
 }
 
 interface Wanted {
@@ -98,5 +100,9 @@ export const make = (
         return fresh === undefined ? undefined : joined(fresh, undefined)
       })
 
-    return { load, loadWhole: (reader) => wholeWindows.request({ reader, snapshot: undefined }) }
+    return {
+      load,
+      loadWhole: (reader) => wholeWindows.request({ reader, snapshot: undefined }),
+      newestOf: timelines.newestOf
+    }
   })

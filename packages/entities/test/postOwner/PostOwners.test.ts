@@ -9,7 +9,7 @@ const id = PostId.make(1n)
 const scene = () => {
   const owners = PostOwners.make()
   const started: Array<string> = []
-  const start = Effect.fnUntraced(function*(name: string, kind: PostOwners.TurnKind) {
+  const start = Effect.fnUntraced(function*(name: string, kind) {
     const done = Latch.makeUnsafe()
     const change = () => Effect.andThen(Effect.sync(() => started.push(name)), done.await)
     const fiber = yield* Effect.forkChild(owners.inTurn(id, kind, change), { startImmediately: true })

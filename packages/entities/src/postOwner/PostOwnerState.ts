@@ -1,0 +1,105 @@
+/**
+ * The state of a `PostOwner` actor, and every change of it: what it knows of its post, and whose turn it is.
+ *
+ * The changes of a post get their turns in the order of their arrival. Likes and votes that follow each other share a
+ * turn, and so a commit (`Liking.ts`). An edit or a deletion has one of its own (`PostOwnerLive.ts`). `PostOwners.ts`
+ * starts and stops the actors of a runner.
+ */
+import type { PostId } from "@rookery/domain/internal/ids/Ids"
+import * as Counters from "@rookery/domain/internal/posts/Counters"
+import type { Post } from "@rookery/domain/internal/posts/Post"
+
+export type TurnKind = "shared" | "alone"
+
+/** A change that waits for its turn. */
+export interface Waiting {
+  readonly kind: TurnKind
+  readonly start: () => void
+}
+
+export interface Owner {
+  readonly id: PostId
+  /** As of the actor's last commit or read. Each commit of likes corrects them by what others have written. */
+  counters: Counters.PostCounters | undefined
+  /** The whole post with these counters, if a change needed it, and until when it may be used. */
+  copy: { readonly post: Post; readonly until: number } | undefined
+  /** Changes that have their turn, and the kind of that turn. */
+  running: number
+  kind: TurnKind
+  /** Oldest first. Bounded by the messages that the runner accepts. */
+  readonly waiting: Array<Waiting>
+}
+
+export const make = (id: PostId): Owner => ({
+  id,
+  counters: undefined,
+  copy: undefined,
+  running: 0,
+  kind: "shared",
+  waiting: []
+})
+
+/** How long a post's content is used, in milliseconds. Like the front's copy, it only lacks changes without a version. */
+const copyMillis = 1_000
+
+/** Takes the post as it was just read or written. Undefined if it is gone. */
+export const setPost = (owner: Owner, post: Post | undefined): void => {
+  owner.counters = post && Counters.of(post)
+  owner.copy = post && { post, until: performance.now() + copyMillis }
+}
+
+/** Takes the counters that a commit returned. The content goes if somebody else has changed or deleted the post. */
+export const setCounters = (owner: Owner, counters: Counters.PostCounters | undefined): void => {
+  owner.counters = counters
+  if (owner.copy === undefined) return
+  const { until } = owner.copy
+  const post = counters !== undefined && until > performance.now()
+    ? Counters.refreshed(owner.copy.post, counters)
+    : undefined
+  owner.copy = post && { post, until }
+}
+
+const isOpenTo = (owner: Owner, kind: TurnKind): boolean =>
+  owner.running === 0 || (kind === "shared" && owner.kind === "shared")
+
+const begin = (owner: Owner, kind: TurnKind): void => {
+  owner.running++
+  owner.kind = kind
+}
+
+/** Gives a change its turn, unless it must wait. */
+export const tryBegin = (owner: Owner, kind: TurnKind): boolean => {
+  if (owner.waiting.length > 0 || !isOpenTo(owner, kind)) return false
+  begin(owner, kind)
+  return true
+}
+
+/** Ends a change that has its turn. */
+export const end = (owner: Owner): void => {
+  owner.running--
+}
+
+export const wait = (owner: Owner, change: Waiting): void => {
+  owner.waiting.push(change)
+}
+
+/** Takes a change out of the queue. Returns false if it has its turn already. */
+export const withdraw = (owner: Owner, change: Waiting): boolean => {
+  const at = owner.waiting.indexOf(change)
+  if (at >= 0) owner.waiting.splice(at, 1)
+  return at >= 0
+}
+
+/**
+ * Starts the changes whose turn has come, and returns false if there are none. All are counted first, since one may end
+ * at once.
+ */
+export const startWaiting = (owner: Owner): boolean => {
+  let count = 0
+  for (; count < owner.waiting.length && isOpenTo(owner, owner.waiting[count]!.kind); count++) {
+    begin(owner, owner.waiting[count]!.kind)
+  }
+  if (count === 0) return false
+  for (const { start } of owner.waiting.splice(0, count)) start()
+  return true
+}

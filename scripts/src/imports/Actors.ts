@@ -1,0 +1,172 @@
+/**
+ * The rule that an actor owns its state. Only the file that defines the state assigns its fields, and code outside the
+ * actor's folder uses only the functions that are listed here. Types are open to all.
+ */
+import { type Node, parseSync, type Program, Visitor } from "oxc-parser"
+import { fileOf } from "./Layout.ts"
+
+const sources = "packages/entities/src/"
+
+interface Actor {
+  readonly name: string
+  readonly folder: string
+  /** By module, what outsiders may use: functions that start the actors, hand them a message, or only read. */
+  readonly open: Readonly<Record<string, ReadonlyArray<string>>>
+}
+
+const actors: ReadonlyArray<Actor> = [
+  {
+    name: "Author",
+    folder: "author",
+    open: {
+      AuthorLive: ["AuthorLive"],
+      Authors: ["make"],
+      PostDelivery: ["make"],
+      PublisherLive: ["PublisherLive"],
+      RemotePosts: ["make"]
+    }
+  },
+  {
+    name: "PostOwner",
+    folder: "postOwner",
+    open: { Liking: ["make"], PostOwnerLive: ["PostOwnerLive"], PostOwners: ["make"] }
+  },
+  {
+    name: "UserTimeline",
+    folder: "userTimeline",
+    open: {
+      FollowChanges: ["apply", "applyRelation", "backfill"],
+      Prefetch: ["add", "groupMax", "run"],
+      Residency: ["dropAwayPeople", "keepCurrent", "ready", "reload", "touch"],
+      ShardWindows: [
+        "absorbFeedCache",
+        "addToPrefetch",
+        "announceToTagReaders",
+        "clear",
+        "deliverBatch",
+        "deliverOne",
+        "deliverPrefetched",
+        "make",
+        "push"
+      ],
+      SnapshotSaver: ["start"],
+      TimelineMemory: ["make"],
+      TimelineReads: ["loadWindows", "readBatch", "readMemory"],
+      UserTimelineLive: ["UserTimelineLive"]
+    }
+  },
+  {
+    name: "Session",
+    folder: "session",
+    open: {
+      FrontFeeds: ["make"],
+      SessionLive: ["SessionLive"],
+      SessionState: ["closeAll", "enqueue", "flush", "isOnline", "make", "notify"]
+    }
+  }
+]
+
+const folderOf = ({ folder }: Actor): string => `${sources}${folder}/`
+const stateFileOf = (actor: Actor): string => `${folderOf(actor)}${actor.name}State.ts`
+const lineOf = (text: string, offset: number): number => text.slice(0, offset).split("\n").length
+
+/** A value that a file takes from a module. The name is `*` if it takes the module as a whole. */
+interface Use {
+  readonly specifier: string
+  readonly name: string
+  readonly start: number
+}
+
+const namespaceUses = (program: Program, specifier: string, local: Node & { readonly name: string }): Array<Use> => {
+  const uses: Array<Use> = []
+  const understood = new Set<number>([local.start])
+  new Visitor({
+    ImportSpecifier: ({ imported }) => void understood.add(imported.start),
+    TSQualifiedName: ({ left, right }) => void understood.add(left.start).add(right.start),
+    MemberExpression: ({ computed, object, property, start }) => {
+      if (computed || property.type !== "Identifier") return
+      understood.add(object.start).add(property.start)
+      if (object.type === "Identifier" && object.name === local.name) {
+        uses.push({ specifier, name: property.name, start })
+      }
+    },
+    Identifier: ({ name, start }) => {
+      if (name === local.name && !understood.has(start)) uses.push({ specifier, name: "*", start })
+    }
+  }).visit(program)
+  return uses
+}
+
+const usesOf = (program: Program, isWanted: (specifier: string) => boolean): Array<Use> => {
+  const uses: Array<Use> = []
+  const whole = (source: Node | null): void => {
+    if (source?.type !== "Literal" || !isWanted(String(source.value))) return
+    uses.push({ specifier: String(source.value), name: "*", start: source.start })
+  }
+  new Visitor({
+    ExportAllDeclaration: ({ exportKind, source }) => whole(exportKind === "type" ? null : source),
+    ExportNamedDeclaration: ({ exportKind, source }) => whole(exportKind === "type" ? null : source),
+    ImportExpression: ({ source }) => whole(source)
+  }).visit(program)
+  for (const node of program.body) {
+    if (node.type !== "ImportDeclaration" || node.importKind === "type" || !isWanted(node.source.value)) continue
+    const specifier = node.source.value
+    for (const one of node.specifiers) {
+      if (one.type !== "ImportSpecifier") uses.push(...namespaceUses(program, specifier, one.local))
+      else if (one.importKind !== "type") {
+        const name = one.imported.type === "Identifier" ? one.imported.name : one.imported.value
+        uses.push({ specifier, name, start: one.start })
+      }
+    }
+  }
+  return uses
+}
+
+/** Returns a problem for each use of another actor's inner parts. Call it only for live code. */
+export const outsiderProblems = (path: string, text: string, specifiers: ReadonlyArray<string>): Array<string> => {
+  const actorOf = (specifier: string): Actor | undefined =>
+    actors.find((actor) => fileOf(path, specifier)?.startsWith(folderOf(actor)) && !path.startsWith(folderOf(actor)))
+  if (!specifiers.some(actorOf)) return []
+  return usesOf(parseSync(path, text).program, (one) => actorOf(one) !== undefined).flatMap(
+    ({ name, specifier, start }) => {
+      const actor = actorOf(specifier)!
+      const module = fileOf(path, specifier)!.slice(folderOf(actor).length, -".ts".length)
+      if (actor.open[module]?.includes(name) === true) return []
+      const problem = `only ${actor.folder}/ may use ${module}.${name}; see the list in imports/Actors.ts`
+      return [`${path}:${lineOf(text, start)}: ${problem}`]
+    }
+  )
+}
+
+/** The fields that a file declares without `readonly`, and its assignments to any field. */
+const fieldsOf = (path: string, text: string) => {
+  const declared = new Set<string>()
+  const assigned: Array<{ readonly name: string; readonly start: number }> = []
+  const assign = (target: Node): void => {
+    if (target.type !== "MemberExpression" || target.computed) return
+    assigned.push({ name: target.property.name, start: target.start })
+  }
+  new Visitor({
+    TSPropertySignature: ({ key, readonly }) => void (key.type === "Identifier" && !readonly && declared.add(key.name)),
+    AssignmentExpression: ({ left }) => assign(left),
+    UpdateExpression: ({ argument }) => assign(argument)
+  }).visit(parseSync(path, text).program)
+  return { declared, assigned }
+}
+
+/** Returns a problem for each assignment to an actor's field. It goes by names, so a file's own fields do not count. */
+export const stateProblems = (
+  files: ReadonlyArray<{ readonly path: string; readonly text: string }>
+): Array<string> => {
+  const all = files.filter(({ path }) => path.startsWith(sources)).map((file) => ({
+    ...file,
+    ...fieldsOf(file.path, file.text)
+  }))
+  const states = all.filter(({ path }) => actors.some((actor) => stateFileOf(actor) === path))
+  return all.flatMap(({ assigned, declared, path, text }) =>
+    assigned.flatMap(({ name, start }) => {
+      const owner = declared.has(name) ? undefined : states.find((state) => state.declared.has(name))
+      return owner === undefined ? [] : [`${path}:${lineOf(text, start)}: only ${owner.path} may assign ${name}`]
+    })
+  )
+}
