@@ -4,6 +4,7 @@
  */
 import { findFreePort } from "@rookery/cluster/internal/local/FreePort"
 import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
+import { ensureServers } from "@rookery/cluster/internal/servers/Debian"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { Effect } from "effect"
 import { join } from "node:path"
@@ -56,6 +57,7 @@ const changeMembers = Effect.fnUntraced(
 )
 
 const measure = Effect.fnUntraced(function*(options: BenchOptions) {
+  yield* ensureServers(["haproxy"], console.log)
   const option = (name: keyof typeof defaults) => whole(options, name, defaults[name])
   const scaled = (name: keyof typeof defaults) => Math.ceil(option(name) * options.scale)
   const plan = { people: scaled("people"), streams: scaled("streams"), rate: scaled("rate"), seed: options.seed }
