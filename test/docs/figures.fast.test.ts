@@ -33,6 +33,7 @@ it("the estimates follow from the figures", () => {
   assert.notInclude(Object.values(pages).join(), "not measured")
   // A million users send 2,800 requests a second, of 2 ms each, to cores that are half busy.
   assert.include(pages["docs/operations/capacity.md"], "| cores for Postgres | 0.11 | 11 | 1,700 |")
+  assert.include(pages["docs/operations/install.md"], "| 1,000,000 | 11 fronts and runners | 11, and 11 for Postgres |")
   // They write 67 posts a second on average, of 1,000 bytes and as much in indexes.
   assert.include(pages["docs/operations/capacity.md"], "| growth of the databases in a year | 42 GB | 4.2 TB |")
 })

@@ -1,4 +1,4 @@
-/** The arithmetic of capacity.md: what a service needs, from assumptions and published figures. */
+/** The arithmetic of capacity.md and install.md: what a service needs, from assumptions and published figures. */
 import { type Lookup, markdownTable, rounded } from "./Format.ts"
 import { measuredCells } from "./Runs.ts"
 
@@ -28,7 +28,7 @@ const inBytes = (bytes: number, per = ""): string => {
 
 const plain = (value: number, symbol = ""): string => rounded(value, { symbol, digits: 2 })
 
-const columnOf = ({ baseline, value }: Lookup, { cells, users }: (typeof sizes)[number]): Record<string, string> => {
+const loadOf = ({ value }: Lookup, users: number) => {
   const [reads, posts] = [users * peak.reads, users * peak.posts]
   const requests = reads + posts * (1 + post.likes)
   const cores = {
@@ -36,6 +36,12 @@ const columnOf = ({ baseline, value }: Lookup, { cells, users }: (typeof sizes)[
     postgres: reserve * requests * value("million", "postgresCpu") / 1e3,
     fanout: reserve * posts * post.followers * value("fanout", "cpu") / 1e6
   }
+  return { cores, posts, reads, requests }
+}
+
+const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Record<string, string> => {
+  const { baseline, value } = lookup
+  const { cores, posts, reads, requests } = loadOf(lookup, users)
   const memory = 1e3 * users * (value("memory", "timeline") + peak.streams * value("memory", "stream"))
   const keptBytes = cells === 1 ? baseline("cells", "kept") : measuredCells * value("cells", "kept")
   const growth = withIndexes * keptBytes * posts / peakFactor * secondsOfYear
@@ -53,7 +59,9 @@ const columnOf = ({ baseline, value }: Lookup, { cells, users }: (typeof sizes)[
     "sent to clients at the peak": inBytes(sent, "/s"),
     "dollars a month for cores, traffic and a year's data": plain(dollars),
     "remote rows per second in each cell": ofCell(plain(remoteRows)),
-    "links that must write these at once": ofCell(plain(Math.ceil(remoteRows / value("gossip", "rows")))),
+    "links between cells that must work in parallel to store them": ofCell(
+      plain(Math.ceil(remoteRows / value("gossip", "rows")))
+    ),
     "their WAL, with Postgres' defaults": ofCell(inBytes(remoteRows * baseline("cells", "rowWal"), "/s")),
     "with [other settings](postgres.md#wal-of-a-busy-server)": ofCell(
       inBytes(remoteRows * value("cells", "rowWal"), "/s")
@@ -77,4 +85,26 @@ export const estimates = (lookup: Lookup): string => {
       Object.keys(columns[0]!).map((row) => [row, ...columns.map((column) => column[row]!)])
     )
   ].join("\n")
+}
+
+/** A process uses about one core. A cluster has at least two fronts and two runners, so that one can fail. */
+const clusterMin = 4
+const gigabytes = { process: 3, postgresCore: 2 }
+
+/** The table of install.md. */
+export const sizing = (lookup: Lookup): string => {
+  const ofCluster = (users: number): Array<string> => {
+    const { fanout, postgres, server } = loadOf(lookup, users).cores
+    const [processes, forPostgres] = [Math.max(clusterMin, Math.round(server + fanout)), Math.round(postgres)]
+    return [
+      users.toLocaleString("en-GB"),
+      `${plain(processes)} fronts and runners`,
+      `${plain(processes)}, and ${plain(forPostgres)} for Postgres`,
+      plain(gigabytes.process * processes + gigabytes.postgresCore * forPostgres, "GB")
+    ]
+  }
+  return markdownTable(
+    ["daily users", "processes", "cores", "memory"],
+    [["1,000", "one process", "2", "2 GB"], ["10,000", "one process", "2", "4 GB"], ofCluster(1e5), ofCluster(1e6)]
+  )
 }

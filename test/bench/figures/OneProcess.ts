@@ -17,7 +17,7 @@ const besideBare = (what: string, as: Unit, name: string, of: (phase: Phase) => 
 })
 
 const rate = ({ perSecond }: Phase): number => perSecond
-const cpuMillis = ({ micros }: Phase): number => (micros["server"]! + micros["postgres"]!) / 1_000
+const cpuMillis = ({ micros }: Pick<Phase, "micros">): number => (micros["server"]! + micros["postgres"]!) / 1_000
 
 /** `asking` is how the client accepts encodings. */
 const pagesFor = ([own]: ClientsData, asking: string) =>
@@ -70,54 +70,61 @@ export const clients = {
   }
 } satisfies Run<ClientsData>
 
-const visitsOf = ({ checkouts }: MillionData) => checkouts[0]!.visits[0]!
+type Visits = MillionData["checkouts"][number]["visits"][number]
+
+const ownVisits = ({ checkouts }: MillionData): Visits => checkouts[0]!.visits[0]!
+
+const ofVisits = (what: string, as: Unit, of: (visits: Visits) => number): Figure<MillionData> => ({
+  what,
+  unit: as,
+  of: (data) => of(ownVisits(data)),
+  baseline: { what: "bare", of: ({ checkouts }) => of(checkouts.at(-1)!.visits[0]!) }
+})
 
 /** The highest rate at which no request failed, or else the lowest that was tried. */
-const busiestStep = (data: MillionData) => {
-  const { steps } = visitsOf(data)
-  return steps.findLast(({ failures }) => Object.keys(failures).length === 0) ?? steps[0]!
-}
+const busiestStep = ({ steps }: Visits) =>
+  steps.findLast(({ failures }) => Object.keys(failures).length === 0) ?? steps[0]!
 
-const calmestStep = (data: MillionData) => visitsOf(data).steps[0]!
+/** The size of the million's database. */
+const databaseSize = "8 GB"
 
 export const million = {
   section: "A million people",
   method: "One process has 1,000,000 people, 20 million follows and 3 million posts. Visits arrive at fixed rates: " +
     "home, notifications, a thread, a like, sometimes a post.\n1 % of the people make 30 % of them. The database has " +
-    "8 GB. What the system does not keep of it in its file cache, which does not count as memory, comes from disk. " +
-    "Only the newest 3 % of the posts are searchable.\nThe rate rises until p99 is over 100 ms twice in a row.",
-  command: "million --parts visits --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
-  trial: "million --parts visits --scale 0.005 --rates 20 --seconds 2 --warm 1",
-  seconds: 170,
+    `${databaseSize}. What the system does not keep of it in its file cache, which does not count as memory, comes ` +
+    "from disk. Only the newest 3 % of the posts are searchable.\nThe rate rises until p99 is over 100 ms twice in a " +
+    "row. The bare server has pull queries and two more indexes. It checks tokens, blocks and replies, and has no " +
+    "cache, streams, search, groups or filters.",
+  command: "million --parts visits,bare --rates 125,250,375,500,750,1000,1250 --seconds 15 --warm 30",
+  trial: "million --parts visits,bare --scale 0.005 --rates 20 --seconds 2 --warm 1",
+  seconds: 400,
   loadingSeconds: 900,
   figures: {
-    median: {
-      what: "median latency at 125 requests a second",
-      unit: unit("ms"),
-      of: (data) => calmestStep(data).latency.p50
-    },
-    p99: { what: "its p99", unit: unit("ms"), of: (data) => calmestStep(data).latency.p99 },
-    rate: {
-      what: "requests per second: the most that it answered without a failure",
-      unit: unit(),
-      of: (data) => busiestStep(data).perSecond
-    },
-    busyP99: { what: "their p99", unit: unit("ms"), of: (data) => busiestStep(data).latency.p99 },
-    serverCpu: {
-      what: "CPU time of such a request in Rookery",
-      unit: unit("ms"),
-      of: (data) => busiestStep(data).micros["server"]! / 1_000
-    },
-    postgresCpu: { what: "in Postgres", unit: unit("ms"), of: (data) => busiestStep(data).micros["postgres"]! / 1_000 },
-    memory: {
-      what: "memory with Postgres",
-      unit: unit("MB"),
-      of: (data) => Math.max(...visitsOf(data).steps.map(({ megabytes }) => megabytes.server + megabytes.postgres))
-    },
+    median: ofVisits("median latency at 125 requests a second", unit("ms"), ({ steps }) => steps[0]!.latency.p50),
+    p99: ofVisits("its p99", unit("ms"), ({ steps }) => steps[0]!.latency.p99),
+    cpu: ofVisits("CPU time of such a request, with Postgres", unit("ms"), ({ steps }) => cpuMillis(steps[0]!)),
+    rate: ofVisits(
+      "requests per second: the most that it answered without a failure",
+      unit(),
+      (visits) => busiestStep(visits).perSecond
+    ),
+    busyP99: ofVisits("their p99", unit("ms"), (visits) => busiestStep(visits).latency.p99),
+    serverCpu: ofVisits(
+      "CPU time of such a request in the server",
+      unit("ms"),
+      (visits) => busiestStep(visits).micros["server"]! / 1_000
+    ),
+    postgresCpu: ofVisits("in Postgres", unit("ms"), (visits) => busiestStep(visits).micros["postgres"]! / 1_000),
+    memory: ofVisits(
+      `memory with Postgres, for a database of ${databaseSize}`,
+      unit("MB"),
+      ({ steps }) => Math.max(...steps.map(({ megabytes }) => megabytes.server + megabytes.postgres))
+    ),
     start: {
       what: "from the start to the first home timeline",
       unit: unit("s"),
-      of: (data) => visitsOf(data).startSeconds
+      of: (data) => ownVisits(data).startSeconds
     }
   }
 } satisfies Run<MillionData>

@@ -1,5 +1,5 @@
-/** Writes the published figures into the manual: all of benchmarks.md, and a part of capacity.md and of the README. */
-import { estimates } from "./Estimates.ts"
+/** Writes the published figures into the manual: all of benchmarks.md, and parts of capacity.md, install.md and the README. */
+import { estimates, sizing } from "./Estimates.ts"
 import { type FigureName, lookupIn, markdownTable, rounded } from "./Format.ts"
 import type { Published } from "./Results.ts"
 import type { Figure, Runs } from "./Run.ts"
@@ -52,24 +52,24 @@ ${
 }
 `
 
-const inReadme: ReadonlyArray<FigureName<"clients">> = ["reads", "posts", "likes", "memory"]
+const ofFrequent: ReadonlyArray<FigureName<"clients">> = ["reads", "posts", "likes", "memory"]
+const ofRare: ReadonlyArray<FigureName<"million">> = ["median", "p99", "cpu", "rate", "memory"]
 
-const readme = (published: Published): string => {
-  const million = (name: FigureName<"million">) =>
-    rounded(published.runs["million"]?.figures[name]?.value, runs.million.figures[name].unit)
-  return [
+const besideBare = (published: Published, title: string, run: string, names: ReadonlyArray<string>): string =>
+  markdownTable(
+    [title, "Rookery", "a bare server"],
+    names.map((name) => rowOf(published, run, name, all[run]!.figures[name]!))
+  )
+
+const readme = (published: Published): string =>
+  [
     `${
       originIn(published)
-    }\nThe bare server has only HTTP and SQL: a join for each timeline, and no rules, search or delivery.`,
-    markdownTable(
-      ["one process, 2,000 people", "Rookery", "a bare server"],
-      inReadme.map((name) => rowOf(published, "clients", name, runs.clients.figures[name]))
-    ),
-    `With a million people, most of whom come rarely, it needs ${million("memory")} with Postgres. ` +
-    `At 125 requests a second, the median latency is ${million("median")} and p99 is ${million("p99")}.\n` +
+    }\nThe bare server has only HTTP and SQL: a query for each timeline, and no search or delivery.`,
+    besideBare(published, "one process, 2,000 people who read all the time", "clients", ofFrequent),
+    besideBare(published, "one process, a million people who come rarely", "million", ofRare),
     "[Benchmarks](docs/operations/benchmarks.md) has the methods, and the figures of clusters."
   ].join("\n\n")
-}
 
 /** Returns the text of each page by its path. `read` returns the present text of those that are partly written by hand. */
 export const pagesOf = (published: Published, read: (path: string) => string): Record<string, string> => {
@@ -82,6 +82,7 @@ export const pagesOf = (published: Published, read: (path: string) => string): R
   return {
     "docs/operations/benchmarks.md": benchmarks(published),
     ...within("docs/operations/capacity.md", estimates(lookupIn(published))),
+    ...within("docs/operations/install.md", sizing(lookupIn(published))),
     ...within("README.md", readme(published))
   }
 }

@@ -179,5 +179,8 @@ export const runs = {
     `How often "For you" has a person's next item among its first 20, with 95 % intervals, in public data from the ` +
       "repository `slingling/MS-HGAT`. It has no follows, and Twitter's has many bots, so this is only a regression check."
   ),
-  android: replayOf("android-slow-events.txt.gz", "the set Android, 136 times as fast, like a small community")
+  android: replayOf(
+    "android-slow-events.txt.gz",
+    "the data set named Android, replayed 136 times as fast to resemble a small community"
+  )
 }
