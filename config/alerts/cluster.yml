@@ -148,6 +148,13 @@ groups:
         annotations:
           summary: "The background job {{ $labels.name }} fails again and again"
           description: "Search the logs for the job's name. A line with a stack trace shows a bug: please report it."
+      - alert: RookeryProblem
+        expr: max by (check) (rookery_problems{check!="other-cells"}) > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The check {{ $labels.check }} has found a problem"
+          description: "`rookery doctor` and the administration area say what it is, and what to do."
       - alert: RookeryTimelineWrong
         expr: sum(increase(rookery_home_checks_total{result="different"}[30m])) > 0
         labels: { severity: ticket }

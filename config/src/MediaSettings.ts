@@ -34,6 +34,13 @@ export const media = {
     fallback: 41_943_040,
     doc: "Maximum size of an uploaded picture, in bytes"
   }),
+  diskReserveMegabytes: optional(
+    integer("DISK_RESERVE_MEGABYTES", 0, 100_000_000, {
+      fallback: 1_024,
+      doc: "Free space on a disk at which uploads, imports and backups stop"
+    }),
+    "a fifth of the disk, at most 1024"
+  ),
   videoMaxBytes: integer("VIDEO_MAX_BYTES", 0, 2_147_483_648, {
     fallback: 103_809_024,
     doc: "Maximum size of an uploaded video or audio file, in bytes. 0 turns them off"

@@ -1,4 +1,5 @@
 /** Chooses the checks that a configuration needs, and runs them. */
+import * as HealthChecks from "./HealthChecks.ts"
 import { type Configuration, load, type Problem } from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect } from "effect"
@@ -49,6 +50,7 @@ const groupsOf = Effect.fnUntraced(function*(configuration: Configuration, milli
     // Runners and fronts have no data folder.
     isCluster ? [] : FolderChecks.dataFolder(configuration.dataDir, postgresUrl === undefined),
     ...(postgresUrl === undefined ? [] : PostgresChecks.make(configuration, postgresUrl, isCluster)),
+    HealthChecks.make(configuration, postgresUrl),
     KeyChecks.make(configuration, postgresUrl),
     ForYouChecks.make(configuration, postgresUrl),
     redisUrl === undefined ? [] : RedisChecks.make(redisUrl),

@@ -1,10 +1,11 @@
 /** Derives the settings of each part of a program from the configuration. */
+import { existsSync } from "node:fs"
 import type { Configuration } from "@rookery/config/internal/Load"
 import { settings } from "@rookery/config/internal/Settings"
 import type * as Score from "@rookery/domain/internal/forYou/Score"
 import * as Entities from "@rookery/entities/internal/Settings"
 import * as PostLength from "@rookery/front/internal/features/posts/formatting/PostLength"
-import { defaultLimits, type FrontSettings } from "@rookery/front/internal/Settings"
+import { defaultLimits, type Disks, type FrontSettings } from "@rookery/front/internal/Settings"
 import type * as GraphJob from "@rookery/graph/internal/jobs/GraphJob"
 import { Effect } from "effect"
 import { tmpdir } from "node:os"
@@ -61,6 +62,19 @@ export const mediaPlace = (configuration: Configuration): MediaPlace => {
     return { kind: "folder", folder: resolve(mediaFolder === "" ? join(dataDir, "media") : mediaFolder) }
   }
   return { kind: "s3", settings: bucket(configuration) }
+}
+
+/** `rookery start --fronts` passes its embedded database to its processes as a URL. */
+const hasEmbeddedDatabase = ({ dataDir, databaseUrl }: Configuration): boolean =>
+  databaseUrl === undefined || existsSync(join(dataDir, "postgres", "data", "postmaster.pid"))
+
+export const disks = (configuration: Configuration): Disks => {
+  const media = mediaPlace(configuration)
+  return {
+    diskReserveMegabytes: configuration.diskReserveMegabytes,
+    mediaFolder: media.kind === "folder" ? media.folder : undefined,
+    databaseFolder: hasEmbeddedDatabase(configuration) ? resolve(configuration.dataDir) : undefined
+  }
 }
 
 /** Settings that must be equal in all members of a cluster, by name. They decide when a member counts as gone. */
@@ -210,6 +224,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   linkPreviews: configuration.linkPreviews,
   pushTokenSecret: configuration.pushTokenSecret && Effect.succeed(configuration.pushTokenSecret),
   ...postLength(configuration),
+  disks: disks(configuration),
   video: {
     ffmpegPath: configuration.ffmpegPath,
     atOnce: configuration.videoConversions,

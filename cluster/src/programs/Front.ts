@@ -1,4 +1,5 @@
 /** A front: serves clients. It holds no shards and no data that must not be lost. */
+import * as CheckJob from "../health/CheckJob.ts"
 import { load } from "@rookery/config/internal/Load"
 import { IsPortShared } from "@rookery/front/internal/http/Listeners"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -33,7 +34,9 @@ export const program = Effect.gen(function*() {
   const web = yield* Effect.provide(WebApp.load(configuration), Logs.layer(configuration))
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
-    const { readiness, setupLink } = yield* serveClients(settings, yield* others.connectFront(settings), ended, web)
+    const ports = yield* others.connectFront(settings)
+    const { readiness, setupLink } = yield* serveClients(settings, ports, ended, web)
+    yield* CheckJob.start(configuration, "front", ports)
     // The parent puts the link into its start message.
     if (isPartOfServer) process.send?.({ setupLink: yield* setupLink })
     // Other datacenters are asked whether they have an owner, and the start of a cluster never waits for them.

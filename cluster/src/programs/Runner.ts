@@ -1,4 +1,5 @@
 /** A runner: holds shards of the cluster and the actors on them. */
+import * as CheckJob from "../health/CheckJob.ts"
 import { load } from "@rookery/config/internal/Load"
 import * as Entities from "@rookery/entities/internal/Entities"
 import * as Dependencies from "@rookery/observe/internal/Dependencies"
@@ -39,6 +40,7 @@ export const program = Effect.gen(function*() {
       TracedActors.layer
     )
     yield* Layer.build(Layer.mergeAll(actors, tables))
+    yield* CheckJob.start(configuration, "runner")
     return Effect.sync(() => Dependencies.stateOf())
   })
   yield* Member.run(configuration, "runner", serve)

@@ -2,6 +2,7 @@
  * Runs Rookery as a single process on an existing database. It is runner and front in one, and its snapshots and bus
  * are in memory.
  */
+import * as CheckJob from "../health/CheckJob.ts"
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as Entities from "@rookery/entities/internal/Entities"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
@@ -128,7 +129,7 @@ export const serve = (
     const web = yield* WebApp.load(configuration)
     const listening = yield* Effect.flatMap(
       others.connectFront(front),
-      (ports) => serveClients(front, ports, Stream.never, web)
+      (ports) => Effect.tap(serveClients(front, ports, Stream.never, web), CheckJob.start(configuration, "one", ports))
     ).pipe(
       Effect.provideContext(infrastructure),
       Effect.provideContext(actors)

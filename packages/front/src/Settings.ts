@@ -1,5 +1,6 @@
 /** Settings and limits of a front. */
 
+import type * as Disk from "@rookery/observe/internal/Disk"
 import type { RequestLimits } from "@rookery/domain/internal/admission/RequestLimits"
 import type { Version } from "@rookery/domain/internal/community/Documents"
 import type { Rule } from "@rookery/domain/internal/community/Rules"
@@ -13,6 +14,14 @@ import type { MailSettings } from "./features/mail/Smtp.ts"
 import type { VideoSettings } from "./features/video/VideoSettings.ts"
 import type { Addresses } from "./http/Addresses.ts"
 import type { OutgoingSettings } from "./outgoing/GuardedClient.ts"
+
+/** The folders of this machine that uploads fill, besides the work folder for video. */
+export interface Disks extends Disk.Settings {
+  /** Undefined with a bucket. */
+  readonly mediaFolder: string | undefined
+  /** Only the embedded database has one. */
+  readonly databaseFolder: string | undefined
+}
 
 export interface FrontSettings extends Addresses {
   /** Address to listen on; port 0 takes a free one. */
@@ -80,6 +89,8 @@ export interface FrontSettings extends Addresses {
   readonly isPostLengthFixed?: boolean
   /** Read it with `VideoSettings.of`, which has the defaults. */
   readonly video?: Partial<VideoSettings>
+  /** Without it, no reserve is kept. */
+  readonly disks?: Disks
   /** The weights of the "For you" timeline. The defaults apply unless set. */
   readonly forYou?: Score.Settings
   /** How to reach URLs that users choose. */

@@ -2,6 +2,7 @@
  * The state that `/ready` shows. Load balancers read it all the time, so it comes from memory: `Outages` knows which
  * servers respond.
  */
+import * as Disk from "./Disk.ts"
 import * as Outages from "./Outages.ts"
 
 export interface State {
@@ -10,7 +11,7 @@ export interface State {
    * serve.
    */
   readonly missing: ReadonlyArray<string>
-  /** Dependencies that do not respond, while the process can still serve some requests. */
+  /** Dependencies that do not respond, or a full disk, while the process can still serve some requests. */
   readonly degraded: ReadonlyArray<string>
 }
 
@@ -19,6 +20,8 @@ export interface Part {
   readonly name: string
   readonly isAway: () => boolean
 }
+
+const diskName = "disk"
 
 const servers: ReadonlyArray<Part> = [
   { name: "postgres", isAway: () => Outages.isDown("Postgres") },
@@ -37,8 +40,13 @@ export const stateOf = (others: ReadonlyArray<Part> = []): State => {
   const away = parts.filter(({ isAway }) => isAway()).map(({ name }) => name)
   // Many servers have no bucket, so it cannot be one of the parts that must all be unavailable.
   const all = Outages.isDown("S3") ? [...away, "media"] : away
-  return away.length === parts.length ? { missing: all, degraded: [] } : { missing: [], degraded: all }
+  const disk = Disk.level() === "fine" ? [] : [diskName]
+  return away.length === parts.length ? { missing: all, degraded: disk } : { missing: [], degraded: [...all, ...disk] }
 }
+
+/** The servers that do not respond. */
+export const awayIn = ({ degraded, missing }: State): ReadonlyArray<string> =>
+  [...missing, ...degraded].filter((name) => name !== diskName)
 
 /** The answer of `/ready`: 503 while anything is missing. */
 export const answerOf = ({ degraded, missing }: State): { readonly status: 200 | 503; readonly body: object } =>

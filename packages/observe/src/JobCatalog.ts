@@ -5,6 +5,7 @@
 export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Every process": {
     "database-lock": "keeps a single process and a cluster from sharing a database",
+    "checks": "looks for problems to tell the owner",
     "work-check": "wakes the jobs that have work",
     "machine-lease": "renews the lease of the machine id",
     "postgres-primary": "detects a failover",
@@ -12,6 +13,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   },
   "Fronts": {
     "mail": "sends mails about accounts",
+    "problem-mails": "queues the owner's mails about problems",
     "push": "sends Web Push messages",
     "webhooks": "delivers webhooks",
     "link-previews": "fetches link previews",

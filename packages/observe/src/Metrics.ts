@@ -305,6 +305,8 @@ export const runnersOverloaded = gauge(
   "rookery_runners_overloaded",
   "Runners at which the messages of this front wait too long"
 )
+export const problems = gauges("rookery_problems", "Problems that a check of this process has found", ["check"])
+export const diskFree = gauges("rookery_disk_free_bytes", "Free space on the disk of a folder", ["folder"])
 export const dependencyUp = gauges("rookery_dependency_up", "1 while a dependency answers, 0 while it does not", [
   "name"
 ])

@@ -2,6 +2,7 @@
  * The signs of work that jobs wait for (`WorkCheck.ts`), and the job that reads them all in one statement. A sign may
  * be true without work. If it is false with work, that waits for minutes.
  */
+import { unmailed } from "./health/ProblemStore.ts"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as WorkCheck from "@rookery/observe/internal/WorkCheck"
 import { Effect, Layer } from "effect"
@@ -18,6 +19,7 @@ export const dueIn = (table: string, due: string): WorkCheck.Sign => anyRow(`${t
 
 export const outboxRows = anyRow("outbox")
 export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
+export const unmailedProblems = anyRow(unmailed)
 export const backfills = anyRow("backfills")
 export const accountRemovals = anyRow("account_removals")
 export const inviterFollows = anyRow(

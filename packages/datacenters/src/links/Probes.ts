@@ -44,7 +44,8 @@ export const start = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const probes: Probes = {
     isDown,
     lacksData: (among) => (among === "site" ? Topology.otherCells : Topology.others)(topology).some(lacksData),
-    isAnyDown: () => Topology.others(topology).some(isDown)
+    isAnyDown: () => Topology.others(topology).some(isDown),
+    namesOfDown: () => Topology.others(topology).filter(isDown).map((one) => Topology.nameOf(topology, one))
   }
   return probes
 })

@@ -1,6 +1,7 @@
 /** The texts of the server's pages, mails and push messages in Arabic. */
 import type { Texts } from "./en.ts"
 import { isolated } from "./Languages.ts"
+import { problems } from "./problems/ar.ts"
 
 export const signUpModes = {
   question: "من يمكنه إنشاء حساب؟",
@@ -401,6 +402,7 @@ ${link}`
     body: (server) => `هذه رسالة تجريبية من ${isolated(server)}. خادم البريد يعمل.`
   },
 
+  problems,
   mails: {
     "provider-ended": {
       subject: ({ server }) => `تغيّر تسجيل الدخول الموحّد على ${server}`,

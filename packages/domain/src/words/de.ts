@@ -1,5 +1,6 @@
 /** The texts of the server's pages, mails and push messages in German. */
 import type { Texts } from "./en.ts"
+import { problems } from "./problems/de.ts"
 
 export const signUpModes = {
   question: "Wer darf ein Konto erstellen?",
@@ -429,6 +430,7 @@ ${link}`
     body: (server) => `Das ist eine Test-E-Mail von ${server}. Der Mailserver funktioniert.`
   },
 
+  problems,
   mails: {
     "provider-ended": {
       subject: ({ server }) => `Single Sign-on bei ${server} wurde geändert`,

@@ -2,6 +2,7 @@
  * The texts of the server's pages, mails and push messages in English. The other languages have the same keys.
  * docs/development/translations.md says how to add one.
  */
+import { problems } from "./problems/en.ts"
 
 export interface MailFacts {
   /** Title of the server. */
@@ -439,6 +440,7 @@ ${link}`
     body: (server: string) => `This is a test email from ${server}. Its mail server works.`
   },
 
+  problems,
   mails: {
     "provider-ended": {
       subject: ({ server }: MailFacts) => `Single sign-on for ${server} has changed`,

@@ -1,5 +1,6 @@
 /** The texts of the server's pages, mails and push messages in Spanish. */
 import type { Texts } from "./en.ts"
+import { problems } from "./problems/es.ts"
 
 export const signUpModes = {
   question: "¿Quién puede crear una cuenta?",
@@ -425,6 +426,7 @@ ${link}`
     body: (server) => `Este es un correo de prueba de ${server}. Su servidor de correo funciona.`
   },
 
+  problems,
   mails: {
     "provider-ended": {
       subject: ({ server }) => `El inicio de sesión único de ${server} ha cambiado`,

@@ -1,5 +1,6 @@
 /** The texts of the server's pages, mails and push messages in Japanese. */
 import type { Texts } from "./en.ts"
+import { problems } from "./problems/ja.ts"
 
 export const signUpModes = {
   question: "アカウントを作成できる人",
@@ -410,6 +411,7 @@ ${link}`
     body: (server) => `${server} からのテストメールです。メールサーバーは正しく動作しています。`
   },
 
+  problems,
   mails: {
     "provider-ended": {
       subject: ({ server }) => `${server} のシングルサインオンが変更されました`,

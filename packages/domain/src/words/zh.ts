@@ -1,5 +1,6 @@
 /** The texts of the server's pages, mails and push messages in Simplified Chinese. */
 import type { Texts } from "./en.ts"
+import { problems } from "./problems/zh.ts"
 
 export const signUpModes = {
   question: "谁可以创建账号？",
@@ -393,6 +394,7 @@ ${link}`
     body: (server) => `这是来自 ${server} 的测试邮件。邮件服务器工作正常。`
   },
 
+  problems,
   mails: {
     "provider-ended": {
       subject: ({ server }) => `${server} 的单点登录已更改`,

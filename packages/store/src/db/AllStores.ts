@@ -1,4 +1,5 @@
 /** All stores that use Postgres, from one connection pool. */
+import { ProblemStore } from "../health/ProblemStore.ts"
 import { Layer } from "effect"
 import { AccountStore } from "../accounts/AccountStore.ts"
 import { AppStore } from "../apps/AppStore.ts"
@@ -89,6 +90,7 @@ export const stores = Layer.mergeAll(
   Layer.effect(OutboxStore, OutboxStore.make),
   Layer.effect(PollStore, PollStore.make),
   Layer.effect(PostStore, PostStore.make),
+  Layer.effect(ProblemStore, ProblemStore.make),
   Layer.effect(PushStore, PushStore.make),
   Layer.effect(QuoteStore, QuoteStore.make),
   Layer.effect(RelationStore, RelationStore.make),

@@ -99,6 +99,7 @@ import formattedTags from "./migrations/0122_formatted_tags.ts"
 import erasure from "./migrations/0123_erasure.ts"
 import appActiveDays from "./migrations/0124_app_active_days.ts"
 import sweepPositions from "./migrations/0125_sweep_positions.ts"
+import problems from "./migrations/0126_problems.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -199,7 +200,8 @@ const migrations = {
   "0122_formatted_tags": formattedTags,
   "0123_erasure": erasure,
   "0124_app_active_days": appActiveDays,
-  "0125_sweep_positions": sweepPositions
+  "0125_sweep_positions": sweepPositions,
+  "0126_problems": problems
 }
 
 const table = "rookery_migrations"

@@ -1,4 +1,5 @@
 /** Shared by all Postgres stores: array parameters, timeouts, retries and errors. */
+import * as Disk from "@rookery/observe/internal/Disk"
 import { PgTypes } from "@effect/sql-pg"
 import * as Limits from "@rookery/domain/internal/Limits"
 import type { BreakerOpen } from "@rookery/observe/internal/Breaker"
@@ -52,6 +53,7 @@ const millisMax = (): number => Outages.isDownForLong("Postgres") ? awayMillisMa
 const storeError = (name: string) => (cause: SqlError.SqlError | Cause.TimeoutError | BreakerOpen): StoreError => {
   // A server that shuts down in order, as in a switchover, answers with an error instead of breaking the connection.
   if (cause._tag === "SqlError" && Outages.isCausedByOutage(cause)) Outages.requestCheck("Postgres")
+  if (cause._tag === "SqlError" && Disk.isCauseOf(cause)) Disk.databaseFailed()
   return new StoreError({ operation: name, cause })
 }
 

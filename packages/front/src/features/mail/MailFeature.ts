@@ -1,4 +1,7 @@
 /** Mails that the server sends, and the owner's choice of a mail server. Other features queue the mails. */
+import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { MailStore } from "@rookery/store/internal/mail/MailStore"
@@ -18,7 +21,7 @@ export interface Shared {
   readonly mailSender: MailSender.MailSender
 }
 
-type Stores = FeatureLevelStore | MailStore | OAuthStore | RateLimits | SanctionStore | SignUpStore
+type Stores = FeatureLevelStore | MailStore | OAuthStore | ProblemStore | RateLimits | SanctionStore | SignUpStore
 
 export const make = (
   deps: Deps,
@@ -26,9 +29,15 @@ export const make = (
 ): Effect.Effect<Feature & { readonly shared: Shared }, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
     const mails = yield* MailStore
+    const problems = yield* ProblemStore
     const mailSender = yield* MailSender.start(
-      { ...deps, mails, signUps: yield* SignUpStore, sanctions: yield* SanctionStore, oauth: yield* OAuthStore },
+      { ...deps, mails, problems, signUps: yield* SignUpStore, sanctions: yield* SanctionStore, oauth: yield* OAuthStore },
       () => deps.settings.mail
+    )
+    yield* Jobs.start(
+      { name: "problem-mails", everyMillis: 5_000, sign: WorkSigns.unmailedProblems },
+      // Problems wait for a mail server.
+      Effect.suspend(() => deps.settings.mail === undefined ? Effect.void : problems.queueMails)
     )
     const needs = { ...deps, instance, featureLevels: yield* FeatureLevelStore, rateLimits: yield* RateLimits }
     return { routes: ServerRoutes.routes(needs), shared: { mails, mailSender } }

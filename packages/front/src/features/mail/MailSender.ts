@@ -42,7 +42,9 @@ const deliver = (deps: Needs, server: Smtp.MailSettings, mail: DueMail) =>
 const process = (deps: Needs, server: Smtp.MailSettings, mail: DueMail): Effect.Effect<void, StoreError> =>
   Effect.catch(deliver(deps, server, mail), (error) =>
     Effect.flatMap(Clock.currentTimeMillis, (now) => {
-      const isLost = (error._tag === "MailFailed" && error.isFinal) || now - mail.createdAt > ageMillisMax
+      // Nobody asks again for the mail about a problem. It is tried until the sweep deletes it.
+      const isTooOld = mail.kind as string !== "problems" && now - mail.createdAt > ageMillisMax
+      const isLost = (error._tag === "MailFailed" && error.isFinal) || isTooOld
       return Effect.logWarning(isLost ? Logs.names.mailLost : Logs.names.mailFailed).pipe(
         Effect.annotateLogs({ kind: mail.kind, reason: "reason" in error ? error.reason : error.message }),
         Effect.andThen(isLost ? deps.mails.complete(mail.id) : deps.mails.retry(mail.id, retryMillis))

@@ -1,4 +1,6 @@
 /** Writes the mails that wait in the database: who gets each kind, and where its link leads. */
+import * as Problems from "@rookery/domain/internal/health/Problems"
+import type { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type AccessChange, english, type MailKind, wordsIn } from "@rookery/domain/internal/words/Words"
@@ -21,6 +23,7 @@ import type { Mail } from "./Smtp.ts"
 
 export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
   readonly oauth: OAuthStore["Service"]
+  readonly problems: Pick<ProblemStore["Service"], "ofMail">
   readonly sanctions: Pick<SanctionStore["Service"], "byIds">
   readonly signUps: {
     readonly addresses: Pick<SignUpStore["Service"]["addresses"], "createLinkKey">
@@ -89,7 +92,18 @@ const aboutAccess: Writer = ({ settings }, { kind, language, login, recipient })
   return Effect.succeed({ to: recipient ?? "", server: facts.server, subject: subject(facts), text })
 }
 
-const writers: Readonly<Record<MailKind | "sanction" | "applied", Writer>> = {
+const aboutProblems: Writer = ({ problems, settings }, { about, language, login, recipient }) =>
+  Effect.map(problems.ofMail(about ?? 0n), (found) => {
+    if (found.length === 0) return undefined
+    const words = wordsIn(language)
+    const list = found.map((one) => Problems.describe(one, words)).map(({ advice, text }) => `${text}\n${advice}`)
+    const link = `${settings.publicUrl}/admin/status`
+    const facts = { server: settings.title, username: login, link, list: list.join("\n\n") }
+    const { body, subject } = words.problems.mail
+    return { to: recipient ?? "", server: facts.server, subject: subject(facts), text: `${body(facts)}\n` }
+  })
+
+const writers: Readonly<Record<MailKind | "problems" | "sanction" | "applied", Writer>> = {
   recovery: toAccount(({ oauth, settings }, account) => ResetLink.make(oauth, settings, account)),
   "password-changed": toAccount(({ settings }) => settings.publicUrl + forgotPath),
   "provider-ended": toRecipient(({ settings }) => settings.publicUrl + forgotPath),
@@ -99,6 +113,7 @@ const writers: Readonly<Record<MailKind | "sanction" | "applied", Writer>> = {
   rejected: toRecipient(({ settings }) => contactOf(settings)),
   "applications-wait": toRecipient(({ settings }) => `${settings.publicUrl}/settings/applications`),
   "webhook-off": toRecipient(({ settings }, { about }) => `${settings.publicUrl}/admin/webhooks?hook=${about}`),
+  problems: aboutProblems,
   sanction: aboutSanction,
   // Not a mail itself: it stands for one `applications-wait` to each member of the staff.
   applied: ({ signUps }) => Effect.as(signUps.applications.mailStaff, undefined)

@@ -3,7 +3,7 @@
  * every process.
  */
 import * as Counters from "@rookery/observe/internal/Counters"
-import type { State } from "@rookery/observe/internal/Dependencies"
+import { awayIn, type State } from "@rookery/observe/internal/Dependencies"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { Effect } from "effect"
 import { performance } from "node:perf_hooks"
@@ -81,7 +81,7 @@ export const routes = (deps: Needs): ReadonlyArray<Route> => [
     () =>
       Effect.map(
         deps.readiness,
-        ({ degraded, missing }) => Answer.json({ ...figures(), away: [...missing, ...degraded] })
+        (state) => Answer.json({ ...figures(), away: awayIn(state) })
       )
   )
 ]

@@ -47,9 +47,13 @@ export const Figures = entity(
 
 export const Overview = entity(
   "Overview",
-  "What waits for the staff. Only admins get `away` and `failing_jobs`",
+  "What waits for the staff. Only admins get `problems`, `away` and `failing_jobs`",
   () => ({
     ...each(["reports", "applications", "appeals"], Count),
+    problems: about(
+      optional(list(object({ ...each(["check", "kind", "subject", "text", "advice"], Text), since: Time }))),
+      "What the checks of all processes have found"
+    ),
     away: optional(away()),
     shut_off_webhooks: about(optional(Count), "Webhooks that the server has turned off. Only for the owner"),
     failing_jobs: about(

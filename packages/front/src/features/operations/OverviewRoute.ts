@@ -1,12 +1,16 @@
 /** What waits for the staff, in one response: the administration area asks for it once a minute. */
+import * as Problems from "@rookery/domain/internal/health/Problems"
+import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
+import { type OpenProblem, ProblemStore } from "@rookery/store/internal/health/ProblemStore"
+import * as Input from "../../http/input/Input.ts"
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
-import type { State } from "@rookery/observe/internal/Dependencies"
+import { awayIn, type State } from "@rookery/observe/internal/Dependencies"
 import * as JobStates from "@rookery/observe/internal/JobStates"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
-import { Effect } from "effect"
+import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { Route } from "../../http/Route.ts"
@@ -17,12 +21,16 @@ interface Needs extends Pick<Deps, "accounts"> {
   readonly readiness: Effect.Effect<State>
 }
 
-export type Stores = ModerationStore | SanctionStore | SignUpStore | WebhookStore
+export type Stores = ModerationStore | ProblemStore | SanctionStore | SignUpStore | WebhookStore
 
 const newest = { before: undefined, after: undefined, limit: 100 }
 
+const decode = Input.decoder(Schema.Struct({ language: Schema.optionalKey(Schema.String) }))
+
 const doc = {
   summary: `What waits for the staff. Applications and appeals are counted up to ${newest.limit}`,
+  input: decode,
+  fields: { language: "The language of the texts of problems, such as `de`. Default: English" },
   answer: OperationsSchemas.Overview
 }
 
@@ -32,21 +40,29 @@ const jobOf = ({ name, succeededAt, warning }: JobStates.State) => ({
   succeeded_at: succeededAt === 0 ? null : new Date(succeededAt).toISOString()
 })
 
+const problemIn = (words: Words) => (problem: OpenProblem) => {
+  const { check, kind, since, subject } = problem
+  return { check, kind, subject, since: since.toISOString(), ...Problems.describe(problem, words) }
+}
+
 export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
   Effect.gen(function*() {
     const moderation = yield* ModerationStore
     const sanctions = yield* SanctionStore
     const { applications } = yield* SignUpStore
     const webhooks = yield* WebhookStore
-    return moderating(deps, "GET", "overview", "admin:read", doc, (_, me, role) =>
+    const problems = yield* ProblemStore
+    return moderating(deps, "GET", "overview", "admin:read", doc, (request, me, role) =>
       Effect.gen(function*() {
-        const { degraded, missing } = yield* deps.readiness
+        const words = wordsIn((yield* decode(request.fields)).language)
         return Answer.json({
           reports: yield* moderation.openReportCount(me.id),
           applications: (yield* applications.undecided(newest)).length,
           appeals: (yield* sanctions.appealed("pending", newest)).length,
           ...(Roles.isAtLeast(role, "admin") &&
-            { failing_jobs: JobStates.failing().map(jobOf), away: [...missing, ...degraded] }),
+            {
+problems: (yield* problems.open).map(problemIn(words)),
+failing_jobs: JobStates.failing().map(jobOf), away: awayIn(yield* deps.readiness) }),
           ...(role === "owner" && { shut_off_webhooks: (yield* webhooks.all).filter((hook) => hook.shutOffAt).length })
         })
       }))

@@ -1,4 +1,5 @@
-/** Tells everybody whether the server is overloaded, or lacks a datacenter. */
+/** Tells everybody whether the server is overloaded, has a full disk, or lacks a datacenter. */
+import * as Disk from "@rookery/observe/internal/Disk"
 import { levels, meanings } from "../../admission/Levels.ts"
 import { Availability } from "../../datacenters/Availability.ts"
 import type { Deps } from "../../Deps.ts"
@@ -11,12 +12,21 @@ type Needs = Pick<Deps, "overload">
 const partOfService =
   "A part of the service cannot be reached. Its members cannot use it, and their posts and messages may be missing"
 
+const diskMeanings = {
+  reserve: "The server's disk is full, so uploads are refused",
+  exhausted: "The server's disk is full, so nothing can be saved"
+}
+
 const status = (deps: Needs) => route("GET", "/api/x/status", open, () =>
   Availability.useSync((others) => {
     const level = deps.overload.level()
-    if (!others.isAnyDown()) return Answer.json({ level, meaning: meanings[level] })
-    const meaning = level === "normal" ? partOfService : `${partOfService}. ${meanings[level]}`
-    return Answer.json({ level, meaning, partial: true })
+    const [isPartial, disk] = [others.isAnyDown(), Disk.level()]
+    const troubles = [
+      ...(isPartial ? [partOfService] : []),
+      ...(disk === "fine" ? [] : [diskMeanings[disk]]),
+      ...(level === "normal" ? [] : [meanings[level]])
+    ]
+    return Answer.json({ level, meaning: troubles.join(". ") || meanings.normal, ...(isPartial && { partial: true }) })
   }))
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
