@@ -8,6 +8,7 @@ import { join } from "node:path"
 import { setTimeout as delay } from "node:timers/promises"
 import { ask, makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
+import { smallDisk, zeros } from "./SmallDisk.ts"
 
 const databaseFolder = (dataDir: string): string => join(dataDir, "postgres", "data")
 
@@ -41,21 +42,6 @@ const writer = async (url: string, token: string, done: () => boolean) => {
 
 const isThere = (url: string, token: string, id: string) =>
   Effect.map(ask(`${url}/api/v1/statuses/${id}`, token), ({ status }) => status === 200)
-
-/** A folder on a disk of its own, in memory. Undefined if this user may not mount one. */
-const smallDisk = Effect.gen(function*() {
-  const folder = yield* Program.folder
-  const { code } = yield* Effect.acquireRelease(
-    Program.shell(`mount -t tmpfs -o size=200m,mode=700 tmpfs '${folder}'`),
-    () => Program.shell(`umount -l '${folder}'`)
-  )
-  return code === 0 ? folder : undefined
-})
-
-function* zeros() {
-  const piece = Buffer.alloc(1 << 20)
-  while (true) yield piece
-}
 
 describe("the single process after its database crashed", () => {
   it.live("serves again without a restart, with all acknowledged posts", () =>

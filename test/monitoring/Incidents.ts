@@ -62,6 +62,11 @@ export const incidents: Readonly<Record<string, ReadonlyArray<Series>>> = {
     gauge(`rookery_dependency_up{instance="c",name="postgres"}`, 0)
   ],
   RookeryJobFails: [[`rookery_job_failures_total{name="push"}`, "0+0x70 5+0x20", "0+1x90"]],
+  RookeryProblem: [
+    gauge(`rookery_problems{check="disk"}`, 0, 1),
+    // The cell that has the problem alerts for it.
+    gauge(`rookery_problems{check="other-cells"}`, 1)
+  ],
   RookeryTimelineWrong: [
     [`rookery_home_checks_total{result="different"}`, "0+0x90", "0+0x85 1+0x5"],
     counter(`rookery_home_checks_total{result="equal"}`, 6)

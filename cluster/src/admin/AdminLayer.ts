@@ -13,6 +13,7 @@ import { findFreePort } from "../local/FreePort.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as Keys from "../secrets/Keys.ts"
 import * as Database from "./Database.ts"
+import * as DiskReserve from "./DiskReserve.ts"
 
 const NAME = "rookery cli"
 
@@ -28,7 +29,11 @@ const layerPool = <E>(
     // No time limits: imports take long, and their query plans depend on the sizes of their arguments.
     const pool = Client.operatorLayer({ url: Redacted.make(found.url), applicationName: NAME })
     const ready = Effect.andThen(
-      awaitPostgres(found.url, Derive.retryPolicy(configuration), NAME, { onlyReads }),
+      Effect.catchTag(
+        awaitPostgres(found.url, Derive.retryPolicy(configuration), NAME, { onlyReads }),
+        "DependencyError",
+        (error) => Effect.flatMap(DiskReserve.blame(configuration), (full) => Effect.fail(full ?? error))
+      ),
       Effect.andThen(Keys.attach(Keys.keyringOf(configuration)), prepare(found))
     )
     return Layer.provideMerge(Layer.effectDiscard(ready), pool)

@@ -4,6 +4,7 @@ import { Console, Effect, Option, Schema } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../admin/AdminLayer.ts"
 import * as OtherDatacenters from "../admin/datacenters/OtherDatacenters.ts"
+import * as DiskReserve from "../admin/DiskReserve.ts"
 import * as ImportGraph from "../admin/graph/ImportGraph.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
 import * as Derive from "../programs/Derive.ts"
@@ -56,13 +57,15 @@ export const command = Command.make(
   "import-graph",
   flags,
   Effect.fnUntraced(function*(options) {
-    const { threshold } = Derive.entities(yield* load)
+    const configuration = yield* load
+    const { threshold } = Derive.entities(configuration)
     // The file comes first, so that a bad one does not even create a database.
     const source = yield* ImportGraph.check(options)
     yield* Effect.forEach(source.notes, (note) => Console.log(note))
     yield* OtherDatacenters.importAccounts.pipe(
       Effect.flatMap((importAccounts) => ImportGraph.importGraph({ ...options, threshold }, importAccounts, source)),
       Effect.scoped,
+      DiskReserve.stopImport(configuration),
       Effect.tap((imported) => Console.log(describe(imported, source.usernames.values().next().value!))),
       AdminLayer.withIds
     )

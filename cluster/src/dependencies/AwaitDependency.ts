@@ -3,6 +3,7 @@ import * as NatsUrl from "@rookery/domain/internal/servers/NatsUrl"
 import * as PostgresUrl from "@rookery/domain/internal/servers/PostgresUrl"
 import * as SentinelUrl from "@rookery/domain/internal/servers/SentinelUrl"
 import * as UrlParts from "@rookery/domain/internal/servers/UrlParts"
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { ServerUnsuitable } from "@rookery/store/internal/db/ServerChecks"
@@ -27,6 +28,7 @@ export class DependencyError extends Data.TaggedError("DependencyError")<{
 
 /** Advice for an operator, chosen by the error text of the server or its client library. */
 export const whatToDo = (reason: string, name: string, setting: string): string => {
+  if (Disk.isCauseOf(reason)) return Disk.advice
   if (/database "[^"]*" does not exist/i.test(reason)) return `create the database, or name another in ${setting}`
   if (/NoSuchBucket/.test(reason)) return `create the bucket, or correct ${setting}`
   if (/No such master/.test(reason)) return `correct the name of the primary in ${setting}`

@@ -1,5 +1,4 @@
 /** Chooses the checks that a configuration needs, and runs them. */
-import * as HealthChecks from "./HealthChecks.ts"
 import { type Configuration, load, type Problem } from "@rookery/config/internal/Load"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Effect } from "effect"
@@ -10,6 +9,7 @@ import { describeVersion } from "../programs/Version.ts"
 import { type Check, failure, type Group, ok } from "./Check.ts"
 import * as FolderChecks from "./FolderChecks.ts"
 import * as ForYouChecks from "./ForYouChecks.ts"
+import * as HealthChecks from "./HealthChecks.ts"
 import * as KeyChecks from "./KeyChecks.ts"
 import * as LinkChecks from "./LinkChecks.ts"
 import * as MailChecks from "./MailChecks.ts"

@@ -32,10 +32,13 @@ export const connect = (
 ): Effect.Effect<Cells | undefined, never, ProblemStore | Scope.Scope> =>
   Effect.gen(function*() {
     if (availability === undefined || questions === undefined) return undefined
-    const own = Effect.map((yield* ProblemStore).open, (open) =>
-      open.filter(({ check }) => !Object.values(names).includes(check)).map(({ check, facts, kind, subject }) => (
-        { kind, subject: `${datacenter} ${check} ${subject}`, facts: { ...facts, datacenter } }
-      )))
+    const own = Effect.map(
+      (yield* ProblemStore).open,
+      (open) =>
+        open.filter(({ check }) => !Object.values(names).includes(check)).map(({ check, facts, kind, subject }) => (
+          { kind, subject: `${datacenter} ${check} ${subject}`, facts: { ...facts, datacenter } }
+        ))
+    )
     const ask = yield* questions.share(question, () => own)
     return {
       unavailable: availability.namesOfDown,

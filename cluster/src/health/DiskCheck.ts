@@ -7,11 +7,11 @@ import { Effect } from "effect"
 import * as Derive from "../programs/Derive.ts"
 import type { Check } from "./Check.ts"
 
-/** An upload that is refused leaves a little more than the reserve. So much more counts as full. */
-const slackShare = 0.1
+/** Refused uploads leave more than the reserve. So a disk counts as full once a large picture does not fit. */
+const pictureBytes = 40 * Disk.megabyte
 
 const isFull = ({ freeBytes, reserveBytes }: Disk.Space): boolean =>
-  freeBytes < Math.max(Disk.exhaustedBelowBytes, (1 + slackShare) * reserveBytes)
+  freeBytes < Math.max(Disk.exhaustedBelowBytes, reserveBytes + Math.min(reserveBytes, pictureBytes))
 
 /** The owner of a large disk needs more notice than twice the reserve gives. */
 const isLow = ({ freeBytes, reserveBytes, totalBytes }: Disk.Space): boolean =>

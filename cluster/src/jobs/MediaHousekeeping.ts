@@ -1,6 +1,7 @@
-/** Deletes pictures that nothing refers to any more. Every runner does it; it is safe to repeat. */
+/** Deletes pictures that nothing refers to any more, and measures new ones. Every runner does it; it is safe to repeat. */
 import { graceMinutes } from "@rookery/domain/internal/moderation/Reports"
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as MediaSizes from "@rookery/store/internal/media/MediaSizes"
 import { sweepMediaAfter } from "@rookery/store/internal/media/MediaSweep"
 import { Effect, Layer } from "effect"
 
@@ -11,5 +12,5 @@ const LIMIT = "4 minutes"
 export const layer = Layer.effectDiscard(Jobs.start(
   { name: "media-housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
   // A report may follow the deletion of a post, or still be on its way from another datacenter.
-  Effect.timeout(sweepMediaAfter(graceMinutes + 1), LIMIT)
+  Effect.timeout(Effect.andThen(sweepMediaAfter(graceMinutes + 1), MediaSizes.measureSome), LIMIT)
 ))

@@ -1,5 +1,4 @@
 /** Derives the settings of each part of a program from the configuration. */
-import { existsSync } from "node:fs"
 import type { Configuration } from "@rookery/config/internal/Load"
 import { settings } from "@rookery/config/internal/Settings"
 import type * as Score from "@rookery/domain/internal/forYou/Score"
@@ -8,6 +7,7 @@ import * as PostLength from "@rookery/front/internal/features/posts/formatting/P
 import { defaultLimits, type Disks, type FrontSettings } from "@rookery/front/internal/Settings"
 import type * as GraphJob from "@rookery/graph/internal/jobs/GraphJob"
 import { Effect } from "effect"
+import { existsSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import type { RetryPolicy } from "../dependencies/AwaitDependency.ts"

@@ -1,4 +1,5 @@
 /** The error text that a failed program shows its operator. */
+import * as Disk from "@rookery/observe/internal/Disk"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Cause } from "effect"
 import { localize } from "./CommandLine.ts"
@@ -12,8 +13,10 @@ const tagOf = (error: Error): string => "_tag" in error && typeof error._tag ===
  */
 export const failureText = (cause: Cause.Cause<unknown>): string => {
   const error = Cause.squash(cause)
-  if (Cause.hasDies(cause) || !(error instanceof Error)) return Cause.pretty(cause)
+  const isDiskFull = Disk.isCauseOf(error)
+  if ((Cause.hasDies(cause) && !isDiskFull) || !(error instanceof Error)) return Cause.pretty(cause)
   const message = error.message.trim() || tagOf(error)
   const reason = reasonOf(error)
-  return localize(message.includes(reason) ? message : `${message}: ${reason}`)
+  const text = message.includes(reason) ? message : `${message}: ${reason}`
+  return localize(isDiskFull && !/disk is full|too full/.test(text) ? `${text}; ${Disk.advice}` : text)
 }

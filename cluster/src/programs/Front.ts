@@ -1,5 +1,4 @@
 /** A front: serves clients. It holds no shards and no data that must not be lost. */
-import * as CheckJob from "../health/CheckJob.ts"
 import { load } from "@rookery/config/internal/Load"
 import { IsPortShared } from "@rookery/front/internal/http/Listeners"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -7,6 +6,7 @@ import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
+import * as CheckJob from "../health/CheckJob.ts"
 import { withPorts } from "../local/FreePort.ts"
 import * as MemberExits from "../sharding/MemberExits.ts"
 import * as Logs from "../telemetry/Logs.ts"

@@ -1,11 +1,11 @@
 /** A runner: holds shards of the cluster and the actors on them. */
-import * as CheckJob from "../health/CheckJob.ts"
 import { load } from "@rookery/config/internal/Load"
 import * as Entities from "@rookery/entities/internal/Entities"
 import * as Dependencies from "@rookery/observe/internal/Dependencies"
 import { Effect, Layer } from "effect"
 import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
+import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"

@@ -3,6 +3,8 @@ import * as Processor from "@rookery/front/internal/features/media/pictures/Proc
 import * as Ffmpeg from "@rookery/front/internal/features/video/Ffmpeg"
 import * as Front from "@rookery/front/internal/Front"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
+import { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import * as MediaStoreFolder from "@rookery/store/internal/media/MediaStoreFolder"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
 import * as OverloadLevel from "../jobs/OverloadLevel.ts"
@@ -28,7 +30,11 @@ export const serveClients = (...[own, others, endedProcesses, web]: Parameters<t
       yield* Effect.annotateLogs(Effect.logWarning("uploads of pictures are refused"), { reason })
     }
     const levels = Stream.provideService(OverloadLevel.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)
-    return yield* Front.serve(yield* withFfmpeg(own), others, endedProcesses, web, levels)
+    // All that a front stores is an upload, and so stops at the reserve.
+    const folder = own.disks?.mediaFolder
+    const objects = folder === undefined ? yield* MediaStore : MediaStoreFolder.make(folder, own.disks)
+    const serve = Front.serve(yield* withFfmpeg(own), others, endedProcesses, web, levels)
+    return yield* Effect.provideService(serve, MediaStore, objects)
   }).pipe(
     Effect.catchTag(
       "ListenError",

@@ -2,7 +2,6 @@
  * Runs Rookery as a single process on an existing database. It is runner and front in one, and its snapshots and bus
  * are in memory.
  */
-import * as CheckJob from "../health/CheckJob.ts"
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as Entities from "@rookery/entities/internal/Entities"
 import type { FrontSettings } from "@rookery/front/internal/Settings"
@@ -23,6 +22,7 @@ import * as OtherDatacenters from "../dependencies/OtherDatacenters.ts"
 import * as ProcessName from "../dependencies/ProcessName.ts"
 import * as Storage from "../dependencies/Storage.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
+import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"

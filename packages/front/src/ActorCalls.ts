@@ -7,6 +7,7 @@ import type { MediaEdit } from "@rookery/domain/internal/media/Media"
 import type { PollDraft } from "@rookery/domain/internal/polls/Poll"
 import type * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as Outages from "@rookery/observe/internal/Outages"
 import * as Tracing from "@rookery/observe/internal/Tracing"
@@ -44,8 +45,12 @@ export type Refusal =
 
 type CallError = Refusal | Unavailable | NotFound | Refused
 
-/** Whether a retry may help. While Postgres is down it does not, unless the runner has seen its return first. */
+/**
+ * Whether a retry may help. While Postgres is down it does not, unless the runner has seen its return first.
+ * It also notes when a runner has found the database's disk full, so that the answer names it.
+ */
 const isRetryable = (error: CallError): boolean => {
+  if (error._tag === "Unavailable" && Disk.isCauseOf(error.reason)) Disk.databaseFailed()
   if (
     error._tag === "NotFound" || error._tag === "Refused" || error instanceof NotSent ||
     Outages.isDownForLong("Postgres") && !(error._tag === "Unavailable" && error.reason === awaitingLocks)

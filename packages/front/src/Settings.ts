@@ -1,6 +1,5 @@
 /** Settings and limits of a front. */
 
-import type * as Disk from "@rookery/observe/internal/Disk"
 import type { RequestLimits } from "@rookery/domain/internal/admission/RequestLimits"
 import type { Version } from "@rookery/domain/internal/community/Documents"
 import type { Rule } from "@rookery/domain/internal/community/Rules"
@@ -8,6 +7,7 @@ import type * as Score from "@rookery/domain/internal/forYou/Score"
 import type * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
 import * as Options from "@rookery/domain/internal/instance/Options"
 import * as Limits from "@rookery/domain/internal/Limits"
+import type * as Disk from "@rookery/observe/internal/Disk"
 import type { Effect, Redacted } from "effect"
 import type { Bounds } from "./admission/FairQueue.ts"
 import type { MailSettings } from "./features/mail/Smtp.ts"

@@ -86,6 +86,12 @@ export const requireRoom = (folder: string, bytes: number, settings: Settings): 
     (space) => hasRoom(space, bytes) ? Effect.void : Effect.fail(refusal(folder, space))
   )
 
+async function* inParts(pieces: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const piece of pieces) {
+    for (let start = 0; start < piece.length; start += megabyte) yield piece.subarray(start, start + megabyte)
+  }
+}
+
 /**
  * Passes on the pieces of a file that is being written into the folder, and throws `DiskFull` at the reserve. The caller
  * deletes what it has written. `expectedBytes`, which may be 0, are set aside first, so that of many files at once those
@@ -102,19 +108,16 @@ export async function* metered(
   let [left, unmeasured] = [expectedBytes, 0]
   claim(first.device, left)
   try {
-    for await (const piece of pieces) {
-      for (let start = 0; start < piece.length; start += megabyte) {
-        if (unmeasured >= megabyte) {
-          const space = await measure(folder, settings)
-          if (space.freeBytes < space.reserveBytes) throw refusal(folder, space)
-          unmeasured = 0
-        }
-        const part = piece.subarray(start, start + megabyte)
-        yield part
-        unmeasured += part.length
-        claim(first.device, -Math.min(left, part.length))
-        left = Math.max(0, left - part.length)
+    for await (const part of inParts(pieces)) {
+      if (unmeasured >= megabyte) {
+        const space = await measure(folder, settings)
+        if (space.freeBytes < space.reserveBytes) throw refusal(folder, space)
+        unmeasured = 0
       }
+      yield part
+      unmeasured += part.length
+      claim(first.device, -Math.min(left, part.length))
+      left = Math.max(0, left - part.length)
     }
   } finally {
     claim(first.device, -left)
@@ -122,10 +125,16 @@ export async function* metered(
 }
 
 /** How the kernel, Node and Postgres say it, and `DiskFull`. */
-const saysFull = /ENOSPC|EDQUOT|No space left on device|quota exceeded|\(DISK_RESERVE_MEGABYTES\)/i
+const saysFull = /ENOSPC|EDQUOT|No space left on device|Disk quota exceeded|\(DISK_RESERVE_MEGABYTES\)/i
+
+/** The kernel uses the same error for these. */
+const otherLimits = /shared memory|semaphores|file watchers/
 
 /** Whether an error, or its text, means that a disk is full or down to its reserve. */
-export const isCauseOf = (error: unknown): boolean => saysFull.test(reasonOf(error))
+export const isCauseOf = (error: unknown): boolean => {
+  const reason = reasonOf(error)
+  return saysFull.test(reason) && !otherLimits.test(reason)
+}
 
 export const advice = "the disk is full: free some space, or enlarge it"
 

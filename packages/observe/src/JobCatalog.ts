@@ -67,7 +67,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "schema-changes": "builds indexes and fills tables after an upgrade",
     "archive": "compresses old months",
     "housekeeping": "deletes expired rows, and erases deleted posts",
-    "media-housekeeping": "deletes unused media",
+    "media-housekeeping": "deletes unused media, and measures the rest",
     "runners-needed": "computes the autoscaling metric"
   },
   "One runner at a time": {

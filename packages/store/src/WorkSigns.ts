@@ -2,13 +2,13 @@
  * The signs of work that jobs wait for (`WorkCheck.ts`), and the job that reads them all in one statement. A sign may
  * be true without work. If it is false with work, that waits for minutes.
  */
-import { unmailed } from "./health/ProblemStore.ts"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as WorkCheck from "@rookery/observe/internal/WorkCheck"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
 import * as Moments from "./db/Moments.ts"
 import { operation } from "./db/Statement.ts"
+import { unmailed } from "./health/ProblemStore.ts"
 import { hasBacklog } from "./search/SearchReindex.ts"
 
 const anyRow = (from: string): WorkCheck.Sign => ({ sql: `EXISTS (SELECT FROM ${from})` })

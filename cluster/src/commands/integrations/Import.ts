@@ -7,6 +7,7 @@ import { Console, Effect, Option, Result } from "effect"
 import { Command, Flag } from "effect/cli"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import * as OtherDatacenters from "../../admin/datacenters/OtherDatacenters.ts"
+import * as DiskReserve from "../../admin/DiskReserve.ts"
 import { count } from "../../admin/Figures.ts"
 import * as ImportData from "../../admin/imports/ImportData.ts"
 import { dateOrders } from "../../admin/imports/Times.ts"
@@ -58,6 +59,7 @@ export const command = Command.make(
     const done = yield* OtherDatacenters.forImport.pipe(
       Effect.flatMap(({ importAccounts, siteFor }) => ImportData.importData(options, importAccounts, siteFor)),
       Effect.scoped,
+      DiskReserve.stopImport(configuration),
       AdminLayer.withIds
     )
     const { badLines, feeds, follows, likes, orphans, people, posts, tooMany } = done

@@ -24,7 +24,7 @@ type NamesOf<K extends Kind> = Parameters<ProblemTexts["kinds"][K]["text"]> exte
 
 export const make = <K extends Kind>(
   kind: K,
-  facts: Readonly<Record<NamesOf<K> & string, string | number>>,
+  facts: { readonly [Name in NamesOf<K> & string]: string | number },
   subject: string = ""
 ): Problem => ({ kind, subject, facts })
 

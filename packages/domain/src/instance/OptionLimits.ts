@@ -4,3 +4,5 @@
 export const postCharacters = { min: 100, max: 10_000 } as const
 
 export const fileMegabytesMax = 1_024
+
+export const quotaMegabytesMax = 100_000_000

@@ -10,7 +10,8 @@ const startWith = (needs: Parameters<typeof Live.start>[0], server: MailSettings
 
 /** @public */
 export const start = supply(startWith, {
-  // Mails about sanctions and sign-ups are dropped.
+  // Mails about problems, sanctions and sign-ups are dropped.
+  problems: { ofMail: () => Effect.succeed([]) },
   sanctions: { byIds: () => Effect.succeed([]) },
   signUps: { addresses: { createLinkKey: () => Effect.succeed(false) }, applications: { mailStaff: Effect.void } }
 })

@@ -1,4 +1,6 @@
 /** Errors of requests, in the contract's format: a status and `{"error": …}`. */
+import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Outages from "@rookery/observe/internal/Outages"
 import { Schema } from "effect"
 import { rateLimitHeaders } from "../admission/RateLimitHeaders.ts"
@@ -42,9 +44,15 @@ export const oauthError = (status: number, error: string, description: string) =
 const busy = { error: "The service is busy, try again shortly", retryAfter: 1 }
 const databaseDown = { error: "The server cannot reach its database at the moment, try again shortly", retryAfter: 5 }
 
-const currentProblem = () => Outages.isDownForLong("Postgres") ? databaseDown : busy
+const diskFull = { error: SpaceRefusals.diskFull, retryAfter: 30 }
 
-/** Returns a 503. By default it says whether the database is down or the server is busy. */
+const currentProblem = (otherwise = busy) =>
+  Disk.level() === "exhausted" ? diskFull : Outages.isDownForLong("Postgres") ? databaseDown : otherwise
+
+/** An upload has reached the disk's reserve. The rest of it may still be arriving. */
+export const noRoom = new ApiError({ status: 507, error: SpaceRefusals.noRoom, close: true })
+
+/** Returns a 503. By default it says whether the disk is full, the database is down or the server is busy. */
 export const unavailable = (error = currentProblem().error, retryAfter = currentProblem().retryAfter) =>
   new ApiError({ status: 503, error, retryAfter })
 
@@ -54,8 +62,7 @@ const tooSlow = { error: "This took too long, try again shortly", retryAfter: 1 
  * Returns a 503 for a request that took too long. Closes the connection, since the rest of the request may still be
  * arriving.
  */
-export const timedOut = () =>
-  new ApiError({ status: 503, ...(Outages.isDownForLong("Postgres") ? databaseDown : tooSlow), close: true })
+export const timedOut = () => new ApiError({ status: 503, ...currentProblem(tooSlow), close: true })
 
 /** Times to wait after a refusal, in seconds. They differ, so that clients do not come back all at once. */
 const retrySeconds = [5, 6, 7, 8, 9, 10, 11, 12, 13, 14]

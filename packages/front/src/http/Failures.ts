@@ -1,9 +1,10 @@
 /** Turns the failure of a request into an answer for the client and a line in the log. */
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Logs from "@rookery/observe/internal/Logs"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import { type Cause, Effect, Exit } from "effect"
+import { Cause, Effect, Exit } from "effect"
 import type { IncomingMessage } from "node:http"
-import { ApiError, timedOut, unavailable } from "./Errors.ts"
+import { ApiError, noRoom, timedOut, unavailable } from "./Errors.ts"
 import * as RequestLog from "./telemetry/RequestLog.ts"
 
 /** Minimum time between two log lines, in milliseconds. While a store is down, every request fails in the same way. */
@@ -35,10 +36,13 @@ export const toApiError = (
   const found = Exit.findErrorOption(exit)
   if (found._tag === "Some") {
     if (found.value._tag === "ApiError") return found.value
+    if (found.value.operation.startsWith("MediaStore.") && Disk.isCauseOf(found.value)) return noRoom
     log(exit.cause)
     return unavailable()
   }
   if (Exit.hasInterrupts(exit)) return timedOut()
+  // From a file in the work folder.
+  if (Disk.isCauseOf(Cause.squash(exit.cause))) return noRoom
   log(exit.cause)
   return new ApiError({ status: 500, error: "Something went wrong" })
 }

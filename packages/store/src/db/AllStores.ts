@@ -1,5 +1,4 @@
 /** All stores that use Postgres, from one connection pool. */
-import { ProblemStore } from "../health/ProblemStore.ts"
 import { Layer } from "effect"
 import { AccountStore } from "../accounts/AccountStore.ts"
 import { AppStore } from "../apps/AppStore.ts"
@@ -18,6 +17,7 @@ import { GraphStore } from "../graph/GraphStore.ts"
 import { GroupStore } from "../groups/GroupStore.ts"
 import { FeaturedTagStore } from "../hashtags/FeaturedTagStore.ts"
 import { FollowedTagStore } from "../hashtags/FollowedTagStore.ts"
+import { ProblemStore } from "../health/ProblemStore.ts"
 import { LeaseStore } from "../ids/LeaseStore.ts"
 import { InsightStore } from "../insights/InsightStore.ts"
 import { InstanceStore } from "../instance/InstanceStore.ts"

@@ -1,8 +1,8 @@
 /** Shared by all Postgres stores: array parameters, timeouts, retries and errors. */
-import * as Disk from "@rookery/observe/internal/Disk"
 import { PgTypes } from "@effect/sql-pg"
 import * as Limits from "@rookery/domain/internal/Limits"
 import type { BreakerOpen } from "@rookery/observe/internal/Breaker"
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Outages from "@rookery/observe/internal/Outages"
 import * as Tracing from "@rookery/observe/internal/Tracing"
 import { type Cause, Effect, Result, Schedule } from "effect"

@@ -1132,12 +1132,14 @@ CREATE TABLE media (
   post_id bigint,
   expires_at timestamp with time zone,
   failure text,
-  group_id bigint
+  group_id bigint,
+  bytes bigint
 );
 ALTER TABLE media ADD CONSTRAINT media_pkey PRIMARY KEY (id);
 CREATE INDEX media_expiring ON media USING btree (expires_at) WHERE expires_at IS NOT NULL;
 CREATE INDEX media_of_account ON media USING btree (account, expires_at);
 CREATE INDEX media_of_post ON media USING btree (post_id) WHERE post_id IS NOT NULL;
+CREATE INDEX media_unmeasured ON media USING btree (id) WHERE bytes IS NULL;
 
 CREATE TABLE media_conversions (
   id bigint NOT NULL,
@@ -1591,6 +1593,18 @@ CREATE TABLE private_recount (
   done_to bigint NOT NULL,
   end_id bigint NOT NULL
 );
+
+CREATE TABLE problems (
+  check_name text NOT NULL,
+  subject text NOT NULL,
+  kind text NOT NULL,
+  facts jsonb NOT NULL,
+  reporter text,
+  since timestamp with time zone DEFAULT now() NOT NULL,
+  seen_at timestamp with time zone DEFAULT now() NOT NULL,
+  mail bigint
+);
+ALTER TABLE problems ADD CONSTRAINT problems_pkey PRIMARY KEY (check_name, subject);
 
 CREATE TABLE push_messages (
   subscription bigint NOT NULL,

@@ -20,6 +20,7 @@ import {
   states,
   type StoredMedium
 } from "./MediaRows.ts"
+import * as SpaceSql from "./SpaceSql.ts"
 
 export type { ExpiredMedia } from "./MediaRows.ts"
 
@@ -48,6 +49,8 @@ export interface NewMedia {
   readonly purpose: "post" | ProfilePicture
   /** Keys of all objects that will be stored for the picture. */
   readonly objects: ReadonlyArray<string>
+  /** Their size. Without it, they are measured later (MediaSizes.ts). */
+  readonly bytes?: number
   /** Null for a profile picture. */
   readonly media: Media | null
 }
@@ -90,10 +93,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const unused = sql`now() + ${unusedHours}::int * interval '1 hour'`
   const found = (rows: ReadonlyArray<unknown>): boolean => rows.length > 0
 
-  const reserve = ({ account, id, objects, purpose, media: shown }: NewMedia) => sql`
-    INSERT INTO media (id, account, purpose, objects, shown, expires_at)
+  const reserve = ({ account, bytes, id, objects, purpose, media: shown }: NewMedia) => sql`
+    INSERT INTO media (id, account, purpose, objects, shown, expires_at, bytes)
     SELECT ${id}::bigint, ${account}::bigint, ${purposes[purpose]}::smallint, ${texts(objects)},
-      ${shown === null ? null : mediumText(shown)}::jsonb, ${unused}
+      ${shown === null ? null : mediumText(shown)}::jsonb, ${unused}, ${bytes ?? null}::bigint
     WHERE (SELECT count(*) FROM media WHERE account = ${account} AND expires_at IS NOT NULL) < ${unattachedMax}
     RETURNING 1`
 
@@ -120,10 +123,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     account: AccountId,
     id: MediaId,
     keys: ReadonlyArray<string>,
-    objectsMax: number
+    objectsMax: number,
+    bytes: number = 0
   ): Stored<boolean> =>
     sql`
-      UPDATE media SET objects = objects || ${texts(keys)}
+      UPDATE media SET objects = objects || ${texts(keys)}, bytes = bytes + ${bytes}::bigint
       WHERE id = ${id} AND account = ${account} AND state <> ${states.expired}
         AND cardinality(objects) <= ${objectsMax - keys.length}::int RETURNING 1`
       .pipe(Effect.map(found), (write) => operation("AttachmentStore.addObjects", write))
@@ -219,6 +223,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     ...operations("AttachmentStore", {
       /** Creates the row before any object is stored. Returns false if `unattachedMax` pictures wait already. */
       reserve: (media: NewMedia): Sql<boolean> => Effect.map(reserve(media), found),
+      /** The same for an account with a quota. Returns undefined if the upload exceeds it. */
+      reserveWithin: (media: NewMedia, quotaBytes: number): Sql<boolean | undefined> =>
+        sql.withTransaction(Effect.flatMap(
+          SpaceSql.fitsQuota(sql, media.account, media.bytes ?? 0, quotaBytes),
+          (fits): Sql<boolean | undefined> => fits ? Effect.map(reserve(media), found) : Effect.undefined
+        )),
+      usage: (accountsMax: number) => SpaceSql.usage(sql, accountsMax),
       /**
        * Records that all objects are stored; from now on a post may use the picture. Returns false if the picture was
        * deleted meanwhile.

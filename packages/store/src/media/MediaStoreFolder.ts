@@ -1,5 +1,6 @@
 /** Stores pictures in a folder. The members of a cluster can share it on a network file system. */
 import * as Media from "@rookery/domain/internal/media/Media"
+import * as Disk from "@rookery/observe/internal/Disk"
 import { Effect, Layer, Stream } from "effect"
 import { createReadStream } from "node:fs"
 import { open, opendir, readdir, rename, rm, stat, writeFile } from "node:fs/promises"
@@ -30,10 +31,17 @@ const read = async (path: string, wanted: ByteRange | Suffix | undefined): Promi
   return { total, start, end, bytes: file.createReadStream({ start, end: Math.max(0, end) }) }
 }
 
+type Pieces = Iterable<Uint8Array> | AsyncIterable<Uint8Array>
+
 /** Writes to a temporary file first. The object appears under its name only when it is complete and on disk. */
-const write = async (path: string, bytes: Uint8Array | AsyncIterable<Uint8Array>): Promise<void> => {
+const write = async (path: string, bytes: Pieces): Promise<void> => {
   await makeFolder(dirname(path))
-  await writeFile(`${path}.part`, bytes, { flush: true })
+  try {
+    await writeFile(`${path}.part`, bytes, { flush: true })
+  } catch (error) {
+    await rm(`${path}.part`, { force: true })
+    throw error
+  }
   await rename(`${path}.part`, path)
 }
 
@@ -57,8 +65,10 @@ async function* list(folder: string): AsyncGenerator<ListedObject> {
   }
 }
 
-/** Creates the folder if it is missing. Fails if that is impossible. */
-export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> => {
+/** With `reserve`, writes stop there. That is for uploads: a restore and the copy of reported media must go on. */
+export const make = (folder: string, reserve?: Disk.Settings): MediaStore["Service"] => {
+  const within = (bytes: number, pieces: Pieces): Pieces =>
+    reserve === undefined ? pieces : Disk.metered(folder, bytes, pieces, reserve)
   /** Only valid keys become paths. */
   const pathOf = (key: string): string | undefined => Media.isKey(key) ? join(folder, key) : undefined
   const demand = (key: string) => Effect.sync(() => {
@@ -66,28 +76,36 @@ export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> => {
     if (path === undefined) throw new Error("invalid object key")
     return path
   })
-  return Layer.effect(
-    MediaStore,
-    Effect.as(attempt("MediaStore.open", () => makeFolder(folder)), {
-      put: (key, bytes) => Effect.flatMap(demand(key), (path) => attempt("MediaStore.put", () => write(path, bytes))),
-      putFile: (key, from) =>
-        Effect.flatMap(demand(key), (path) => attempt("MediaStore.put", () => write(path, piecesOf(from)))),
-      get: (key, range) => {
-        const path = pathOf(key)
-        return path === undefined ? Effect.succeed(undefined) : attempt("MediaStore.get", () => read(path, range))
-      },
-      list: Stream.suspend(() =>
-        Stream.fromAsyncIterable(list(folder), (cause) => new StoreError({ operation: "MediaStore.list", cause }))
+  return {
+    put: (key, bytes) =>
+      Effect.flatMap(
+        demand(key),
+        (path) => attempt("MediaStore.put", () => write(path, within(bytes.length, [bytes])))
       ),
-      remove: (keys) =>
-        Effect.forEach(
-          keys,
-          (key) => Effect.flatMap(demand(key), (path) => attempt("MediaStore.remove", () => remove(path))),
-          {
-            concurrency: removalsAtOnce,
-            discard: true
-          }
-        )
-    })
-  )
+    putFile: (key, from) =>
+      Effect.flatMap(
+        demand(key),
+        (path) => attempt("MediaStore.put", async () => write(path, within((await stat(from)).size, piecesOf(from))))
+      ),
+    get: (key, range) => {
+      const path = pathOf(key)
+      return path === undefined ? Effect.succeed(undefined) : attempt("MediaStore.get", () => read(path, range))
+    },
+    list: Stream.suspend(() =>
+      Stream.fromAsyncIterable(list(folder), (cause) => new StoreError({ operation: "MediaStore.list", cause }))
+    ),
+    remove: (keys) =>
+      Effect.forEach(
+        keys,
+        (key) => Effect.flatMap(demand(key), (path) => attempt("MediaStore.remove", () => remove(path))),
+        {
+          concurrency: removalsAtOnce,
+          discard: true
+        }
+      )
+  }
 }
+
+/** Creates the folder if it is missing. Fails if that is impossible. */
+export const layer = (folder: string): Layer.Layer<MediaStore, StoreError> =>
+  Layer.effect(MediaStore, Effect.as(attempt("MediaStore.open", () => makeFolder(folder)), make(folder)))

@@ -72,7 +72,8 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         Effect.asVoid(sql`
           UPDATE media_conversions c SET claim = NULL, claimed_until = ${after(millis)}, attempts = attempts - 1
           WHERE ${isClaimed(job)}`),
-      fail: (job: Conversion, reason: string) => Effect.asVoid(end(job, sql`failure = ${storable(reason)}`, [])),
+      fail: (job: Conversion, reason: string) =>
+        Effect.asVoid(end(job, sql`failure = ${storable(reason)}, bytes = NULL`, [])),
       /** Deletes the job, after its leftovers. The account's other jobs go to the end of the queue. */
       remove: ({ account, id }: Conversion) =>
         Effect.asVoid(sql`
@@ -93,9 +94,13 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     addObject: (job: Conversion, key: string): Stored<boolean> =>
       sql`UPDATE media_conversions c SET objects = objects || ${texts([key])} WHERE ${isClaimed(job)} RETURNING 1`
         .pipe(Effect.map(found), (write) => operation("ConversionStore.addObject", write)),
-    /** Makes the attachment ready for posts. Returns false if it does not get this clip. */
-    finish: (job: Conversion, clip: Clip): Stored<boolean> => {
-      const change = sql`state = ${states.stored}, shown = shown || ${JSON.stringify({ clip })}::jsonb`
+    /**
+     * Makes the attachment ready for posts. Returns false if it does not get this clip. The clip has `grownBytes` more
+     * than the source.
+     */
+    finish: (job: Conversion, clip: Clip, grownBytes: number = 0): Stored<boolean> => {
+      const change = sql`state = ${states.stored}, bytes = bytes + ${grownBytes}::bigint,
+        shown = shown || ${JSON.stringify({ clip })}::jsonb`
       return operation("ConversionStore.finish", Effect.map(end(job, change, [clip.key]), found))
     },
     /** Returns the job's objects that the attachment does not have. Undefined while it waits for its clip. */

@@ -7,6 +7,7 @@ import { Charts } from "../insights/ChartsSection.tsx"
 import { LogTable } from "../moderation/LogTable.tsx"
 import { ReportRow } from "../moderation/reports/ReportRow.tsx"
 import { FailingJobs } from "../operations/FailingJobs.tsx"
+import { Problems } from "../operations/Problems.tsx"
 import { Icon } from "../parts/Icon.tsx"
 import { Loaded } from "../parts/Loaded.tsx"
 import { useOwnAccount } from "../settings/useOwnAccount.ts"
@@ -25,14 +26,14 @@ const Queues = ({ waiting }: { readonly waiting: Waiting }): ReactNode => {
   const texts = useTexts("admin", admin)
   const { away = [], failingJobs } = waiting
   const tile = ([name, count]: readonly [string, number]): ReactNode => {
-    const isJobs = name === "status"
-    return (!isJobs || failingJobs !== undefined) && (
+    const isStatus = name === "status"
+    return (!isStatus || failingJobs !== undefined) && (
       <li key={name}>
         <a href={`/admin/${name}`} data-waits={count > 0}>
-          <span>{isJobs ? texts.jobs.title : sections.find((one) => one.name === name)!.texts(words).title}</span>
+          <span>{isStatus ? texts.problems.title : sections.find((one) => one.name === name)!.texts(words).title}</span>
           <strong>{countText(count, code)}</strong>
           <span className="admin-queue-state">
-            {count > 0 ? texts.review : isJobs ? texts.jobs.fine : texts.nothingWaits}
+            {count > 0 ? texts.review : isStatus ? texts.problems.none : texts.nothingWaits}
             <Icon name={count > 0 ? "caretRight" : "check"} />
           </span>
         </a>
@@ -78,6 +79,7 @@ const Overview = (): ReactNode => {
   const entries = useInfiniteQuery({ ...logQuery(call), staleTime: 0 }).data?.pages[0]?.items
   return (
     <>
+      <Problems />
       <Loaded query={useWaiting()}>{(waiting) => <Queues waiting={waiting} />}</Loaded>
       <FailingJobs />
       {reports !== undefined && reports.length > 0 && (

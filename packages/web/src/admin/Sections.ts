@@ -219,6 +219,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../forYou/TuningSection.tsx"))
   },
   {
+    name: "storage",
+    group: "server",
+    may: isAdmin,
+    texts: (words) => textsOf(words, "admin", admin).storage,
+    Content: lazy(() => import("../operations/StorageSection.tsx"))
+  },
+  {
     name: "status",
     group: "server",
     may: isAdmin,

@@ -1,6 +1,7 @@
 /** What waits for the staff. */
 import { useQuery, type UseQueryResult } from "@tanstack/react-query"
 import { useAdmin } from "../api/Admin.ts"
+import { useLocale } from "../words/Words.ts"
 
 export interface FailingJob {
   readonly name: string
@@ -9,11 +10,21 @@ export interface FailingJob {
   readonly succeededAt: string | null
 }
 
+interface Problem {
+  readonly check: string
+  readonly kind: string
+  readonly subject: string
+  readonly text: string
+  readonly advice: string
+  readonly since: string
+}
+
 export interface Waiting {
   readonly reports: number
   readonly applications: number
   readonly appeals: number
-  /** Only admins get these two. */
+  /** Only admins get these three. */
+  readonly problems?: ReadonlyArray<Problem>
   readonly failingJobs?: ReadonlyArray<FailingJob>
   readonly away?: ReadonlyArray<string>
   /** Only the owner gets it. */
@@ -23,14 +34,21 @@ export interface Waiting {
 /** A new report arrives as a notification. Polling finds the rest, and the work of other moderators. */
 export const useWaiting = (): UseQueryResult<Waiting> => {
   const call = useAdmin()
+  const { code: language } = useLocale()
   return useQuery({
-    queryKey: ["admin", "overview"],
-    queryFn: async () => (await call("GET", "overview")).data as Waiting,
+    queryKey: ["admin", "overview", language],
+    queryFn: async () => (await call("GET", "overview", { language })).data as Waiting,
     staleTime: 0,
     refetchInterval: 60_000,
     refetchOnWindowFocus: true
   })
 }
+
+/** The jobs that have not failed for long enough to be among the problems. */
+export const newlyFailing = (waiting: Waiting | undefined): ReadonlyArray<FailingJob> =>
+  waiting?.failingJobs?.filter(({ name }) =>
+    !waiting.problems?.some(({ check, subject }) => check === "jobs" && subject === name)
+  ) ?? []
 
 /** The counts by the names of their sections. */
 export const countsOf = (waiting: Waiting | undefined): Readonly<Record<string, number>> =>
@@ -38,7 +56,7 @@ export const countsOf = (waiting: Waiting | undefined): Readonly<Record<string, 
     reports: waiting.reports,
     applications: waiting.applications,
     appeals: waiting.appeals,
-    status: waiting.failingJobs?.length ?? 0,
+    status: (waiting.problems?.length ?? 0) + newlyFailing(waiting).length + (waiting.away?.length ?? 0),
     ...waiting.shutOffWebhooks ? { webhooks: waiting.shutOffWebhooks } : {}
   }
 

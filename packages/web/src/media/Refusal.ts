@@ -1,4 +1,5 @@
 /** Says why the server does not take a file. It has no JSX, since plain Node must load the released `usePictures`. */
+import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
 import { createElement, Fragment, type ReactNode } from "react"
 import { useTexts } from "../words/Areas.ts"
 import { video } from "../words/en/video.ts"
@@ -29,8 +30,12 @@ interface RefusalProps {
 export const Refusal = ({ file, limits, reason }: RefusalProps): ReactNode => {
   const { words } = useLocale()
   const wrongKind = useWrongKind(limits)
+  const { space } = useTexts("video", video)
+  const failed = words.write.uploadFailed(file.name)
+  if (reason === SpaceRefusals.noRoom || reason === SpaceRefusals.diskFull) return `${failed} ${space.noRoom}`
+  if (reason.startsWith(SpaceRefusals.overQuota)) return `${failed} ${space.overQuota}`
   // The server names what it accepts whenever it refuses a file for its kind.
   if (reason.toLowerCase().includes("this server accepts")) return wrongKind(file)
   const said = createElement("span", { className: "notice-reason", dir: "auto", lang: "en" }, reason)
-  return createElement(Fragment, null, words.write.uploadFailed(file.name), " ", said)
+  return createElement(Fragment, null, failed, " ", said)
 }

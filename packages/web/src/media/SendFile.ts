@@ -1,4 +1,5 @@
 /** Sends one file to the server, and waits until a post can use it. */
+import { diskFull } from "@rookery/domain/internal/media/SpaceRefusals"
 import { type DraftPicture, pictureOf } from "../write/drafts/Draft.ts"
 
 /** The server does not take the file. The message says why. */
@@ -66,7 +67,7 @@ export const sendFile = async (file: File, thumbnail: Blob | undefined, sending:
   const { body, status } = first.status === 202 ? await converted((first.body as Attachment).id, sending) : first
   sending.signal.throwIfAborted()
   const reason = (body as { readonly error?: string } | null)?.error
-  if ((status === 413 || status === 422) && reason !== undefined) {
+  if (([413, 422, 507].includes(status) || reason === diskFull) && reason !== undefined) {
     throw new Refused(reason.replace(/^Validation failed: (?:File: )?/, ""))
   }
   if (status !== 200) throw new Error(`the upload ended with status ${status}`)

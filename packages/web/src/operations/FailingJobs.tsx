@@ -1,14 +1,14 @@
 /** The background jobs that fail, if there are some. */
 import type { ReactNode } from "react"
 import { Table } from "../admin/Table.tsx"
-import { useWaiting } from "../admin/Waiting.ts"
+import { newlyFailing, useWaiting } from "../admin/Waiting.ts"
 import { Time } from "../parts/Time.tsx"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 
 export const FailingJobs = (): ReactNode => {
   const { jobs: texts } = useTexts("admin", admin)
-  const jobs = useWaiting().data?.failingJobs ?? []
+  const jobs = newlyFailing(useWaiting().data)
   return jobs.length > 0 && (
     <section className="admin-block">
       <header>

@@ -1,4 +1,5 @@
 /** The status of the server, live, for operators. */
+import { Problems } from "./Problems.tsx"
 import "../styles/moderation.css"
 import { queryOptions, useQuery } from "@tanstack/react-query"
 import type { ReactNode } from "react"
@@ -108,6 +109,7 @@ const Board = ({ samples }: { readonly samples: ReadonlyArray<Sample> }): ReactN
   )
   return (
     <>
+      <Problems />
       <p className="prose quiet">{texts.hint} {texts.since(Times.full(Date.parse(startedAt), code))}.</p>
       {away.length > 0 && (
         <p className="prose field-error" role="alert">{texts.away(new Intl.ListFormat(code).format(away))}</p>

@@ -253,6 +253,7 @@ export const de: Required<Words> = {
     logInFirst: "Melde dich an, um zu schreiben",
 
     // What went wrong
+    diskFull: "Der Datenträger des Servers ist voll. Dein Text ist gespeichert. Versuche es später noch einmal.",
     notSent: "Der Server hat nicht geantwortet. Dein Text ist gespeichert. Versuch es noch einmal.",
     offline: "Du bist offline. Dein Text ist gespeichert. Poste ihn, wenn du wieder online bist.",
     tooMany:

@@ -240,6 +240,7 @@ export const en = {
     logInFirst: "Log in to write",
 
     // What went wrong
+    diskFull: "The server’s disk is full. Your text is saved. Try again later.",
     notSent: "The server didn’t respond. Your text is saved. Try again.",
     offline: "You’re offline. Your text is saved, so you can send it once you’re back online.",
     tooMany: "You’ve posted a lot in a short time. Your text is saved. Try again in a few minutes.",

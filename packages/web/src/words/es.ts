@@ -253,6 +253,7 @@ export const es: Required<Words> = {
     logInFirst: "Inicia sesión para escribir",
 
     // What went wrong
+    diskFull: "El disco del servidor está lleno. Tu texto está guardado. Inténtalo más tarde.",
     notSent: "El servidor no respondió. Tu texto está guardado. Inténtalo de nuevo.",
     offline: "No tienes conexión. Tu texto está guardado. Publícalo cuando vuelvas a tenerla.",
     tooMany: "Has publicado mucho en poco tiempo. Tu texto está guardado. Inténtalo de nuevo en unos minutos.",

@@ -241,6 +241,7 @@ export const zh: Required<Words> = {
     logInFirst: "登录后发帖",
 
     // What went wrong
+    diskFull: "服务器磁盘已满。内容已保存，请稍后再试。",
     notSent: "服务器没有响应。内容已保存，请重试。",
     offline: "当前离线。内容已保存，联网后即可发送。",
     tooMany: "你发得太频繁了。内容已保存，请过几分钟再试。",

@@ -4,6 +4,7 @@
  */
 import { contentTypes } from "@rookery/domain/internal/formatting/Formats"
 import { isRefusal, texts as groupRefusals } from "@rookery/domain/internal/groups/Refusals"
+import { diskFull } from "@rookery/domain/internal/media/SpaceRefusals"
 import * as ReplyRefusals from "@rookery/domain/internal/replies/Refusals"
 import type { QueryClient } from "@tanstack/react-query"
 import { type mastodon, MastoHttpError } from "masto"
@@ -146,6 +147,7 @@ export const problemOf = (error: unknown, words: Words["write"]): string => {
   if (!(error instanceof MastoHttpError)) return words.notSent
   if (isRefusal(error.message) || brokenRule(error) !== undefined) return words.refused(error.message)
   if (error.statusCode === 401 || error.statusCode === 403) return words.loggedOut
+  if (error.message === diskFull) return words.diskFull
   if (error.statusCode === 429) return words.tooMany
   if (error.statusCode === 404) return words.parentMissing
   return error.statusCode >= 500 ? words.notSent : words.refused(error.message.replace(/^Validation failed: /, ""))

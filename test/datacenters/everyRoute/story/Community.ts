@@ -89,6 +89,9 @@ export const figures = async ({ max, mona, olga, staff, visitors }: Cast) => {
   })
   await max("POST v1/admin/retention", { ...days, frequency: "day" })
   await olga("GET x/admin/figures", undefined, { steady: Object.keys })
+  await olga("GET x/admin/storage", undefined, {
+    steady: ({ accounts, media_bytes }) => ({ media_bytes, sizes: accounts.map(({ bytes }) => bytes) })
+  })
   await olga("GET x/admin/checklist")
   await staff("GET x/admin/log?limit=200")
   for (const path of ["v1/instance", "v2/instance", "v1/instance/activity", "/nodeinfo/2.0"]) {

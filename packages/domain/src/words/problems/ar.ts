@@ -4,39 +4,45 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace = "حرّر بعض المساحة أو وسّع القرص. تعرض صفحة «التخزين» في الإدارة من يستخدمها، وتتيح تحديد حصة."
 
 export const problems: ProblemTexts = {
-kinds: {
-"disk-low": {
-text: ({ folder, freeBytes, reserveBytes }) => `قرص ${isolated(folder)} شبه ممتلئ. المساحة المتاحة: ${isolated(freeBytes)}. يتوقف الرفع والنسخ الاحتياطي عند ${isolated(reserveBytes)}.`,
-advice: freeSpace
-},
-"disk-full": {
-text: ({ folder, freeBytes, reserveBytes }) => `قرص ${isolated(folder)} ممتلئ، لذا يُرفض الرفع والنسخ الاحتياطي إليه. المساحة المتاحة: ${isolated(freeBytes)}. الاحتياطي: ${isolated(reserveBytes)}.`,
-advice: freeSpace
-},
-"database-full": {
-text: () => "لا تستطيع قاعدة البيانات الكتابة لأن قرصها ممتلئ.",
-advice: "حرّر بعض المساحة على جهاز PostgreSQL أو وسّع قرصه. لا تحذف ملفات قاعدة البيانات أبدًا."
-},
-"job-fails": {
-text: ({ job, reason }) => `مهمة الخلفية ${isolated(job)} تفشل باستمرار: ${isolated(reason)}`,
-advice: "التفاصيل في سجل الخادم. تُعاد المحاولة تلقائيًا."
-},
-"job-hangs": {
-text: ({ job }) => `مهمة الخلفية ${isolated(job)} لم تكتمل منذ وقت طويل.`,
-advice: "ابحث عن اسمها في سجل الخادم. إن لم تجد شيئًا فأعد تشغيل الخادم."
-},
-"cell-unavailable": {
-text: ({ name }) => `الخلية أو مركز البيانات ${isolated(name)} غير متاح. لا يستطيع أعضاؤه استخدام الخادم.`,
-advice: "شغّله أو أصلح الاتصال به. يعرض الأمر «rookery doctor» على جهازه مزيدًا من التفاصيل."
-}
-},
-unknown: {
-text: ({ kind }) => `يبلّغ إصدار أحدث من Rookery عن مشكلة: ${isolated(kind)}`,
-advice: "أكمل الترقية لرؤية التفاصيل."
-},
-mail: {
-subject: ({ server }) => `${isolated(server)} يحتاج إلى انتباهك`,
-body: ({ link, list, server, username }) => `مرحبًا ${isolated(username)}،
+  kinds: {
+    "disk-low": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `قرص ${isolated(folder)} شبه ممتلئ. المساحة المتاحة: ${isolated(freeBytes)}. يتوقف الرفع والنسخ الاحتياطي عند ${
+          isolated(reserveBytes)
+        }.`,
+      advice: freeSpace
+    },
+    "disk-full": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `قرص ${isolated(folder)} ممتلئ، لذا يُرفض الرفع والنسخ الاحتياطي إليه. المساحة المتاحة: ${
+          isolated(freeBytes)
+        }. الاحتياطي: ${isolated(reserveBytes)}.`,
+      advice: freeSpace
+    },
+    "database-full": {
+      text: () => "لا تستطيع قاعدة البيانات الكتابة لأن قرصها ممتلئ.",
+      advice: "حرّر بعض المساحة على جهاز PostgreSQL أو وسّع قرصه. لا تحذف ملفات قاعدة البيانات أبدًا."
+    },
+    "job-fails": {
+      text: ({ job, reason }) => `مهمة الخلفية ${isolated(job)} تفشل باستمرار: ${isolated(reason)}`,
+      advice: "التفاصيل في سجل الخادم. تُعاد المحاولة تلقائيًا."
+    },
+    "job-hangs": {
+      text: ({ job }) => `مهمة الخلفية ${isolated(job)} لم تكتمل منذ وقت طويل.`,
+      advice: "ابحث عن اسمها في سجل الخادم. إن لم تجد شيئًا فأعد تشغيل الخادم."
+    },
+    "cell-unavailable": {
+      text: ({ name }) => `الخلية أو مركز البيانات ${isolated(name)} غير متاح. لا يستطيع أعضاؤه استخدام الخادم.`,
+      advice: "شغّله أو أصلح الاتصال به. يعرض الأمر «rookery doctor» على جهازه مزيدًا من التفاصيل."
+    }
+  },
+  unknown: {
+    text: ({ kind }) => `يبلّغ إصدار أحدث من Rookery عن مشكلة: ${isolated(kind)}`,
+    advice: "أكمل الترقية لرؤية التفاصيل."
+  },
+  mail: {
+    subject: ({ server }) => `${isolated(server)} يحتاج إلى انتباهك`,
+    body: ({ link, list, server, username }) => `مرحبًا ${isolated(username)}،
 
 اكتشف ${isolated(server)} مشكلة.
 
@@ -45,5 +51,5 @@ ${list}
 لن يصلك تذكير ما دامت قائمة. الحالة الحالية هنا:
 
 ${link}`
-}
+  }
 }

@@ -1,41 +1,46 @@
 import type { ProblemTexts } from "./en.ts"
 
-const freeSpace = "Gib Speicherplatz frei oder vergrößere den Datenträger. Unter „Speicher“ in der Verwaltung siehst du, wer ihn belegt, und kannst ein Kontingent festlegen."
+const freeSpace =
+  "Gib Speicherplatz frei oder vergrößere den Datenträger. Unter „Speicher“ in der Verwaltung siehst du, wer ihn belegt, und kannst ein Kontingent festlegen."
 
 export const problems: ProblemTexts = {
-kinds: {
-"disk-low": {
-text: ({ folder, freeBytes, reserveBytes }) => `Der Datenträger von ${folder} ist fast voll. Frei: ${freeBytes}. Uploads und Backups stoppen bei ${reserveBytes}.`,
-advice: freeSpace
-},
-"disk-full": {
-text: ({ folder, freeBytes, reserveBytes }) => `Der Datenträger von ${folder} ist voll, deshalb werden Uploads und Backups dorthin abgelehnt. Frei: ${freeBytes}. Reserve: ${reserveBytes}.`,
-advice: freeSpace
-},
-"database-full": {
-text: () => "Die Datenbank kann nicht schreiben, weil ihr Datenträger voll ist.",
-advice: "Gib auf dem Rechner von PostgreSQL Speicherplatz frei oder vergrößere den Datenträger. Lösche nie Dateien der Datenbank."
-},
-"job-fails": {
-text: ({ job, reason }) => `Der Hintergrundjob ${job} schlägt immer wieder fehl: ${reason}`,
-advice: "Einzelheiten stehen im Log des Servers. Der Job wird automatisch wiederholt."
-},
-"job-hangs": {
-text: ({ job }) => `Der Hintergrundjob ${job} ist seit Langem nicht fertig geworden.`,
-advice: "Suche im Log des Servers nach seinem Namen. Steht dort nichts, starte den Server neu."
-},
-"cell-unavailable": {
-text: ({ name }) => `Die Zelle oder das Rechenzentrum ${name} ist nicht erreichbar. Die Mitglieder dort können den Server nicht nutzen.`,
-advice: "Starte den Server dort oder repariere die Verbindung. „rookery doctor“ auf seinem Rechner sagt mehr."
-}
-},
-unknown: {
-text: ({ kind }) => `Eine neuere Version von Rookery meldet ein Problem: ${kind}`,
-advice: "Schließe das Upgrade ab, um die Einzelheiten zu sehen."
-},
-mail: {
-subject: ({ server }) => `${server} braucht deine Aufmerksamkeit`,
-body: ({ link, list, server, username }) => `Hallo ${username},
+  kinds: {
+    "disk-low": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `Der Datenträger von ${folder} ist fast voll. Frei: ${freeBytes}. Uploads und Backups stoppen bei ${reserveBytes}.`,
+      advice: freeSpace
+    },
+    "disk-full": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `Der Datenträger von ${folder} ist voll, deshalb werden Uploads und Backups dorthin abgelehnt. Frei: ${freeBytes}. Reserve: ${reserveBytes}.`,
+      advice: freeSpace
+    },
+    "database-full": {
+      text: () => "Die Datenbank kann nicht schreiben, weil ihr Datenträger voll ist.",
+      advice:
+        "Gib auf dem Rechner von PostgreSQL Speicherplatz frei oder vergrößere den Datenträger. Lösche nie Dateien der Datenbank."
+    },
+    "job-fails": {
+      text: ({ job, reason }) => `Der Hintergrundjob ${job} schlägt immer wieder fehl: ${reason}`,
+      advice: "Einzelheiten stehen im Log des Servers. Der Job wird automatisch wiederholt."
+    },
+    "job-hangs": {
+      text: ({ job }) => `Der Hintergrundjob ${job} ist seit Langem nicht fertig geworden.`,
+      advice: "Suche im Log des Servers nach seinem Namen. Steht dort nichts, starte den Server neu."
+    },
+    "cell-unavailable": {
+      text: ({ name }) =>
+        `Die Zelle oder das Rechenzentrum ${name} ist nicht erreichbar. Die Mitglieder dort können den Server nicht nutzen.`,
+      advice: "Starte den Server dort oder repariere die Verbindung. „rookery doctor“ auf seinem Rechner sagt mehr."
+    }
+  },
+  unknown: {
+    text: ({ kind }) => `Eine neuere Version von Rookery meldet ein Problem: ${kind}`,
+    advice: "Schließe das Upgrade ab, um die Einzelheiten zu sehen."
+  },
+  mail: {
+    subject: ({ server }) => `${server} braucht deine Aufmerksamkeit`,
+    body: ({ link, list, server, username }) => `Hallo ${username},
 
 ${server} hat ein Problem festgestellt.
 
@@ -44,5 +49,5 @@ ${list}
 Solange es besteht, bekommst du keine Erinnerung. Den aktuellen Stand findest du hier:
 
 ${link}`
-}
+  }
 }

@@ -2,42 +2,46 @@
 
 type Values<Name extends string> = Readonly<Record<Name, string>>
 
-const freeSpace = "Free some space, or enlarge the disk. “Storage” in the administration area shows who uses it, and can set a quota."
+const freeSpace =
+  "Free some space, or enlarge the disk. “Storage” in the administration area shows who uses it, and can set a quota."
 
 export const problems = {
-kinds: {
-"disk-low": {
-text: ({ folder, freeBytes, reserveBytes }: Values<"folder" | "freeBytes" | "reserveBytes">) => `The disk of ${folder} is nearly full. Free space: ${freeBytes}. Uploads and backups stop at ${reserveBytes}.`,
-advice: freeSpace
-},
-"disk-full": {
-text: ({ folder, freeBytes, reserveBytes }: Values<"folder" | "freeBytes" | "reserveBytes">) => `The disk of ${folder} is full, so uploads and backups to it are refused. Free space: ${freeBytes}. Reserve: ${reserveBytes}.`,
-advice: freeSpace
-},
-"database-full": {
-text: () => "The database cannot write, because its disk is full.",
-advice: "Free some space on the machine of PostgreSQL, or enlarge its disk. Never delete files of the database."
-},
-"job-fails": {
-text: ({ job, reason }: Values<"job" | "reason">) => `The background job ${job} keeps failing: ${reason}`,
-advice: "The server’s log has the details. The job is retried automatically."
-},
-"job-hangs": {
-text: ({ job }: Values<"job">) => `The background job ${job} has not finished for a long time.`,
-advice: "Search the server’s log for its name. If there is nothing, restart the server."
-},
-"cell-unavailable": {
-text: ({ name }: Values<"name">) => `The cell or datacenter ${name} is unavailable. Its members cannot use the server.`,
-advice: "Start it, or repair the link to it. “rookery doctor” on its machine says more."
-}
-},
-unknown: {
-text: ({ kind }: Values<"kind">) => `A newer version of Rookery reports a problem: ${kind}`,
-advice: "Finish the upgrade to see the details."
-},
-mail: {
-subject: ({ server }: Values<"server">) => `${server} needs your attention`,
-body: ({ link, list, server, username }: Values<"link" | "list" | "server" | "username">) => `Hello ${username},
+  kinds: {
+    "disk-low": {
+      text: ({ folder, freeBytes, reserveBytes }: Values<"folder" | "freeBytes" | "reserveBytes">) =>
+        `The disk of ${folder} is nearly full. Free space: ${freeBytes}. Uploads and backups stop at ${reserveBytes}.`,
+      advice: freeSpace
+    },
+    "disk-full": {
+      text: ({ folder, freeBytes, reserveBytes }: Values<"folder" | "freeBytes" | "reserveBytes">) =>
+        `The disk of ${folder} is full, so uploads and backups to it are refused. Free space: ${freeBytes}. Reserve: ${reserveBytes}.`,
+      advice: freeSpace
+    },
+    "database-full": {
+      text: () => "The database cannot write, because its disk is full.",
+      advice: "Free some space on the machine of PostgreSQL, or enlarge its disk. Never delete files of the database."
+    },
+    "job-fails": {
+      text: ({ job, reason }: Values<"job" | "reason">) => `The background job ${job} keeps failing: ${reason}`,
+      advice: "The server’s log has the details. The job is retried automatically."
+    },
+    "job-hangs": {
+      text: ({ job }: Values<"job">) => `The background job ${job} has not finished for a long time.`,
+      advice: "Search the server’s log for its name. If there is nothing, restart the server."
+    },
+    "cell-unavailable": {
+      text: ({ name }: Values<"name">) =>
+        `The cell or datacenter ${name} is unavailable. Its members cannot use the server.`,
+      advice: "Start it, or repair the link to it. “rookery doctor” on its machine says more."
+    }
+  },
+  unknown: {
+    text: ({ kind }: Values<"kind">) => `A newer version of Rookery reports a problem: ${kind}`,
+    advice: "Finish the upgrade to see the details."
+  },
+  mail: {
+    subject: ({ server }: Values<"server">) => `${server} needs your attention`,
+    body: ({ link, list, server, username }: Values<"link" | "list" | "server" | "username">) => `Hello ${username},
 
 ${server} has found a problem.
 
@@ -46,7 +50,7 @@ ${list}
 You get no reminder while it lasts. The current state is here:
 
 ${link}`
-}
+  }
 }
 
 export type ProblemTexts = typeof problems

@@ -1,41 +1,46 @@
 import type { ProblemTexts } from "./en.ts"
 
-const freeSpace = "Libera espacio o amplía el disco. En «Almacenamiento», dentro de la administración, puedes ver quién lo usa y fijar una cuota."
+const freeSpace =
+  "Libera espacio o amplía el disco. En «Almacenamiento», dentro de la administración, puedes ver quién lo usa y fijar una cuota."
 
 export const problems: ProblemTexts = {
-kinds: {
-"disk-low": {
-text: ({ folder, freeBytes, reserveBytes }) => `El disco de ${folder} está casi lleno. Espacio libre: ${freeBytes}. Las subidas y las copias de seguridad se detienen en ${reserveBytes}.`,
-advice: freeSpace
-},
-"disk-full": {
-text: ({ folder, freeBytes, reserveBytes }) => `El disco de ${folder} está lleno, así que no admite subidas ni copias de seguridad. Espacio libre: ${freeBytes}. Reserva: ${reserveBytes}.`,
-advice: freeSpace
-},
-"database-full": {
-text: () => "La base de datos no puede escribir porque su disco está lleno.",
-advice: "Libera espacio en la máquina de PostgreSQL o amplía su disco. No borres nunca archivos de la base de datos."
-},
-"job-fails": {
-text: ({ job, reason }) => `La tarea en segundo plano ${job} falla una y otra vez: ${reason}`,
-advice: "El registro del servidor tiene los detalles. La tarea se reintenta sola."
-},
-"job-hangs": {
-text: ({ job }) => `La tarea en segundo plano ${job} lleva mucho tiempo sin terminar.`,
-advice: "Busca su nombre en el registro del servidor. Si no aparece, reinicia el servidor."
-},
-"cell-unavailable": {
-text: ({ name }) => `La celda o el centro de datos ${name} no está disponible. Sus miembros no pueden usar el servidor.`,
-advice: "Inicia su servidor o repara la conexión. «rookery doctor» en su máquina da más detalles."
-}
-},
-unknown: {
-text: ({ kind }) => `Una versión más reciente de Rookery informa de un problema: ${kind}`,
-advice: "Termina la actualización para ver los detalles."
-},
-mail: {
-subject: ({ server }) => `${server} necesita tu atención`,
-body: ({ link, list, server, username }) => `Hola, ${username}:
+  kinds: {
+    "disk-low": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `El disco de ${folder} está casi lleno. Espacio libre: ${freeBytes}. Las subidas y las copias de seguridad se detienen en ${reserveBytes}.`,
+      advice: freeSpace
+    },
+    "disk-full": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `El disco de ${folder} está lleno, así que no admite subidas ni copias de seguridad. Espacio libre: ${freeBytes}. Reserva: ${reserveBytes}.`,
+      advice: freeSpace
+    },
+    "database-full": {
+      text: () => "La base de datos no puede escribir porque su disco está lleno.",
+      advice:
+        "Libera espacio en la máquina de PostgreSQL o amplía su disco. No borres nunca archivos de la base de datos."
+    },
+    "job-fails": {
+      text: ({ job, reason }) => `La tarea en segundo plano ${job} falla una y otra vez: ${reason}`,
+      advice: "El registro del servidor tiene los detalles. La tarea se reintenta sola."
+    },
+    "job-hangs": {
+      text: ({ job }) => `La tarea en segundo plano ${job} lleva mucho tiempo sin terminar.`,
+      advice: "Busca su nombre en el registro del servidor. Si no aparece, reinicia el servidor."
+    },
+    "cell-unavailable": {
+      text: ({ name }) =>
+        `La celda o el centro de datos ${name} no está disponible. Sus miembros no pueden usar el servidor.`,
+      advice: "Inicia su servidor o repara la conexión. «rookery doctor» en su máquina da más detalles."
+    }
+  },
+  unknown: {
+    text: ({ kind }) => `Una versión más reciente de Rookery informa de un problema: ${kind}`,
+    advice: "Termina la actualización para ver los detalles."
+  },
+  mail: {
+    subject: ({ server }) => `${server} necesita tu atención`,
+    body: ({ link, list, server, username }) => `Hola, ${username}:
 
 ${server} ha detectado un problema.
 
@@ -44,5 +49,5 @@ ${list}
 No recibirás recordatorios mientras dure. El estado actual está aquí:
 
 ${link}`
-}
+  }
 }

@@ -1,41 +1,45 @@
 import type { ProblemTexts } from "./en.ts"
 
-const freeSpace = "空き容量を増やすか、ディスクを拡張してください。管理画面の「ストレージ」で使用状況を確認し、容量の上限を設定できます。"
+const freeSpace =
+  "空き容量を増やすか、ディスクを拡張してください。管理画面の「ストレージ」で使用状況を確認し、容量の上限を設定できます。"
 
 export const problems: ProblemTexts = {
-kinds: {
-"disk-low": {
-text: ({ folder, freeBytes, reserveBytes }) => `${folder} のディスクの空きが少なくなっています。空き容量: ${freeBytes}。${reserveBytes} になるとアップロードとバックアップが停止します。`,
-advice: freeSpace
-},
-"disk-full": {
-text: ({ folder, freeBytes, reserveBytes }) => `${folder} のディスクがいっぱいのため、アップロードとバックアップを受け付けていません。空き容量: ${freeBytes}。予備領域: ${reserveBytes}。`,
-advice: freeSpace
-},
-"database-full": {
-text: () => "ディスクがいっぱいのため、データベースに書き込めません。",
-advice: "PostgreSQL のマシンの空き容量を増やすか、ディスクを拡張してください。データベースのファイルは削除しないでください。"
-},
-"job-fails": {
-text: ({ job, reason }) => `バックグラウンドジョブ ${job} が失敗し続けています: ${reason}`,
-advice: "詳細はサーバーのログにあります。ジョブは自動的に再試行されます。"
-},
-"job-hangs": {
-text: ({ job }) => `バックグラウンドジョブ ${job} が長時間完了していません。`,
-advice: "サーバーのログでジョブ名を検索してください。何もなければサーバーを再起動してください。"
-},
-"cell-unavailable": {
-text: ({ name }) => `セルまたはデータセンター ${name} に接続できません。そのメンバーはサーバーを利用できません。`,
-advice: "起動するか、接続を復旧してください。そのマシンで「rookery doctor」を実行すると詳細がわかります。"
-}
-},
-unknown: {
-text: ({ kind }) => `新しいバージョンの Rookery が問題を報告しています: ${kind}`,
-advice: "アップグレードを完了すると詳細を確認できます。"
-},
-mail: {
-subject: ({ server }) => `${server} で対応が必要です`,
-body: ({ link, list, server, username }) => `${username} さん
+  kinds: {
+    "disk-low": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `${folder} のディスクの空きが少なくなっています。空き容量: ${freeBytes}。${reserveBytes} になるとアップロードとバックアップが停止します。`,
+      advice: freeSpace
+    },
+    "disk-full": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `${folder} のディスクがいっぱいのため、アップロードとバックアップを受け付けていません。空き容量: ${freeBytes}。予備領域: ${reserveBytes}。`,
+      advice: freeSpace
+    },
+    "database-full": {
+      text: () => "ディスクがいっぱいのため、データベースに書き込めません。",
+      advice:
+        "PostgreSQL のマシンの空き容量を増やすか、ディスクを拡張してください。データベースのファイルは削除しないでください。"
+    },
+    "job-fails": {
+      text: ({ job, reason }) => `バックグラウンドジョブ ${job} が失敗し続けています: ${reason}`,
+      advice: "詳細はサーバーのログにあります。ジョブは自動的に再試行されます。"
+    },
+    "job-hangs": {
+      text: ({ job }) => `バックグラウンドジョブ ${job} が長時間完了していません。`,
+      advice: "サーバーのログでジョブ名を検索してください。何もなければサーバーを再起動してください。"
+    },
+    "cell-unavailable": {
+      text: ({ name }) => `セルまたはデータセンター ${name} に接続できません。そのメンバーはサーバーを利用できません。`,
+      advice: "起動するか、接続を復旧してください。そのマシンで「rookery doctor」を実行すると詳細がわかります。"
+    }
+  },
+  unknown: {
+    text: ({ kind }) => `新しいバージョンの Rookery が問題を報告しています: ${kind}`,
+    advice: "アップグレードを完了すると詳細を確認できます。"
+  },
+  mail: {
+    subject: ({ server }) => `${server} で対応が必要です`,
+    body: ({ link, list, server, username }) => `${username} さん
 
 ${server} で問題が見つかりました。
 
@@ -44,5 +48,5 @@ ${list}
 この問題が続いても再通知は届きません。現在の状態はこちらで確認できます:
 
 ${link}`
-}
+  }
 }

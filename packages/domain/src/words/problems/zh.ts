@@ -3,39 +3,41 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace = "请释放空间或扩容磁盘。在管理后台的“存储”中可以查看谁在占用空间，并设置配额。"
 
 export const problems: ProblemTexts = {
-kinds: {
-"disk-low": {
-text: ({ folder, freeBytes, reserveBytes }) => `${folder} 所在的磁盘快满了。可用空间：${freeBytes}。降至 ${reserveBytes} 时将停止上传和备份。`,
-advice: freeSpace
-},
-"disk-full": {
-text: ({ folder, freeBytes, reserveBytes }) => `${folder} 所在的磁盘已满，无法再上传或备份。可用空间：${freeBytes}。预留空间：${reserveBytes}。`,
-advice: freeSpace
-},
-"database-full": {
-text: () => "数据库的磁盘已满，无法写入。",
-advice: "请在 PostgreSQL 所在的机器上释放空间或扩容磁盘。切勿删除数据库的文件。"
-},
-"job-fails": {
-text: ({ job, reason }) => `后台任务 ${job} 持续失败：${reason}`,
-advice: "详情见服务器日志。任务会自动重试。"
-},
-"job-hangs": {
-text: ({ job }) => `后台任务 ${job} 长时间未完成。`,
-advice: "请在服务器日志中搜索它的名称。如果没有记录，请重启服务器。"
-},
-"cell-unavailable": {
-text: ({ name }) => `单元或数据中心 ${name} 不可用，其成员无法使用服务器。`,
-advice: "请启动它或修复连接。在其机器上运行“rookery doctor”可了解详情。"
-}
-},
-unknown: {
-text: ({ kind }) => `较新版本的 Rookery 报告了一个问题：${kind}`,
-advice: "完成升级后即可查看详情。"
-},
-mail: {
-subject: ({ server }) => `${server} 需要你处理`,
-body: ({ link, list, server, username }) => `${username}，你好：
+  kinds: {
+    "disk-low": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `${folder} 所在的磁盘快满了。可用空间：${freeBytes}。降至 ${reserveBytes} 时将停止上传和备份。`,
+      advice: freeSpace
+    },
+    "disk-full": {
+      text: ({ folder, freeBytes, reserveBytes }) =>
+        `${folder} 所在的磁盘已满，无法再上传或备份。可用空间：${freeBytes}。预留空间：${reserveBytes}。`,
+      advice: freeSpace
+    },
+    "database-full": {
+      text: () => "数据库的磁盘已满，无法写入。",
+      advice: "请在 PostgreSQL 所在的机器上释放空间或扩容磁盘。切勿删除数据库的文件。"
+    },
+    "job-fails": {
+      text: ({ job, reason }) => `后台任务 ${job} 持续失败：${reason}`,
+      advice: "详情见服务器日志。任务会自动重试。"
+    },
+    "job-hangs": {
+      text: ({ job }) => `后台任务 ${job} 长时间未完成。`,
+      advice: "请在服务器日志中搜索它的名称。如果没有记录，请重启服务器。"
+    },
+    "cell-unavailable": {
+      text: ({ name }) => `单元或数据中心 ${name} 不可用，其成员无法使用服务器。`,
+      advice: "请启动它或修复连接。在其机器上运行“rookery doctor”可了解详情。"
+    }
+  },
+  unknown: {
+    text: ({ kind }) => `较新版本的 Rookery 报告了一个问题：${kind}`,
+    advice: "完成升级后即可查看详情。"
+  },
+  mail: {
+    subject: ({ server }) => `${server} 需要你处理`,
+    body: ({ link, list, server, username }) => `${username}，你好：
 
 ${server} 发现了问题。
 
@@ -44,5 +46,5 @@ ${list}
 问题持续期间不会再次提醒。当前状态见：
 
 ${link}`
-}
+  }
 }

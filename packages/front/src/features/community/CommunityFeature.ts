@@ -38,7 +38,7 @@ export const make = (deps: Deps & { readonly community: Community }): Effect.Eff
       artwork,
       documents: yield* DocumentStore,
       emojiPictures: yield* EmojiRoutes.makePictureCache(artwork),
-      encode: Artwork.makeEncode(deps.settings.limits.picturePixelsMax),
+      encode: Artwork.makeEncode(deps.settings.limits.picturePixelsMax, deps.settings.disks),
       rules: yield* RuleStore
     }
     deps.community.onEmojiChange((shortcodes) =>

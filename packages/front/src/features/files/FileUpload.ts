@@ -10,7 +10,7 @@ import type { Deps } from "../../Deps.ts"
 import { type ApiError, invalid, notFound } from "../../http/Errors.ts"
 import { exceeds, type KindLimit } from "../../http/input/Upload.ts"
 import * as FileKind from "../media/FileKind.ts"
-import { type MediaUpload, newStem, putAll, type Stores } from "../media/MediaUpload.ts"
+import { bytesOf, type MediaUpload, newStem, putAll, type Stores } from "../media/MediaUpload.ts"
 import * as AcceptedFiles from "./AcceptedFiles.ts"
 import * as Recognition from "./Recognition.ts"
 
@@ -62,7 +62,7 @@ export const make = ({ attachments, mediaUpload, objects, settings }: Needs): Fi
       [Media.keyOf(picture.stem, "small", picture.extension), placeholder],
       [key, bytes]
     ])
-    const row = { id, account, purpose: "post", objects: [...files.keys()], media } as const
+    const row = { id, account, purpose: "post", objects: [...files.keys()], bytes: bytesOf(files), media } as const
     yield* mediaUpload.reserveAnd(row, putAll(objects, files))
     return (yield* attachments.markStored(id)) ? media : yield* Effect.fail(notFound())
   })

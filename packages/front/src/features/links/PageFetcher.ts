@@ -1,6 +1,7 @@
 /** Fetches a page and its picture, stores the picture, and caches the preview for all fronts. */
 import type { CardPicture } from "@rookery/domain/internal/links/Card"
 import * as Media from "@rookery/domain/internal/media/Media"
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import type { FetchedPage, LinkStore } from "@rookery/store/internal/links/LinkStore"
 import type { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
@@ -54,7 +55,12 @@ export const make = ({ attachments, links, mediaUpload, objects, settings }: Nee
     const id = yield* mediaUpload.newId
     const key = Media.keyOf(newStem(id), "small", "webp")
     yield* links.reservePicture(id, key)
-    yield* objects.put(key, bytes)
+    const failure = yield* Effect.match(objects.put(key, bytes), {
+      onSuccess: () => undefined,
+      onFailure: (error) => error
+    })
+    // On a full disk, the preview has no picture.
+    if (failure !== undefined) return Disk.isCauseOf(failure) ? undefined : yield* failure
     yield* attachments.markStored(id)
     return { key, ...size, blurhash, description } satisfies CardPicture
   })

@@ -1,13 +1,13 @@
 /** Mails that the server sends, and the owner's choice of a mail server. Other features queue the mails. */
-import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import { MailStore } from "@rookery/store/internal/mail/MailStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
+import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -31,7 +31,14 @@ export const make = (
     const mails = yield* MailStore
     const problems = yield* ProblemStore
     const mailSender = yield* MailSender.start(
-      { ...deps, mails, problems, signUps: yield* SignUpStore, sanctions: yield* SanctionStore, oauth: yield* OAuthStore },
+      {
+        ...deps,
+        mails,
+        problems,
+        signUps: yield* SignUpStore,
+        sanctions: yield* SanctionStore,
+        oauth: yield* OAuthStore
+      },
       () => deps.settings.mail
     )
     yield* Jobs.start(

@@ -1,10 +1,10 @@
 /** Writes the mails that wait in the database: who gets each kind, and where its link leads. */
-import * as Problems from "@rookery/domain/internal/health/Problems"
-import type { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
+import * as Problems from "@rookery/domain/internal/health/Problems"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { type AccessChange, english, type MailKind, wordsIn } from "@rookery/domain/internal/words/Words"
 import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
+import type { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import type { DueMail } from "@rookery/store/internal/mail/MailStore"
 import type { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import type { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"

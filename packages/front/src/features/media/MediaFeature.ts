@@ -5,6 +5,7 @@ import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
 import { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
+import { optionsOf } from "../../Settings.ts"
 import type { Feature } from "../Feature.ts"
 import type * as FileFeature from "../files/FileFeature.ts"
 import type { ClipUpload } from "../video/ClipUpload.ts"
@@ -26,7 +27,8 @@ export const make = (
 ): Effect.Effect<Feature & { readonly shared: Shared }, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const stores = { attachments: yield* AttachmentStore, ids: yield* IdSource, objects: yield* MediaStore }
-    const mediaUpload = MediaUpload.make(stores, deps.settings.limits)
+    const quotaMegabytes = () => optionsOf(deps.settings).quota_megabytes
+    const mediaUpload = MediaUpload.make(stores, { ...deps.settings.limits, quotaMegabytes })
     const mediaAccess = yield* MediaAccess.make(stores.attachments, deps.hydration, deps.remotePosts)
     const shared = { mediaUpload, clipUpload: deps.makeClipUpload(mediaUpload) }
     const needs = { ...deps, ...stores, ...shared, mediaAccess, fileUpload: deps.makeFileUpload(mediaUpload) }

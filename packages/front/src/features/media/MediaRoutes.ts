@@ -149,7 +149,7 @@ const uploading = (summary: string): RouteDoc => ({
     MediaSchemas.MediaAttachment,
     Output.json(MediaSchemas.MediaAttachment, "A clip that is not converted yet", 202)
   ],
-  errors: { 413: "The file is too large" }
+  errors: { 413: "The file is too large", 507: "The server's disk is too full" }
 })
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [

@@ -4,6 +4,7 @@
  */
 import type { AccountId, MediaId } from "@rookery/domain/internal/ids/Ids"
 import * as Media from "@rookery/domain/internal/media/Media"
+import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
 import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import {
   type AttachmentStore,
@@ -73,12 +74,22 @@ export interface MediaUploadLimits {
   readonly picturesWaiting: number
   readonly picturesWaitingPerAccount: number
   readonly picturePixelsMax: number
+  /** The space for each account, as it is now. Without it, or with 0, there is no quota. */
+  readonly quotaMegabytes?: () => number
 }
 
 /** When accounts with too many unattached pictures may try again. By then, some pictures are swept or attached. */
 const retryAfterMillis = 3_600_000
 
 export const newStem = (id: MediaId): string => Media.stemOf(id, randomBytes(16).toString("hex"))
+
+export const bytesOf = (files: PreparedPicture["files"]): number =>
+  [...files.values()].reduce((sum, { length }) => sum + length, 0)
+
+const overQuota = (megabytes: number): ApiError =>
+  invalid(
+    `Validation failed: ${SpaceRefusals.overQuota} of ${megabytes} MB. Delete posts with large attachments to make room`
+  )
 
 export const putAll = (objects: Stores["objects"], files: PreparedPicture["files"]): Effect.Effect<void, StoreError> =>
   Effect.forEach(files, ([key, bytes]) => objects.put(key, bytes), { concurrency: 2, discard: true })
@@ -125,7 +136,11 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
     })
 
   const reserveAnd: MediaUpload["reserveAnd"] = Effect.fnUntraced(function*(media, put) {
-    const isReserved = yield* attachments.reserve(media)
+    const quota = limits.quotaMegabytes?.() ?? 0
+    const isReserved = yield* quota === 0
+      ? attachments.reserve(media)
+      : attachments.reserveWithin(media, quota * 2 ** 20)
+    if (isReserved === undefined) return yield* Effect.fail(overQuota(quota))
     if (!isReserved) {
       return yield* Effect.fail(tooMany(unattachedMax, (yield* Clock.currentTimeMillis) + retryAfterMillis))
     }
@@ -135,7 +150,7 @@ export const make = ({ attachments, ids, objects }: Stores, limits: MediaUploadL
   })
 
   const store = Effect.fnUntraced(function*(media: Omit<NewMedia, "objects">, files: PreparedPicture["files"]) {
-    yield* reserveAnd({ ...media, objects: [...files.keys()] }, putAll(objects, files))
+    yield* reserveAnd({ ...media, objects: [...files.keys()], bytes: bytesOf(files) }, putAll(objects, files))
     // This fails only if the sweep of day-old uploads has deleted the row in the meantime.
     if (!(yield* attachments.markStored(media.id))) return yield* Effect.fail(notFound())
   })

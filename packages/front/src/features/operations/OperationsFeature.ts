@@ -1,6 +1,7 @@
 /** Health checks, the server's status, figures for administrators, and the route for `rookery doctor`. */
 import type { State } from "@rookery/observe/internal/Dependencies"
-import { Effect } from "effect"
+import type { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
+import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AdminFigureRoutes from "./AdminFigureRoutes.ts"
@@ -9,6 +10,7 @@ import * as HealthRoutes from "./HealthRoutes.ts"
 import * as OverviewRoute from "./OverviewRoute.ts"
 import * as Readiness from "./Readiness.ts"
 import * as ServerStatusRoutes from "./ServerStatusRoutes.ts"
+import * as StorageRoute from "./StorageRoute.ts"
 
 interface Operations extends Feature {
   /** The state that `/ready` shows. It is cheap, because it reads memory only. */
@@ -18,16 +20,17 @@ interface Operations extends Feature {
 export const make = (
   deps: Deps & DoctorRoutes.Needs,
   isDraining: () => boolean
-): Effect.Effect<Operations, never, OverviewRoute.Stores> => {
+): Effect.Effect<Operations, never, AttachmentStore | OverviewRoute.Stores | Scope.Scope> => {
   const readiness = Readiness.make({ ...deps, isDraining })
   const needs = { ...deps, readiness }
-  return Effect.map(OverviewRoute.make(needs), (overview) => ({
+  return Effect.zipWith(OverviewRoute.make(needs), StorageRoute.make(needs), (overview, storage) => ({
     routes: [
       ...HealthRoutes.routes(needs),
       ...ServerStatusRoutes.routes(needs),
       ...AdminFigureRoutes.routes(needs),
       ...DoctorRoutes.routes(needs),
-      overview
+      overview,
+      storage
     ],
     readiness
   }))

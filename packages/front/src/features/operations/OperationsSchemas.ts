@@ -65,6 +65,16 @@ export const Overview = entity(
   })
 )
 
+export const Storage = entity("Storage", "The space that the server uses. Sizes are in bytes", () => ({
+  disks: about(
+    list(object({ folder: Text, ...each(["total_bytes", "free_bytes", "reserve_bytes"], Count) })),
+    "Those with the media folder and the embedded database, on the machine that answers"
+  ),
+  ...each(["database_bytes", "media_bytes"], Count),
+  unmeasured: about(Count, "Uploads whose size is not known yet"),
+  accounts: list(object({ ...each(["id", "username"], Text), ...each(["bytes", "uploads"], Count) }))
+}))
+
 export const Readiness = entity("Readiness", "Whether a front can serve clients", () => ({
   ready: Flag,
   missing: about(list(Text), "What it needs and lacks"),

@@ -1,11 +1,10 @@
 /** What waits for the staff, in one response: the administration area asks for it once a minute. */
+import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import * as Problems from "@rookery/domain/internal/health/Problems"
 import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
-import { type OpenProblem, ProblemStore } from "@rookery/store/internal/health/ProblemStore"
-import * as Input from "../../http/input/Input.ts"
-import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import { awayIn, type State } from "@rookery/observe/internal/Dependencies"
 import * as JobStates from "@rookery/observe/internal/JobStates"
+import { type OpenProblem, ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
@@ -13,6 +12,7 @@ import { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
+import * as Input from "../../http/input/Input.ts"
 import type { Route } from "../../http/Route.ts"
 import { moderating } from "../moderation/AdminAccess.ts"
 import * as OperationsSchemas from "./OperationsSchemas.ts"
@@ -61,8 +61,10 @@ export const make = (deps: Needs): Effect.Effect<Route, never, Stores> =>
           appeals: (yield* sanctions.appealed("pending", newest)).length,
           ...(Roles.isAtLeast(role, "admin") &&
             {
-problems: (yield* problems.open).map(problemIn(words)),
-failing_jobs: JobStates.failing().map(jobOf), away: awayIn(yield* deps.readiness) }),
+              problems: (yield* problems.open).map(problemIn(words)),
+              failing_jobs: JobStates.failing().map(jobOf),
+              away: awayIn(yield* deps.readiness)
+            }),
           ...(role === "owner" && { shut_off_webhooks: (yield* webhooks.all).filter((hook) => hook.shutOffAt).length })
         })
       }))

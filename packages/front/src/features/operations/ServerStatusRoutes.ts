@@ -14,7 +14,7 @@ const partOfService =
 
 const diskMeanings = {
   reserve: "The server's disk is full, so uploads are refused",
-  exhausted: "The server's disk is full, so nothing can be saved"
+  exhausted: "The server's disk is full, so writes may fail"
 }
 
 const status = (deps: Needs) => route("GET", "/api/x/status", open, () =>

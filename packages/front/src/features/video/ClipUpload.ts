@@ -4,11 +4,11 @@ import * as Media from "@rookery/domain/internal/media/Media"
 import type { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import { open } from "node:fs/promises"
+import { open, stat } from "node:fs/promises"
 import * as FairQueue from "../../admission/FairQueue.ts"
 import { ApiError, invalid, unavailable } from "../../http/Errors.ts"
 import { headBytes, type Spool, type SpooledFile } from "../../http/input/Spool.ts"
-import { type MediaUpload, newStem, putAll } from "../media/MediaUpload.ts"
+import { bytesOf, type MediaUpload, newStem, putAll } from "../media/MediaUpload.ts"
 import type * as ConversionWorker from "./ConversionWorker.ts"
 import type { Facts } from "./Converter.ts"
 import { type Format, formatOf, tagBytesOf } from "./Formats.ts"
@@ -78,7 +78,10 @@ export const make = (needs: Needs, bytesMax: number): ClipUpload => {
   return {
     spool: bytesMax === 0
       ? undefined
-      : WorkFolder.spool(video.folder, bytesMax, "file", (head) => formatOf(head) !== undefined),
+      : {
+        ...WorkFolder.spool(video.folder, bytesMax, "file", (head) => formatOf(head) !== undefined),
+        reserve: needs.reserve
+      },
     accepted: bytesMax === 0
       ? ", and no video or audio"
       : video.programs === undefined
@@ -99,8 +102,9 @@ export const make = (needs: Needs, bytesMax: number): ClipUpload => {
       const media: Media.Media = { id, ...picture, ...about, clip: pendingClip(picture.stem, facts) }
       // Its key has nothing in common with the keys that people get to see.
       const source = Media.keyOf(newStem(id), "original", "bin")
+      const bytes = bytesOf(files) + (yield* Effect.promise(() => stat(file.path))).size
       yield* mediaUpload.reserveAnd(
-        { id, account, purpose: "post", objects: [...files.keys(), source], media },
+        { id, account, purpose: "post", objects: [...files.keys(), source], bytes, media },
         Effect.all([
           putAll(objects, files),
           objects.putFile(source, file.path),
@@ -114,7 +118,7 @@ export const make = (needs: Needs, bytesMax: number): ClipUpload => {
       const { files, picture } = yield* mediaUpload.prepare(account, id, thumbnail, "Thumbnail")
       // Backups expect every listed object, so the list changes last.
       yield* Effect.onError(putAll(objects, files), () => Effect.ignore(objects.remove([...files.keys()])))
-      if (yield* attachments.addObjects(account, id, [...files.keys()], objectsMax)) return picture
+      if (yield* attachments.addObjects(account, id, [...files.keys()], objectsMax, bytesOf(files))) return picture
       yield* objects.remove([...files.keys()])
       return yield* Effect.fail(invalid("Validation failed: Thumbnail has been changed too often"))
     })

@@ -3,6 +3,8 @@
  * one. Each attempt stores its result under a new key, so two attempts never write the same object.
  */
 import * as Media from "@rookery/domain/internal/media/Media"
+import * as SpaceRefusals from "@rookery/domain/internal/media/SpaceRefusals"
+import * as Disk from "@rookery/observe/internal/Disk"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
@@ -10,8 +12,9 @@ import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import type { Conversion, ConversionStore } from "@rookery/store/internal/video/ConversionStore"
 import * as WorkSigns from "@rookery/store/internal/WorkSigns"
-import { Effect, type Scope } from "effect"
+import { Cause, Effect, type Scope } from "effect"
 import { createWriteStream } from "node:fs"
+import { stat } from "node:fs/promises"
 import { pipeline } from "node:stream/promises"
 import { newStem } from "../media/MediaUpload.ts"
 import { type Converter, NotAClip } from "./Converter.ts"
@@ -23,6 +26,7 @@ export interface Needs {
   readonly conversions: ConversionStore["Service"]
   readonly converter: Converter
   readonly objects: MediaStore["Service"]
+  readonly reserve: Disk.Settings | undefined
   readonly video: VideoSettings
 }
 
@@ -36,15 +40,20 @@ const retryMillis = 10_000
 /** A file may be the reason why its workers die. */
 const attemptsMax = 3
 
-const download = Effect.fnUntraced(function*({ objects, video }: Needs, key: string) {
+const download = Effect.fnUntraced(function*({ objects, reserve, video }: Needs, key: string) {
   const path = yield* WorkFolder.newFile(video.folder)
   const object = yield* objects.get(key)
   if (object === undefined) return yield* Effect.fail(new NotAClip("The uploaded file is lost: upload it again"))
-  yield* Effect.tryPromise((signal) => pipeline(object.bytes, createWriteStream(path), { signal })).pipe(
+  // The result needs about as much again.
+  const bytes = reserve === undefined
+    ? object.bytes
+    : Disk.metered(video.folder, 2 * object.total, object.bytes, reserve)
+  yield* Effect.tryPromise((signal) => pipeline(bytes, createWriteStream(path), { signal })).pipe(
+    Effect.ensuring(Effect.sync(() => object.bytes.destroy())),
     Effect.timeout(video.secondsMax * 1_000),
     Effect.mapError((cause) => new StoreError({ operation: "MediaStore.get", cause }))
   )
-  return path
+  return { path, size: object.total }
 })
 
 const convert = Effect.fnUntraced(function*(needs: Needs, job: Conversion) {
@@ -53,13 +62,14 @@ const convert = Effect.fnUntraced(function*(needs: Needs, job: Conversion) {
   if (job.attempts > attemptsMax || format === undefined) {
     return yield* Effect.fail(new NotAClip("The server could not convert the file"))
   }
-  const path = yield* download(needs, job.source)
+  const { path, size } = yield* download(needs, job.source)
   const target = yield* WorkFolder.newFile(video.folder)
   const { extension, ...facts } = yield* converter.convert({ path, format }, target)
   const key = Media.keyOf(newStem(job.id), "original", extension)
   if (!(yield* conversions.addObject(job, key))) return
   yield* objects.putFile(key, target)
-  if (yield* conversions.finish(job, { ...facts, key })) Metrics.mediaConversions.at("converted").value++
+  const grownBytes = (yield* Effect.promise(() => stat(target))).size - size
+  if (yield* conversions.finish(job, { ...facts, key }, grownBytes)) Metrics.mediaConversions.at("converted").value++
   else yield* objects.remove([key])
 }, Effect.scoped)
 
@@ -78,6 +88,10 @@ const attempt = Effect.fnUntraced(function*(needs: Needs, job: Conversion) {
   if (yield* conversions.renew(job, claimMillis)) {
     const converting: Effect.Effect<void, NotAClip | StoreError> = convert(needs, job)
     yield* converting.pipe(
+      // Waiting would not help the member, and giving up frees the space of the source.
+      Effect.catchCause((cause): Effect.Effect<never, NotAClip | StoreError> =>
+        Disk.isCauseOf(Cause.squash(cause)) ? Effect.fail(new NotAClip(SpaceRefusals.noRoom)) : Effect.failCause(cause)
+      ),
       Effect.raceFirst(keepClaim(needs, job)),
       Effect.catchTag(
         "NotAClip",

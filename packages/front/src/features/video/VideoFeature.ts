@@ -31,6 +31,7 @@ export const make = (
       conversions: yield* ConversionStore,
       converter: video.programs === undefined ? Remux.make(video) : Ffmpeg.make(video.programs, video, bytesMax),
       objects: yield* MediaStore,
+      reserve: settings.disks,
       video
     }
     if (bytesMax > 0) yield* WorkFolder.maintain(video.folder)

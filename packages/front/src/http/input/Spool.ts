@@ -1,7 +1,9 @@
 /** Writes an uploaded file to disk while it arrives, for files that are too large for memory. */
+import * as Disk from "@rookery/observe/internal/Disk"
 import { createWriteStream } from "node:fs"
-import type { Readable } from "node:stream"
-import { finished } from "node:stream/promises"
+import { dirname } from "node:path"
+import { PassThrough, type Readable } from "node:stream"
+import { pipeline } from "node:stream/promises"
 
 /** Which files of a route go to disk. */
 export interface Spool {
@@ -10,6 +12,8 @@ export interface Spool {
   readonly bytesMax: number
   /** Maximum bytes on disk, for all requests together. */
   readonly totalBytesMax: number
+  /** Without it, no reserve is kept on the disk. */
+  readonly reserve?: Disk.Settings | undefined
   /** Decides by the first `headBytes` bytes of a file. */
   readonly takes: (head: Buffer) => boolean
   /** Returns a path that is not in use. */
@@ -36,13 +40,17 @@ export interface Writing {
 }
 
 /** Writes `start` and then the rest of the stream, which waits for the disk. */
-export const write = (path: string, start: Buffer, rest: Readable): Writing => {
+export const write = (path: string, start: Buffer, rest: Readable, reserve?: Disk.Settings): Writing => {
   const to = createWriteStream(path, { flags: "wx", mode: 0o600 })
-  to.write(start)
-  rest.pipe(to)
+  const closed = new Promise<void>((resolve) => to.once("close", resolve))
+  // A failure must not destroy `rest`, whose parser would then call the request malformed.
+  const from = new PassThrough()
+  from.write(start)
+  rest.pipe(from)
+  const written = pipeline(reserve === undefined ? from : Disk.metered(dirname(path), 0, from, reserve), to)
   return {
     file: { path, head: Buffer.from(start.subarray(0, headBytes)) },
-    ended: finished(to).then(() => undefined, (error: Error) => error),
-    stop: () => void to.destroy()
+    ended: written.then(() => undefined, (error: Error) => closed.then(() => error)),
+    stop: () => void from.destroy()
   }
 }

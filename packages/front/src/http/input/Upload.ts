@@ -169,7 +169,7 @@ export const make = (limits: UploadLimits): Uploads => {
       size += piece.length
       if (completesHead && spool?.takes(Buffer.concat([...pieces, piece], Spool.headBytes)) === true) {
         taker = spool
-        share.writing = Spool.write(spool.newPath(), Buffer.concat([...pieces.splice(0), piece]), stream)
+        share.writing = Spool.write(spool.newPath(), Buffer.concat([...pieces.splice(0), piece]), stream, spool.reserve)
         void share.writing.ended.then((error) => error && fail(error))
       }
       const refusal = taker === undefined

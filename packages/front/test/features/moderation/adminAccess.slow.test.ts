@@ -126,6 +126,7 @@ admin     admin:write                        PATCH  x/rules/:id
 admin     admin:write                        DELETE x/rules/:id
 owner     admin:read                         GET    x/settings
 owner     admin:write                        PATCH  x/settings
+admin     admin:read                         GET    x/storage
 owner     admin:read                         GET    x/sso
 owner     admin:write                        PUT    x/sso
 owner     admin:write                        DELETE x/sso

@@ -30,6 +30,7 @@ const all: ReadonlyArray<Change> = [
     table: "mail_progress",
     shape: "USING btree (notified_at) WHERE (notified_at IS NOT NULL)"
   }),
+  IndexBuild.of({ name: "media_unmeasured", table: "media", shape: "USING btree (id) WHERE (bytes IS NULL)" }),
   TableFill.of(EarlyReplies.table)
 ]
 

@@ -2,11 +2,13 @@
 import { readers } from "@rookery/domain/internal/words/ar"
 import { apps } from "./admin/apps.ts"
 import { files } from "./admin/files.ts"
+import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
   files,
+  storage,
   webhooks,
   overview: "نظرة عامة",
   overviewHint: "ما ينتظرك وما حدث",
@@ -32,9 +34,13 @@ export const admin = {
   seeAll: "عرض الكل",
   lastMonth: "آخر 30 يومًا",
   noRules: "لا قواعد بعد",
+  problems: {
+    title: "المشكلات",
+    none: "لا توجد",
+    since: (when: string): string => `منذ ${when}`
+  },
   jobs: {
     title: "المهام المتعثرة",
-    fine: "كلها تعمل",
     hint: "مهام الخلفية للعملية التي استجابت. تُعاد المحاولة تلقائيًا، والتفاصيل في سجل الخادم.",
     name: "المهمة",
     problem: "المشكلة",

@@ -2,11 +2,13 @@
 import { readers } from "@rookery/domain/internal/words/de"
 import { apps } from "./admin/apps.ts"
 import { files } from "./admin/files.ts"
+import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
   files,
+  storage,
   webhooks,
   overview: "Übersicht",
   overviewHint: "Was auf dich wartet und was passiert ist",
@@ -32,9 +34,13 @@ export const admin = {
   seeAll: "Alle ansehen",
   lastMonth: "Die letzten 30 Tage",
   noRules: "Noch keine Regeln",
+  problems: {
+    title: "Probleme",
+    none: "Keine gefunden",
+    since: (when: string): string => `Seit ${when}`
+  },
   jobs: {
     title: "Gestörte Jobs",
-    fine: "Alle laufen",
     hint:
       "Hintergrundjobs des Prozesses, der geantwortet hat. Sie werden von selbst wiederholt; Einzelheiten stehen im Log des Servers.",
     name: "Job",

@@ -2,11 +2,13 @@
 import { readers } from "@rookery/domain/internal/words/en"
 import { apps } from "./admin/apps.ts"
 import { files } from "./admin/files.ts"
+import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
   files,
+  storage,
   webhooks,
   overview: "Overview",
   overviewHint: "What waits for you, and what has happened",
@@ -32,9 +34,13 @@ export const admin = {
   seeAll: "See all",
   lastMonth: "The last 30 days",
   noRules: "No rules yet",
+  problems: {
+    title: "Problems",
+    none: "None found",
+    since: (when: string): string => `Since ${when}`
+  },
   jobs: {
     title: "Failing jobs",
-    fine: "All are running",
     hint:
       "Background jobs of the process that responded. They are retried by themselves, and the server’s log has the details.",
     name: "Job",

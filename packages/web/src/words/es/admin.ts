@@ -2,11 +2,13 @@
 import { readers } from "@rookery/domain/internal/words/es"
 import { apps } from "./admin/apps.ts"
 import { files } from "./admin/files.ts"
+import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
   files,
+  storage,
   webhooks,
   overview: "Resumen",
   overviewHint: "Lo que te espera y lo que ha pasado",
@@ -32,9 +34,13 @@ export const admin = {
   seeAll: "Ver todo",
   lastMonth: "Los últimos 30 días",
   noRules: "Aún no hay normas",
+  problems: {
+    title: "Problemas",
+    none: "Ninguno detectado",
+    since: (when: string): string => `Desde el ${when}`
+  },
   jobs: {
     title: "Tareas con fallos",
-    fine: "Todas funcionan",
     hint:
       "Tareas en segundo plano del proceso que respondió. Se reintentan solas, y el registro del servidor tiene los detalles.",
     name: "Tarea",

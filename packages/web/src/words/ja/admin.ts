@@ -2,11 +2,13 @@
 import { readers } from "@rookery/domain/internal/words/ja"
 import { apps } from "./admin/apps.ts"
 import { files } from "./admin/files.ts"
+import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
   files,
+  storage,
   webhooks,
   overview: "概要",
   overviewHint: "対応待ちの項目と最近の動き",
@@ -32,9 +34,13 @@ export const admin = {
   seeAll: "すべて見る",
   lastMonth: "過去30日間",
   noRules: "ルールはまだありません",
+  problems: {
+    title: "問題",
+    none: "見つかりません",
+    since: (when: string): string => `${when} から`
+  },
   jobs: {
     title: "失敗中のジョブ",
-    fine: "すべて正常",
     hint: "応答したプロセスのバックグラウンドジョブです。自動的に再試行されます。詳細はサーバーのログにあります。",
     name: "ジョブ",
     problem: "問題",

@@ -2,11 +2,13 @@
 import { readers } from "@rookery/domain/internal/words/zh"
 import { apps } from "./admin/apps.ts"
 import { files } from "./admin/files.ts"
+import { storage } from "./admin/storage.ts"
 import { webhooks } from "./admin/webhooks.ts"
 
 export const admin = {
   apps,
   files,
+  storage,
   webhooks,
   overview: "概览",
   overviewHint: "待处理的事项和最近的动态",
@@ -32,9 +34,13 @@ export const admin = {
   seeAll: "查看全部",
   lastMonth: "最近 30 天",
   noRules: "还没有规则",
+  problems: {
+    title: "问题",
+    none: "未发现",
+    since: (when: string): string => `始于 ${when}`
+  },
   jobs: {
     title: "失败的任务",
-    fine: "全部正常",
     hint: "作出响应的进程的后台任务。它们会自动重试，详情见服务器日志。",
     name: "任务",
     problem: "问题",
