@@ -151,7 +151,11 @@ let measured: Level = "fine"
 let failedAt = -Infinity
 
 /** Only the check of the disks calls it. */
-export const setLevel = (level: Level): void => void (measured = level)
+export const setLevel = (level: Level): void => {
+  // That disk was the reason why Postgres failed, and it has room again.
+  if (measured === "exhausted" && level !== "exhausted") failedAt = -Infinity
+  measured = level
+}
 
 export const hasDatabaseFailed = (): boolean => performance.now() - failedAt < failureMillis
 
