@@ -13,6 +13,7 @@ export const madeByRookery: ReadonlyArray<string> = [
   "datacenters/posts/RemoteContents Fetcher",
   "entities/author/FollowerCache FollowerCache",
   "entities/timelines/PublicTimelineDelivery PublicTimelineDelivery",
+  "entities/userTimeline/WindowLoader WindowLoader",
   "front/ActorCalls ActorCalls",
   "front/features/forYou/CommonLists CommonLists",
   "front/features/lists/ListFeeds ListFeeds",
