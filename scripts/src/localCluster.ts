@@ -15,6 +15,7 @@ import * as DataFolder from "@rookery/cluster/internal/local/DataFolder"
 import * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
 import { datacentersMax } from "@rookery/cluster/internal/local/LocalDatacenters"
 import * as Operator from "@rookery/cluster/internal/local/Operator"
+import { memberEntry, say, startConsole } from "@rookery/cluster/internal/local/OperatorConsole"
 import * as Main from "@rookery/cluster/internal/programs/Main"
 import { version } from "@rookery/cluster/internal/programs/Version"
 import { builds } from "@rookery/cluster/internal/programs/Welcome"
@@ -27,7 +28,6 @@ import { Command, Flag } from "effect/cli"
 import { existsSync } from "node:fs"
 import { join, resolve } from "node:path"
 import * as Datacenters from "./local/Datacenters.ts"
-import { memberEntry, say, startConsole } from "./local/OperatorConsole.ts"
 
 const count = (name: string, minimum: number, maximum: number, description: string) =>
   Flag.Int(name).pipe(

@@ -15,6 +15,9 @@ export type Call = <A = Answer>(method: string, path: string, token: string | un
 
 const requestMillisMax = 60_000
 
+/** The server has answered with an error. */
+export class Refusal extends Error {}
+
 export const formOf = (fields: Readonly<Record<string, string | Buffer | File | undefined>>): FormData => {
   const form = new FormData()
   for (const [name, value] of Object.entries(fields)) {
@@ -29,7 +32,7 @@ export const send = async (method: string, address: string, init: RequestInit): 
   const answer = await fetch(address, { ...init, method, redirect: "manual", signal })
   const text = await answer.text()
   if (answer.status < 400) return text
-  throw new Error(`${method} ${new URL(address).pathname}: ${answer.status} ${text.slice(0, 200)}`)
+  throw new Refusal(`${method} ${new URL(address).pathname}: ${answer.status} ${text.slice(0, 200)}`)
 }
 
 export const makeCall = (url: string): Call => async (method, path, token, body) => {

@@ -1,46 +1,21 @@
 /** Runs a single process with sample data in a temporary folder, which is deleted when it stops. */
-import { type Configuration, load } from "@rookery/config/internal/Load"
+import type { Configuration } from "@rookery/config/internal/Load"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
 import { TrendStore } from "@rookery/store/internal/trends/TrendStore"
-import { Clock, Config, ConfigProvider, Console, Effect, Option, Schedule } from "effect"
-import { mkdtemp, rm } from "node:fs/promises"
-import { tmpdir } from "node:os"
-import { join } from "node:path"
-import { AdminError } from "../admin/AdminError.ts"
-import { isFree } from "../local/FreePort.ts"
+import { Clock, Console, Effect, Schedule } from "effect"
 import * as CommandLine from "../programs/CommandLine.ts"
 import type { OnReady, Variant } from "../programs/SingleProcess.ts"
 import * as Start from "../programs/Start.ts"
 import { version } from "../programs/Version.ts"
 import { builds } from "../programs/Welcome.ts"
 import * as Logs from "../telemetry/Logs.ts"
-import { member, owner } from "./Community.ts"
 import { drawAll } from "./Drawings.ts"
 import * as Life from "./Life.ts"
 import * as Past from "./Past.ts"
 import { ageMillis, seed } from "./Seed.ts"
+import { choosePort, describeLogins, failed, loadFrom, loginsOf, settings, temporaryFolder } from "./Setup.ts"
 import * as Sites from "./Sites.ts"
 import * as Town from "./Town.ts"
-
-const usualPort = 8_090
-
-const temporaryFolder = Effect.acquireRelease(
-  Effect.tryPromise({
-    try: () => mkdtemp(join(tmpdir(), "rookery-demo-")),
-    catch: (cause) => new AdminError({ message: `the demo cannot make its folder in ${tmpdir()}: ${String(cause)}` })
-  }),
-  (folder) => Effect.promise(() => rm(folder, { recursive: true, force: true, maxRetries: 10 }))
-)
-
-/** `PORT` may be meant for a real server that is running. The demo then takes any free port. */
-const choosePort = Effect.gen(function*() {
-  const wanted = Option.getOrElse(yield* Config.option(Config.String("PORT")), () => `${usualPort}`)
-  const { port } = yield* loadFrom({ PORT: wanted })
-  return (yield* Effect.promise(() => isFree(port))) ? port : 0
-})
-
-const loadFrom = (env: Record<string, string>) =>
-  Effect.provideService(load, ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env }))
 
 /**
  * No other setting of the environment applies: it may name the database, the bucket or the mail server of a real
@@ -52,32 +27,19 @@ const configure = (dataDir: string, port: number) =>
     PORT: `${port}`,
     OPS_PORT: "0",
     LOG_LEVEL: "Warn",
-    // All sample people share one address. The demo listens only on loopback.
-    RATE_LIMITS: "off",
-    REQUEST_WAIT_MILLIS_MAX: "0",
-    TRENDS_MILLIS: "15000",
-    TRENDS_ACCOUNTS_MIN: "2"
+    ...settings
   })
 
 const message = (url: string, passwords: Town.Passwords, postgresBuild: string | undefined): string => `
 Rookery ${version} demo is running at ${url}
 Open ${url}/log-in in a browser and choose an account, or use any Mastodon client.
 
-The owner:
-  Username: ${owner}
-  Password: ${passwords.owner}
-
-A member:
-  Username: ${member}
-  Password: ${passwords.member}
+${describeLogins(passwords)}
 
 All people and posts are sample data.
 ${builds(postgresBuild)}
 Ctrl-C stops the demo and deletes its data. To run your own server: ${CommandLine.start}
 `
-
-const failed = (cause: unknown): AdminError =>
-  new AdminError({ message: `the sample data could not be created: ${String(cause)}` })
 
 /** Does now what background jobs would do within seconds, so that the first page is complete. */
 const catchUp = Effect.fnUntraced(function*({ trendsAccountsMin, trendsHalfLifeMillis }: Configuration) {
@@ -106,10 +68,7 @@ export const program = Effect.scoped(Effect.gen(function*() {
     ids: past.ids,
     front: {
       outgoing: { standIn: Sites.make(drawings) },
-      demoLogins: {
-        member: { username: member, password: passwords.member },
-        owner: { username: owner, password: passwords.owner }
-      }
+      demoLogins: loginsOf(passwords)
     }
   }
   const fill: OnReady = Effect.fnUntraced(function*({ postgresBuild, setupLink, url }) {

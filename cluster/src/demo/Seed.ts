@@ -74,7 +74,7 @@ const catchUp = async ({ as }: Town): Promise<void> => {
   }
 }
 
-export const seed = async (town: Town, past: Past, now: number, drawings: Drawings): Promise<void> => {
+export const seed = async (town: Town, past: Pick<Past, "goTo">, now: number, drawings: Drawings): Promise<void> => {
   const { as } = town
   await town.join(owner)
   const ruleIds = await furnish(town, drawings)

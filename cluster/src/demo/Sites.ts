@@ -30,7 +30,7 @@ const pages = new Map([
 ])
 
 /** Replaces the network. */
-export const make = ({ scenes }: Drawings): NonNullable<OutgoingSettings["standIn"]> => (url) => {
+export const make = ({ scenes }: Pick<Drawings, "scenes">): NonNullable<OutgoingSettings["standIn"]> => (url) => {
   const page = pages.get(url.href.replace(/\.jpg$/, ""))
   if (page === undefined) return undefined
   if (url.href.endsWith(".jpg")) return { type: "image/jpeg", body: scenes.get(page.scene)! }

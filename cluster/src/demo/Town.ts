@@ -28,8 +28,13 @@ const wouldFollow = (name: Name, other: Name): boolean =>
   (follows[name]?.includes(other) ?? hashOf(`${name} ${other}`) % 5 < 3)
 
 /** Sets the server up. It must have no owner and no rate limits. */
-export const found = async (url: string, setupLink: string, passwords: Passwords, drawings: Drawings) => {
-  const call: Call = makeCall(url)
+export const found = async (
+  url: string,
+  setupLink: string,
+  passwords: Passwords,
+  drawings: Drawings,
+  call: Call = makeCall(url)
+) => {
   await send("POST", setupLink, { body: new URLSearchParams({ ...server, ...accountOf(owner, passwords.owner) }) })
   const registration = { client_name: "Sample data", redirect_uris: "urn:ietf:wg:oauth:2.0:oob", scopes: scope }
   const app = await call("POST", "/api/v1/apps", undefined, registration)
@@ -42,11 +47,15 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
     call<A>(method, path, residents.get(name)!.token, body)
   const idOf = (name: Name): string => residents.get(name)!.id
 
-  const signUp = async (name: Name): Promise<string> => {
-    if (name === owner) return await grant({ grant_type: "password", username: name, password: passwords.owner })
-    const account = { ...accountOf(name, name === member ? passwords.member : newPassword()), agreement: true }
-    return (await call("POST", "/api/v1/accounts", appToken, account)).access_token
-  }
+  /** Creates an account, and returns its token. */
+  const register = async (username: string, password = newPassword()): Promise<string> =>
+    (await call("POST", "/api/v1/accounts", appToken, { ...accountOf(username, password), agreement: true }))
+      .access_token
+
+  const signUp = (name: Name): Promise<string> =>
+    name === owner
+      ? grant({ grant_type: "password", username: name, password: passwords.owner })
+      : register(name, name === member ? passwords.member : undefined)
 
   const join = async (name: Name): Promise<void> => {
     const token = await signUp(name)
@@ -118,7 +127,7 @@ export const found = async (url: string, setupLink: string, passwords: Passwords
     ])
   }
 
-  return { as, idOf, has: (name: Name) => residents.has(name), join, publish, fansOf, like, react }
+  return { as, idOf, has: (name: Name) => residents.has(name), register, join, publish, fansOf, like, react }
 }
 
 export type Town = Awaited<ReturnType<typeof found>>

@@ -6,7 +6,7 @@
  */
 import { Effect, Exit, Scope } from "effect"
 import { resolve } from "node:path"
-import { fileURLToPath } from "node:url"
+import { packaged } from "../programs/Packaged.ts"
 import * as LocalServers from "../servers/LocalServers.ts"
 import type { ServerError } from "../servers/ServerProcess.ts"
 import { supervise, type Supervision } from "../servers/Supervise.ts"
@@ -72,10 +72,11 @@ export interface LocalCluster extends ServerUrls {
 }
 
 /** `npm test` sets `ROOKERY_PROGRAM` to a bundle of this version, which starts faster than the sources. */
-const programOf = ({ checkout }: Options): string =>
-  checkout === undefined
-    ? process.env["ROOKERY_PROGRAM"] ?? fileURLToPath(new URL("../rookery.ts", import.meta.url))
-    : resolve(checkout, "cluster/src/rookery.ts")
+const programOf = ({ checkout }: Options): string => {
+  if (checkout !== undefined) return resolve(checkout, "cluster/src/rookery.ts")
+  if (packaged !== undefined) return process.argv[1]!
+  return process.env["ROOKERY_PROGRAM"] ?? resolve(import.meta.dirname, "../rookery.ts")
+}
 
 /**
  * Starts the servers and migrates the database. Members start later, with `startRunner` and `startFront`. Everything

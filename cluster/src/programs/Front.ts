@@ -4,6 +4,7 @@ import { IsPortShared } from "@rookery/front/internal/http/Listeners"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Stream } from "effect"
 import { SqlClient } from "effect/sql"
+import * as DemoFronts from "../demo/cells/DemoFronts.ts"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
 import * as CheckJob from "../health/CheckJob.ts"
@@ -30,7 +31,10 @@ const logSetupLink = (setupLink: Effect.Effect<string | undefined, StoreError>):
 export const program = Effect.gen(function*() {
   const configuration = yield* Effect.flatMap(load, withPorts)
   const { isPartOfServer } = ServerDefaults
-  const settings = (isPartOfServer ? ServerDefaults : Derive).front(configuration, Member.addressOf(configuration))
+  const settings = {
+    ...(isPartOfServer ? ServerDefaults : Derive).front(configuration, Member.addressOf(configuration)),
+    ...yield* Effect.promise(DemoFronts.variant)
+  }
   const web = yield* Effect.provide(WebApp.load(configuration), Logs.layer(configuration))
   const serve = Effect.fnUntraced(function*(others: OtherDatacenters) {
     const ended = Stream.provideService(MemberExits.stream, SqlClient.SqlClient, yield* SqlClient.SqlClient)

@@ -13,6 +13,8 @@ export interface Options {
   readonly target: () => { readonly host: string; readonly port: number } | undefined
   readonly conditions: Conditions
   readonly random?: (() => number) | undefined
+  /** Default: a free one. */
+  readonly port?: number | undefined
 }
 
 /**
@@ -57,7 +59,7 @@ const listen = (options: Options): Effect.Effect<Listening, Error> =>
       server.close()
       for (const end of open) end()
     }
-    server.listen(0, "127.0.0.1", () => resume(Effect.succeed({ server, close })))
+    server.listen(options.port ?? 0, "127.0.0.1", () => resume(Effect.succeed({ server, close })))
   })
 
 /**

@@ -33,6 +33,7 @@ const MAY_KNOW = [
   "cluster/src/admin/datacenters/ErasureReport.ts",
   // Runs several datacenters on one machine.
   "cluster/src/local/",
+  "cluster/src/demo/cells/",
   "cluster/src/admin/Database.ts",
   "scripts/src/"
 ]

@@ -3,14 +3,13 @@
  * with a slow or lossy network between them.
  */
 import { cellsFolder, datacentersFolder } from "@rookery/cluster/internal/admin/Database"
-import type * as ClusterFile from "@rookery/cluster/internal/local/ClusterFile"
-import type * as ControlServer from "@rookery/cluster/internal/local/ControlServer"
+import * as DatacentersConsole from "@rookery/cluster/internal/local/DatacentersConsole"
 import * as DatacentersOperator from "@rookery/cluster/internal/local/DatacentersOperator"
 import * as LocalDatacenters from "@rookery/cluster/internal/local/LocalDatacenters"
+import { say } from "@rookery/cluster/internal/local/OperatorConsole"
 import type { Supervision } from "@rookery/cluster/internal/servers/Supervise"
 import { Effect } from "effect"
 import { join } from "node:path"
-import { memberEntry, say, startConsole } from "./OperatorConsole.ts"
 
 export interface Options {
   readonly runners: number
@@ -40,40 +39,13 @@ export const run = Effect.fnUntraced(function*(options: Supervised) {
   })
   const names = local.datacenters.map(({ name }) => name)
   say(`Starting ${names.join(", ")}: PostgreSQL, Redis and NATS for each, then runners and fronts …`)
-  const operatorConsole = yield* startConsole({
-    folder,
-    execute: (line) => DatacentersOperator.execute(local, line),
-    members: () => membersOf(local).map(({ datacenter, member }) => ({ name: `${datacenter} ${member.name}`, member })),
-    entry: (control) => entryOf(local, control)
-  })
+  const operatorConsole = yield* DatacentersConsole.start(local, folder)
   for (const datacenter of local.datacenters) {
     yield* datacenter.start({ runners: options.runners, fronts: options.fronts })
     yield* operatorConsole.announce
   }
   say(describe(local, options, join(folder, "cluster.json")))
   yield* operatorConsole.untilQuit
-})
-
-const membersOf = (local: LocalDatacenters.LocalDatacenters) =>
-  local.datacenters.flatMap((datacenter) =>
-    (datacenter.cluster()?.members() ?? []).map((member) => ({ datacenter: datacenter.name, member }))
-  )
-
-const entryOf = (
-  local: LocalDatacenters.LocalDatacenters,
-  control: ControlServer.Control
-): ClusterFile.ClusterEntry => ({
-  pid: process.pid,
-  control,
-  ...local.site && { siteUrl: local.site.url },
-  datacenters: local.datacenters.map((datacenter) => {
-    const { envFile, frontsUrl, name } = datacenter
-    const cluster = datacenter.cluster()
-    if (cluster === undefined) return { name, frontsUrl, envFile }
-    const { natsUrl, postgresUrl, redisUrl } = cluster
-    return { name, frontsUrl, envFile, servers: { postgresUrl, redisUrl, natsUrl } }
-  }),
-  members: membersOf(local).map(({ datacenter, member }) => ({ datacenter, ...memberEntry(member) }))
 })
 
 const describe = (local: LocalDatacenters.LocalDatacenters, { latencyMillis, loss }: Options, file: string): string => {

@@ -1,10 +1,10 @@
 /** What the local cluster and the local datacenters share: operator commands, and keeping `cluster.json` up to date. */
-import * as ClusterFile from "@rookery/cluster/internal/local/ClusterFile"
-import * as ControlServer from "@rookery/cluster/internal/local/ControlServer"
-import type * as LocalCluster from "@rookery/cluster/internal/local/LocalCluster"
-import type * as Operator from "@rookery/cluster/internal/local/Operator"
 import { Deferred, Effect, Schedule, Semaphore } from "effect"
 import { createInterface } from "node:readline"
+import * as ClusterFile from "./ClusterFile.ts"
+import * as ControlServer from "./ControlServer.ts"
+import type * as LocalCluster from "./LocalCluster.ts"
+import type * as Operator from "./Operator.ts"
 
 export const say = (text: string): void => console.log(text)
 

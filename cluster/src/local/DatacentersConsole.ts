@@ -1,0 +1,37 @@
+/** The operator's console for several datacenters on this machine. */
+import type * as ClusterFile from "./ClusterFile.ts"
+import type * as ControlServer from "./ControlServer.ts"
+import * as DatacentersOperator from "./DatacentersOperator.ts"
+import type * as LocalDatacenters from "./LocalDatacenters.ts"
+import { memberEntry, startConsole } from "./OperatorConsole.ts"
+
+const membersOf = (local: LocalDatacenters.LocalDatacenters) =>
+  local.datacenters.flatMap((datacenter) =>
+    (datacenter.cluster()?.members() ?? []).map((member) => ({ datacenter: datacenter.name, member }))
+  )
+
+const entryOf = (
+  local: LocalDatacenters.LocalDatacenters,
+  control: ControlServer.Control
+): ClusterFile.ClusterEntry => ({
+  pid: process.pid,
+  control,
+  ...local.site && { siteUrl: local.site.url },
+  datacenters: local.datacenters.map((datacenter) => {
+    const { envFile, frontsUrl, name } = datacenter
+    const cluster = datacenter.cluster()
+    if (cluster === undefined) return { name, frontsUrl, envFile }
+    const { natsUrl, postgresUrl, redisUrl } = cluster
+    return { name, frontsUrl, envFile, servers: { postgresUrl, redisUrl, natsUrl } }
+  }),
+  members: membersOf(local).map(({ datacenter, member }) => ({ datacenter, ...memberEntry(member) }))
+})
+
+/** `folder` gets `cluster.json`. */
+export const start = (local: LocalDatacenters.LocalDatacenters, folder: string) =>
+  startConsole({
+    folder,
+    execute: (line) => DatacentersOperator.execute(local, line),
+    members: () => membersOf(local).map(({ datacenter, member }) => ({ name: `${datacenter} ${member.name}`, member })),
+    entry: (control) => entryOf(local, control)
+  })
