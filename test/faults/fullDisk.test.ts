@@ -2,18 +2,16 @@
 import { assert, it } from "@effect/vitest"
 import * as Disk from "@rookery/observe/internal/Disk"
 import * as MediaStoreFolder from "@rookery/store/internal/media/MediaStoreFolder"
+import { smtpSink } from "@rookery/testkit/internal/servers/SmtpSink"
 import { Effect } from "effect"
-import { statfsSync } from "node:fs"
+import { readFileSync, statfsSync } from "node:fs"
 import { mkdir, rm, writeFile } from "node:fs/promises"
+import { createServer } from "node:http"
 import { join } from "node:path"
-import clip from "../../cluster/src/demo/clip.json" with { type: "json" }
-import { eventually, makeClient } from "../../packages/front/test/fixtures/FrontFixture.ts"
-import { startSite } from "../../packages/front/test/fixtures/LoopbackSite.ts"
-import * as Pictures from "../../packages/front/test/fixtures/Pictures.ts"
-import { nextMail, smtpSink } from "../../packages/front/test/fixtures/SmtpSink.ts"
+import sharp from "sharp"
 import { commandOn, makeToken, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
-import { filesIn } from "../doctor/Examine.ts"
+import { filesIn, listen } from "../doctor/Examine.ts"
 import { smallDisk, zeros } from "./SmallDisk.ts"
 
 const { megabyte } = Disk
@@ -22,6 +20,27 @@ const reserve = 40 * megabyte
 const onlyRoot = "only root can mount a small disk"
 
 const freeIn = (folder) => statfsSync(folder).bavail * statfsSync(folder).bsize
+
+const clip = JSON.parse(readFileSync(new URL("../../cluster/src/demo/clip.json", import.meta.url), "utf8"))
+
+const eventually = (ask, isThere) =>
+  Effect.gen(function*() {
+    for (const until = Date.now() + 60_000;; yield* Effect.sleep(25)) {
+      const answer = yield* ask
+      if (isThere(answer)) return answer
+      if (Date.now() > until) assert.fail(`still ${JSON.stringify(answer)}`)
+    }
+  })
+
+/** Sends the fields as a multipart form. */
+const callAt = (url, token) => (method, path, fields?) =>
+  Effect.promise(async () => {
+    const form = new FormData()
+    for (const [name, value] of Object.entries(fields ?? {})) form.set(name, value)
+    const headers = { authorization: `Bearer ${token}` }
+    const response = await fetch(url + path, { method, headers, ...fields && { body: form } })
+    return { status: response.status, body: await response.json() }
+  })
 
 it.live("of many files at once, those that fit are stored, and the others leave nothing", ({ skip }) =>
   Effect.gen(function*() {
@@ -52,13 +71,16 @@ it.live(
       const dataDir = (yield* smallDisk) ?? skip(onlyRoot)
       const [work, filler] = [join(dataDir, "work"), join(dataDir, "filler")]
       yield* Effect.promise(() => mkdir(work))
-      const picture = yield* Pictures.bytesOf(Pictures.drawn(60, 40).png())
-      const site = yield* startSite(({ url }, response) =>
-        url === "/picture"
-          ? response.end(picture)
-          : response.writeHead(200, { "content-type": "text/html" })
-            .end('<title>News</title><meta property="og:image" content="/picture">')
-      )
+      const create = { width: 60, height: 40, channels: 3, background: "teal" } as const
+      const picture = yield* Effect.promise(() => sharp({ create }).png().toBuffer())
+      const requests = []
+      const site = createServer(({ url }, response) => {
+        requests.push(url)
+        if (url === "/picture") return void response.end(picture)
+        response.setHeader("content-type", "text/html")
+        response.end('<title>News</title><meta property="og:image" content="/picture">')
+      })
+      const sitePort = yield* listen((socket) => site.emit("connection", socket))
       const { mails, url: SMTP_URL } = yield* smtpSink
       const { one, opsUrl, url } = yield* startOne(dataDir, {
         RATE_LIMITS: "off",
@@ -68,11 +90,17 @@ it.live(
         SMTP_URL,
         SMTP_FROM: "rookery@example.org"
       })
-      const [client, rookery] = [makeClient(url), commandOn(dataDir)]
+      const rookery = commandOn(dataDir)
       const token = yield* makeToken({ DATA_DIR: dataDir }, "olga", "--admin")
       yield* rookery(["accounts", "role", "olga", "owner"], 0, /owner/)
-      const get = (path) => client.ok("GET", path, { token })
-      const send = (path, multipart, method = "POST") => client.call(method, path, { token, multipart })
+      const call = callAt(url, token)
+      const ok = (method, path, fields?) =>
+        Effect.map(call(method, path, fields), ({ body, status }) => {
+          assert.strictEqual(status, 200, JSON.stringify(body))
+          return body
+        })
+      const get = (path) => ok("GET", path)
+      const send = (path, fields, method = "POST") => call(method, path, fields)
       const problems = Effect.map(get("/api/x/admin/overview"), (overview) => overview.problems.map(({ kind }) => kind))
       const isDegraded = Effect.map(get("/ready"), ({ degraded }) => degraded.includes("disk"))
       assert.isEmpty(yield* problems)
@@ -84,9 +112,11 @@ it.live(
       assert.closeTo(freeIn(dataDir), reserve + 4 * megabyte, 6 * megabyte)
       yield* eventually(isDegraded, Boolean)
       yield* eventually(problems, (kinds) => kinds.join() === "disk-full")
-      assert.include((yield* nextMail(mails)).text, `The disk of ${dataDir} is`)
+      yield* eventually(Effect.sync(() => mails.length), Boolean)
+      assert.include(mails.shift().text, `The disk of ${dataDir} is`)
       assert.include((yield* get("/api/x/status")).meaning, "disk is full")
-      assert.include((yield* makeClient(opsUrl).call("GET", "/metrics")).text, 'rookery_problems{check="disk"} 1')
+      const metrics = yield* Effect.promise(async () => (await fetch(`${opsUrl}/metrics`)).text())
+      assert.include(metrics, 'rookery_problems{check="disk"} 1')
       const { accounts, disks } = yield* get("/api/x/admin/storage")
       assert.deepStrictEqual([accounts[0].username, disks[0].reserve_bytes], ["olga", reserve])
 
@@ -113,18 +143,18 @@ it.live(
         /the disk of .* is too full: \d+ MB are free, and 40 MB must stay free/
       )
 
-      const media_ids = [replies.find(({ status }) => status === 200).body.id]
-      const post = yield* client.post({ token }, "With a file", { media_ids })
-      yield* client.ok("DELETE", `/api/v1/statuses/${post.id}`, { token })
-      const link = yield* client.post({ token }, site.url("/article", "127.0.0.1"))
+      const { id } = replies.find(({ status }) => status === 200).body
+      const post = yield* ok("POST", "/api/v1/statuses", { status: "With a file", "media_ids[]": id })
+      yield* ok("DELETE", `/api/v1/statuses/${post.id}`)
+      const link = yield* ok("POST", "/api/v1/statuses", { status: `http://127.0.0.1:${sitePort}/article` })
       const { card } = yield* eventually(get(`/api/v1/statuses/${link.id}`), (status) => status.card !== null)
       assert.include(card, { title: "News", image: null })
-      assert.include(site.requests, "127.0.0.1/picture")
+      assert.include(requests, "/picture")
 
       // Something else takes the reserve.
       yield* Effect.flip(Effect.tryPromise(() => writeFile(filler, zeros())))
-      const write = client.call("POST", "/api/v1/statuses", { token, json: { status: "word ".repeat(90) } })
-      const failed = yield* eventually(write, ({ status }) => status !== 200, 60_000)
+      const write = send("/api/v1/statuses", { status: "word ".repeat(90) })
+      const failed = yield* eventually(write, ({ status }) => status !== 200)
       assert.strictEqual(failed.status, 503)
       assert.include(failed.body.error, "disk is full")
       const quickly = { CONNECT_ATTEMPTS_MAX: "1" }

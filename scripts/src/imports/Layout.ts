@@ -5,7 +5,7 @@ import { posix } from "node:path"
 const FILES_MAX = 24
 
 /** Migrations, translations, React's hooks, and the programs that the package's entry imports to start them. */
-const FIXED_NAME = /\/migrations\/|\/words\/[a-z]{2}[./]|\/use[A-Z]|^cluster\/src\/\w+\.ts$/
+const FIXED_NAME = /\/migrations\/|\/words\/(?:problems\/)?[a-z]{2}[./]|\/use[A-Z]|^cluster\/src\/\w+\.ts$/
 
 /** Returns the problem of a module's name. Files that nothing imports, such as programs and tests, are no modules. */
 export const nameProblem = (path: string): string | undefined =>

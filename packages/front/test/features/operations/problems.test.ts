@@ -1,5 +1,7 @@
 /** What processes find reaches the administration area, and the owner's mailbox once for each episode. */
 import { assert, it } from "@effect/vitest"
+import * as CheckJob from "@rookery/cluster/internal/health/CheckJob"
+import * as JobCheck from "@rookery/cluster/internal/health/JobCheck"
 import * as Problems from "@rookery/domain/internal/health/Problems"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as JobStates from "@rookery/observe/internal/JobStates"
@@ -7,12 +9,10 @@ import * as Prometheus from "@rookery/observe/internal/Prometheus"
 import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import { drain } from "../../../packages/front/test/fixtures/Background.ts"
-import { eventually, withFronts } from "../../../packages/front/test/fixtures/FrontFixture.ts"
-import { smtpSink } from "../../../packages/front/test/fixtures/SmtpSink.ts"
-import * as Staff from "../../../packages/front/test/fixtures/Staff.ts"
-import * as CheckJob from "../../src/health/CheckJob.ts"
-import * as JobCheck from "../../src/health/JobCheck.ts"
+import { drain } from "../../fixtures/Background.ts"
+import { eventually, withFronts } from "../../fixtures/FrontFixture.ts"
+import { smtpSink } from "../../fixtures/SmtpSink.ts"
+import * as Staff from "../../fixtures/Staff.ts"
 
 const minutes = 60_000
 
