@@ -1,12 +1,12 @@
 /** Reads the state of a cluster: its members, their shards, and the outbox backlog. */
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
+import * as Members from "@rookery/store/internal/cluster/Members"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { get, type IncomingMessage } from "node:http"
 import { text } from "node:stream/consumers"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
-import { MEMBERS_PREFIX } from "../dependencies/Prefix.ts"
 import * as ProcessName from "../dependencies/ProcessName.ts"
 
 const ANSWER_LIMIT_MS = 2000
@@ -22,42 +22,15 @@ export interface MemberStatus {
   readonly opsUrl: string | undefined
 }
 
-/** A runner that starts or stops has no groups, like a front, but its weight is 0. */
-const kindOf = (entry: string): MemberStatus["kind"] => {
-  const { groups, weight } = JSON.parse(entry) as { readonly groups: ReadonlyArray<string>; readonly weight: number }
-  return groups.length === 0 && weight > 0 ? "front" : "runner"
-}
-
-/**
- * Lists the registered members with their locks. A lock belongs to a database session, and the session's name says
- * which process it is (`dependencies/ProcessName.ts`).
- */
-export const members = Effect.gen(function*() {
-  const sql = yield* SqlClient.SqlClient
-  const [table] = yield* sql<
-    { exists: boolean }
-  >`SELECT to_regclass(${`${MEMBERS_PREFIX}_runners`}) IS NOT NULL AS exists`
-  if (!table?.exists) return []
-  const rows = yield* sql<
-    { address: string; healthy: boolean; runner: string; age: number; name: string | null; shards: bigint }
-  >`
-    SELECT r.address, r.healthy, r.runner, extract(epoch FROM now() - r.last_heartbeat)::float8 AS age, s.name, coalesce(s.shards, 0) AS shards
-    FROM ${sql(`${MEMBERS_PREFIX}_runners`)} r
-    LEFT JOIN (
-      SELECT a.application_name AS name, count(l.objid) AS shards
-      FROM pg_stat_activity a LEFT JOIN pg_locks l ON l.pid = a.pid AND l.locktype = 'advisory' AND l.objsubid = 2 AND l.granted
-      WHERE a.datname = current_database() GROUP BY 1
-    ) s ON s.name LIKE 'rookery % ' || r.address || ' %'
-    ORDER BY r.address`
-  return rows.map((row): MemberStatus => ({
-    address: row.address,
-    healthy: row.healthy,
-    kind: kindOf(row.runner),
-    shards: Number(row.shards),
-    heartbeatSeconds: row.age,
-    opsUrl: row.name === null ? undefined : ProcessName.parse(row.name)?.opsUrl
+/** Lists the registered members with their locks. */
+export const members = Effect.map(
+  Effect.flatMap(SqlClient.SqlClient, Members.read),
+  (all) => all.map(({ session, shards, ...member }): MemberStatus => ({
+    ...member,
+    shards: shards.length,
+    opsUrl: session === null ? undefined : ProcessName.parse(session)?.opsUrl
   }))
-})
+)
 
 /**
  * Finds the single process that serves the database, if there is one. It does not register as a member, and it owns

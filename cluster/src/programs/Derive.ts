@@ -131,9 +131,14 @@ export const forYou = (configuration: Configuration): Score.Settings => ({
   newAccountMillis: configuration.forYouNewAccountHours * 3_600_000
 })
 
+const thresholdOf = (configuration: Configuration): Entities.Settings["threshold"] => ({
+  promoteAt: configuration.fanoutPushThreshold,
+  demoteShare: configuration.fanoutDemoteShare
+})
+
 export const entities = (configuration: Configuration): Entities.Settings => ({
   ...Entities.defaults,
-  threshold: { promoteAt: configuration.fanoutPushThreshold, demoteShare: configuration.fanoutDemoteShare },
+  threshold: thresholdOf(configuration),
   residentTimelinesMax: configuration.residentTimelinesMax,
   lingerMillis: configuration.deliveryLingerMillis,
   graphBytesMax: configuration.graphMegabytesMax * 1_048_576,
@@ -205,6 +210,8 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   ...(configuration.mediaBaseUrl === undefined ? {} : { mediaUrl: withoutSlash(configuration.mediaBaseUrl) }),
   frontId,
   version,
+  fanoutThreshold: thresholdOf(configuration),
+  heartbeatMillis: configuration.shardLockRefreshMillis,
   ...instanceSettings(configuration),
   registrationsOpen: configuration.registrationsOpen,
   reservedUsernames: configuration.reservedUsernames,

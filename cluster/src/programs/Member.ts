@@ -1,7 +1,10 @@
 /** What runners and fronts share: cluster membership, stores, logs and the readiness message. */
+import { Bus } from "@rookery/bus/internal/Bus"
 import type { Configuration } from "@rookery/config/internal/Load"
+import * as Reports from "@rookery/front/internal/features/cluster/Reports"
 import type * as Dependencies from "@rookery/observe/internal/Dependencies"
 import * as Logs from "@rookery/observe/internal/Logs"
+import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { checkSharedSettings } from "@rookery/store/internal/db/Migrate"
 import { Context, Effect, Latch, Layer, type Scope } from "effect"
 import { RunnerAddress } from "effect/cluster"
@@ -102,6 +105,11 @@ export const run = <E>(
     )
     const readiness = yield* Effect.provideContext(serve(others), infrastructure)
     yield* ScalingSignals.start(configuration, [kind])
+    yield* Reports.serve(Context.get(infrastructure, Bus), {
+      address: addressOf(configuration),
+      version: derive.version,
+      directory: yield* Effect.provideContext(ShardDirectory.make, infrastructure)
+    })
     yield* Layer.build(OpsServer.layer({ ...configuration, readiness }))
     yield* Effect.provideContext(
       SilentRunners.watch(RunnerAddress.make(configuration.runnerHost, configuration.runnerPort)),

@@ -39,4 +39,6 @@ export class Bus extends Context.Service<Bus, {
   ) => Effect.Effect<Stream.Stream<Delivery>, BusError, Scope.Scope>
   /** Makes a round trip behind all earlier messages. Fails while the bus is unreachable. */
   readonly ping: Effect.Effect<void, BusError>
+  /** Only a bus with a server has it. */
+  readonly serverVersion?: () => string | undefined
 }>()("rookery/bus/Bus") {}

@@ -3,6 +3,7 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { RecommendationsLive } from "@rookery/graph/internal/forYou/RecommendationsLive"
 import * as GraphUpdates from "@rookery/graph/internal/GraphUpdates"
 import { RelationshipsLive } from "@rookery/graph/internal/RelationshipsLive"
+import * as Vitals from "@rookery/observe/internal/Vitals"
 import { OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
 import { Effect, Layer } from "effect"
 import * as AccountRemovals from "./accounts/AccountRemovals.ts"
@@ -58,6 +59,12 @@ export const layer = <R = never>(
       const owners = PostOwners.make()
       const liking = yield* Liking.make(runner, owners)
       const votes = yield* VoteBatches.make(replication)
+      yield* Vitals.addRunner({
+        authors: authors.count,
+        postOwners: owners.count,
+        timelinesMax: runner.settings.residentTimelinesMax,
+        graphBytesMax: runner.settings.graphBytesMax
+      })
       yield* Modes.keepFresh(runner)
       yield* BulkImports.watch(runner)
       yield* OutboxSweeper.start(runner)

@@ -3,6 +3,7 @@ import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { Context, Effect } from "effect"
 import { Availability } from "./datacenters/Availability.ts"
+import { Cells } from "./datacenters/Cells.ts"
 import { Propagation } from "./datacenters/Propagation.ts"
 import { Questions } from "./datacenters/Questions.ts"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
@@ -20,6 +21,7 @@ export interface OtherDatacenters {
   /** Left out for a single datacenter. */
   readonly instances?: OtherInstances
   readonly availability?: Availability
+  readonly cells?: Cells
   readonly propagation?: Propagation
   readonly questions?: Questions
   readonly remoteCounts?: RemoteCounts
@@ -31,10 +33,11 @@ export interface OtherDatacenters {
 }
 
 /** Gives the effect those ports that features take from the context. */
-export const provide = ({ availability, propagation, questions }: OtherDatacenters) =>
+export const provide = ({ availability, cells, propagation, questions }: OtherDatacenters) =>
   Effect.provideContext(
     Context.mergeAll(
       availability ? Context.make(Availability, availability) : Context.empty(),
+      cells ? Context.make(Cells, cells) : Context.empty(),
       propagation ? Context.make(Propagation, propagation) : Context.empty(),
       questions ? Context.make(Questions, questions) : Context.empty()
     )

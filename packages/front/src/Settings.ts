@@ -7,6 +7,7 @@ import type * as Score from "@rookery/domain/internal/forYou/Score"
 import type * as InstanceSettings from "@rookery/domain/internal/instance/InstanceSettings"
 import * as Options from "@rookery/domain/internal/instance/Options"
 import * as Limits from "@rookery/domain/internal/Limits"
+import type { Threshold } from "@rookery/domain/internal/timelines/FanoutMode"
 import type * as Disk from "@rookery/observe/internal/Disk"
 import type { Effect, Redacted } from "effect"
 import type { Bounds } from "./admission/FairQueue.ts"
@@ -35,6 +36,9 @@ export interface FrontSettings extends Addresses {
    */
   readonly secretPrefix?: string
   readonly version: string
+  /** Settings of the runners and of the cluster's members, which the page for the cluster explains. */
+  readonly fanoutThreshold?: Threshold
+  readonly heartbeatMillis?: number
   /**
    * This and the next two are replaced by what the owner has saved. Read them for each request
    * (features/instance/Instance.ts).

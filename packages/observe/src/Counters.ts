@@ -149,5 +149,13 @@ export const gaugeValue = (gauge: Gauge): number => {
   return value
 }
 
+/** The members of a family, each with its label values. */
+export const labelled = <M>(family: Family<M>): ReadonlyArray<readonly [ReadonlyArray<string>, M]> => {
+  const own = new Set<unknown>(family.all())
+  return [...registry.values()].flatMap(({ members }) =>
+    [...members.values()].flatMap(({ metric, values }) => own.has(metric) ? [[values, metric as M] as const] : [])
+  )
+}
+
 /** The sum of a counter over all its labels. */
 export const total = (family: Family<Counter>): number => family.all().reduce((sum, { value }) => sum + value, 0)

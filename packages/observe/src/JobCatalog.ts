@@ -82,6 +82,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   },
   "Members of a cluster": {
     "bus-status": "recovers from NATS disconnections",
+    "cluster-reports": "answers the page for the cluster",
     "silent-runners": "chooses runners to ping",
     "runner-ping:ADDRESS": "logs a runner that hangs"
   },

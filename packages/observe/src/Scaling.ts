@@ -12,7 +12,7 @@ import * as Jobs from "./Jobs.ts"
 import * as Metrics from "./Metrics.ts"
 
 /** The share of its capacity that a process should use. If one of three fails, the other two then use 90 %. */
-const targetShare = 0.6
+export const targetShare = 0.6
 const sampleMillis = 1_000
 const windowMillis = 30_000
 /**

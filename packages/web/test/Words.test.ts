@@ -2,6 +2,8 @@ import { wordsIn } from "@rookery/domain/internal/words/Words"
 import { readdirSync, readFileSync } from "node:fs"
 import { basename } from "node:path"
 import { expect, test } from "vitest"
+import { translations as ofCluster } from "../src/cluster/Texts.ts"
+import { cluster } from "../src/words/en/admin/cluster.ts"
 import { withRegion } from "../src/words/Grammar.ts"
 import { english, languages } from "../src/words/Words.ts"
 
@@ -55,13 +57,21 @@ test.each(languages)("$name has a text for every number, and names whom English 
 const keysOf = (words) => textsOf(words).map(([path, text]) => `${path}: ${typeof text}`).sort()
 
 test.each(languages.slice(1))("$name has the keys of English, in the web app and on the server", async (language) => {
-  // The files in admin/ are parts of admin.ts.
+  // The files in admin/ are parts of admin.ts, or load with their page.
   const areas = [...englishFiles].filter(([, file]) => !file.startsWith("admin/")).map(([name]) => name)
   const words = await language.load()
   const lazy = areas.filter((name) => !(name in english.words) || name in words.areas)
   expect(keysOf(words)).toEqual(keysOf({ ...english.words, areas: await englishAreas(lazy) }))
   expect(keysOf(wordsIn(language.code))).toEqual(keysOf(wordsIn("en")))
 })
+
+test.each(languages.slice(1))(
+  "$name has the texts of the page for the cluster, with their values",
+  async ({ code }) => {
+    const shown = (texts) => textsOf(texts).map(([path, text]) => `${path}: ${showsValue(path, text)}`)
+    expect(shown((await ofCluster[code]()).cluster)).toEqual(shown(cluster))
+  }
+)
 
 const marks = ["<1>", "<2>", "<3>", "<server>", "<name>", "<link>", "undefined"]
 

@@ -84,7 +84,7 @@ const addressesOf = (document, { ids, query }) =>
   })
 
 /** They describe the process that answers, and change with every request. */
-const ofProcess = ["/x/status?", "/x/admin/overview?", "/x/admin/figures?"]
+const ofProcess = ["/x/status?", "/x/admin/overview?", "/x/admin/figures?", "/x/admin/cluster?"]
 
 export const cellDown = Effect.fnUntraced(function*(site) {
   const values = yield* fill(site)

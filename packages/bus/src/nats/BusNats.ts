@@ -175,7 +175,8 @@ const make = (options: NatsOptions): Effect.Effect<Bus["Service"], BusError, Sco
     return {
       publish: makePublish(state, options.prefix),
       subscribe: makeSubscribe(state, options.prefix),
-      ping: Effect.suspend(() => state.isConnected ? flush(state) : refuse("not connected to NATS"))
+      ping: Effect.suspend(() => state.isConnected ? flush(state) : refuse("not connected to NATS")),
+      serverVersion: () => connection.info?.version
     }
   })
 

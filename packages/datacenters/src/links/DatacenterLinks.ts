@@ -119,6 +119,8 @@ export class Links extends Context.Service<Links, {
    */
   readonly answer: (kind: string, handler: AskHandler) => Effect.Effect<void, LinkError, Scope.Scope>
   readonly state: (origin: string) => LinkState
+  /** Counts the messages of this datacenter that `reader` has not acknowledged. It works while their link is down. */
+  readonly waitingFor?: (reader: string) => Effect.Effect<number, LinkError>
 }>()("rookery/bus/Links") {}
 
 export const toAll = { _tag: "All" } as const

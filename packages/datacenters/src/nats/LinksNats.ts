@@ -101,6 +101,7 @@ export const make = (options: LinksNatsOptions): Effect.Effect<LinksNats, LinkEr
           Effect.suspend(() => peers.get(datacenter)!.ask(kind, data, timeoutMillis))
         ),
       answer: Asking.answering(owner, own, others),
+      waitingFor: stream.waitingFor,
       state: (origin) => {
         const peer = peers.get(origin)
         if (peer === undefined) throw noSuchOrigin(origin)

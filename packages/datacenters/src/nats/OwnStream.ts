@@ -88,6 +88,7 @@ const makeConsumers = async (manager: JetStreamManager, reader: string, options:
 
 export interface OwnStream {
   readonly send: (messages: ReadonlyArray<OutgoingMessage>) => Effect.Effect<void, LinkError>
+  readonly waitingFor: (reader: string) => Effect.Effect<number, LinkError>
 }
 
 /**
@@ -137,6 +138,14 @@ export const make = (
     const publishAll = (messages: ReadonlyArray<OutgoingMessage>) =>
       Effect.forEach(messages, publish, { concurrency: publishesAtOnce, discard: true })
     return {
+      waitingFor: (reader) =>
+        Effect.tryPromise({
+          try: async () => {
+            const all = linkNames.consumers(reader).map(({ name }) => manager.consumers.info(linkNames.stream, name))
+            return (await Promise.all(all)).reduce((sum, info) => sum + info.num_pending + info.num_ack_pending, 0)
+          },
+          catch: fail("the consumers of a reader cannot be read")
+        }),
       // After an error, create a deleted stream again and retry once. After a timeout, fail without a retry.
       send: (messages) =>
         publishAll(messages).pipe(

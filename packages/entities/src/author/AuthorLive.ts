@@ -15,7 +15,10 @@ import * as AuthorState from "./AuthorState.ts"
 import * as FanoutDriver from "./FanoutDriver.ts"
 import * as ModeTransitions from "./ModeTransitions.ts"
 
-export const AuthorLive = (runner: FanoutDriver.Needs & Pick<OutboxClaims, "withOutboxRow">, running: Authors) =>
+export const AuthorLive = (
+  runner: FanoutDriver.Needs & Pick<OutboxClaims, "withOutboxRow">,
+  running: Pick<Authors, "hold" | "publish">
+) =>
   Author.toLayer(
     Effect.gen(function*() {
       const { entityId } = yield* Entity.CurrentAddress

@@ -32,6 +32,8 @@ export interface Authors {
    * when each post is refused, or committed and in its author's own window.
    */
   readonly publish: (posts: ReadonlyArray<NewPost>) => Effect.Effect<ReadonlyArray<AuthorState.Answer>>
+  /** How many actors run. */
+  readonly count: () => number
 }
 
 /**
@@ -165,5 +167,5 @@ export const make = (runner: NewPosts.Needs, hooks: Commits.PublishHooks) =>
         return Effect.sync(() => submissions.forEach(AuthorState.withdraw))
       })
 
-    return { hold, publish } satisfies Authors
+    return { hold, publish, count: () => running.size } satisfies Authors
   })

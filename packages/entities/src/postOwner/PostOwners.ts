@@ -18,6 +18,8 @@ export interface PostOwners {
     kind: TurnKind,
     change: (owner: Owner) => Effect.Effect<A, E>
   ) => Effect.Effect<A, E>
+  /** How many actors are in memory. */
+  readonly count: () => number
 }
 
 /** Actors without work that are kept for their content. */
@@ -51,6 +53,7 @@ export const make = (): PostOwners => {
       return PostOwnerState.tryBegin(owner, "shared") ? owner : undefined
     },
     leave,
+    count: () => working.size + resting.size,
     inTurn: (id, kind, change) =>
       Effect.uninterruptibleMask((restore) => {
         const owner = ownerOf(id)

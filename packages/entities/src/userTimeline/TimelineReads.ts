@@ -5,6 +5,7 @@
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as TimelinePage from "@rookery/domain/internal/timelines/TimelinePage"
 import { pagesFromDatabase, pagesFromMemory, windowHits } from "@rookery/observe/internal/Metrics"
+import { homeReads } from "@rookery/observe/internal/Vitals"
 import * as PageBatch from "@rookery/protocol/internal/PageBatch"
 import type { TimelineStore } from "@rookery/store/internal/timelines/TimelineStore"
 import { Effect } from "effect"
@@ -148,6 +149,8 @@ const readAtOnce = (
   const page = fromMemory(runner, resident, request)
   if (page === undefined || !page.complete) return undefined
   pagesFromMemory.value++
+  if (isAfterLoad) homeReads.withPostgres++
+  else homeReads.fromMemory++
   return ok(page.entries)
 }
 
@@ -165,7 +168,9 @@ export const readBatch = (
       requests,
       (request, index) => {
         const answer = answers[index]
-        return answer === undefined ? answerSlowly(runner, shard, readHomePage, request) : Effect.succeed(answer)
+        if (answer !== undefined) return Effect.succeed(answer)
+        homeReads.withPostgres++
+        return answerSlowly(runner, shard, readHomePage, request)
       },
       { concurrency: slowReadsMax }
     )

@@ -10,6 +10,7 @@ import * as AppAccess from "./apps/AppAccess.ts"
 import * as AppFeature from "./apps/AppFeature.ts"
 import * as AppPostFeature from "./apps/posts/AppPostFeature.ts"
 import * as AuthFeature from "./auth/AuthFeature.ts"
+import * as ClusterFeature from "./cluster/ClusterFeature.ts"
 import type { Community } from "./community/Community.ts"
 import * as CommunityFeature from "./community/CommunityFeature.ts"
 import * as ConversationFeature from "./conversations/ConversationFeature.ts"
@@ -112,6 +113,7 @@ export const make = (deps: Deps, { community, instance, isDraining, remoteCounts
       yield* ActivityFeature.make(deps),
       yield* ActivityMailFeature.make(deps),
       yield* AppFeature.make(deps),
+      yield* ClusterFeature.make(deps),
       yield* CommunityFeature.make({ ...deps, community }),
       yield* ConversationFeature.make(deps),
       yield* FeedFeature.make(deps),

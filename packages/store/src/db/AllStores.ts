@@ -4,6 +4,7 @@ import { AccountStore } from "../accounts/AccountStore.ts"
 import { AppStore } from "../apps/AppStore.ts"
 import { OAuthStore } from "../auth/OAuthStore.ts"
 import { AuthorStore } from "../author/AuthorStore.ts"
+import { ClusterStore } from "../cluster/ClusterStore.ts"
 import { AnnouncementStore } from "../community/AnnouncementStore.ts"
 import { ArtworkStore } from "../community/ArtworkStore.ts"
 import { DocumentStore } from "../community/DocumentStore.ts"
@@ -68,6 +69,7 @@ export const stores = Layer.mergeAll(
   Layer.effect(RuleStore, RuleStore.make),
   Layer.effect(ConversionStore, ConversionStore.make),
   Layer.effect(AuthorStore, AuthorStore.make),
+  Layer.effect(ClusterStore, ClusterStore.make),
   Layer.effect(FeatureLevelStore, FeatureLevelStore.make),
   Layer.effect(FilterStore, FilterStore.make),
   Layer.effect(FollowedTagStore, FollowedTagStore.make),

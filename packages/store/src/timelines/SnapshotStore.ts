@@ -12,6 +12,13 @@ export interface WindowSnapshot {
   readonly entries: Uint8Array
 }
 
+export interface ServerInfo {
+  /** Undefined if the server does not tell. The numbers then mean nothing. */
+  readonly version: string | undefined
+  readonly memoryBytes: number
+  readonly operationsPerSecond: number
+}
+
 export class SnapshotStore extends Context.Service<SnapshotStore, {
   /** Replaces the snapshots of many readers. They expire by themselves. */
   readonly saveWindows: (
@@ -20,4 +27,6 @@ export class SnapshotStore extends Context.Service<SnapshotStore, {
   readonly loadWindow: (reader: AccountId) => Effect.Effect<WindowSnapshot | undefined, StoreError>
   /** Fails while the store is unavailable. */
   readonly ping: Effect.Effect<void, StoreError>
+  /** Only a store with a server has it. */
+  readonly describeServer?: Effect.Effect<ServerInfo, StoreError>
 }>()("rookery/store/SnapshotStore") {}

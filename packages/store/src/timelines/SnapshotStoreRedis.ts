@@ -7,7 +7,7 @@ import { Effect, Layer } from "effect"
 import type { Redis } from "ioredis"
 import { acquire, attempt, type Connection, settled } from "../redis/Connection.ts"
 import { takesWrites } from "../redis/Probes.ts"
-import { SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"
+import { type ServerInfo, SnapshotStore, type WindowSnapshot } from "./SnapshotStore.ts"
 
 export interface Settings extends Connection {
   /** Prefix of every key; each cluster has its own. */
@@ -45,6 +45,17 @@ const decode = (bytes: Buffer): WindowSnapshot | undefined => {
   }
 }
 
+/** Some hosts forbid `INFO`. Their server is fine if it answers a ping. */
+const describe = async (redis: Redis): Promise<ServerInfo> => {
+  const lines = (await redis.info().catch(() => redis.ping())).split("\r\n")
+  const field = (name: string) => lines.find((line) => line.startsWith(`${name}:`))?.slice(name.length + 1)
+  return {
+    version: field("redis_version"),
+    memoryBytes: Number(field("used_memory")) || 0,
+    operationsPerSecond: Number(field("instantaneous_ops_per_sec")) || 0
+  }
+}
+
 const make = (redis: Redis, { keyPrefix, ttlSeconds }: Settings): SnapshotStore["Service"] => {
   const keyOf = (reader: bigint): string => `${keyPrefix}snapshot:${reader}`
   return {
@@ -63,7 +74,8 @@ const make = (redis: Redis, { keyPrefix, ttlSeconds }: Settings): SnapshotStore[
         const bytes = await redis.getBuffer(keyOf(reader))
         return bytes === null ? undefined : decode(bytes)
       }),
-    ping: takesWrites("SnapshotStore.ping", redis, keyPrefix)
+    ping: takesWrites("SnapshotStore.ping", redis, keyPrefix),
+    describeServer: attempt("SnapshotStore.describeServer", () => describe(redis))
   }
 }
 

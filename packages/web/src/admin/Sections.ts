@@ -231,5 +231,12 @@ export const sections: ReadonlyArray<Section> = [
     may: isAdmin,
     texts: (words) => pair(words.operations.title, hintsOf(words).status),
     Content: lazy(() => import("../operations/StatusSection.tsx"))
+  },
+  {
+    name: "cluster",
+    group: "server",
+    may: isAdmin,
+    texts: (words) => textsOf(words, "admin", admin).cluster,
+    Content: lazy(() => import("../cluster/ClusterSection.tsx"))
   }
 ]

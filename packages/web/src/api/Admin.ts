@@ -67,15 +67,17 @@ const serializer = new SerializerNativeImpl()
 export type CallAdmin = (
   method: "DELETE" | "GET" | "PATCH" | "POST" | "PUT",
   path: string,
-  params?: object
+  params?: object,
+  signal?: AbortSignal
 ) => Promise<{ readonly data: unknown; readonly headers: Headers }>
 
-const makeCall = (token: string): CallAdmin => async (method, path, params = {}) => {
+const makeCall = (token: string): CallAdmin => async (method, path, params = {}, signal) => {
   const isRead = method === "GET"
   const isForm = params instanceof FormData
   const query = isRead ? `?${serializer.serialize("querystring", params)}` : ""
   const answer = await fetch(`${path.startsWith("/") ? "" : "/api/x/admin/"}${path}${query}`, {
     method,
+    signal: signal ?? null,
     headers: { authorization: `Bearer ${token}`, ...(isRead || isForm ? {} : { "content-type": "application/json" }) },
     ...(isRead ? {} : { body: isForm ? params : serializer.serialize("json", params) })
   })
@@ -136,7 +138,8 @@ export const moderatedAccountQuery = (call: CallAdmin, id: string) =>
 export type ServerSetting = "contactEmail" | "description" | "title"
 
 /** masto renames the keys of a response in this way. */
-type CamelCase<Name> = Name extends `${infer First}_${infer Rest}` ? `${First}${Capitalize<CamelCase<Rest>>}` : Name
+export type CamelCase<Name> = Name extends `${infer First}_${infer Rest}` ? `${First}${Capitalize<CamelCase<Rest>>}`
+  : Name
 
 type ReceivedOptions = { readonly [Name in keyof Options as CamelCase<Name>]: Options[Name] }
 

@@ -41,6 +41,7 @@ export const branding = async ({ ann, max, members, mona, olga, staff, visitors 
   await visitors(`GET ${emoji.url}`)
   const { id } = await post(ann, "A :rook: in the text")
   await members(`GET v1/statuses/${id}`)
+  await mona(`GET x/admin/cluster/posts/${id}`, undefined, { steady: ({ group, username }) => ({ group, username }) })
   await max("DELETE x/admin/emoji/rook?reason=Old")
   await members(`GET v1/statuses/${id}`)
 
@@ -92,6 +93,7 @@ export const figures = async ({ max, mona, olga, staff, visitors }: Cast) => {
   await olga("GET x/admin/storage", undefined, {
     steady: ({ accounts, media_bytes }) => ({ media_bytes, sizes: accounts.map(({ bytes }) => bytes) })
   })
+  await olga("GET x/admin/cluster", undefined, { steady: Object.keys })
   await olga("GET x/admin/checklist")
   await staff("GET x/admin/log?limit=200")
   for (const path of ["v1/instance", "v2/instance", "v1/instance/activity", "/nodeinfo/2.0"]) {

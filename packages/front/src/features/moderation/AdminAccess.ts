@@ -27,6 +27,17 @@ export const checkSecondFactor = (deps: Pick<Deps, "accounts">, me: Account) =>
     ({ exists, isRequired }) => isRequired && !exists ? Effect.fail(needsSecondFactor) : Effect.void
   )
 
+/** Reads the account's role from the database. Fails if it is too low, or if a required second factor is missing. */
+export const requireRole = (
+  deps: Pick<Deps, "accounts">,
+  needed: Roles.Role,
+  me: Account
+): Effect.Effect<Roles.Role, ApiError | StoreError> =>
+  Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
+    const role = row === undefined ? "none" : Roles.of(row)
+    return Roles.isAtLeast(role, needed) ? Effect.as(checkSecondFactor(deps, me), role) : Effect.fail(notAllowed)
+  })
+
 /**
  * Makes routes for a role and those above it, at any path. They also need a scope. Each call reads the account's role
  * from the database. They are `core`, since the staff is needed most while many people come.
@@ -39,12 +50,14 @@ export const staffRoute = (
   scope: string,
   handle: Handle
 ): Route => ({
-  ...core(personal(method, path, scope, (request, me) =>
-    Effect.flatMap(deps.accounts.byIds([me.id]), ([row]) => {
-      const role = row === undefined ? "none" : Roles.of(row)
-      if (!Roles.isAtLeast(role, needed)) return Effect.fail(notAllowed)
-      return Effect.flatMap(checkSecondFactor(deps, me), () => handle(request, me, role))
-    }))),
+  ...core(
+    personal(
+      method,
+      path,
+      scope,
+      (request, me) => Effect.flatMap(requireRole(deps, needed, me), (role) => handle(request, me, role))
+    )
+  ),
   role: needed
 })
 

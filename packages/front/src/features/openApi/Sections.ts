@@ -21,7 +21,7 @@ const ofStaff: Readonly<Record<string, ReadonlyArray<string>>> = {
   "reports": ["keywords", "posts", "log"],
   "blocks": ["canonical_email_blocks", "email_domain_blocks", "ip_blocks"],
   "content": ["announcements", "documents", "emoji", "logo", "preview", "rules"],
-  "figures": ["dimensions", "measures", "retention", "overview", "for_you"],
+  "figures": ["dimensions", "measures", "retention", "overview", "cluster", "for_you"],
   "settings": ["checklist", "mail", "sso"]
 }
 

@@ -82,6 +82,8 @@ owner     admin:write                        DELETE x/apps/:id
 owner     admin:write                        POST   x/apps/:id/keys
 owner     admin:write                        DELETE x/apps/:id/keys/:key
 owner     admin:read                         GET    x/checklist
+admin     admin:read                         GET    x/cluster
+admin     admin:read                         GET    x/cluster/posts/:id
 admin     admin:read                         GET    x/documents/:kind
 admin     admin:write                        POST   x/documents/:kind
 admin     admin:write                        DELETE x/documents/:kind/:date

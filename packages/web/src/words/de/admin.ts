@@ -21,6 +21,7 @@ export const admin = {
     community: "Community",
     server: "Einstellungen und Status"
   },
+  cluster: { title: "Cluster", hint: "Zellen, Prozesse, Shards und Aktoren, live" },
   hints: {
     reports: "Was Mitglieder und Stichwortregeln gemeldet haben",
     appeals: "Mitglieder, die um das Aufheben einer Maßnahme bitten",

@@ -21,6 +21,7 @@ export const admin = {
     community: "Community",
     server: "Settings and status"
   },
+  cluster: { title: "Cluster", hint: "Cells, processes, shards and actors, live" },
   hints: {
     reports: "What members and keyword rules have flagged",
     appeals: "Members who ask to lift a sanction",

@@ -21,6 +21,7 @@ export const admin = {
     community: "Comunidad",
     server: "Ajustes y estado"
   },
+  cluster: { title: "Clúster", hint: "Celdas, procesos, shards y actores, en vivo" },
   hints: {
     reports: "Lo que han señalado los miembros y las reglas de palabras clave",
     appeals: "Miembros que piden levantar una sanción",

@@ -21,6 +21,7 @@ export const admin = {
     community: "コミュニティ",
     server: "設定と状態"
   },
+  cluster: { title: "クラスター", hint: "セル、プロセス、シャード、アクターの現在の状況" },
   hints: {
     reports: "メンバーやキーワードルールからの通報",
     appeals: "措置の解除を求めているメンバー",

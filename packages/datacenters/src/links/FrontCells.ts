@@ -1,0 +1,28 @@
+/** Implements the port `Cells` of fronts. */
+import type { Cells } from "@rookery/front/internal/datacenters/Cells"
+import { Effect } from "effect"
+import * as Topology from "../Topology.ts"
+
+export const make = (topology: Topology.Linked): Cells => {
+  const { datacenters, links } = topology
+  return {
+    own: links.own,
+    names: () => datacenters.names,
+    ownerOf: (id) => Topology.nameOf(topology, Topology.remoteOwnerOf(topology, id) ?? datacenters.own),
+    links: () =>
+      Topology.others(topology).map((datacenter) => {
+        const name = Topology.nameOf(topology, datacenter)
+        const { connected, pending, since } = links.state(name)
+        return {
+          datacenter,
+          name,
+          cutAt: connected ? undefined : since,
+          incoming: pending,
+          // The page shows a NATS server that does not answer by itself.
+          outgoing: Effect.suspend(() => links.waitingFor?.(name) ?? Effect.undefined).pipe(
+            Effect.orElseSucceed(() => undefined)
+          )
+        }
+      })
+  }
+}

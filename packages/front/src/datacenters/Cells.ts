@@ -1,0 +1,27 @@
+/** Port: the names of all cells, and the state of this one's links to the others. Other sites count as cells here. */
+import { Context, type Effect } from "effect"
+
+export interface Link {
+  /** Its number in the answers of `Questions`. */
+  readonly datacenter: number
+  readonly name: string
+  /** When it went down, in milliseconds since 1970. Undefined while it is up. */
+  readonly cutAt: number | undefined
+  /** Its messages that this cell has not read, as of the last contact. */
+  readonly incoming: number
+  /** Asks the local NATS server how many messages wait for the other cell. */
+  readonly outgoing: Effect.Effect<number | undefined>
+}
+
+export interface Cells {
+  readonly own: string
+  /** In the order of the topology, with this one. */
+  readonly names: () => ReadonlyArray<string>
+  readonly links: () => ReadonlyArray<Link>
+  readonly ownerOf: (id: bigint) => string
+}
+
+/** The default is for a single datacenter, which has no name. */
+export const Cells = Context.Reference<Cells>("@rookery/front/datacenters/Cells", {
+  defaultValue: () => ({ own: "", names: () => [""], links: () => [], ownerOf: () => "" })
+})

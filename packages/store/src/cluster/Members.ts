@@ -1,0 +1,56 @@
+/** Reads who is in the cluster, and who has which shard. Effect's cluster writes both, with its own table and locks. */
+import { Effect } from "effect"
+import type { SqlClient } from "effect/sql"
+import type { Sql } from "../db/Statement.ts"
+
+/** Prefix of the tables of members, and of the lock names. Each prefix is one cluster. */
+export const prefix = "cluster"
+
+/** Effect numbers the lock of a shard from here on. */
+const firstLock = 1_000_000
+const shardsMax = 10_000
+
+export interface Member {
+  readonly address: string
+  readonly kind: "runner" | "front"
+  /** False once others have found its port closed. */
+  readonly healthy: boolean
+  readonly heartbeatSeconds: number
+  /** The name of its sessions, which has the address of its metrics. Null if it has none. */
+  readonly session: string | null
+  /** Those whose locks it holds, ascending. */
+  readonly shards: ReadonlyArray<number>
+}
+
+/** A runner that starts or stops has no groups, like a front, but its weight is 0. */
+const kindOf = (entry: string): Member["kind"] => {
+  const { groups, weight } = JSON.parse(entry) as { readonly groups: ReadonlyArray<string>; readonly weight: number }
+  return groups.length === 0 && weight > 0 ? "front" : "runner"
+}
+
+/**
+ * Lists the registered members by address. A lock belongs to a database session, and the session's name says which
+ * process it is (`ProcessName.ts` in `cluster`).
+ */
+export const read = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Member>> =>
+  Effect.gen(function*() {
+    const [table] = yield* sql<{ exists: boolean }>`SELECT to_regclass(${`${prefix}_runners`}) IS NOT NULL AS exists`
+    if (!table?.exists) return []
+    const rows = yield* sql<Omit<Member, "kind" | "shards"> & { runner: string; shards: string | null }>`
+      SELECT r.address, r.healthy, r.runner, s.session, s.shards,
+        extract(epoch FROM now() - r.last_heartbeat)::float8 AS "heartbeatSeconds"
+      FROM ${sql(`${prefix}_runners`)} r
+      LEFT JOIN (
+        SELECT a.application_name AS session,
+          string_agg((l.objid::bigint - ${firstLock}::int)::text, ',' ORDER BY l.objid) AS shards
+        FROM pg_stat_activity a LEFT JOIN pg_locks l ON l.pid = a.pid AND l.locktype = 'advisory' AND l.objsubid = 2
+          AND l.granted AND l.objid::bigint BETWEEN ${firstLock + 1}::int AND ${firstLock + shardsMax}::int
+        WHERE a.datname = current_database() GROUP BY 1
+      ) s ON s.session LIKE 'rookery % ' || r.address || ' %'
+      ORDER BY r.address`
+    return rows.map(({ runner, shards, ...row }) => ({
+      ...row,
+      kind: kindOf(runner),
+      shards: shards?.split(",").map(Number) ?? []
+    }))
+  })

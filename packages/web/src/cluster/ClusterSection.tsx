@@ -1,0 +1,110 @@
+/** The cluster, live: its cells, processes, shards and actors. The page changes nothing. */
+import "../styles/cluster.css"
+import { queryOptions, useQuery } from "@tanstack/react-query"
+import { type ReactNode, useState } from "react"
+import { type CallAdmin, useAdmin } from "../api/Admin.ts"
+import { Failed, Loading } from "../parts/States.tsx"
+import { isolated } from "../words/Grammar.ts"
+import { ActorTable, PulledAuthors } from "./Actors.tsx"
+import { CellMap } from "./CellMap.tsx"
+import { CellPicture } from "./CellPicture.tsx"
+import { StateIcon, StateMark } from "./Marks.tsx"
+import { PostWay } from "./PostWay.tsx"
+import { next, type Scene } from "./Scene.ts"
+import { useClusterTexts, useFormats } from "./Texts.ts"
+import { Verdict } from "./Verdict.tsx"
+import type { Cluster } from "./View.ts"
+
+const intervalMillis = 2_000
+/** A front answers within two seconds. If this one is frozen, the next request may reach another. */
+const requestMillisMax = 4_000
+
+/** It is not repeated while the page or its tab is hidden. */
+const sceneQuery = (call: CallAdmin, cell: string | undefined) =>
+  queryOptions({
+    queryKey: ["cluster", cell],
+    queryFn: async ({ client, queryKey }): Promise<Scene> => {
+      const { data } = await call("GET", "cluster", { cell }, AbortSignal.timeout(requestMillisMax))
+      return next(client.getQueryData<Scene>(queryKey), data as Cluster, Date.now())
+    },
+    refetchInterval: intervalMillis,
+    retry: false,
+    staleTime: 0,
+    gcTime: 0,
+    structuralSharing: false
+  })
+
+interface BlockProps {
+  readonly title: string
+  readonly hint?: string
+  readonly children: ReactNode
+}
+
+const Block = ({ children, hint, title }: BlockProps): ReactNode => (
+  <section className="cluster-block">
+    <header>
+      <h2>{title}</h2>
+      {hint !== undefined && <p className="quiet">{hint}</p>}
+    </header>
+    {children}
+  </section>
+)
+
+const ChosenCell = ({ scene }: { readonly scene: Scene }): ReactNode => {
+  const [texts, formats] = [useClusterTexts(), useFormats()]
+  const { at, cell, cells, details } = scene.cluster
+  const health = cells.find(({ name }) => name === cell)!.health
+  return (
+    <>
+      <Block
+        title={cells.length > 1 ? texts.cell(isolated(cell)) : texts.parts}
+        hint={texts.updated(formats.time(at))}
+      >
+        {details === null ? <StateMark state={health} /> : <CellPicture key={cell} details={details} scene={scene} />}
+      </Block>
+      {details !== null && (
+        <>
+          <Block title={texts.actors} hint={texts.actorsHint}>
+            <ActorTable details={details} slots={scene.slots} />
+          </Block>
+          <Block title={texts.pulled.title} hint={texts.pulled.hint}>
+            <PulledAuthors pulled={details.pulled} />
+          </Block>
+        </>
+      )}
+    </>
+  )
+}
+
+export default function ClusterSection(): ReactNode {
+  const [texts, formats] = [useClusterTexts(), useFormats()]
+  const [chosen, setChosen] = useState<string>()
+  const { data, isError, refetch } = useQuery(sceneQuery(useAdmin(), chosen))
+  // The last picture stays while another cell loads, or fails to.
+  const [last, setLast] = useState(data)
+  if (data !== undefined && data !== last) setLast(data)
+  const scene = data ?? last
+  if (scene === undefined) return isError ? <Failed onRetry={() => void refetch()} /> : <Loading />
+  const { cluster } = scene
+  return (
+    <div className="cluster">
+      {isError || scene.isCopy
+        ? (
+          <div className="cluster-verdict" data-state="silent" role="alert">
+            <StateIcon state="silent" />
+            <p>{texts.stale(formats.time(cluster.at))}</p>
+          </div>
+        )
+        : <Verdict cells={cluster.cells} />}
+      {cluster.cells.length > 1 && (
+        <Block title={texts.cells} hint={texts.cellsHint}>
+          <CellMap cluster={cluster} chosen={chosen ?? cluster.cell} onChoose={setChosen} />
+        </Block>
+      )}
+      <ChosenCell scene={scene} />
+      <Block title={texts.way.title} hint={texts.way.hint}>
+        <PostWay />
+      </Block>
+    </div>
+  )
+}

@@ -1,0 +1,139 @@
+/** Shows how a public post reaches its readers. */
+import { useMutation } from "@tanstack/react-query"
+import { MastoHttpError } from "masto"
+import { type ReactNode, type SubmitEvent, useState } from "react"
+import { useAdmin } from "../api/Admin.ts"
+import { isId } from "../api/Ids.ts"
+import { isolated } from "../words/Grammar.ts"
+import { useWords } from "../words/Words.ts"
+import { Bar, StateMark } from "./Marks.tsx"
+import { filled, type Texts, useClusterTexts, useFormats } from "./Texts.ts"
+import type { Delivery, Way } from "./View.ts"
+
+/** Takes an id, or an address that ends with one. */
+const idIn = (text: string): string | undefined =>
+  text.trim().split("#")[0]!.split("?")[0]!.split("/").filter((part) => part !== "").slice(-1).find(isId)
+
+const runnerName = (texts: Texts, runner: string | null): string =>
+  runner === null ? texts.noRunner : runner || texts.way.singleProcess
+
+const Place = ({ runner, shard }: Delivery["author"]): ReactNode => {
+  const [texts, formats] = [useClusterTexts(), useFormats()]
+  return (
+    <p>
+      {texts.shard(formats.count(shard))} · <bdi>{runnerName(texts, runner)}</bdi>
+    </p>
+  )
+}
+
+const Followers = ({ delivery, most }: { readonly delivery: Delivery; readonly most: number }): ReactNode => {
+  const [texts, formats] = [useClusterTexts(), useFormats()]
+  const { byRunner, followers, mode, reason, threshold } = delivery
+  return (
+    <>
+      <p>
+        <strong>{texts.way.modes[mode]}</strong> · {texts.followers(followers)}
+      </p>
+      <p className="quiet">{filled(texts.way.reasons[reason], formats.count(threshold))}</p>
+      <ul className="cluster-shares">
+        {byRunner.map(({ followers: own, runner }) => (
+          <li key={String(runner)}>
+            <bdi>{runnerName(texts, runner)}</bdi> <Bar share={own / most} /> <span>{formats.count(own)}</span>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+const Steps = ({ way: { cell, cells, group, id, username } }: { readonly way: Way }): ReactNode => {
+  const texts = useClusterTexts()
+  const own = cells.find(({ name }) => name === cell)
+  const most = Math.max(1, ...cells.flatMap(({ delivery }) => delivery?.byRunner ?? []).map((one) => one.followers))
+  const place = (of: "author" | "sender"): ReactNode =>
+    own?.delivery ? <Place {...own.delivery[of]} /> : <StateMark state={own?.health ?? "silent"} />
+  return (
+    <ol className="cluster-way">
+      <li>
+        <h3>
+          <a href={`/@${username}/${id}`}>{texts.way.postBy(isolated(`@${username}`))}</a>
+        </h3>
+        {cell !== "" && <p>{texts.cell(isolated(cell))}</p>}
+      </li>
+      <li>
+        <h3>{texts.way.author}</h3>
+        {place("author")}
+      </li>
+      {group !== null && (
+        <li>
+          <h3>{texts.way.group(isolated(`@${group}`))}</h3>
+          {place("sender")}
+        </li>
+      )}
+      <li>
+        <h3>{texts.way.delivery}</h3>
+        <ul className="cluster-cards">
+          {cells.map(({ delivery, health, name }) => (
+            <li key={name} className="cluster-card" data-state={health}>
+              {name !== "" && (
+                <span className="cluster-title">
+                  <bdi>{name}</bdi>{" "}
+                  {delivery && (
+                    <small>{name === cell ? texts.way.owns : delivery.hasPost ? texts.way.has : texts.way.lacks}</small>
+                  )}
+                </span>
+              )}
+              {delivery === null ? <StateMark state={health} /> : <Followers delivery={delivery} most={most} />}
+            </li>
+          ))}
+        </ul>
+      </li>
+    </ol>
+  )
+}
+
+export const PostWay = (): ReactNode => {
+  const [texts, words, call] = [useClusterTexts(), useWords(), useAdmin()]
+  const [typed, setTyped] = useState("")
+  // Without a text it takes the newest public post. Null: there is no such post.
+  const trace = useMutation({
+    networkMode: "always",
+    mutationFn: async (text: string | undefined): Promise<Way | null> => {
+      const id = text === undefined
+        ? ((await call("GET", "/api/v1/timelines/public", { limit: 1 })).data as Array<{ id: string }>)[0]?.id
+        : idIn(text)
+      if (id === undefined) return null
+      if (text === undefined) setTyped(id)
+      return call("GET", `cluster/posts/${id}`).then(({ data }) => data as Way, (error: unknown) => {
+        if (error instanceof MastoHttpError && error.statusCode === 404) return null
+        throw error
+      })
+    }
+  })
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault()
+    trace.mutate(typed)
+  }
+  return (
+    <>
+      <form className="cluster-trace" onSubmit={submit}>
+        <input
+          className="input"
+          dir="ltr"
+          required
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          aria-label={texts.way.field}
+          placeholder={texts.way.field}
+        />
+        <button type="submit" className="button button-accent">{texts.way.show}</button>
+        <button type="button" className="button" onClick={() => trace.mutate(undefined)}>{texts.way.newest}</button>
+      </form>
+      <div aria-live="polite" aria-busy={trace.isPending}>
+        {trace.isError && <p className="field-error">{words.notLoaded}</p>}
+        {trace.data === null && <p className="field-error">{texts.way.notFound}</p>}
+        {trace.data && <Steps way={trace.data} />}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest"
+import { letterOf, next } from "../src/cluster/Scene.ts"
+
+const view = (at, runners) => ({
+  at,
+  details: runners && {
+    shardCount: 3,
+    processes: Object.entries(runners).map(([address, shards]) => ({ address, kind: "runner", shards }))
+  }
+})
+
+const drawn = ({ shards, slots }) =>
+  shards.map(({ movedAt, runner }) => (runner ? letterOf(slots.get(runner)) : "-") + (movedAt ? "*" : "")).join(" ")
+
+test("runners keep their letters, and a shard is marked for a while after it has moved", () => {
+  const steps = [
+    [1, { m: [1, 2, 3] }, "A A A"],
+    [2, { b: [], m: [1, 2] }, "A A -"],
+    [3, { b: [3], m: [1, 2] }, "A A B*"],
+    [4, null, "A A B*"],
+    [20, { b: [3], m: [1, 2] }, "A A B"],
+    [21, { b: [1, 3], z: [2] }, "B* A* B"]
+  ]
+  let scene
+  for (const [second, runners, expected] of steps) {
+    scene = next(scene, view(second, runners), second * 1_000)
+    expect([second, drawn(scene), scene.isCopy]).toEqual([second, expected, false])
+  }
+  expect(next(scene, scene.cluster, 23_000).isCopy).toBe(true)
+})
