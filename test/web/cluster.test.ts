@@ -39,13 +39,21 @@ it("shows a single process and a post's way, and asks nothing once it is left", 
   await page.clock.install()
   await page.route(overview, (route) => route.abort())
   await page.getByRole("alert").getByText("The server does not respond").waitFor()
+  let asked = 0
+  page.on("request", (request) => request.url().includes("/admin/cluster") && asked++)
+  const requestsInAMinute = async () => {
+    asked = 0
+    for (let n = 0; n < 3; n++) {
+      await page.clock.fastForward(20_000)
+      await page.evaluate("fetch('/api/x/status').then(() => {})")
+    }
+    return asked
+  }
+  assert.isAbove(await requestsInAMinute(), 0)
   await page.locator(".admin-home").click()
   await page.locator(".admin-queues").waitFor()
-  const asked = []
-  page.on("request", (request) => request.url().includes("/admin/cluster") && asked.push(request.url()))
-  await page.clock.runFor(10_000)
-  await page.evaluate("fetch('/api/x/status').then(() => {})")
-  assert.deepStrictEqual(asked, [])
+  // A request may still be under way.
+  await soon(async () => assert.strictEqual(await requestsInAMinute(), 0))
   await close()
 }, 120_000)
 
@@ -61,7 +69,9 @@ it("stays readable with 16 cells of 8 runners, and works by keyboard", async () 
   await page.getByRole("status").getByText("Restore the link to").waitFor()
   assert.deepStrictEqual([await cells.count(), await cards.count()], [16, 8])
   assert.match(await cells.nth(2).innerText(), /Not responding.*Cut 42 sec.*Backlog 1,250/s)
-  assert.match(await cells.nth(1).innerText(), /Lag 11 ms/)
+  assert.match(await cells.nth(1).innerText(), /Needs attention.*Lag 11 ms/s)
+  assert.strictEqual(await cells.filter({ hasText: "Healthy" }).count(), 14)
+  await page.getByText("More to do: 1", { exact: true }).waitFor()
 
   await cells.first().focus()
   await page.keyboard.press("Tab")

@@ -18,8 +18,11 @@ const layouts: Readonly<Record<number, ReadonlyArray<Point>>> = {
 
 const at = ([x, y]: Point): CSSProperties => ({ insetInlineStart: `${x}%`, insetBlockStart: `${y}%` })
 
+/** A link has its own mark. Otherwise one lost cell would make all others look ill. */
 const stateOf = ({ health, summary }: Cell): State =>
-  summary !== null && summary.troubled + summary.advice.length > 0 ? "attention" : health
+  summary !== null && (summary.troubled > 0 || summary.advice.some(({ code }) => code !== "restore_link"))
+    ? "attention"
+    : health
 
 const areCut = (one: Cell, other: Cell): boolean =>
   one.summary?.cutOffFrom.includes(other.name) === true || other.summary?.cutOffFrom.includes(one.name) === true

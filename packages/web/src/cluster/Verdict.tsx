@@ -16,16 +16,20 @@ interface Task {
 const order: ReadonlyArray<string> = ["check_cell", ...codes, "upgrade_cell"]
 
 /** The most urgent first. Advice of a later release is left out. */
-const tasksOf = (cells: ReadonlyArray<Cell>): ReadonlyArray<Task> =>
-  cells.flatMap(({ health, name, summary }): ReadonlyArray<Task> => {
+const tasksOf = (cells: ReadonlyArray<Cell>): ReadonlyArray<Task> => {
+  const isLost = (cell: string): boolean => cells.some(({ name, summary }) => name === cell && summary === null)
+  return cells.flatMap(({ health, name, summary }): ReadonlyArray<Task> => {
     if (summary !== null) {
-      return summary.advice.filter(({ code }) => order.includes(code))
+      // A cell that is cut off gets one sentence, however many others miss it.
+      return summary.advice
+        .filter(({ code, subject }) => order.includes(code) && !(code === "restore_link" && isLost(subject)))
         .map(({ code, subject }) => ({ code: code as Code, subject, cell: cells.length > 1 ? name : "" }))
     }
-    // The advice about the link explains it.
-    if (cells.some((other) => other.summary?.cutOffFrom.includes(name))) return []
-    return [{ code: health === "not_reporting" ? "upgrade_cell" : "check_cell", subject: name, cell: "" }]
+    const isCutOff = cells.some((other) => other.summary?.cutOffFrom.includes(name))
+    const code = isCutOff ? "restore_link" : health === "not_reporting" ? "upgrade_cell" : "check_cell"
+    return [{ code, subject: name, cell: "" }]
   }).toSorted((a, b) => order.indexOf(a.code) - order.indexOf(b.code))
+}
 
 const Sentence = ({ cell, code, subject }: Task): ReactNode => (
   <>
