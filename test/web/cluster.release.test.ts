@@ -65,7 +65,11 @@ it.live(
       const countsOf = (owners) => new Map([...Map.groupBy(owners, String)].map(([owner, own]) => [owner, own.length]))
       const hasRunners = Effect.fnUntraced(function*(runners) {
         const wanted = runners.map(addressOf).sort().join()
-        yield* shows(wanted, onMap, (all) => all.length === 127 && [...new Set(all)].sort().join() === wanted)
+        yield* shows(
+          wanted,
+          onMap,
+          (all) => all.length === 127 && [...new Set(all)].map(String).sort().join() === wanted
+        )
         const { stdout } = yield* Program.run("rookery", ["status"], east.env())
         const held = new Map(
           Array.from(stdout.matchAll(/^runner +(\S+) .* ([1-9]\d*) shards/gm), ([, owner, count]) => [owner, +count])

@@ -54,15 +54,15 @@ export const explainMode = (
 
 const deliveryHere = Effect.fnUntraced(function*(needs: Needs, { author, post, sender }: typeof question.request.Type) {
   const { authors, cluster, directory, settings } = needs
-  const isSingle = Survey.isSingleProcess(needs)
+  const holdsAll = Survey.isSingleProcess(needs)
   const [members, row, shards, hasPost] = yield* Effect.all([
-    isSingle ? Effect.succeed([]) : cluster.members,
+    holdsAll ? Effect.succeed([]) : cluster.members,
     authors.load(AccountId.make(sender)),
     cluster.followersByShard(AccountId.make(sender)),
     cluster.hasPost(PostId.make(post))
   ], { concurrency: 2 })
   const owners = new Map(members.flatMap(({ address, shards }) => shards.map((shard) => [shard, address])))
-  const runnerOf = (shard: number): string | null => isSingle ? "" : owners.get(shard) ?? null
+  const runnerOf = (shard: number): string | null => holdsAll ? "" : owners.get(shard) ?? null
   const placeOf = (account: bigint) => {
     const shard = directory.shardOf(String(account))
     return { shard, runner: runnerOf(shard) }

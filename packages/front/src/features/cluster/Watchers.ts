@@ -26,7 +26,7 @@ export const make = (deps: Pick<Deps, "accounts">): (me: Account) => Effect.Effe
     // It goes on after the wait, so that even a slow Postgres ends the access of a former admin.
     const check = yield* Effect.forkDetach(
       requireRole(deps, "admin", me).pipe(
-        Effect.map(() => void RecentKeys.put(confirmedAt, me.id, performance.now(), rememberedMax)),
+        Effect.map(() => RecentKeys.put(confirmedAt, me.id, performance.now(), rememberedMax)),
         Effect.tapError((error) => Effect.sync(() => error instanceof ApiError && confirmedAt.delete(me.id))),
         Effect.catchTag("StoreError", () => withoutAnswer)
       )
