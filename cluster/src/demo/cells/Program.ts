@@ -1,4 +1,5 @@
 /** Runs the sample community on cells of real processes, in a temporary folder, with the local cluster's console. */
+import { ensureBuilt } from "@rookery/web/internal/Build"
 import { Effect } from "effect"
 import { setTimeout } from "node:timers/promises"
 import * as DatacentersConsole from "../../local/DatacentersConsole.ts"
@@ -66,6 +67,8 @@ export const program = (cells: number) =>
     const port = yield* Setup.choosePort
     const folder = yield* Setup.temporaryFolder
     const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: Setup.failed })
+    // A front would build it otherwise, within the time that it has to become ready.
+    if (packaged === undefined) yield* attempt(() => ensureBuilt(() => say("Building the web app …")))
     const drawings = yield* attempt(drawAll)
     const passwords = { owner: Town.newPassword(), member: Town.newPassword() }
     const contents = { logins: Setup.loginsOf(passwords), scenes: drawings.scenes }
