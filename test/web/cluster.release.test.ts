@@ -117,7 +117,7 @@ it.live(
       )
       yield* wayOf(posts[1], follower)
 
-      yield* Effect.promise(() => page.getByRole("button", { name: "west" }).click())
+      yield* Effect.promise(() => page.locator(".cluster-cell", { hasText: "west" }).click())
       yield* says(
         ".cluster-runner",
         new RegExp(addressOf(west.cluster().members().find(({ kind }) => kind === "runner")))
