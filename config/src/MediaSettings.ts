@@ -120,7 +120,7 @@ type Values<Group> = { readonly [K in keyof Group]: Group[K] extends Setting<inf
 
 /** Which kind of role gives the credentials for S3. Undefined if any part of an access key is set, or no role is. */
 export const roleKindOf = (
-  given: Values<typeof media & typeof roles>
+  given: Omit<Values<typeof media & typeof roles>, "diskReserveMegabytes">
 ): "web identity" | "container" | "instance" | undefined => {
   if (given.s3AccessKeyId !== "" || (given.s3SecretAccessKey ?? given.s3SessionToken) !== undefined) return undefined
   if (given.awsRoleArn !== undefined && given.awsWebIdentityTokenFile !== undefined) return "web identity"

@@ -41,7 +41,7 @@ export const connect = (
     )
     const ask = yield* questions.share(question, () => own)
     return {
-      unavailable: availability.namesOfDown,
+      unavailable: () => availability.namesOfDown?.() ?? [],
       theirProblems: Effect.map(ask.all({}), ({ answers }) => answers.flatMap(({ answer }) => answer))
     }
   })

@@ -71,6 +71,10 @@ const harmless: ReadonlyArray<Exception> = [
     why: "They provide more services than before, so the caller needs fewer"
   },
   {
+    lines: /^cluster\/admin\/adminLayer openStores<0><0>: new case "rookery\/store\/\w+"$/,
+    why: "The context that it returns has further stores"
+  },
+  {
     lines: /<1>: (?:dropped unknown|changed unknown to \w+)$/,
     why: "0.2 gave errors the type `unknown`. They are passed on or logged as before"
   },

@@ -6,10 +6,11 @@ export interface Availability {
   readonly lacksData: (among: "site" | "all") => boolean
   /** Also true if only its fronts do not answer, so that its members cannot use it. */
   readonly isAnyDown: () => boolean
-  readonly namesOfDown: () => ReadonlyArray<string>
+  /** The ports of earlier releases lack it. */
+  readonly namesOfDown?: () => ReadonlyArray<string>
 }
 
 /** The default is for a single datacenter. */
 export const Availability = Context.Reference<Availability>("@rookery/front/datacenters/Availability", {
-  defaultValue: () => ({ lacksData: () => false, isAnyDown: () => false, namesOfDown: () => [] })
+  defaultValue: () => ({ lacksData: () => false, isAnyDown: () => false })
 })
