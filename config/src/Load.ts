@@ -5,6 +5,7 @@
 import { oldNamesOf, warnOnce } from "@rookery/observe/internal/OldNames"
 import { Config, Effect, Option, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
+import { hasScheme } from "./BackupSettings.ts"
 import * as EncryptionSettings from "./EncryptionSettings.ts"
 import * as LinkCredentials from "./LinkCredentials.ts"
 import { roleKindOf } from "./MediaSettings.ts"
@@ -98,7 +99,28 @@ export const loadOne = Effect.fnUntraced(function*<Key extends keyof Settings>(k
 })
 
 /** Finds settings that are valid alone but not together. */
-const crossProblems = (values: Settings): Array<Problem> => [...lockProblems(values), ...mediaProblems(values)]
+const crossProblems = (values: Settings): Array<Problem> => [
+  ...lockProblems(values),
+  ...mediaProblems(values),
+  ...hasScheme(values.backupTo ?? "") ? backupKeyProblems(values) : []
+]
+
+/** Puts the settings of the bucket for backups in the place of those for media. Both have the same roles. */
+export const asBackupBucket = <Values extends Settings>(values: Values): Values => ({
+  ...values,
+  s3Endpoint: values.backupS3Endpoint,
+  s3Region: values.backupS3Region,
+  s3AccessKeyId: values.backupS3AccessKeyId,
+  s3SecretAccessKey: values.backupS3SecretAccessKey,
+  s3SessionToken: undefined,
+  s3PathStyle: values.backupS3PathStyle
+})
+
+/** A bucket for backups needs a whole access key, or a role. */
+export const backupKeyProblems = (values: Settings): Array<Problem> =>
+  roleKindOf(asBackupBucket(values)) !== undefined ? [] : (["backupS3AccessKeyId", "backupS3SecretAccessKey"] as const)
+    .filter((key) => (values[key] ?? "") === "")
+    .map((key) => problem(settings[key].name, "", `${settings[key].allowed}, since the backups are in a bucket`))
 
 /** S3 needs a bucket and credentials. */
 const mediaProblems = (values: Settings): Array<Problem> => {

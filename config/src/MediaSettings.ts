@@ -1,7 +1,7 @@
 /** Settings for pictures, video and audio: where they are stored, how large they may be, and their conversion. */
 import { boolean, integer, oneOf, optional, path, secret, type Setting, text, url } from "./Setting.ts"
 
-const word = (name: string, doc: string, fallback = "") =>
+export const word = (name: string, doc: string, fallback = "") =>
   text(name, {
     fallback,
     doc,

@@ -4,6 +4,7 @@ import { reservedByDefault } from "@rookery/domain/internal/accounts/Usernames"
 import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import type { Types } from "effect"
 import { isIP } from "node:net"
+import { backups } from "./BackupSettings.ts"
 import { datacenters } from "./DatacenterSettings.ts"
 import { encryption } from "./EncryptionSettings.ts"
 import { forYou } from "./ForYouSettings.ts"
@@ -374,6 +375,7 @@ export const settingGroups = {
   "For you": forYou,
   "Graph job": graph,
   Media: media,
+  Backups: backups,
   "Roles for S3": roles,
   "Logs and traces": logs
 }

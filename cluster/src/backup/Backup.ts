@@ -19,7 +19,7 @@ import * as BackupFile from "./BackupFile.ts"
 export const PICTURES_AT_ONCE = 8
 const PICTURE_LIMIT = "2 minutes"
 
-interface Counts {
+export interface Counts {
   rows: number
   /** Files of pictures. Most pictures have two. */
   pictures: number
@@ -29,6 +29,8 @@ interface Counts {
   missing: number
   missingKey?: string
 }
+
+export const noCounts = (): Counts => ({ rows: 0, pictures: 0, deleted: 0, missing: 0 })
 
 const cannotRead = (key: string) => (cause: unknown): AdminError =>
   new AdminError({
@@ -59,14 +61,22 @@ const piecesOf = (key: string, bytes: Readable): Stream.Stream<BackupFile.Entry,
     Stream.map((bytes) => ({ kind: "piece", key, bytes }))
   )
 
-const entriesOf = (source: dump.Dump, hasPictures: boolean, counts: Counts, onStep: OnStep) => {
+/** The content of a backup. It fills `counts` while it is read. */
+export const entriesOf = (
+  source: dump.Dump,
+  hasPictures: boolean,
+  counts: Counts,
+  onStep: OnStep,
+  cell?: BackupFile.Cell
+) => {
   const header: BackupFile.Entry = {
     kind: "header",
     header: {
       createdAt: new Date().toISOString(),
       hasPictures,
       layout: source.layout,
-      ...source.keys.length > 0 && { keys: source.keys }
+      ...source.keys.length > 0 && { keys: source.keys },
+      ...cell && { cell }
     },
     hasPieces: hasPictures && source.hasClips
   }
@@ -119,7 +129,7 @@ export const backup = Effect.fnUntraced(
     )
     const counts = yield* dump.read(Effect.fnUntraced(function*(source) {
       yield* attempt(() => file.truncate())
-      const counted: Counts = { rows: 0, pictures: 0, deleted: 0, missing: 0 }
+      const counted = noCounts()
       yield* Stream.runForEach(
         BackupFile.encode(entriesOf(source, options.withPictures, counted, options.onStep)),
         (bytes) => attempt(() => file.appendFile(bytes))

@@ -12,29 +12,47 @@
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/internal/Paths"
+import * as Topology from "@rookery/config/internal/Topology"
 import * as Media from "@rookery/domain/internal/media/Media"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Layout, type Rows } from "@rookery/store/internal/backup/Layout"
-import { Effect, Schema, Stream } from "effect"
+import { Effect, Fiber, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
-import { createReadStream } from "node:fs"
-import { stat } from "node:fs/promises"
+import { PassThrough, Readable } from "node:stream"
 import { createZstdCompress, createZstdDecompress } from "node:zlib"
 import { AdminError } from "../admin/AdminError.ts"
+import * as Manifest from "./site/Manifest.ts"
+import * as Source from "./Source.ts"
 
 const MAGIC = "rookery-backup"
 const FORMAT = "1"
 const FORMAT_WITH_PIECES = "2"
 /** Most lines have about 1 MB. The limit keeps a damaged file from filling the memory. */
 const LINE_BYTES_MAX = 256 * 2 ** 20
-const CHUNK_BYTES = 2 ** 18
+const { CHUNK_BYTES } = Source
+
+type OnProgress = (share: number) => void
+
+/** What a scheduled backup has in place of a site's manifest, since each cell makes its own. */
+const Cell = Schema.Struct({
+  name: Schema.String,
+  datacenters: Schema.Array(Topology.Datacenter),
+  shardsPerGroup: Schema.Int,
+  fingerprint: Schema.NullOr(Schema.String),
+  /** Whether its database is in its data folder. */
+  isEmbedded: Schema.Boolean,
+  /** Paths are relative to that folder. */
+  files: Manifest.Files
+})
+export type Cell = typeof Cell.Type
 
 const Header = Schema.Struct({
   createdAt: Schema.String,
   hasPictures: Schema.Boolean,
   layout: Layout,
   /** Ids of the keys that encrypt its secrets, if there are any. */
-  keys: Schema.optionalKey(Schema.Array(Schema.String))
+  keys: Schema.optionalKey(Schema.Array(Schema.String)),
+  cell: Schema.optionalKey(Cell)
 })
 export type Header = typeof Header.Type
 
@@ -114,42 +132,60 @@ async function* entriesOf(lines: AsyncIterable<Buffer>): AsyncGenerator<Entry> {
   throw new Error("its end is missing")
 }
 
-async function* decompressed(path: string, onProgress: (share: number) => void): AsyncGenerator<Buffer> {
-  const found = await stat(path)
-  const { size } = found
-  // A restore reads the file twice.
-  if (found.isFIFO()) {
-    throw new AdminError({ message: `${path} cannot be read: it is a pipe; save its content as a file` })
+async function* decompressed({ name, open }: Source.Source, onProgress: OnProgress): AsyncGenerator<Buffer> {
+  const { all, start } = await Source.startOf(open(onProgress))
+  if (Source.isEncrypted(start)) {
+    await all.return()
+    throw new AdminError({ message: `${name} is encrypted: add --identity with the file of its private key` })
   }
-  const file = createReadStream(path, { highWaterMark: CHUNK_BYTES })
-  const plain = file.pipe(createZstdDecompress({ chunkSize: CHUNK_BYTES }))
-  file.once("error", (error) => plain.destroy(error))
+  const input = Readable.from(all, { objectMode: false })
+  const plain = input.pipe(createZstdDecompress({ chunkSize: CHUNK_BYTES }))
+  input.once("error", (error) => plain.destroy(error))
   try {
-    for await (const chunk of plain) {
-      onProgress(file.bytesRead / size)
-      yield chunk
-    }
+    yield* plain
   } finally {
-    file.destroy()
+    input.destroy()
   }
 }
 
-/** Reads the entries. If the file is damaged, the stream fails, at the latest at its end. */
-export const read = (path: string, onProgress: (share: number) => void): Stream.Stream<Entry, AdminError> =>
-  Stream.suspend(() =>
-    Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(path, onProgress))), (cause) => {
+/** Reads the entries of a file or another source. If it is damaged, the stream fails, at the latest at its end. */
+export const read = (from: string | Source.Source, onProgress: OnProgress): Stream.Stream<Entry, AdminError> =>
+  Stream.suspend(() => {
+    const source = typeof from === "string" ? Source.ofFile(from) : from
+    return Stream.fromAsyncIterable(entriesOf(linesOf(decompressed(source, onProgress))), (cause) => {
       if (cause instanceof AdminError) return cause
       const problem = cause instanceof Error && "syscall" in cause
-        ? `cannot be read: ${Paths.failureOf(path, cause)}`
+        ? `cannot be read: ${Paths.failureOf(source.name, cause)}`
         : `is damaged, or is not a backup of Rookery: ${reasonOf(cause)}`
-      return new AdminError({ message: `${path} ${problem}` })
+      return new AdminError({ message: `${source.name} ${problem}` })
     })
-  )
+  })
 
 /** Reads the whole file and compares its checksum. Returns its header. */
-export const check = (path: string, onProgress: (share: number) => void): Effect.Effect<Header, AdminError> =>
+export const check = (path: string, onProgress: OnProgress): Effect.Effect<Header, AdminError> =>
   read(path, onProgress).pipe(
     Stream.filter((entry) => entry.kind === "header"),
     Stream.runCollect,
     Effect.map(([first]) => first!.header)
   )
+
+/**
+ * Passes the bytes of a backup on, and reads them as a restore would. Fails before its end unless they are whole. Once
+ * they are encrypted, the server can no longer do that.
+ */
+export const checking = <E, R>(bytes: Stream.Stream<Uint8Array, E, R>): Stream.Stream<Uint8Array, E | AdminError, R> =>
+  Stream.unwrap(Effect.gen(function*() {
+    const copy = yield* Effect.acquireRelease(
+      Effect.sync(() => new PassThrough()),
+      (copy) => Effect.sync(() => copy.destroy())
+    )
+    const reader = yield* Effect.forkDetach(
+      Stream.runDrain(read({ name: "the new backup", open: () => copy }, () => {}))
+    )
+    const written = (chunk: Uint8Array) =>
+      Effect.callback<void>((resume) => void copy.write(chunk, () => resume(Effect.void)))
+    return bytes.pipe(
+      Stream.tap((chunk) => Effect.raceFirst(Fiber.join(reader), written(chunk))),
+      Stream.onEnd(Effect.andThen(Effect.sync(() => copy.end()), Fiber.join(reader)))
+    )
+  }))

@@ -15,18 +15,22 @@ import type { OnStep } from "../admin/ProgressBar.ts"
 import { awaitReturningServers, LOCK } from "../dependencies/DatabaseLock.ts"
 import { PICTURES_AT_ONCE } from "./Backup.ts"
 import * as BackupFile from "./BackupFile.ts"
+import type { Source } from "./Source.ts"
 
 /** A file that {@link check} has found complete. */
 export interface Checked {
   readonly path: string
+  /** Without it, `path` is a plain file. */
+  readonly source?: Source | undefined
   readonly header: BackupFile.Header
   /** The datacenter that it comes from. Undefined for a server that was alone. */
   readonly owner?: string | undefined
 }
 
 /** Fails unless this version can restore the file. Needs no database. */
-export const check = Effect.fnUntraced(function*(path: string, onStep: OnStep) {
-  const entries = yield* BackupFile.read(path, (share) => onStep("check", share)).pipe(
+export const check = Effect.fnUntraced(function*(from: string | Source, onStep: OnStep) {
+  const [path, source] = typeof from === "string" ? [from, undefined] : [from.name, from]
+  const entries = yield* BackupFile.read(from, (share) => onStep("check", share)).pipe(
     Stream.filter((entry) => entry.kind === "header" || (entry.kind === "rows" && entry.table === BackupOwner.table)),
     Stream.runCollect
   )
@@ -37,7 +41,8 @@ export const check = Effect.fnUntraced(function*(path: string, onStep: OnStep) {
     })
   }
   const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
-  return { path, header, owner } satisfies Checked
+  const checked: Checked = { path, source, header, owner }
+  return checked
 })
 
 /** Runs `change` in a transaction. Fails if a server uses the database, and lets none start meanwhile. */
@@ -83,7 +88,7 @@ const makeAssembler = Effect.gen(function*() {
  * Rookery's and were left out.
  */
 export const restore = Effect.fnUntraced(
-  function*({ header, path }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
+  function*({ header, path, source }: Checked, options: { readonly replace: boolean; readonly onStep: OnStep }) {
     const { onStep, replace } = options
     yield* requireRights
     if (!replace && (yield* hasData)) {
@@ -95,7 +100,7 @@ export const restore = Effect.fnUntraced(
     const media = yield* MediaStore
     const addPiece = yield* makeAssembler
     // A key always names the same bytes. So pictures do no harm if the transaction fails later.
-    const rows = BackupFile.read(path, (share) => onStep("restore", share)).pipe(
+    const rows = BackupFile.read(source ?? path, (share) => onStep("restore", share)).pipe(
       Stream.tap((entry) => entry.kind === "piece" ? addPiece(entry.key, entry.bytes) : Effect.void),
       Stream.tap((entry) => entry.kind === "picture" ? media.put(entry.key, entry.bytes) : Effect.void, {
         concurrency: PICTURES_AT_ONCE

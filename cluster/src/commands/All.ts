@@ -22,6 +22,7 @@ const loaders = {
   "status": async () => (await import("./Status.ts")).command,
   "doctor": async () => (await import("./Doctor.ts")).command,
   "backup": async () => (await import("./Backup.ts")).backup,
+  "backups": async () => (await import("./Backups.ts")).command,
   "restore": async () => (await import("./Backup.ts")).restore,
   "recovered": async () => (await import("./Backup.ts")).recovered,
   "site": async () => (await import("./Site.ts")).command,

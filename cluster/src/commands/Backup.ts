@@ -1,9 +1,10 @@
 /** `rookery backup FILE`, `rookery restore FILE`, `rookery recovered` */
 import { load } from "@rookery/config/internal/Load"
+import * as Paths from "@rookery/config/internal/Paths"
 import { markRestored, mustRejoin } from "@rookery/store/internal/backup/Restored"
 import { checkShardCount } from "@rookery/store/internal/db/Migrate"
 import * as Keyring from "@rookery/store/internal/secrets/Keyring"
-import { Console, Effect } from "effect"
+import { Console, Effect, Option } from "effect"
 import { Command, Flag } from "effect/cli"
 import { resolve } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
@@ -15,13 +16,28 @@ import { withSteps } from "../admin/ProgressBar.ts"
 import { withReplicas } from "../admin/ReadReplicas.ts"
 import * as Backup from "../backup/Backup.ts"
 import * as Restore from "../backup/Restore.ts"
+import * as Find from "../backup/scheduled/Find.ts"
 import * as Manifest from "../backup/site/Manifest.ts"
+import * as SiteFiles from "../backup/site/SiteFiles.ts"
 import * as Keys from "../secrets/Keys.ts"
 
 const file = pathArgument("file", "the file of the backup")
 
 export const toggle = (name: string, description: string) =>
   Flag.Boolean(name).pipe(Flag.withDefault(false), Flag.withDescription(description))
+
+export const identity = Flag.String("identity").pipe(
+  Flag.withDescription("a file with the private key of an encrypted backup"),
+  Flag.map(Paths.expand),
+  Flag.optional,
+  Flag.map(Option.getOrUndefined)
+)
+
+export const lacksMedia = ({ missing, missingKey }: Backup.Counts): AdminError =>
+  new AdminError({
+    message: `the backup lacks ${count(missing)} files of pictures that were not found, such as ${missingKey}: ` +
+      "give this command the same MEDIA_STORE and MEDIA_FOLDER as the server"
+  })
 
 const needs = (keys: ReadonlyArray<string>): string => `it needs the encryption key ${keys.join(" and ")}`
 
@@ -60,50 +76,30 @@ export const backup = Command.make(
     if (written.deleted > 0) {
       yield* Console.log(`it lacks ${count(written.deleted)} files of pictures that were deleted meanwhile`)
     }
-    if (written.missing === 0) return
-    return yield* new AdminError({
-      message:
-        `the backup lacks ${
-          count(written.missing)
-        } files of pictures that were not found, such as ${written.missingKey}: ` +
-        "give this command the same MEDIA_STORE and MEDIA_FOLDER as the server"
-    })
+    if (written.missing > 0) return yield* lacksMedia(written)
   })
 ).pipe(Command.withDescription("Write the database and the pictures into one file, also while Rookery runs"))
 
-export const restore = Command.make(
-  "restore",
-  {
-    file,
-    replace: toggle("replace", "delete everything that is in the database now"),
-    check: toggle("check", "only check the file; change nothing"),
-    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost")
-  },
-  Effect.fnUntraced(function*({ check, file, replace, withoutKey }) {
-    if (Manifest.isIn(file)) {
-      return yield* new AdminError({ message: `${file} is the backup of a site: use "rookery site restore"` })
-    }
-    const checked = yield* withSteps((onStep) => Restore.check(file, onStep))
-    const { createdAt, hasPictures, keys = [], layout } = checked.header
-    yield* Console.log(
-      `${file} is complete: a backup of ${createdAt}, schema ${layout.schema}, ${
-        hasPictures ? "with" : "without"
-      } pictures`
-    )
-    if (keys.length > 0) yield* Console.log(needs(keys))
-    if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
-    if (check) return
+interface RestoreOptions {
+  readonly replace: boolean
+  readonly withoutKey: boolean
+}
+
+/** Calls `onRestored` once the database has changed. */
+const restoreChecked = Effect.fnUntraced(
+  function*(checked: Restore.Checked, { replace, withoutKey }: RestoreOptions, onRestored: () => void) {
     yield* BackupOwner.requireSettings(checked.owner, yield* load)
     const keyring = Keys.keyringOf(yield* load)
-    const missing = Keys.missingOf(keyring, keys)
+    const missing = Keys.missingOf(keyring, checked.header.keys ?? [])
     if (missing.length > 0 && !withoutKey) {
       return yield* new AdminError({
-        message: `${file} needs ${Keyring.describeMissing(keyring, missing)}. If it is lost, add --without-key`
+        message: `${checked.path} needs ${Keyring.describeMissing(keyring, missing)}. If it is lost, add --without-key`
       })
     }
     yield* Effect.gen(function*() {
       yield* BackupOwner.requireDatabase(checked.owner)
       const leftOut = yield* withSteps((onStep) => Restore.restore(checked, { replace, onStep }))
+      onRestored()
       if (leftOut.length > 0) yield* Console.log(`left out, since they are not Rookery's: ${leftOut.join(", ")}`)
       for (const id of missing) yield* Console.log(`Rookery starts only with the key ${id}. ${Keys.ifLost(id)}`)
       yield* printWithNextStep("restored")
@@ -113,6 +109,37 @@ export const restore = Command.make(
         ({ message }) => Console.log(message)
       )
     }).pipe(adminLayer.withMedia, adminLayer.withAnySchema({ mustExist: false }))
+  }
+)
+
+export const restore = Command.make(
+  "restore",
+  {
+    file: pathArgument("file", "the file of the backup, or a folder or s3://BUCKET/PATH with scheduled backups"),
+    identity,
+    replace: toggle("replace", "delete everything that is in the database now"),
+    check: toggle("check", "only check the file; change nothing"),
+    withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost")
+  },
+  Effect.fnUntraced(function*({ check, file, ...options }) {
+    if (Manifest.isIn(file)) {
+      return yield* new AdminError({ message: `${file} is the backup of a site: use "rookery site restore"` })
+    }
+    const source = (yield* Find.openerOf(options.identity))(yield* Find.one(file))
+    const checked = yield* withSteps((onStep) => Restore.check(source, onStep))
+    const { cell, createdAt, hasPictures, keys = [], layout } = checked.header
+    yield* Console.log(
+      `${checked.path} is complete: a backup of ${createdAt}, schema ${layout.schema}, ${
+        hasPictures ? "with" : "without"
+      } pictures`
+    )
+    if (keys.length > 0) yield* Console.log(needs(keys))
+    if (checked.owner !== undefined) yield* Console.log(`it comes from the datacenter ${checked.owner}`)
+    if (check) return
+    const files = cell?.files ?? []
+    yield* files.length === 0
+      ? restoreChecked(checked, options, () => {})
+      : SiteFiles.withFiles(files, (keep) => restoreChecked(checked, options, keep))
   })
 ).pipe(Command.withDescription("Restore a backup, while Rookery is stopped"))
 

@@ -7,10 +7,13 @@ import { withLogs } from "../admin/AdminLayer.ts"
 import * as RejoinReport from "../admin/datacenters/RejoinReport.ts"
 import { bytes, count } from "../admin/Figures.ts"
 import { pathArgument } from "../admin/PathArgument.ts"
+import * as Find from "../backup/scheduled/Find.ts"
+import * as Manifest from "../backup/site/Manifest.ts"
+import * as NewestOfCells from "../backup/site/NewestOfCells.ts"
 import * as SiteBackup from "../backup/site/SiteBackup.ts"
 import type * as SiteRejoin from "../backup/site/SiteRejoin.ts"
 import * as SiteRestore from "../backup/site/SiteRestore.ts"
-import { toggle } from "./Backup.ts"
+import { identity, toggle } from "./Backup.ts"
 
 const folder = pathArgument("folder", "the folder of the backup")
 
@@ -52,6 +55,7 @@ const printResult = Effect.fnUntraced(function*(result: SiteRejoin.Result, witho
   for (const { name, summary } of result.cells) {
     for (const line of RejoinReport.ofChanges(summary)) yield* Console.log(`${name}: ${line}`)
   }
+  for (const step of result.steps) yield* Console.log(step)
   if (result.differences.length > 0) {
     return yield* new AdminError({
       message:
@@ -60,13 +64,22 @@ const printResult = Effect.fnUntraced(function*(result: SiteRejoin.Result, witho
     })
   }
   for (const line of RejoinReport.ofUnasked(without, "site rejoin")) yield* Console.log(line)
-  yield* Console.log("all cells agree: start them now")
+  yield* Console.log(`all cells agree: start them ${result.steps.length === 0 ? "now" : "after these steps"}`)
 })
 
 const restore = Command.make(
   "restore",
   {
-    folder,
+    folder: pathArgument("folder", "the folder of the backup, or the BACKUP_TO of the cells"),
+    identity,
+    servers: Flag.String("server").pipe(
+      Flag.atLeast(0),
+      Flag.withDescription("use only the scheduled backups of the server with this id; may be repeated")
+    ),
+    withoutBackup: Flag.String("without-backup").pipe(
+      Flag.atLeast(0),
+      Flag.withDescription("a cell that has no scheduled backup, and keeps what it has; may be repeated")
+    ),
     replace: toggle("replace", "delete everything that is in the databases of the cells now"),
     check: toggle("check", "only check the backup; change nothing"),
     withoutKey: toggle("without-key", "restore although an encryption key of the backup is lost"),
@@ -74,13 +87,17 @@ const restore = Command.make(
     ...rejoinFlags
   },
   Effect.fnUntraced(function*({ check, folder, ...options }) {
-    const checked = yield* SiteRestore.check(folder)
+    const scheduled = Manifest.isIn(folder) ? undefined : yield* Find.newestAt(folder)
+    const checked: SiteRestore.Checked = scheduled === undefined
+      ? yield* SiteRestore.check(folder)
+      : yield* NewestOfCells.check(scheduled, options)
     const { createdAt, parts } = checked
     yield* Console.log(
       `${folder} is complete: a backup of ${createdAt} with the cells ${parts.map(({ cell }) => cell).join(", ")}, ${
-        parts[0].header.hasPictures ? "with" : "without"
+        parts[0]!.header.hasPictures ? "with" : "without"
       } pictures`
     )
+    for (const { cell, path } of scheduled === undefined ? [] : parts) yield* Console.log(`${cell}: ${path}`)
     yield* printKeys(parts.flatMap(({ header }) => header.keys ?? []))
     if (!check) yield* printResult(yield* SiteRestore.restore(checked, options), options.without)
   }, withLogs)

@@ -39,6 +39,12 @@ export const read = (dataDir: string): Effect.Effect<Environment, AdminError> =>
       ) => [name, paths.has(name) ? resolve(dataDir, Paths.expand(value)) : value])
     ))
 
+/** Writes a value so that the file gives it back. The format has three kinds of quotes, and no escapes. */
+export const quoted = (value: string): string => {
+  const quote = /^[\w./:,+=-]*$/.test(value) ? "" : ["'", "`"].find((one) => !value.includes(one)) ?? '"'
+  return quote + value + quote
+}
+
 const heading = "# The settings of this cell. You may add others. Those of the environment win.\n"
 
 /** Returns the text of the file with these settings, or undefined if it has them. Other lines and proxies stay. */

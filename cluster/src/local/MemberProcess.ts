@@ -12,6 +12,8 @@ export interface Command {
   readonly args: ReadonlyArray<string>
   /** Default: those of this process. */
   readonly v8Flags?: ReadonlyArray<string> | undefined
+  /** As for `nice`, where that program exists. */
+  readonly niceness?: number
   /** Added to this process's environment. `undefined` removes a variable. */
   readonly env: Readonly<Record<string, string | undefined>>
   /** Receives every line that the member writes. */
@@ -73,11 +75,11 @@ interface Launched extends MemberProcess {
 }
 
 const launch = (command: Command): Launched => {
-  const { args, file } = underParent(process.execPath, [
-    ...command.v8Flags ?? v8Flags,
-    command.program,
-    ...command.args
-  ])
+  const nice = command.niceness === undefined ? undefined : findBinary("nice")
+  const node = [...command.v8Flags ?? v8Flags, command.program, ...command.args]
+  const { args, file } = nice === undefined
+    ? underParent(process.execPath, node)
+    : underParent(nice, ["-n", `${command.niceness}`, process.execPath, ...node])
   const child = spawn(file, args, {
     env: definedOf({ ...process.env, ...command.env }),
     stdio: ["ignore", "pipe", "pipe", "ipc"],

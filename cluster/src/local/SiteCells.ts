@@ -51,6 +51,8 @@ export interface Cell {
    * or not. Undefined if they are not known here.
    */
   readonly environment: CellFolder.Environment | undefined
+  /** For a cell whose settings are not known: those with which its folder here can stand in for it. */
+  readonly standIn?: CellFolder.Environment
   /** The file in which the operator can name its database and media. */
   readonly settingsFile: string
 }
@@ -67,6 +69,7 @@ const otherCell = Effect.fnUntraced(function*(folder: string, name: string) {
     name,
     isOwn: false,
     environment: isKnown ? CellFolder.merge({ ...links, ...file }, env) : undefined,
+    ...!isKnown && { standIn: { ...CellFolder.merge({ ...links, ...file }, env), REDIS_URL: undefined } },
     settingsFile: CellFolder.fileIn(dataDir)
   }
   return cell
@@ -89,11 +92,14 @@ export const list = (configuration: Configuration) => {
   )
 }
 
+const cellFiles = "{cell.env,links.json,topology.json,nats*.conf}"
+
 /**
  * The files that make the first cell's data folder a site, relative to it. They have passwords. Written into an empty
  * folder, they give the same site with empty cells.
  */
 export const filesIn = (dataDir: string): ReadonlyArray<string> =>
-  globSync(["cell.env", "site/topology.json", "site/*/{cell.env,links.json,topology.json,nats*.conf}"], {
-    cwd: dataDir
-  }).toSorted()
+  globSync(["cell.env", "site/topology.json", `site/*/${cellFiles}`], { cwd: dataDir }).toSorted()
+
+/** Those of them that are in the data folder of another cell. */
+export const filesOfCell = (dataDir: string): ReadonlyArray<string> => globSync(cellFiles, { cwd: dataDir }).toSorted()

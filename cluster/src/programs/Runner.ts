@@ -7,6 +7,7 @@ import * as AdminInvalidations from "../admin/AdminInvalidations.ts"
 import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
+import * as BackupJob from "../jobs/BackupJob.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"
 import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
@@ -29,6 +30,7 @@ export const program = Effect.gen(function*() {
       MediaHousekeeping.layer,
       SecretsJob.layer,
       Archive.layer(configuration),
+      BackupJob.layer(configuration, configuration.databaseUrl!),
       OnlineChanges.layer,
       GraphJob.layer(configuration),
       SearchAndTrends.layer(configuration, others.refreshTrends),

@@ -24,6 +24,7 @@ import * as Storage from "../dependencies/Storage.ts"
 import * as WebApp from "../dependencies/WebApp.ts"
 import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
+import * as BackupJob from "../jobs/BackupJob.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"
 import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
@@ -117,6 +118,7 @@ export const serve = (
         MediaHousekeeping.layer,
         SecretsJob.layer,
         Archive.layer(configuration),
+        variant === undefined ? BackupJob.layer(configuration, postgresUrl) : Layer.empty,
         OnlineChanges.layer,
         GraphJob.layer(configuration),
         SearchAndTrends.layer(configuration, others.refreshTrends),

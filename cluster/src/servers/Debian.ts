@@ -22,6 +22,8 @@ import { ServerError } from "./ServerProcess.ts"
 export const serverNames = [
   "redis-server",
   "nats-server",
+  // Decrypts backups.
+  "age",
   "haproxy",
   "chromium",
   "prometheus",
@@ -43,7 +45,7 @@ const DOWNLOAD_LIMIT_MS = 300_000
 const CACHE = join(DOWNLOADS, "debian")
 /** In folders of their own, the other programs neither load their libraries nor are fetched again with them. */
 const cacheOf = (name: ServerName): string =>
-  ["ffmpeg", "firefox-esr", "nginx"].includes(name) ? `${CACHE}-${name}` : CACHE
+  ["age", "ffmpeg", "firefox-esr", "nginx"].includes(name) ? `${CACHE}-${name}` : CACHE
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
 const binaryFolders = (name: ServerName): ReadonlyArray<string> =>
   ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(cacheOf(name), folder))

@@ -95,6 +95,9 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
   "Runners, with an encryption key": {
     "secrets": "encrypts secrets with the current key"
   },
+  "One runner at a time, with `BACKUP_TO`": {
+    "backups": "makes the nightly backup"
+  },
   "With read replicas": {
     "postgres-replica:NUMBER": "measures a replica's lag",
     "postgres-position": "reads the primary's WAL position"

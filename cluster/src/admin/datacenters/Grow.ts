@@ -2,9 +2,10 @@
  * `rookery datacenters grow`: adds a cell, and makes a server that is alone the first one. It only writes files, as
  * `local/SiteCells.ts` lays them out. A repetition writes those that are missing.
  */
+import { backups, hasScheme } from "@rookery/config/internal/BackupSettings"
 import { type Configuration, load } from "@rookery/config/internal/Load"
 import type { Datacenter } from "@rookery/config/internal/Topology"
-import { Effect } from "effect"
+import { Effect, Redacted } from "effect"
 import { existsSync } from "node:fs"
 import { isIP } from "node:net"
 import { join, relative, resolve } from "node:path"
@@ -50,6 +51,8 @@ export interface Grown {
   readonly own: string
   readonly wasAlone: boolean
   readonly hasChanged: boolean
+  /** Where the cell of this command's settings stores its scheduled backups. */
+  readonly backupTo: string | undefined
 }
 
 type Datacenters = ReadonlyArray<Datacenter>
@@ -128,6 +131,19 @@ const settingsOf = (cell: Omit<Cell, "settings" | "needsRestart">, topologyFile:
   }
 }
 
+/** A new cell makes its backups like this one, so that nobody must remember it. Values are as in a `cell.env`. */
+const backupSettingsOf = (configuration: Configuration): CellFolder.Environment => {
+  const { backupTo, given } = configuration
+  if (backupTo === undefined) return {}
+  const values = { ...configuration, backupTo: hasScheme(backupTo) ? backupTo : resolve(backupTo) }
+  return Object.fromEntries(
+    (Object.keys(backups) as Array<keyof typeof backups>).filter((key) => given.has(key)).map((key) => {
+      const value = values[key]
+      return [backups[key].name, CellFolder.quoted(Redacted.isRedacted(value) ? Redacted.value(value) : String(value))]
+    })
+  )
+}
+
 /** Writes nothing unless all is right. */
 export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
   if (wanted.here !== undefined && (isIP(wanted.here) === 0 || !CellAddresses.isReachable(wanted.here))) {
@@ -168,6 +184,7 @@ export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
       const settings = {
         ...settingsOf(cell, copies.includes(name) ? join(own, "topology.json") : topologyFile, all),
         ...!CellFolder.isCell(dataDir) && { PUBLIC_URL: server.publicUrl },
+        ...!CellFolder.isCell(dataDir) && !isFirst && backupSettingsOf(configuration),
         ...(cell.runsNats || !isFirst) && CellAddresses.listening(entry)
       }
       const text = yield* CellFolder.changed(dataDir, settings)
@@ -177,6 +194,12 @@ export const grow = Effect.fnUntraced(function*(wanted: Wanted) {
   )
   const hasChanged = yield* AddDatacenters.write([...earlier, ...files, ...last])
   const wasAlone = configuration.links === undefined
-  const grown: Grown = { cells, own: wasAlone ? all[0]!.name : configuration.datacenter, wasAlone, hasChanged }
+  const grown: Grown = {
+    cells,
+    own: wasAlone ? all[0]!.name : configuration.datacenter,
+    wasAlone,
+    hasChanged,
+    backupTo: configuration.backupTo
+  }
   return grown
 })

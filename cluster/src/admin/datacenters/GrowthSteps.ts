@@ -58,7 +58,16 @@ const notesOn = (cells: ReadonlyArray<Cell>): ReadonlyArray<string> => [
   )
 ]
 
-export const describe = Effect.fnUntraced(function*({ cells, hasChanged, own, wasAlone }: Grown, added: string) {
+const notesOnBackups = ({ backupTo, cells, own }: Grown, added: string): ReadonlyArray<string> => [
+  `"${CommandLine.rookery} backup" has only the cell ${own}, and still exits with 0. If a timer runs it, change that ` +
+  `to "${CommandLine.rookery} site backup", or set BACKUP_TO.`,
+  backupTo !== undefined && cells.some(({ entry, settings }) => entry.name === added && "BACKUP_TO" in settings)
+    ? `${added} makes its own nightly backups in ${backupTo}: its cell.env has the BACKUP settings of this command.`
+    : `Each cell makes only its own nightly backups: give ${added} BACKUP_TO and the other BACKUP settings too.`
+]
+
+export const describe = Effect.fnUntraced(function*(grown: Grown, added: string) {
+  const { cells, hasChanged, own, wasAlone } = grown
   const steps: Array<string> = []
   const untouched: Array<string> = []
   for (const cell of cells) {
@@ -77,6 +86,7 @@ export const describe = Effect.fnUntraced(function*({ cells, hasChanged, own, wa
       : `${added} is a cell already, and nothing was changed. Unless you have done so:`,
     ...steps.map((step, i) => `${i + 1}. ${step}`),
     ...untouched.length > 0 ? [`No restart is needed for ${untouched.join(", ")}.`] : [],
-    ...notesOn(cells)
+    ...notesOn(cells),
+    ...notesOnBackups(grown, added)
   ].join("\n")
 })

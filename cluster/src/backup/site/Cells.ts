@@ -13,6 +13,8 @@ export interface Cell {
   readonly name: string
   readonly configuration: Configuration
   readonly environment: CellFolder.Environment
+  /** It runs on another machine with the embedded Postgres, so a restore fills its folder here instead. */
+  readonly isStandIn?: boolean
 }
 
 /** Runs an effect with the settings of a cell. Its errors name the cell. */
@@ -34,9 +36,15 @@ const known = ({ environment, name, settingsFile }: SiteCells.Cell): Effect.Effe
     )
     : within({ name, environment })(Effect.map(load, (configuration) => ({ name, environment, configuration })))
 
-/** Fails unless the settings of all cells are known. Starts nothing. */
-export const all = Effect.gen(function*() {
-  const cells = yield* Effect.forEach(yield* SiteCells.list(yield* load), known)
+/** Fails unless the settings of all cells are known, or they are among the `embedded` ones. Starts nothing. */
+export const allWith = Effect.fnUntraced(function*(embedded: ReadonlyArray<string>) {
+  const cells = yield* Effect.forEach(
+    yield* SiteCells.list(yield* load),
+    (cell) =>
+      cell.standIn !== undefined && embedded.includes(cell.name)
+        ? Effect.map(known({ ...cell, environment: cell.standIn }), (found): Cell => ({ ...found, isStandIn: true }))
+        : known(cell)
+  )
   for (const same of Map.groupBy(cells, ({ configuration, name }) => configuration.databaseUrl ?? name).values()) {
     if (same.length === 1) continue
     const message = `the cells ${
@@ -47,7 +55,9 @@ export const all = Effect.gen(function*() {
   return cells
 })
 
-export const fingerprintOf = ({ configuration: { links } }: Cell): string | null =>
+export const all = allWith([])
+
+export const fingerprintOf = ({ configuration: { links } }: Pick<Cell, "configuration">): string | null =>
   links === undefined ? null : hashOf(links.credentials.own.password)
 
 /** Opens the database and the media of a cell, until the scope closes. Fails if they are those of another cell. */

@@ -34,12 +34,16 @@ const Part = Schema.Struct({
 })
 export type Part = typeof Part.Type
 
+export const Files = Schema.Array(
+  Schema.Struct({ path: Schema.String.check(Schema.makeFilter(staysInside)), text: Schema.String })
+)
+
 const Manifest = Schema.Struct({
   createdAt: Schema.String,
   datacenters: Schema.Array(Topology.Datacenter),
   parts: Schema.NonEmptyArray(Part),
   /** The settings of a site that lives in a data folder. Paths are relative to it. */
-  files: Schema.Array(Schema.Struct({ path: Schema.String.check(Schema.makeFilter(staysInside)), text: Schema.String }))
+  files: Files
 })
 export type Manifest = typeof Manifest.Type
 

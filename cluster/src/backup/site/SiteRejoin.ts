@@ -15,6 +15,7 @@ import { PREFIX } from "../../dependencies/Prefix.ts"
 import * as CellNats from "../../local/CellNats.ts"
 import * as Derive from "../../programs/Derive.ts"
 import * as Cells from "./Cells.ts"
+import * as StandIns from "./StandIns.ts"
 
 export interface Options {
   /** Datacenters of other sites that are lost too. */
@@ -39,6 +40,8 @@ const connect = Effect.fnUntraced(function*({ configuration }: Cells.Cell, hasOt
 })
 
 type Connected = Effect.Success<ReturnType<typeof connect>>
+
+const away: Connected = { outside: undefined, forgetLostTime: Effect.void }
 
 const memberOf = Effect.fnUntraced(function*(cell: Cells.Open, { forgetLostTime, outside }: Connected) {
   const { configuration } = cell
@@ -66,7 +69,13 @@ export const prepare = Effect.fnUntraced(function*(cells: ReadonlyArray<Cells.Ce
   const hasOthersToAsk = elsewhere.some((name) => !options.without.includes(name))
   const connected = new Map<string, Connected>()
   for (const cell of links === undefined ? [] : cells) {
-    connected.set(cell.name, yield* Cells.within(cell)(connect(cell, hasOthersToAsk)))
+    const connecting = Cells.within(cell)(connect(cell, hasOthersToAsk))
+    // Its machine may be lost, and the configuration for a new NATS server is only in the backup.
+    const mayBeAway = cell.isStandIn === true && !hasOthersToAsk
+    connected.set(
+      cell.name,
+      yield* mayBeAway ? Effect.orElseSucceed(Effect.timeout(connecting, "20 seconds"), () => away) : connecting
+    )
   }
   return Effect.fnUntraced(function*(open: ReadonlyArray<Cells.Open>) {
     if (links === undefined) return undefined
@@ -77,7 +86,8 @@ export const prepare = Effect.fnUntraced(function*(cells: ReadonlyArray<Cells.Ce
       (inner, { services }) => Effect.provideContext(Effect.scoped(withoutServers(inner)), services),
       Effect.mapError(rejoin, explainFailure)
     )
-    return { differences, cells: open.map(({ name }, i) => ({ name, summary: summaries[i]! })) }
+    const steps = open.flatMap((cell) => StandIns.stepsOf(cell, connected.get(cell.name) !== away))
+    return { differences, steps, cells: open.map(({ name }, i) => ({ name, summary: summaries[i]! })) }
   }, Effect.scoped)
 })
 

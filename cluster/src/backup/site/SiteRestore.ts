@@ -2,7 +2,6 @@
  * Restores all cells of a site, and brings them to one state. Each cell is one transaction, and stays unable to start
  * until all are done. A run that was interrupted goes on with the cells that are left.
  */
-import { loadOne } from "@rookery/config/internal/Load"
 import * as Datacenters from "@rookery/datacenters/internal/Datacenters"
 import { hasData } from "@rookery/store/internal/backup/Load"
 import * as Restored from "@rookery/store/internal/backup/Restored"
@@ -12,19 +11,19 @@ import * as Keyring from "@rookery/store/internal/secrets/Keyring"
 import { Console, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { existsSync } from "node:fs"
-import { dirname, join, resolve } from "node:path"
+import { dirname, join } from "node:path"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as Database from "../../admin/Database.ts"
-import * as CellFolder from "../../local/CellFolder.ts"
 import * as Keys from "../../secrets/Keys.ts"
 import * as Restore from "../Restore.ts"
 import * as Cells from "./Cells.ts"
 import * as Manifest from "./Manifest.ts"
 import * as SiteFiles from "./SiteFiles.ts"
 import * as SiteRejoin from "./SiteRejoin.ts"
+import * as StandIns from "./StandIns.ts"
 
 /** Cells that are read or loaded at the same time. */
-const CELLS_AT_ONCE = 4
+export const CELLS_AT_ONCE = 4
 
 const onStep = (): void => {}
 const refuse = (message: string) => new AdminError({ message })
@@ -34,6 +33,8 @@ type Part = Manifest.Part & Restore.Checked
 /** A backup that {@link check} has found complete. */
 export interface Checked extends Omit<Manifest.Manifest, "parts"> {
   readonly parts: ReadonlyArray<Part>
+  /** The cells that are known to use the embedded Postgres. */
+  readonly embedded?: ReadonlyArray<string>
 }
 
 /** Fails unless this version can restore every part. Needs no settings and no database. */
@@ -109,8 +110,9 @@ const partOf = ({ parts }: Checked, { name }: Cells.Cell): Part | undefined => p
 
 /** Checks all that can be known in advance. Returns the effect that changes the cells. */
 const prepare = Effect.fnUntraced(function*(backup: Checked, options: Options) {
-  const cells = yield* Cells.all
+  const cells = yield* Cells.allWith(backup.embedded ?? [])
   yield* requireSameSite(backup, cells, options)
+  yield* Effect.forEach(cells.filter(({ isStandIn }) => isStandIn === true), StandIns.requireStopped)
   const existing = new Map<Cells.Cell, Cells.Open>()
   for (const cell of cells) {
     const part = partOf(backup, cell)
@@ -143,20 +145,11 @@ const load = Effect.fnUntraced(function*(backup: Checked, cell: Cells.Cell) {
 })
 
 /** If a check fails, the data folder is left as it was too. */
-export const restore = Effect.fnUntraced(function*(backup: Checked, options: Options) {
-  const dataDir = yield* loadOne("dataDir")
-  const topology = process.env["TOPOLOGY"]
-  const isInFolder = !topology || resolve(topology) === resolve(dataDir, "site", "topology.json")
-  const files = SiteFiles.restorer(dataDir, isInFolder ? backup.files : [])
-  let hasBegun = false
-  const run = Effect.flatMap(prepare(backup, options), (change) => {
-    hasBegun = true
-    return change
-  })
-  return yield* Effect.andThen(files.write, CellFolder.provide(Effect.scoped(run))).pipe(
-    Effect.onError(() => hasBegun ? Effect.void : files.undo)
+export const restore = (backup: Checked, options: Options) =>
+  SiteFiles.withFiles(
+    backup.files,
+    (keep) => Effect.scoped(Effect.flatten(Effect.tap(prepare(backup, options), Effect.sync(keep))))
   )
-})
 
 /** For cells that were restored one by one, or with the tools of Postgres. */
 export const rejoin = Effect.fnUntraced(function*(options: SiteRejoin.Options) {

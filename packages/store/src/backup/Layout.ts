@@ -37,11 +37,11 @@ export const allTables = `SELECT oid, relname FROM pg_class WHERE ${
 } AND relkind IN ('r', 'p') AND NOT relispartition`
 
 /**
- * Leaves out Effect's list of running processes, the unfinished copy of a month that is being archived, and the note
- * that a backup of this database exists. Unlogged tables may be lost at any time, and a replica cannot read them.
+ * Leaves out Effect's list of running processes, the unfinished copy of a month that is being archived, and the notes
+ * on the last backup of this database. Unlogged tables may be lost at any time, and a replica cannot read them.
  */
 const dataTables = `${allTables} AND relpersistence = 'p'
-  AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup)$'`
+  AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup|backup_schedule)$'`
 
 export interface Table {
   readonly name: string

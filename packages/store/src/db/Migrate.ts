@@ -100,6 +100,7 @@ import erasure from "./migrations/0123_erasure.ts"
 import appActiveDays from "./migrations/0124_app_active_days.ts"
 import sweepPositions from "./migrations/0125_sweep_positions.ts"
 import problems from "./migrations/0126_problems.ts"
+import scheduledBackups from "./migrations/0127_scheduled_backups.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -201,7 +202,8 @@ const migrations = {
   "0123_erasure": erasure,
   "0124_app_active_days": appActiveDays,
   "0125_sweep_positions": sweepPositions,
-  "0126_problems": problems
+  "0126_problems": problems,
+  "0127_scheduled_backups": scheduledBackups
 }
 
 const table = "rookery_migrations"

@@ -315,6 +315,16 @@ ALTER TABLE backfills ADD CONSTRAINT backfills_pkey PRIMARY KEY (id);
 CREATE INDEX backfills_of_author ON backfills USING btree (author);
 CREATE INDEX backfills_of_datacenter ON backfills USING btree (datacenter, id);
 
+CREATE TABLE backup_schedule (
+  single boolean DEFAULT true NOT NULL,
+  began_at timestamp with time zone,
+  setup text,
+  failure text,
+  failed_at timestamp with time zone
+);
+ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_pkey PRIMARY KEY (single);
+ALTER TABLE backup_schedule ADD CONSTRAINT backup_schedule_single_check CHECK (single);
+
 CREATE TABLE blocks (
   account bigint NOT NULL,
   target bigint NOT NULL,
@@ -1877,6 +1887,12 @@ CREATE INDEX sanctions_of_account ON sanctions USING btree (account, id);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON sanctions DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
 CREATE TRIGGER sanction_changed AFTER INSERT OR DELETE OR UPDATE ON sanctions FOR EACH ROW EXECUTE FUNCTION sanction_changed();
 CREATE TRIGGER sanction_imposed AFTER INSERT ON sanctions FOR EACH ROW WHEN (new.notify AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION sanction_imposed();
+
+CREATE TABLE scheduled_backups (
+  name text NOT NULL,
+  is_stored boolean DEFAULT false NOT NULL
+);
+ALTER TABLE scheduled_backups ADD CONSTRAINT scheduled_backups_pkey PRIMARY KEY (name);
 
 CREATE TABLE scheduled_posts (
   id bigint GENERATED ALWAYS AS IDENTITY NOT NULL,

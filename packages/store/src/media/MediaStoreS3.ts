@@ -1,12 +1,12 @@
 /** Stores pictures in a bucket of any S3-compatible store. */
 import * as Media from "@rookery/domain/internal/media/Media"
-import { Effect, Layer, Option, Stream } from "effect"
+import { Effect, Layer, Stream } from "effect"
 import { Readable } from "node:stream"
+import * as Listing from "../s3/Listing.ts"
 import * as Probes from "../s3/Probes.ts"
 import * as Requests from "../s3/Requests.ts"
-import { textOf } from "../s3/Xml.ts"
-import { StoreError } from "../StoreError.ts"
-import { type ByteRange, type ListedObject, type MediaObject, MediaStore, type Suffix } from "./MediaStore.ts"
+import type { StoreError } from "../StoreError.ts"
+import { type ByteRange, type MediaObject, MediaStore, type Suffix } from "./MediaStore.ts"
 
 export type Settings = Requests.Settings
 
@@ -30,19 +30,6 @@ const demand = (key: string): string => {
   return key
 }
 
-/** Reads an answer of ListObjectsV2: its objects, and the query for the next page. */
-const pageOf = (xml: string): readonly [ReadonlyArray<ListedObject>, Option.Option<string>] => {
-  const objects = xml.split("<Contents>").slice(1).map((one) => ({
-    key: textOf(one, "Key") ?? "",
-    size: Number(textOf(one, "Size"))
-  }))
-  const token = textOf(xml, "NextContinuationToken")
-  return [
-    objects.filter(({ key }) => Media.isKey(key)),
-    token ? Option.some(`&continuation-token=${encodeURIComponent(token)}`) : Option.none()
-  ]
-}
-
 const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"] => {
   const get = (key: string, range?: ByteRange | Suffix): Effect.Effect<MediaObject | undefined, StoreError> =>
     ask("MediaStore.get", { method: "GET", key, headers: range === undefined ? {} : rangeHeader(range) }).pipe(
@@ -64,22 +51,10 @@ const storeOf = (ask: Requests.Ask, probes: Probes.Probes): MediaStore["Service"
       headers: { "content-type": Media.typeOf(key), "cache-control": Media.cacheControl }
     }).pipe(Effect.flatMap(Requests.discard))
   const remove = (key: string) => Requests.remove(ask, "MediaStore.remove", demand(key))
-  const listPage = (query: string) =>
-    Effect.flatMap(
-      ask("MediaStore.list", { method: "GET", key: `?list-type=2${query}` }),
-      (response) =>
-        Effect.tryPromise(() => response.text()).pipe(
-          Effect.timeout(Requests.operationMillisMax),
-          Effect.mapBoth({
-            onSuccess: pageOf,
-            onFailure: (cause) => new StoreError({ operation: "MediaStore.list", cause })
-          })
-        )
-    )
   const watched = <A>(request: Effect.Effect<A, StoreError>) =>
     Effect.tapError(request, () => Effect.sync(probes.noteFailure))
   return {
-    list: Stream.paginate("", listPage),
+    list: Stream.filter(Listing.list(ask, "MediaStore.list"), ({ key }) => Media.isKey(key)),
     put: (key, bytes) => watched(Effect.suspend(() => put(key, new Uint8Array(bytes)))),
     putFile: (key, path) =>
       Effect.flatMap(Requests.fileBody("MediaStore.put", path), (body) => watched(put(key, body))),

@@ -71,11 +71,13 @@ export const fileBody = (operation: string, path: string): Effect.Effect<FileBod
   })
 
 interface S3Request {
-  readonly method: "GET" | "PUT" | "DELETE"
+  readonly method: "GET" | "PUT" | "POST" | "DELETE"
   /** The key of an object, or a query about the bucket. */
   readonly key: string
   readonly headers?: Record<string, string>
   readonly body?: Uint8Array<ArrayBuffer> | FileBody
+  /** Added to the time limits. */
+  readonly moreMillis?: number
 }
 
 /** Fails unless the status means success. The caller must read or discard the body. */
@@ -108,8 +110,8 @@ const sending = ({ body, headers }: S3Request, signal: AbortSignal): RequestInit
   }
 }
 
-const extraMillis = ({ body }: S3Request): number =>
-  body !== undefined && "path" in body ? body.size / slowestBytesPerMilli : 0
+const extraMillis = ({ body, moreMillis = 0 }: S3Request): number =>
+  moreMillis + (body !== undefined && "path" in body ? body.size / slowestBytesPerMilli : 0)
 
 /** Codes that say that temporary credentials have ended, possibly before their time. */
 const endedCredentials = new Set(["ExpiredToken", "InvalidToken", "TokenRefreshRequired", "InvalidAccessKeyId"])
@@ -143,9 +145,10 @@ const sender = (settings: Settings) => {
   }
 }
 
-export const asker = (settings: Settings): Ask => {
+/** `dependency` names the circuit breaker in the metrics. */
+export const asker = (settings: Settings, dependency = "media"): Ask => {
   const send = sender(settings)
-  const breaker = Breaker.make("media")
+  const breaker = Breaker.make(dependency)
   return (operation, request) =>
     Effect.tryPromise({
       try: (signal) => send(request, signal),
@@ -173,6 +176,14 @@ export const asker = (settings: Settings): Ask => {
       Effect.mapError((cause) => new StoreError({ operation, cause }))
     )
 }
+
+/** Sends a request, and reads its whole answer. */
+export const askText = (ask: Ask, operation: string, request: S3Request): Effect.Effect<string, StoreError> =>
+  Effect.flatMap(ask(operation, request), (response) =>
+    Effect.tryPromise(() => response.text()).pipe(
+      Effect.timeout(operationMillisMax + extraMillis(request)),
+      Effect.mapError((cause) => new StoreError({ operation, cause }))
+    ))
 
 /** Cancels an unused response body, so that the connection can be used again. */
 export const discard = (response: Response): Effect.Effect<void> =>

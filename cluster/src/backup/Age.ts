@@ -1,0 +1,89 @@
+/** Encrypts backups in the format of age (age-encryption.org/v1), which the program `age` reads too. */
+import * as Paths from "@rookery/config/internal/Paths"
+import { unicodeText } from "@rookery/domain/internal/tables/Encoding"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption"
+import { Effect, Stream } from "effect"
+import { createReadStream } from "node:fs"
+import { writeFile } from "node:fs/promises"
+import { buffer } from "node:stream/consumers"
+import { AdminError } from "../admin/AdminError.ts"
+import { isEncrypted, type Source, startOf } from "./Source.ts"
+
+const refuse = (message: string) => new AdminError({ message })
+
+/** Writes a private key as `age-keygen` does, into a new file. Returns its public key. */
+export const writeNewKey = (file: string): Effect.Effect<string, AdminError> =>
+  Effect.tryPromise({
+    try: async () => {
+      const identity = await generateX25519Identity()
+      const publicKey = await identityToRecipient(identity)
+      await writeFile(file, `# public key: ${publicKey}\n${identity}\n`, { flag: "wx", mode: 0o600, flush: true })
+      return publicKey
+    },
+    catch: (cause) => refuse(`${file} cannot be written: ${Paths.failureOf(file, cause)}`)
+  })
+
+/** Returns a function that encrypts a stream, so that the private key of any of `publicKeys` opens it. */
+export const encrypterOf = Effect.fnUntraced(function*(publicKeys: ReadonlyArray<string>) {
+  const encrypter = new Encrypter()
+  for (const key of publicKeys) {
+    yield* Effect.try({
+      try: () => encrypter.addRecipient(key),
+      catch: () => refuse(`BACKUP_PUBLIC_KEY: ${key} has a typing error`)
+    })
+  }
+  const onError = (cause: unknown) => refuse(`the backup cannot be encrypted: ${reasonOf(cause)}`)
+  const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: onError })
+  return <E, R>(plain: Stream.Stream<Uint8Array, E, R>): Stream.Stream<Uint8Array, E | AdminError, R> =>
+    Stream.unwrap(Effect.gen(function*() {
+      const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>()
+      const writer = writable.getWriter()
+      const encrypted = yield* attempt(() => encrypter.encrypt(readable))
+      const feeding = plain.pipe(
+        Stream.tap((bytes) => attempt(() => writer.write(bytes))),
+        Stream.onEnd(attempt(() => writer.close())),
+        Stream.drain
+      )
+      return Stream.merge(Stream.fromReadableStream({ evaluate: () => encrypted, onError }), feeding)
+    }))
+})
+
+const KEY_FILE_BYTES_MAX = 2 ** 20
+const KEY_START = "AGE-SECRET-KEY-"
+
+/** Errors never quote the file. */
+const readKeys = Effect.fnUntraced(function*(file: string) {
+  const bytes = yield* Effect.tryPromise({
+    try: () => buffer(createReadStream(file, { end: KEY_FILE_BYTES_MAX })),
+    catch: (cause) => refuse(`${file} cannot be read: ${Paths.failureOf(file, cause)}`)
+  })
+  const text = yield* Effect.orElseSucceed(Effect.try(() => unicodeText(bytes)), () => undefined)
+  const keys = (text ?? "").toUpperCase().split(/[\s"']/).filter((word) => word.startsWith(KEY_START))
+  if (keys.length === 0) return yield* refuse(`${file} has no private key: one begins with ${KEY_START}`)
+  const decrypter = new Decrypter()
+  yield* Effect.try({
+    try: () => keys.forEach((key) => decrypter.addIdentity(key)),
+    catch: () => refuse(`a private key in ${file} has a typing error`)
+  })
+  return decrypter
+})
+
+/** Returns a function that decrypts a backup with the private keys in `file`. It leaves plain backups as they are. */
+export const decrypterOf = Effect.fnUntraced(function*(file: string) {
+  const decrypter = yield* readKeys(file)
+  return ({ name, open }: Source): Source => ({
+    name,
+    open: async function*(onProgress) {
+      const { all, start } = await startOf(open(onProgress))
+      if (!isEncrypted(start)) return yield* all
+      const input = ReadableStream.from(all)
+      yield* await decrypter.decrypt(input).catch(async (cause: unknown) => {
+        await all.return()
+        throw reasonOf(cause).startsWith("no identity matched")
+          ? refuse(`${name} is encrypted for another key than those in ${file}`)
+          : cause
+      })
+    }
+  })
+})

@@ -1,0 +1,52 @@
+/** Keeps backups in an S3 bucket. Nothing passes through the local disk. */
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import * as LargeObjects from "@rookery/store/internal/s3/LargeObjects"
+import * as Listing from "@rookery/store/internal/s3/Listing"
+import * as Requests from "@rookery/store/internal/s3/Requests"
+import { StoreError } from "@rookery/store/internal/StoreError"
+import { Effect, Stream } from "effect"
+import { AdminError } from "../../admin/AdminError.ts"
+import { CHUNK_BYTES } from "../Source.ts"
+import type { Place } from "./Place.ts"
+
+/** `path` has no slashes at its ends. */
+export const make = (settings: Requests.Settings, path: string, partMegabytes: number): Place => {
+  const ask = Requests.asker(settings, "backups")
+  const prefix = path === "" ? "" : `${path}/`
+  const address = `s3://${settings.bucket}${path === "" ? "" : `/${path}`}`
+  const explain = (error: StoreError) =>
+    new AdminError({
+      message: `${address} at ${new URL(settings.endpoint).host}: ${error.operation} failed: ${reasonOf(error)}`
+    })
+  const parts = {
+    partBytes: partMegabytes * 2 ** 20,
+    tooLarge: `the backup has more than ${LargeObjects.partsMax} parts: raise BACKUP_S3_PART_MEGABYTES`
+  }
+  return {
+    address,
+    list: Listing.list(ask, "listing", `&delimiter=%2F&prefix=${encodeURIComponent(prefix)}`).pipe(
+      Stream.map(({ key, size }) => ({ name: key.slice(prefix.length), size })),
+      Stream.runCollect,
+      Effect.mapError(explain)
+    ),
+    write: (name, bytes) =>
+      Effect.mapError(
+        LargeObjects.write(ask, prefix + name, bytes, parts),
+        (error) => error instanceof StoreError ? explain(error) : error
+      ),
+    abort: (name) => Effect.mapError(LargeObjects.abortUploads(ask, prefix + name), explain),
+    source: ({ name, size }) => ({
+      name: `${address}/${name}`,
+      open: async function*(onProgress) {
+        let read = 0
+        const ranges = Stream.mapError(LargeObjects.read(ask, prefix + name, size), explain)
+        for await (const range of Stream.toAsyncIterable(ranges)) {
+          onProgress((read += range.length) / size)
+          // Later steps buffer by the number of chunks.
+          for (let at = 0; at < range.length; at += CHUNK_BYTES) yield range.subarray(at, at + CHUNK_BYTES)
+        }
+      }
+    }),
+    remove: (name) => Effect.mapError(Requests.remove(ask, "deleting", prefix + name), explain)
+  }
+}

@@ -1,0 +1,117 @@
+/** Puts the backup of a site together from the scheduled backups that its cells have made, each by itself. */
+import { loadOne } from "@rookery/config/internal/Load"
+import { ageMarginMillis } from "@rookery/datacenters/internal/postgres/Settings"
+import { type Array as Arrays, Effect } from "effect"
+import { AdminError } from "../../admin/AdminError.ts"
+import type * as BackupFile from "../BackupFile.ts"
+import * as Restore from "../Restore.ts"
+import { DAY_MS } from "../scheduled/Due.ts"
+import * as Find from "../scheduled/Find.ts"
+import type { Manifest } from "./Manifest.ts"
+import { CELLS_AT_ONCE, type Checked } from "./SiteRestore.ts"
+
+export interface Options {
+  /** A file with private keys. */
+  readonly identity: string | undefined
+  /** Only the backups of these servers count. Empty for all. */
+  readonly servers: ReadonlyArray<string>
+  /** Cells that may lack a backup. */
+  readonly withoutBackup: ReadonlyArray<string>
+  readonly acceptOldBackup: boolean
+}
+
+const refuse = (message: string) => new AdminError({ message })
+
+type Part = Restore.Checked & { readonly cell: BackupFile.Cell }
+
+const choose = Effect.fnUntraced(function*({ backups, place }: Find.Newest, { servers }: Options) {
+  const unknown = servers.find((id) => !backups.some(({ server }) => server === id))
+  const chosen = backups.filter(({ server }) => servers.length === 0 || servers.includes(server))
+  if (unknown === undefined && new Set(chosen.map(({ cell }) => cell)).size === chosen.length) return chosen
+  return yield* refuse(
+    `${place.address} has ${unknown === undefined ? "several servers for one cell" : `no backup of ${unknown}`}. ` +
+      `Give --server for each cell, with the second part of its file's name:\n${Find.describe(place, backups)}`
+  )
+})
+
+/** A restore must not bring a cell back empty only because its backups went elsewhere, or failed. */
+const requireAllCells = Effect.fnUntraced(
+  function*(parts: ReadonlyArray<Part>, { datacenters, name }: BackupFile.Cell, { withoutBackup }: Options) {
+    const { site } = datacenters.find((one) => one.name === name)!
+    const lacking = datacenters.find((one) =>
+      site !== undefined && one.site === site && !withoutBackup.includes(one.name) &&
+      !parts.some(({ cell }) => cell.name === one.name)
+    )
+    if (lacking === undefined) return
+    return yield* refuse(
+      `there is no backup of the cell ${lacking.name}: copy its newest one here, or add --without-backup ` +
+        `${lacking.name} to go on with what that cell has now`
+    )
+  }
+)
+
+/** A cell forgets deletions after `TOMBSTONE_DAYS`, and could no longer tell an older backup of them. */
+const requireNoGap = Effect.fnUntraced(function*(oldest: Part, newest: Part) {
+  const gapMillis = Date.parse(newest.header.createdAt) - Date.parse(oldest.header.createdAt)
+  if (gapMillis <= (yield* loadOne("tombstoneDays")) * DAY_MS - ageMarginMillis) return
+  return yield* refuse(
+    `the newest backups of ${oldest.cell.name} (${oldest.header.createdAt}) and ${newest.cell.name} ` +
+      `(${newest.header.createdAt}) are more than TOMBSTONE_DAYS apart, so deleted posts may come back: ` +
+      "add --accept-old-backup to go on"
+  )
+})
+
+const has = ({ files }: BackupFile.Cell, path: string): boolean => files.some((file) => file.path === path)
+
+/** The first cell has the files of all. But a cell on another machine runs on copies, which its operator adapts. */
+const filesOf = Effect.fnUntraced(function*(cells: ReadonlyArray<BackupFile.Cell>) {
+  const first = cells.find((cell) => has(cell, "site/topology.json"))
+  if (first === undefined) return [] as Manifest["files"]
+  const files = new Map(first.files.map(({ path, text }) => [path, text]))
+  for (const cell of cells) {
+    if (!first.datacenters.some(({ name }) => name === cell.name)) {
+      return yield* refuse(
+        `the newest backup of ${first.name} does not know the cell ${cell.name}: choose the others with --server`
+      )
+    }
+    const adapted = !has(cell, "topology.json") ? [] : cell.isEmbedded ? ["nats.conf", "cell.env"] : ["nats.conf"]
+    for (const { path, text } of cell.files) if (adapted.includes(path)) files.set(`site/${cell.name}/${path}`, text)
+  }
+  return Array.from(files, ([path, text]) => ({ path, text }))
+})
+
+/** Fails unless this version can restore each cell's newest backup, and they fit together. Needs no database. */
+export const check = Effect.fnUntraced(function*(found: Find.Newest, options: Options) {
+  const plainOf = yield* Find.openerOf(options.identity)
+  const parts = yield* Effect.forEach(
+    yield* choose(found, options),
+    Effect.fnUntraced(function*(backup) {
+      const checked = yield* Restore.check(plainOf(yield* Find.sourceOf(found.place, backup)), () => {})
+      const { cell } = checked.header
+      if (cell?.name === backup.cell) return { ...checked, cell } satisfies Part
+      return yield* refuse(`${checked.path} is no scheduled backup of the cell ${backup.cell}`)
+    }),
+    { concurrency: CELLS_AT_ONCE }
+  )
+  const cells = parts.map(({ cell }) => cell)
+  // Topologies only grow.
+  const latest = cells.reduce((one, other) => other.datacenters.length > one.datacenters.length ? other : one)
+  yield* requireAllCells(parts, latest, options)
+  const byAge = parts.toSorted((one, other) => Date.parse(one.header.createdAt) - Date.parse(other.header.createdAt))
+  if (!options.acceptOldBackup) yield* requireNoGap(byAge[0]!, byAge.at(-1)!)
+  const checked: Checked = {
+    createdAt: byAge.at(-1)!.header.createdAt,
+    datacenters: latest.datacenters,
+    files: yield* filesOf(cells),
+    embedded: cells.filter(({ isEmbedded }) => isEmbedded).map(({ name }) => name),
+    parts: parts.map(({ cell: { fingerprint, name, shardsPerGroup }, ...part }) => ({
+      ...part,
+      cell: name,
+      file: part.path,
+      createdAt: part.header.createdAt,
+      shardsPerGroup,
+      fingerprint
+    })) as Arrays.NonEmptyArray<Checked["parts"][number]>
+  }
+  return checked
+})

@@ -1,0 +1,73 @@
+/** `rookery backups …` */
+import { load } from "@rookery/config/internal/Load"
+import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
+import { requireSchema } from "@rookery/store/internal/db/Migrate"
+import { Console, Effect } from "effect"
+import { Command } from "effect/cli"
+import { resolve } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
+import * as AdminLayer from "../admin/AdminLayer.ts"
+import { bytes, count } from "../admin/Figures.ts"
+import { pathArgument } from "../admin/PathArgument.ts"
+import { withSteps } from "../admin/ProgressBar.ts"
+import { withReplicas } from "../admin/ReadReplicas.ts"
+import * as Age from "../backup/Age.ts"
+import * as Due from "../backup/scheduled/Due.ts"
+import * as Find from "../backup/scheduled/Find.ts"
+import * as Names from "../backup/scheduled/Names.ts"
+import * as Places from "../backup/scheduled/Places.ts"
+import * as Run from "../backup/scheduled/Run.ts"
+import { lacksMedia, toggle } from "./Backup.ts"
+
+const now = Command.make(
+  "now",
+  { ifDue: toggle("if-due", "only if the schedule asks for one") },
+  Effect.fnUntraced(function*({ ifDue }) {
+    const configuration = yield* load
+    const place = yield* Places.ofSettings(configuration)
+    const written = yield* Effect.gen(function*() {
+      yield* requireSchema
+      yield* ScheduledBackups.takeLock
+      if (ifDue && !(yield* Due.isDueOrMissing(place, configuration))) return undefined
+      return yield* withSteps((onStep) => Run.run(place, configuration, onStep))
+    }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
+    if (written === undefined) return yield* Console.log("no backup is due")
+    const { address, pictures, problems, rows, size } = written
+    yield* Console.log(
+      `wrote and checked ${address}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`
+    )
+    if (written.missing > 0) return yield* lacksMedia(written)
+    if (problems.length === 0) return
+    return yield* new AdminError({ message: `the backup is stored, but older ones were not removed: ${problems[0]}` })
+  })
+).pipe(Command.withDescription("Make a backup as the server does at night, after one that is running"))
+
+const list = Command.make(
+  "list",
+  {},
+  Effect.fnUntraced(function*() {
+    const place = yield* Places.ofSettings(yield* load)
+    const backups = Names.backupsIn(yield* place.list)
+    if (backups.length === 0) return yield* Console.log(`${place.address} has no backups`)
+    for (const [server, all] of Map.groupBy(backups, (one) => one.server)) {
+      yield* Console.log(`server ${server}, newest first:\n${Find.describe(place, all)}`)
+    }
+  })
+).pipe(Command.withDescription("Show the backups in BACKUP_TO. Needs no database"))
+
+const newKey = Command.make(
+  "new-key",
+  { file: pathArgument("file", "a new file for the private key") },
+  Effect.fnUntraced(function*({ file }) {
+    yield* Console.log(`BACKUP_PUBLIC_KEY=${yield* Age.writeNewKey(file)}`)
+    yield* Console.warn(
+      `Give the server that setting. Keep ${resolve(file)} elsewhere, in two places, and then delete it here: ` +
+        "nobody can open the backups without it."
+    )
+  })
+).pipe(Command.withDescription("Make a pair of keys for encrypted backups, and print the public one"))
+
+export const command = Command.make("backups").pipe(
+  Command.withDescription("Make, list and encrypt the backups that the server stores in BACKUP_TO"),
+  Command.withSubcommands([now, list, newKey])
+)

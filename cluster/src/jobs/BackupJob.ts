@@ -1,0 +1,87 @@
+/**
+ * Makes the scheduled backups. Each is the work of a child process with a low priority: encoding and encrypting would
+ * keep this one from its requests.
+ */
+import type { Configuration } from "@rookery/config/internal/Load"
+import * as Topology from "@rookery/config/internal/Topology"
+import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
+import { Clock, Effect, Layer } from "effect"
+import { dirname, join } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
+import * as Due from "../backup/scheduled/Due.ts"
+import * as Places from "../backup/scheduled/Places.ts"
+import * as MemberProcess from "../local/MemberProcess.ts"
+import { packaged } from "../programs/Packaged.ts"
+
+/** It looks this often, so that it notices a new cell, or a clock that has jumped. */
+const LOOK_MS = 60_000
+const RETRY_MS = 1_800_000
+const LIMIT_HOURS = 20
+/** With 19, a busy server could keep a backup, and so its snapshot, open all day. */
+const NICENESS = 10
+const FAILURE_LENGTH_MAX = 500
+
+const program = (): string =>
+  packaged === undefined ? join(import.meta.dirname, "..", "rookery.ts") : join(dirname(packaged.webApp), "main.js")
+
+const runChild = Effect.fnUntraced(function*({ dataDir, topology }: Configuration, databaseUrl: string) {
+  const lines: Array<string> = []
+  const errorStart = "rookery: "
+  const onLine = (line: string) => void (lines.length < 100 && lines.push(line))
+  yield* MemberProcess.runToEnd({
+    name: "the process of the backup",
+    program: program(),
+    args: ["backups", "now", "--if-due"],
+    v8Flags: [],
+    niceness: NICENESS,
+    env: { DATABASE_URL: databaseUrl, DATA_DIR: dataDir, TOPOLOGY: topology },
+    onLine
+  }).pipe(
+    Effect.scoped,
+    Effect.mapError(({ reason }) => {
+      const at = lines.findIndex((line) => line.startsWith(errorStart))
+      const said = at === -1 ? [`its process ended with ${reason}`, ...lines].join(" ") : lines.slice(at).join(" ")
+      return new AdminError({ message: said.replace(errorStart, "").slice(0, FAILURE_LENGTH_MAX) })
+    }),
+    Effect.timeoutOrElse({
+      duration: LIMIT_HOURS * 3_600_000,
+      orElse: () => Effect.fail(new AdminError({ message: `it did not finish within ${LIMIT_HOURS} hours` }))
+    })
+  )
+  for (const line of lines) yield* Effect.logInfo(`backup: ${line}`)
+})
+
+/** The first round also looks whether the backups are still there. */
+const roundOf = (started: Configuration, databaseUrl: string) => {
+  let isFirst = true
+  return Effect.gen(function*() {
+    // Cells are added while this process runs.
+    const { datacenters } = yield* Effect.orElseSucceed(Topology.load(started.topology), () => started)
+    const configuration = { ...started, datacenters }
+    const place = yield* Places.ofSettings(configuration)
+    if (yield* (isFirst ? Due.isDueOrMissing : Due.isDue)(place, configuration)) {
+      yield* Effect.tapError(
+        Jobs.idle(runChild(configuration, databaseUrl)),
+        ({ message }) => ScheduledBackups.noteFailure(message)
+      )
+    }
+    isFirst = false
+    const now = yield* Clock.currentTimeMillis
+    return Jobs.after(Math.min(LOOK_MS, Due.latestTime(configuration.backupAt, now) + Due.DAY_MS - now))
+  })
+}
+
+/** `databaseUrl` may be that of the embedded Postgres. */
+export const layer = (configuration: Configuration, databaseUrl: string) =>
+  Layer.effectDiscard(
+    configuration.backupTo === undefined ? Effect.void : Jobs.singleton(
+      {
+        name: "backups",
+        everyMillis: LOOK_MS,
+        retryMillis: RETRY_MS,
+        failure: "The backup failed; trying again later"
+      },
+      roundOf(configuration, databaseUrl)
+    )
+  )

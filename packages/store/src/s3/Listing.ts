@@ -1,0 +1,29 @@
+/** Lists the objects of a bucket. */
+import { Effect, Option, Stream } from "effect"
+import type { StoreError } from "../StoreError.ts"
+import { type Ask, askText } from "./Requests.ts"
+import { textOf } from "./Xml.ts"
+
+export interface Listed {
+  readonly key: string
+  readonly size: number
+}
+
+type Page = readonly [ReadonlyArray<Listed>, Option.Option<string>]
+
+/** Reads an answer of ListObjectsV2: its objects, and the query for the next page. */
+const pageOf = (xml: string): Page => {
+  const objects = xml.split("<Contents>").slice(1).map((one) => ({
+    key: textOf(one, "Key") ?? "",
+    size: Number(textOf(one, "Size"))
+  }))
+  const token = textOf(xml, "NextContinuationToken")
+  return [objects, token ? Option.some(`&continuation-token=${encodeURIComponent(token)}`) : Option.none()]
+}
+
+/** `filter` has more parameters of the query, each after a `&`. */
+export const list = (ask: Ask, operation: string, filter = ""): Stream.Stream<Listed, StoreError> =>
+  Stream.paginate(
+    "",
+    (next) => Effect.map(askText(ask, operation, { method: "GET", key: `?list-type=2${filter}${next}` }), pageOf)
+  )
