@@ -1,7 +1,7 @@
 /** The settings of scheduled backups. */
 import { word } from "./MediaSettings.ts"
 import * as Paths from "./Paths.ts"
-import { boolean, integer, list, secret, type Setting, text, url } from "./Setting.ts"
+import { boolean, integer, list, optional, secret, type Setting, text, url } from "./Setting.ts"
 
 export interface BucketAddress {
   readonly bucket: string
@@ -51,6 +51,13 @@ export const backups = {
     doc: "When it begins"
   }),
   backupKeep: integer("BACKUP_KEEP", 1, 400, { fallback: 3, doc: "How many backups are kept. Each has all media" }),
+  backupWarnDays: optional(
+    integer("BACKUP_WARN_DAYS", 0, 365, {
+      fallback: 0,
+      doc: "Age of the last backup at which the owner is told. 0 is never, for backups by other tools"
+    }),
+    "2 with BACKUP_TO, otherwise 8"
+  ),
   // A wrong value is probably the private key, which must not reach a log.
   backupPublicKeys: { ...publicKeys, isSecret: true } as Setting<ReadonlyArray<string>>,
   backupS3Endpoint: url("BACKUP_S3_ENDPOINT", ["http:", "https:"], {

@@ -9,7 +9,7 @@ import type { AddressInfo } from "node:net"
 import { settingsOf } from "../../cluster/test/dependencies/Buckets.ts"
 import * as Seaweed from "../../cluster/test/dependencies/Seaweed.ts"
 import { sendFile } from "../cluster/Pictures.ts"
-import { call, type Person, soon } from "../datacenters/People.ts"
+import { call, type Person, signUp, soon } from "../datacenters/People.ts"
 
 export const { isAvailable } = Seaweed
 
@@ -65,7 +65,8 @@ export const makeBucket = Effect.gen(function*() {
 export const shortly = (): string => new Date(Date.now() + 75_000).toISOString().slice(11, 16)
 
 /** Posts a file that needs three parts in a backup. Returns the check that it can be downloaded. */
-export const postLargeFile = Effect.fnUntraced(function*({ frontsUrl, token }: Person) {
+export const postLargeFile = Effect.fnUntraced(function*(frontsUrl: string) {
+  const { token } = yield* signUp(frontsUrl, "clerk")
   const bytes = Buffer.concat([Buffer.from("%PDF-1.7\n"), randomBytes(11 * 2 ** 20)])
   const { body, status } = yield* sendFile(`${frontsUrl}/api/v2/media`, token, bytes)
   assert.strictEqual(status, 200, JSON.stringify(body))

@@ -35,7 +35,7 @@ it.live.runIf(isAvailable && process.platform === "linux")(
       const [, first] = yield* server.says(stored, 180_000)
       const community = yield* makeCommunity(url)
       const people = [community.ann, yield* community.join("bob")]
-      const requireFile = yield* postLargeFile(community.ann)
+      const requireFile = yield* postLargeFile(url)
       yield* server.stop
 
       server = yield* start("npx rookery start", { ...env, BACKUP_AT: shortly() })
@@ -53,6 +53,7 @@ it.live.runIf(isAvailable && process.platform === "linux")(
           yield* community.goOn("During a backup")
           process.kill(child, "SIGKILL")
           yield* running.says(/The backup failed[^]*SIGKILL/)
+          assert.match(yield* run("npx rookery doctor", 0, env), /nightly backup has failed[^]*SIGKILL/)
           yield* running.stop
         })
       )

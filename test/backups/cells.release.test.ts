@@ -28,7 +28,7 @@ for (const isRemote of [false, true]) {
         yield* preparePostgres(join(folder, ".data/postgres"))
         let a = yield* start("npx rookery start", env)
         const community = yield* makeCommunity(url)
-        const requireFile = yield* postLargeFile(community.ann)
+        const requireFile = yield* postLargeFile(url)
         yield* a.says(stored, 180_000)
 
         const [port, nats, leaf] = yield* Effect.replicateEffect(findFreePort, 3)

@@ -36,7 +36,7 @@ it.live(
       yield* one.ended
 
       yield* rookery(["backups", "now", "--if-due"], 0, /no backup is due/, env)
-      yield* rookery(["backups", "now"], 1, /typing error/, { ...env, BACKUP_PUBLIC_KEY: `age1${"q".repeat(58)}` })
+      yield* rookery(["backups", "now"], 1, /too full.*must stay free/, { ...env, DISK_RESERVE_MEGABYTES: "1000000" })
       requireOnly(first!)
 
       // A backup with a wrong clock was killed.

@@ -3,6 +3,7 @@
  * its problems texts in `domain/src/words/problems/`, return them with `Problems.make`, and list it here.
  */
 import type { Configuration } from "@rookery/config/internal/Load"
+import * as BackupCheck from "./BackupCheck.ts"
 import * as CellChecks from "./CellChecks.ts"
 import type { Check } from "./Check.ts"
 import * as DiskCheck from "./DiskCheck.ts"
@@ -17,6 +18,7 @@ export interface Process {
 
 export const of = (configuration: Configuration, { cells, kind }: Process): ReadonlyArray<Check> => [
   DiskCheck.make(configuration, kind !== "runner"),
+  BackupCheck.make(configuration, kind !== "doctor"),
   JobCheck.check,
   ...(configuration.links === undefined ? [] : CellChecks.make(cells))
 ]

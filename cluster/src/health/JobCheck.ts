@@ -19,5 +19,6 @@ export const check: Check = {
   fine: "none keeps failing",
   needs: "server",
   afterMillis: 600_000,
-  run: Effect.sync(() => JobStates.failing().map(problemOf))
+  // Backups have a check of their own, and one cause gets one mail.
+  run: Effect.sync(() => JobStates.failing().filter(({ name }) => name !== "backups").map(problemOf))
 }

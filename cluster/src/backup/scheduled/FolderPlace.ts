@@ -1,5 +1,6 @@
 /** Keeps backups in a folder. */
 import * as Paths from "@rookery/config/internal/Paths"
+import * as Disk from "@rookery/observe/internal/Disk"
 import { makeFolder } from "@rookery/store/internal/media/MakeFolder"
 import { Effect, Stream } from "effect"
 import { existsSync } from "node:fs"
@@ -24,12 +25,15 @@ const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
 const syncNames = (folder: string): Promise<void> =>
   open(folder, "r").then((handle) => handle.sync().finally(() => handle.close())).catch(() => {})
 
-export const make = (folder: string): Place => {
+/** Writes stop at the reserve of the disk, which may be that of the database. */
+export const make = (folder: string, settings: Disk.Settings = {}): Place => {
   const attempt = <A>(run: () => Promise<A>, what = "written"): Effect.Effect<A, AdminError> =>
     Effect.tryPromise({
       try: run,
       catch: (cause) => new AdminError({ message: `${folder} cannot be ${what}: ${Paths.failureOf(folder, cause)}` })
     })
+  const requireRoom = (bytes: number) =>
+    Effect.mapError(Disk.requireRoom(folder, bytes, settings), ({ message }) => new AdminError({ message }))
   const draftOf = (name: string): string => `${name}.part`
   const remove = (name: string) => attempt(() => rm(join(folder, name), { force: true }))
   return {
@@ -44,7 +48,7 @@ export const make = (folder: string): Place => {
           attempt(() => open(draft, "ax", 0o600)),
           (file) => Effect.promise(() => file.close())
         )
-        yield* Stream.runForEach(bytes, (chunk) => attempt(() => file.appendFile(chunk)))
+        yield* Stream.runForEach(bytes, (chunk) => Effect.andThen(requireRoom(chunk.length), attempt(() => file.appendFile(chunk))))
         yield* attempt(() => file.sync())
         yield* attempt(() => rename(draft, join(folder, name)))
         yield* attempt(() => syncNames(folder))

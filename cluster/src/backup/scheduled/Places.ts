@@ -15,7 +15,7 @@ import * as FolderPlace from "./FolderPlace.ts"
 
 /** Sends no request, and creates nothing. */
 export const at = Effect.fnUntraced(function*(address: string, configuration: Configuration) {
-  if (!hasScheme(address)) return FolderPlace.make(resolve(address))
+  if (!hasScheme(address)) return FolderPlace.make(resolve(address), configuration)
   const found = bucketAddressOf(address)
   if (found === undefined) return yield* new AdminError({ message: `the address must be ${bucketAddressForm}` })
   const problems = backupKeyProblems(configuration)

@@ -23,7 +23,7 @@ export interface Episode {
 }
 
 /** A reporter that stays silent for three rounds has ended. The clock may also have been set back. */
-const isOpen = "reporter IS NOT NULL AND seen_at BETWEEN now() - interval '100 s' AND now() + interval '100 s'"
+export const isOpen = "reporter IS NOT NULL AND seen_at BETWEEN now() - interval '100 s' AND now() + interval '100 s'"
 
 /** The rows that wait for their mail. */
 export const unmailed = `problems WHERE mail IS NULL AND ${isOpen}`

@@ -4,6 +4,7 @@ import type { InstanceSettings, Name } from "@rookery/domain/internal/instance/I
 import type { Options } from "@rookery/domain/internal/instance/Options"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
+import * as LastBackup from "../backup/LastBackup.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import * as MailServerRows from "../mail/MailServerRows.ts"
@@ -172,7 +173,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
               OR EXISTS (SELECT FROM accounts a WHERE id <> ${owner} AND ${
                 sql.literal(isPerson("a.id"))
               }) AS "hasInvited",
-              EXISTS (SELECT FROM last_backup) AS "hasBackup"`,
+              ${sql.literal(LastBackup.isGood)} AS "hasBackup"`,
           ([row]) => row!
         ),
       /** Whether a `rookery doctor` on this database holds this key now (`DoctorKey.ts`). */

@@ -129,7 +129,7 @@ export const admin = {
       address:
         "Links und Einladungen haben jetzt eine Adresse, die nur auf diesem Rechner oder in diesem Netz funktioniert. Richte eine Domain auf den Server, schalte einen Proxy mit HTTPS davor, setze diese Umgebungsvariablen und starte den Server neu.",
       backup:
-        "Führe diesen Befehl auf dem Server aus. Er schreibt im laufenden Betrieb alle Konten, Beiträge und Bilder in eine Datei. Bewahre sie auf einem anderen Rechner auf und wiederhole das regelmäßig."
+        "Führe diesen Befehl auf dem Server aus. Er schreibt im laufenden Betrieb alle Konten, Beiträge und Bilder in eine Datei. Bewahre sie auf einem anderen Rechner auf und wiederhole das regelmäßig. Für eine Sicherung jede Nacht setze BACKUP_TO auf einen Ordner oder einen S3-Bucket."
     },
     manual: "Einzelheiten stehen im Handbuch:"
   },

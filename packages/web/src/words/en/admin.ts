@@ -129,7 +129,7 @@ export const admin = {
       address:
         "Links and invitations now have an address that works only on this machine or network. Point a domain at the server, put a proxy with HTTPS in front of it, set these environment variables, and restart the server.",
       backup:
-        "Run this command on the server. It writes all accounts, posts and pictures into one file while the server keeps running. Keep the file on another machine, and repeat it regularly."
+        "Run this command on the server. It writes all accounts, posts and pictures into one file while the server keeps running. Keep the file on another machine, and repeat it regularly. For a backup every night, set BACKUP_TO to a folder or an S3 bucket."
     },
     manual: "The manual has the details:"
   },

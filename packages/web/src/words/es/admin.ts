@@ -129,7 +129,7 @@ export const admin = {
       address:
         "Los enlaces y las invitaciones tienen ahora una dirección que solo funciona en este equipo o esta red. Apunta un dominio al servidor, pon delante un proxy con HTTPS, define estas variables de entorno y reinicia el servidor.",
       backup:
-        "Ejecuta este comando en el servidor. Guarda todas las cuentas, publicaciones e imágenes en un archivo sin detenerlo. Conserva el archivo en otro equipo y repítelo con regularidad."
+        "Ejecuta este comando en el servidor. Guarda todas las cuentas, publicaciones e imágenes en un archivo sin detenerlo. Conserva el archivo en otro equipo y repítelo con regularidad. Para tener una copia cada noche, indica en BACKUP_TO una carpeta o un bucket de S3."
     },
     manual: "El manual tiene los detalles:"
   },

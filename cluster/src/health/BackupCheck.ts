@@ -1,0 +1,28 @@
+/** Finds that the last backup has failed, or is old. */
+import type { Configuration } from "@rookery/config/internal/Load"
+import * as Problems from "@rookery/domain/internal/health/Problems"
+import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
+import { Effect } from "effect"
+import { DAY_MS } from "../backup/scheduled/Due.ts"
+import * as Derive from "../programs/Derive.ts"
+import type { Check } from "./Check.ts"
+
+/** A server that was stopped for days gets this long for the backup that it makes at its start. */
+const startMillis = 1_800_000
+
+export const make = (configuration: Configuration, isServer: boolean): Check => {
+  const isScheduled = configuration.backupTo !== undefined
+  // One night may fail, and a timer may be weekly.
+  const days = configuration.backupWarnDays ?? (isScheduled ? 2 : 8)
+  // Another Postgres may have tools of its own, which are not seen from here.
+  const needsOne = isScheduled || Derive.disks(configuration).databaseFolder !== undefined
+  const run = Effect.map(LastBackup.status, ({ failure, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
+    if (failure !== null) return [Problems.make("backup-failed", { reason: failure })]
+    // A date far in the future proves no recent backup either.
+    if (days === 0 || Math.abs(now - (writtenAt ?? usedSince)) <= days * DAY_MS) return []
+    const isTentative = isServer && isScheduled && performance.now() < startMillis
+    if (writtenAt !== null) return [{ ...Problems.make("backup-old", { writtenAt }), isTentative }]
+    return needsOne ? [{ ...Problems.make("backup-none", {}), isTentative }] : []
+  })
+  return { name: LastBackup.checkName, title: "Backups", fine: "none has failed or is overdue", needs: "database", run }
+}
