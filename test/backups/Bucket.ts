@@ -1,22 +1,28 @@
 /** A bucket for backups in a real S3 server, behind a proxy that can hold an upload halfway. */
 import { assert } from "@effect/vitest"
+import * as Seaweed from "@rookery/cluster/internal/servers/Seaweed"
 import * as Listing from "@rookery/store/internal/s3/Listing"
 import * as Requests from "@rookery/store/internal/s3/Requests"
-import { Deferred, Effect, Stream } from "effect"
+import { Deferred, Effect, Redacted, Stream } from "effect"
 import { randomBytes } from "node:crypto"
 import { createServer, request } from "node:http"
 import type { AddressInfo } from "node:net"
-import { settingsOf } from "../../cluster/test/dependencies/Buckets.ts"
-import * as Seaweed from "../../cluster/test/dependencies/Seaweed.ts"
 import { sendFile } from "../cluster/Pictures.ts"
+import * as Program from "../cluster/Program.ts"
 import { call, type Person, signUp, soon } from "../datacenters/People.ts"
 
 export const { isAvailable } = Seaweed
 
 export const makeBucket = Effect.gen(function*() {
-  const port = yield* Seaweed.start
-  const keys = { S3_ACCESS_KEY_ID: "admin", S3_SECRET_ACCESS_KEY: "secret" }
-  const ask = Requests.asker(yield* settingsOf({ S3_ENDPOINT: `http://127.0.0.1:${port}`, S3_BUCKET: "safe", ...keys }))
+  const port = yield* Seaweed.start(yield* Program.folder)
+  const keys = { accessKeyId: "admin", secretAccessKey: Redacted.make("secret") }
+  const ask = Requests.asker({
+    endpoint: `http://127.0.0.1:${port}`,
+    bucket: "safe",
+    region: "us-east-1",
+    pathStyle: true,
+    ...keys
+  })
   yield* Effect.flatMap(soon("the bucket is made", ask("test", { method: "PUT", key: "" })), Requests.discard)
   const notes = { method: "PUT", key: "club/notes.txt", body: new Uint8Array(1) } as const
   yield* Effect.flatMap(soon("the bucket takes objects", ask("test", notes)), Requests.discard)

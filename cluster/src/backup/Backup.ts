@@ -14,6 +14,7 @@ import { buffer } from "node:stream/consumers"
 import { AdminError } from "../admin/AdminError.ts"
 import type { OnStep } from "../admin/ProgressBar.ts"
 import * as BackupFile from "./BackupFile.ts"
+import type { Cell } from "./site/Manifest.ts"
 
 /** Pictures that are read or written at the same time. */
 export const PICTURES_AT_ONCE = 8
@@ -67,7 +68,7 @@ export const entriesOf = (
   hasPictures: boolean,
   counts: Counts,
   onStep: OnStep,
-  cell?: BackupFile.Cell
+  cell?: Cell
 ) => {
   const header: BackupFile.Entry = {
     kind: "header",

@@ -12,7 +12,6 @@
  */
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/internal/Paths"
-import * as Topology from "@rookery/config/internal/Topology"
 import * as Media from "@rookery/domain/internal/media/Media"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { Layout, type Rows } from "@rookery/store/internal/backup/Layout"
@@ -33,26 +32,13 @@ const { CHUNK_BYTES } = Source
 
 type OnProgress = (share: number) => void
 
-/** What a scheduled backup has in place of a site's manifest, since each cell makes its own. */
-const Cell = Schema.Struct({
-  name: Schema.String,
-  datacenters: Schema.Array(Topology.Datacenter),
-  shardsPerGroup: Schema.Int,
-  fingerprint: Schema.NullOr(Schema.String),
-  /** Whether its database is in its data folder. */
-  isEmbedded: Schema.Boolean,
-  /** Paths are relative to that folder. */
-  files: Manifest.Files
-})
-export type Cell = typeof Cell.Type
-
 const Header = Schema.Struct({
   createdAt: Schema.String,
   hasPictures: Schema.Boolean,
   layout: Layout,
   /** Ids of the keys that encrypt its secrets, if there are any. */
   keys: Schema.optionalKey(Schema.Array(Schema.String)),
-  cell: Schema.optionalKey(Cell)
+  cell: Schema.optionalKey(Manifest.Cell)
 })
 export type Header = typeof Header.Type
 

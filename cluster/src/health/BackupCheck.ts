@@ -16,13 +16,16 @@ export const make = (configuration: Configuration, isServer: boolean): Check => 
   const days = configuration.backupWarnDays ?? (isScheduled ? 2 : 8)
   // Another Postgres may have tools of its own, which are not seen from here.
   const needsOne = isScheduled || Derive.disks(configuration).databaseFolder !== undefined
-  const run = Effect.map(LastBackup.status, ({ failure, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
-    if (failure !== null) return [Problems.make("backup-failed", { reason: failure })]
-    // A date far in the future proves no recent backup either.
-    if (days === 0 || Math.abs(now - (writtenAt ?? usedSince)) <= days * DAY_MS) return []
-    const isTentative = isServer && isScheduled && performance.now() < startMillis
-    if (writtenAt !== null) return [{ ...Problems.make("backup-old", { writtenAt }), isTentative }]
-    return needsOne ? [{ ...Problems.make("backup-none", {}), isTentative }] : []
-  })
+  const run = Effect.map(
+    LastBackup.status,
+    ({ failure, now, usedSince, writtenAt }): ReadonlyArray<Problems.Problem> => {
+      if (failure !== null) return [Problems.make("backup-failed", { reason: failure })]
+      // A date far in the future proves no recent backup either.
+      if (days === 0 || Math.abs(now - (writtenAt ?? usedSince)) <= days * DAY_MS) return []
+      const isTentative = isServer && isScheduled && performance.now() < startMillis
+      if (writtenAt !== null) return [{ ...Problems.make("backup-old", { writtenAt }), isTentative }]
+      return needsOne ? [{ ...Problems.make("backup-none", {}), isTentative }] : []
+    }
+  )
   return { name: LastBackup.checkName, title: "Backups", fine: "none has failed or is overdue", needs: "database", run }
 }

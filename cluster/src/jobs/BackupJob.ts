@@ -3,7 +3,6 @@
  * keep this one from its requests.
  */
 import type { Configuration } from "@rookery/config/internal/Load"
-import * as Topology from "@rookery/config/internal/Topology"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect, Layer } from "effect"
@@ -11,6 +10,7 @@ import { dirname, join } from "node:path"
 import { AdminError } from "../admin/AdminError.ts"
 import * as Due from "../backup/scheduled/Due.ts"
 import * as Places from "../backup/scheduled/Places.ts"
+import * as KnownCells from "../backup/site/KnownCells.ts"
 import * as MemberProcess from "../local/MemberProcess.ts"
 import { packaged } from "../programs/Packaged.ts"
 
@@ -25,7 +25,7 @@ const FAILURE_LENGTH_MAX = 500
 const program = (): string =>
   packaged === undefined ? join(import.meta.dirname, "..", "rookery.ts") : join(dirname(packaged.webApp), "main.js")
 
-const runChild = Effect.fnUntraced(function*({ dataDir, topology }: Configuration, databaseUrl: string) {
+const runChild = Effect.fnUntraced(function*(configuration: Configuration, databaseUrl: string) {
   const lines: Array<string> = []
   const errorStart = "rookery: "
   const onLine = (line: string) => void (lines.length < 100 && lines.push(line))
@@ -35,7 +35,7 @@ const runChild = Effect.fnUntraced(function*({ dataDir, topology }: Configuratio
     args: ["backups", "now", "--if-due"],
     v8Flags: [],
     niceness: NICENESS,
-    env: { DATABASE_URL: databaseUrl, DATA_DIR: dataDir, TOPOLOGY: topology },
+    env: { DATABASE_URL: databaseUrl, ...KnownCells.environmentOf(configuration) },
     onLine
   }).pipe(
     Effect.scoped,
@@ -56,9 +56,7 @@ const runChild = Effect.fnUntraced(function*({ dataDir, topology }: Configuratio
 const roundOf = (started: Configuration, databaseUrl: string) => {
   let isFirst = true
   return Effect.gen(function*() {
-    // Cells are added while this process runs.
-    const { datacenters } = yield* Effect.orElseSucceed(Topology.load(started.topology), () => started)
-    const configuration = { ...started, datacenters }
+    const configuration = yield* KnownCells.refresh(started)
     const place = yield* Places.ofSettings(configuration)
     if (yield* (isFirst ? Due.isDueOrMissing : Due.isDue)(place, configuration)) {
       yield* Effect.tapError(

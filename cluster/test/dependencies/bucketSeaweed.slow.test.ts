@@ -9,9 +9,9 @@ import dns from "node:dns"
 import { text } from "node:stream/consumers"
 import { afterAll, beforeAll, beforeEach, vi } from "vitest"
 import * as MediaStorage from "../../src/dependencies/MediaStorage.ts"
+import * as Seaweed from "../../src/servers/Seaweed.ts"
 import { keyOf, open, settingsOf } from "./Buckets.ts"
-import * as Seaweed from "./Seaweed.ts"
-import { reasonLog, retryPolicy, untilOk } from "./Servers.ts"
+import { folder, reasonLog, retryPolicy, untilOk } from "./Servers.ts"
 
 const scope = Scope.makeUnsafe()
 let port = 0
@@ -24,7 +24,7 @@ const envOf = (bucket: string, key = "admin", host = "127.0.0.1") => ({
 })
 
 const prepare = Effect.gen(function*() {
-  port = yield* Seaweed.start
+  port = yield* Seaweed.start(yield* folder)
   const ask = Requests.asker(yield* settingsOf(envOf("pictures")))
   yield* Effect.flatMap(untilOk(ask("create the bucket", { method: "PUT", key: "" })), Requests.discard)
 })

@@ -3,6 +3,7 @@ import type { Configuration } from "@rookery/config/internal/Load"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect } from "effect"
 import { hash } from "node:crypto"
+import * as KnownCells from "../site/KnownCells.ts"
 import * as Names from "./Names.ts"
 import type { Place } from "./Place.ts"
 
@@ -17,8 +18,8 @@ export const latestTime = (backupAt: string, now: number): number => {
 }
 
 /** After a change of these, the last backup is not what a restore would need: it lacks a new cell, for example. */
-export const setupOf = (place: Place, { backupPublicKeys, datacenters }: Configuration): string =>
-  hash("sha256", JSON.stringify([place.address, backupPublicKeys, datacenters.map(({ name }) => name)]))
+export const setupOf = (place: Place, configuration: Configuration): string =>
+  hash("sha256", JSON.stringify([place.address, configuration.backupPublicKeys, KnownCells.namesOf(configuration)]))
 
 /** A backup with a date in the future was made with a wrong clock, so its age is unknown. */
 export const isOutdated = (

@@ -22,8 +22,11 @@ const filesIn = async (folder: string): Promise<ReadonlyArray<File>> => {
 }
 
 /** Makes new names survive a loss of power. Some file systems cannot do that. */
-const syncNames = (folder: string): Promise<void> =>
-  open(folder, "r").then((handle) => handle.sync().finally(() => handle.close())).catch(() => {})
+const syncNames = async (folder: string): Promise<void> => {
+  const handle = await open(folder, "r").catch(() => undefined)
+  await handle?.sync().catch(() => {})
+  await handle?.close()
+}
 
 /** Writes stop at the reserve of the disk, which may be that of the database. */
 export const make = (folder: string, settings: Disk.Settings = {}): Place => {
@@ -48,7 +51,10 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
           attempt(() => open(draft, "ax", 0o600)),
           (file) => Effect.promise(() => file.close())
         )
-        yield* Stream.runForEach(bytes, (chunk) => Effect.andThen(requireRoom(chunk.length), attempt(() => file.appendFile(chunk))))
+        yield* Stream.runForEach(
+          bytes,
+          (chunk) => Effect.andThen(requireRoom(chunk.length), attempt(() => file.appendFile(chunk)))
+        )
         yield* attempt(() => file.sync())
         yield* attempt(() => rename(draft, join(folder, name)))
         yield* attempt(() => syncNames(folder))

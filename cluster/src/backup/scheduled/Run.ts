@@ -6,15 +6,12 @@ import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
 import * as ScheduledBackups from "@rookery/store/internal/backup/ScheduledBackups"
 import { Clock, Effect, identity, Stream } from "effect"
 import { createHash, randomBytes } from "node:crypto"
-import { existsSync } from "node:fs"
 import { AdminError } from "../../admin/AdminError.ts"
-import { embeddedFolder } from "../../admin/Database.ts"
 import type { OnStep } from "../../admin/ProgressBar.ts"
 import * as Age from "../Age.ts"
 import * as Backup from "../Backup.ts"
 import * as BackupFile from "../BackupFile.ts"
-import { fingerprintOf } from "../site/Cells.ts"
-import * as SiteFiles from "../site/SiteFiles.ts"
+import * as Cells from "../site/Cells.ts"
 import type { Source } from "../Source.ts"
 import * as Due from "./Due.ts"
 import * as Names from "./Names.ts"
@@ -22,18 +19,6 @@ import type { Place } from "./Place.ts"
 
 /** A stopping server must not wait long. The next backup removes what is left. */
 const CLEAN_UP_LIMIT = "5 seconds"
-
-const cellOf = Effect.fnUntraced(function*(configuration: Configuration) {
-  const { dataDir, datacenter: name, datacenters, shardsPerGroup } = configuration
-  return {
-    name,
-    datacenters,
-    shardsPerGroup,
-    fingerprint: fingerprintOf({ configuration }),
-    isEmbedded: existsSync(embeddedFolder(dataDir)),
-    files: yield* SiteFiles.ofCell(configuration)
-  } satisfies BackupFile.Cell
-})
 
 const nextOf = (own: ReadonlyArray<ScheduledBackups.Own>, stored: ReadonlyArray<Names.Stored>) => {
   const known = own.flatMap(({ name }) => Names.parse(name) ?? [])
@@ -63,7 +48,7 @@ const abort = (place: Place, name: string) =>
 const store = Effect.fnUntraced(function*(place: Place, name: string, configuration: Configuration, onStep: OnStep) {
   const { backupPublicKeys } = configuration
   const encrypt = backupPublicKeys.length === 0 ? identity : yield* Age.encrypterOf(backupPublicKeys)
-  const cell = yield* cellOf(configuration)
+  const cell = yield* Cells.describeOwn(configuration)
   const written = yield* dump.read(Effect.fnUntraced(function*(source) {
     const counts = Backup.noCounts()
     const hash = createHash("sha256")

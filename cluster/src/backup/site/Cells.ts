@@ -1,13 +1,16 @@
 /** Opens the cells of a site for a command that works on all of them. */
 import { type Configuration, load } from "@rookery/config/internal/Load"
 import { Cause, Effect } from "effect"
+import { existsSync } from "node:fs"
 import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
+import { embeddedFolder } from "../../admin/Database.ts"
 import * as BackupOwner from "../../admin/datacenters/BackupOwner.ts"
 import * as CellFolder from "../../local/CellFolder.ts"
 import * as SiteCells from "../../local/SiteCells.ts"
 import { failureText } from "../../programs/FailureText.ts"
-import { hashOf } from "./Manifest.ts"
+import * as Manifest from "./Manifest.ts"
+import * as SiteFiles from "./SiteFiles.ts"
 
 export interface Cell {
   readonly name: string
@@ -58,7 +61,20 @@ export const allWith = Effect.fnUntraced(function*(embedded: ReadonlyArray<strin
 export const all = allWith([])
 
 export const fingerprintOf = ({ configuration: { links } }: Pick<Cell, "configuration">): string | null =>
-  links === undefined ? null : hashOf(links.credentials.own.password)
+  links === undefined ? null : Manifest.hashOf(links.credentials.own.password)
+
+/** For the header of a scheduled backup. */
+export const describeOwn = Effect.fnUntraced(function*(configuration: Configuration) {
+  const { dataDir, datacenter: name, datacenters, shardsPerGroup } = configuration
+  return {
+    name,
+    datacenters,
+    shardsPerGroup,
+    fingerprint: fingerprintOf({ configuration }),
+    isEmbedded: existsSync(embeddedFolder(dataDir)),
+    files: yield* SiteFiles.ofCell(configuration)
+  } satisfies Manifest.Cell
+})
 
 /** Opens the database and the media of a cell, until the scope closes. Fails if they are those of another cell. */
 export const open = Effect.fnUntraced(function*(cell: Cell, options: { readonly mustExist: boolean }) {

@@ -34,9 +34,22 @@ const Part = Schema.Struct({
 })
 export type Part = typeof Part.Type
 
-export const Files = Schema.Array(
+const Files = Schema.Array(
   Schema.Struct({ path: Schema.String.check(Schema.makeFilter(staysInside)), text: Schema.String })
 )
+
+/** What a scheduled backup has in place of a manifest, since each cell makes its own. */
+export const Cell = Schema.Struct({
+  name: Schema.String,
+  datacenters: Schema.Array(Topology.Datacenter),
+  shardsPerGroup: Schema.Int,
+  fingerprint: Schema.NullOr(Schema.String),
+  /** Whether its database is in its data folder. */
+  isEmbedded: Schema.Boolean,
+  /** Paths are relative to that folder. */
+  files: Files
+})
+export type Cell = typeof Cell.Type
 
 const Manifest = Schema.Struct({
   createdAt: Schema.String,

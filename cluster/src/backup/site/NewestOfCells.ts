@@ -1,13 +1,12 @@
 /** Puts the backup of a site together from the scheduled backups that its cells have made, each by itself. */
 import { loadOne } from "@rookery/config/internal/Load"
 import { ageMarginMillis } from "@rookery/datacenters/internal/postgres/Settings"
-import { type Array as Arrays, Effect } from "effect"
+import { Effect } from "effect"
 import { AdminError } from "../../admin/AdminError.ts"
-import type * as BackupFile from "../BackupFile.ts"
 import * as Restore from "../Restore.ts"
 import { DAY_MS } from "../scheduled/Due.ts"
 import * as Find from "../scheduled/Find.ts"
-import type { Manifest } from "./Manifest.ts"
+import type { Cell, Manifest } from "./Manifest.ts"
 import { CELLS_AT_ONCE, type Checked } from "./SiteRestore.ts"
 
 export interface Options {
@@ -22,7 +21,7 @@ export interface Options {
 
 const refuse = (message: string) => new AdminError({ message })
 
-type Part = Restore.Checked & { readonly cell: BackupFile.Cell }
+type Part = Restore.Checked & { readonly cell: Cell }
 
 const choose = Effect.fnUntraced(function*({ backups, place }: Find.Newest, { servers }: Options) {
   const unknown = servers.find((id) => !backups.some(({ server }) => server === id))
@@ -36,7 +35,7 @@ const choose = Effect.fnUntraced(function*({ backups, place }: Find.Newest, { se
 
 /** A restore must not bring a cell back empty only because its backups went elsewhere, or failed. */
 const requireAllCells = Effect.fnUntraced(
-  function*(parts: ReadonlyArray<Part>, { datacenters, name }: BackupFile.Cell, { withoutBackup }: Options) {
+  function*(parts: ReadonlyArray<Part>, { datacenters, name }: Cell, { withoutBackup }: Options) {
     const { site } = datacenters.find((one) => one.name === name)!
     const lacking = datacenters.find((one) =>
       site !== undefined && one.site === site && !withoutBackup.includes(one.name) &&
@@ -61,10 +60,10 @@ const requireNoGap = Effect.fnUntraced(function*(oldest: Part, newest: Part) {
   )
 })
 
-const has = ({ files }: BackupFile.Cell, path: string): boolean => files.some((file) => file.path === path)
+const has = ({ files }: Cell, path: string): boolean => files.some((file) => file.path === path)
 
 /** The first cell has the files of all. But a cell on another machine runs on copies, which its operator adapts. */
-const filesOf = Effect.fnUntraced(function*(cells: ReadonlyArray<BackupFile.Cell>) {
+const filesOf = Effect.fnUntraced(function*(cells: ReadonlyArray<Cell>) {
   const first = cells.find((cell) => has(cell, "site/topology.json"))
   if (first === undefined) return [] as Manifest["files"]
   const files = new Map(first.files.map(({ path, text }) => [path, text]))
@@ -111,7 +110,7 @@ export const check = Effect.fnUntraced(function*(found: Find.Newest, options: Op
       createdAt: part.header.createdAt,
       shardsPerGroup,
       fingerprint
-    })) as Arrays.NonEmptyArray<Checked["parts"][number]>
+    }))
   }
   return checked
 })

@@ -3,7 +3,8 @@ import type { ProblemTexts } from "./en.ts"
 
 const freeSpace = "حرّر بعض المساحة أو وسّع القرص. تعرض صفحة «التخزين» في الإدارة من يستخدمها، وتتيح تحديد حصة."
 
-const makeBackups = "اضبط BACKUP_TO لإنشاء نسخة كل ليلة، أو شغّل «rookery backup». إذا كانت أداة أخرى تنشئ نسخك الاحتياطية، فاضبط BACKUP_WARN_DAYS=0."
+const makeBackups =
+  "اضبط BACKUP_TO لإنشاء نسخة كل ليلة، أو شغّل «rookery backup». إذا كانت أداة أخرى تنشئ نسخك الاحتياطية، فاضبط BACKUP_WARN_DAYS=0."
 
 export const problems: ProblemTexts = {
   kinds: {
@@ -26,18 +27,18 @@ export const problems: ProblemTexts = {
       advice: "حرّر بعض المساحة على جهاز PostgreSQL أو وسّع قرصه. لا تحذف ملفات قاعدة البيانات أبدًا."
     },
     "backup-failed": {
-text: ({ reason }) => `فشل النسخ الاحتياطي الليلي: ${isolated(reason)}`,
-advice: "عالج السبب. يعيد الخادم المحاولة تلقائيًا، والأمر «rookery backups now» يحاول فورًا."
-},
-"backup-old": {
-text: ({ writtenAt }) => `تاريخ آخر نسخة احتياطية كاملة هو ${isolated(writtenAt)}.`,
-advice: makeBackups
-},
-"backup-none": {
-text: () => "لم ينشئ هذا الخادم أي نسخة احتياطية.",
-advice: makeBackups
-},
-"job-fails": {
+      text: ({ reason }) => `فشل النسخ الاحتياطي الليلي: ${isolated(reason)}`,
+      advice: "عالج السبب. يعيد الخادم المحاولة تلقائيًا، والأمر «rookery backups now» يحاول فورًا."
+    },
+    "backup-old": {
+      text: ({ writtenAt }) => `تاريخ آخر نسخة احتياطية كاملة هو ${isolated(writtenAt)}.`,
+      advice: makeBackups
+    },
+    "backup-none": {
+      text: () => "لم ينشئ هذا الخادم أي نسخة احتياطية.",
+      advice: makeBackups
+    },
+    "job-fails": {
       text: ({ job, reason }) => `مهمة الخلفية ${isolated(job)} تفشل باستمرار: ${isolated(reason)}`,
       advice: "التفاصيل في سجل الخادم. تُعاد المحاولة تلقائيًا."
     },

@@ -3,7 +3,8 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace =
   "Gib Speicherplatz frei oder vergrößere den Datenträger. Unter „Speicher“ in der Verwaltung siehst du, wer ihn belegt, und kannst ein Kontingent festlegen."
 
-const makeBackups = "Setze BACKUP_TO für eine Sicherung jede Nacht oder führe „rookery backup“ aus. Wenn ein anderes Programm deine Sicherungen erstellt, setze BACKUP_WARN_DAYS=0."
+const makeBackups =
+  "Setze BACKUP_TO für eine Sicherung jede Nacht oder führe „rookery backup“ aus. Wenn ein anderes Programm deine Sicherungen erstellt, setze BACKUP_WARN_DAYS=0."
 
 export const problems: ProblemTexts = {
   kinds: {
@@ -23,18 +24,18 @@ export const problems: ProblemTexts = {
         "Gib auf dem Rechner von PostgreSQL Speicherplatz frei oder vergrößere den Datenträger. Lösche nie Dateien der Datenbank."
     },
     "backup-failed": {
-text: ({ reason }) => `Die nächtliche Sicherung ist fehlgeschlagen: ${reason}`,
-advice: "Behebe die Ursache. Der Server versucht es von selbst erneut; „rookery backups now“ versucht es sofort."
-},
-"backup-old": {
-text: ({ writtenAt }) => `Die letzte vollständige Sicherung trägt das Datum ${writtenAt}.`,
-advice: makeBackups
-},
-"backup-none": {
-text: () => "Dieser Server hat noch keine Sicherung erstellt.",
-advice: makeBackups
-},
-"job-fails": {
+      text: ({ reason }) => `Die nächtliche Sicherung ist fehlgeschlagen: ${reason}`,
+      advice: "Behebe die Ursache. Der Server versucht es von selbst erneut; „rookery backups now“ versucht es sofort."
+    },
+    "backup-old": {
+      text: ({ writtenAt }) => `Die letzte vollständige Sicherung trägt das Datum ${writtenAt}.`,
+      advice: makeBackups
+    },
+    "backup-none": {
+      text: () => "Dieser Server hat noch keine Sicherung erstellt.",
+      advice: makeBackups
+    },
+    "job-fails": {
       text: ({ job, reason }) => `Der Hintergrundjob ${job} schlägt immer wieder fehl: ${reason}`,
       advice: "Einzelheiten stehen im Log des Servers. Der Job wird automatisch wiederholt."
     },

@@ -5,7 +5,8 @@ type Values<Name extends string> = Readonly<Record<Name, string>>
 const freeSpace =
   "Free some space, or enlarge the disk. “Storage” in the administration area shows who uses it, and can set a quota."
 
-const makeBackups = "Set BACKUP_TO for a backup every night, or run “rookery backup”. If another tool makes your backups, set BACKUP_WARN_DAYS=0."
+const makeBackups =
+  "Set BACKUP_TO for a backup every night, or run “rookery backup”. If another tool makes your backups, set BACKUP_WARN_DAYS=0."
 
 export const problems = {
   kinds: {
@@ -24,18 +25,18 @@ export const problems = {
       advice: "Free some space on the machine of PostgreSQL, or enlarge its disk. Never delete files of the database."
     },
     "backup-failed": {
-text: ({ reason }: Values<"reason">) => `The nightly backup has failed: ${reason}`,
-advice: "Correct the cause. The server tries again by itself; “rookery backups now” tries at once."
-},
-"backup-old": {
-text: ({ writtenAt }: Values<"writtenAt">) => `The last complete backup is dated ${writtenAt}.`,
-advice: makeBackups
-},
-"backup-none": {
-text: () => "This server has made no backup.",
-advice: makeBackups
-},
-"job-fails": {
+      text: ({ reason }: Values<"reason">) => `The nightly backup has failed: ${reason}`,
+      advice: "Correct the cause. The server tries again by itself; “rookery backups now” tries at once."
+    },
+    "backup-old": {
+      text: ({ writtenAt }: Values<"writtenAt">) => `The last complete backup is dated ${writtenAt}.`,
+      advice: makeBackups
+    },
+    "backup-none": {
+      text: () => "This server has made no backup.",
+      advice: makeBackups
+    },
+    "job-fails": {
       text: ({ job, reason }: Values<"job" | "reason">) => `The background job ${job} keeps failing: ${reason}`,
       advice: "The server’s log has the details. The job is retried automatically."
     },

@@ -3,7 +3,8 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace =
   "Libera espacio o amplía el disco. En «Almacenamiento», dentro de la administración, puedes ver quién lo usa y fijar una cuota."
 
-const makeBackups = "Define BACKUP_TO para tener una copia cada noche, o ejecuta «rookery backup». Si otra herramienta hace tus copias, define BACKUP_WARN_DAYS=0."
+const makeBackups =
+  "Define BACKUP_TO para tener una copia cada noche, o ejecuta «rookery backup». Si otra herramienta hace tus copias, define BACKUP_WARN_DAYS=0."
 
 export const problems: ProblemTexts = {
   kinds: {
@@ -23,18 +24,18 @@ export const problems: ProblemTexts = {
         "Libera espacio en la máquina de PostgreSQL o amplía su disco. No borres nunca archivos de la base de datos."
     },
     "backup-failed": {
-text: ({ reason }) => `La copia de seguridad nocturna ha fallado: ${reason}`,
-advice: "Corrige la causa. El servidor lo reintenta por sí solo; «rookery backups now» lo intenta de inmediato."
-},
-"backup-old": {
-text: ({ writtenAt }) => `La última copia de seguridad completa tiene fecha de ${writtenAt}.`,
-advice: makeBackups
-},
-"backup-none": {
-text: () => "Este servidor no ha hecho ninguna copia de seguridad.",
-advice: makeBackups
-},
-"job-fails": {
+      text: ({ reason }) => `La copia de seguridad nocturna ha fallado: ${reason}`,
+      advice: "Corrige la causa. El servidor lo reintenta por sí solo; «rookery backups now» lo intenta de inmediato."
+    },
+    "backup-old": {
+      text: ({ writtenAt }) => `La última copia de seguridad completa tiene fecha de ${writtenAt}.`,
+      advice: makeBackups
+    },
+    "backup-none": {
+      text: () => "Este servidor no ha hecho ninguna copia de seguridad.",
+      advice: makeBackups
+    },
+    "job-fails": {
       text: ({ job, reason }) => `La tarea en segundo plano ${job} falla una y otra vez: ${reason}`,
       advice: "El registro del servidor tiene los detalles. La tarea se reintenta sola."
     },

@@ -3,7 +3,8 @@ import type { ProblemTexts } from "./en.ts"
 const freeSpace =
   "空き容量を増やすか、ディスクを拡張してください。管理画面の「ストレージ」で使用状況を確認し、容量の上限を設定できます。"
 
-const makeBackups = "毎晩バックアップするには BACKUP_TO を設定するか、「rookery backup」を実行してください。別のツールでバックアップしている場合は BACKUP_WARN_DAYS=0 を設定してください。"
+const makeBackups =
+  "毎晩バックアップするには BACKUP_TO を設定するか、「rookery backup」を実行してください。別のツールでバックアップしている場合は BACKUP_WARN_DAYS=0 を設定してください。"
 
 export const problems: ProblemTexts = {
   kinds: {
@@ -23,18 +24,19 @@ export const problems: ProblemTexts = {
         "PostgreSQL のマシンの空き容量を増やすか、ディスクを拡張してください。データベースのファイルは削除しないでください。"
     },
     "backup-failed": {
-text: ({ reason }) => `夜間のバックアップに失敗しました: ${reason}`,
-advice: "原因を取り除いてください。サーバーは自動で再試行します。「rookery backups now」ですぐに試すこともできます。"
-},
-"backup-old": {
-text: ({ writtenAt }) => `最後の完全なバックアップの日時は ${writtenAt} です。`,
-advice: makeBackups
-},
-"backup-none": {
-text: () => "このサーバーはまだバックアップを作成していません。",
-advice: makeBackups
-},
-"job-fails": {
+      text: ({ reason }) => `夜間のバックアップに失敗しました: ${reason}`,
+      advice:
+        "原因を取り除いてください。サーバーは自動で再試行します。「rookery backups now」ですぐに試すこともできます。"
+    },
+    "backup-old": {
+      text: ({ writtenAt }) => `最後の完全なバックアップの日時は ${writtenAt} です。`,
+      advice: makeBackups
+    },
+    "backup-none": {
+      text: () => "このサーバーはまだバックアップを作成していません。",
+      advice: makeBackups
+    },
+    "job-fails": {
       text: ({ job, reason }) => `バックグラウンドジョブ ${job} が失敗し続けています: ${reason}`,
       advice: "詳細はサーバーのログにあります。ジョブは自動的に再試行されます。"
     },

@@ -2,7 +2,8 @@ import type { ProblemTexts } from "./en.ts"
 
 const freeSpace = "请释放空间或扩容磁盘。在管理后台的“存储”中可以查看谁在占用空间，并设置配额。"
 
-const makeBackups = "设置 BACKUP_TO 以便每晚备份，或运行“rookery backup”。如果你用其他工具备份，请设置 BACKUP_WARN_DAYS=0。"
+const makeBackups =
+  "设置 BACKUP_TO 以便每晚备份，或运行“rookery backup”。如果你用其他工具备份，请设置 BACKUP_WARN_DAYS=0。"
 
 export const problems: ProblemTexts = {
   kinds: {
@@ -21,18 +22,18 @@ export const problems: ProblemTexts = {
       advice: "请在 PostgreSQL 所在的机器上释放空间或扩容磁盘。切勿删除数据库的文件。"
     },
     "backup-failed": {
-text: ({ reason }) => `夜间备份失败：${reason}`,
-advice: "请排除故障原因。服务器会自动重试；运行“rookery backups now”可立即重试。"
-},
-"backup-old": {
-text: ({ writtenAt }) => `最近一次完整备份的日期是 ${writtenAt}。`,
-advice: makeBackups
-},
-"backup-none": {
-text: () => "此服务器还没有创建过备份。",
-advice: makeBackups
-},
-"job-fails": {
+      text: ({ reason }) => `夜间备份失败：${reason}`,
+      advice: "请排除故障原因。服务器会自动重试；运行“rookery backups now”可立即重试。"
+    },
+    "backup-old": {
+      text: ({ writtenAt }) => `最近一次完整备份的日期是 ${writtenAt}。`,
+      advice: makeBackups
+    },
+    "backup-none": {
+      text: () => "此服务器还没有创建过备份。",
+      advice: makeBackups
+    },
+    "job-fails": {
       text: ({ job, reason }) => `后台任务 ${job} 持续失败：${reason}`,
       advice: "详情见服务器日志。任务会自动重试。"
     },

@@ -1,13 +1,12 @@
-/** SeaweedFS, a real S3 server. Debian does not have it, so it comes from conda-forge if `micromamba` is there. */
+/** SeaweedFS, a real S3 server for tests. Debian does not have it, so it comes from conda-forge if `micromamba` is there. */
 import { Effect } from "effect"
 import { writeFile } from "node:fs/promises"
 import { join } from "node:path"
-import { findFreePort } from "../../src/local/FreePort.ts"
-import { findBinary } from "../../src/servers/Binaries.ts"
-import * as CondaForge from "../../src/servers/CondaForge.ts"
-import { answers, awaitReady } from "../../src/servers/Readiness.ts"
-import { spawn } from "../../src/servers/ServerProcess.ts"
-import { folder } from "./Servers.ts"
+import { findFreePort } from "../local/FreePort.ts"
+import { findBinary } from "./Binaries.ts"
+import * as CondaForge from "./CondaForge.ts"
+import { answers, awaitReady } from "./Readiness.ts"
+import { spawn } from "./ServerProcess.ts"
 
 const seaweedfs = { name: "seaweedfs", version: "4.18" }
 const installed = findBinary("weed")
@@ -24,9 +23,9 @@ const identities = Object.entries({ admin: ["Admin", "Read", "Write", "List"], u
   [name, actions]
 ) => ({ name, actions, credentials: [{ accessKey: name, secretKey: "secret" }] }))
 
-/** Returns the port of S3. */
-export const start = Effect.gen(function*() {
-  const [file, cwd] = [yield* install, yield* folder]
+/** Keeps its data in `cwd`. Returns the port of S3. */
+export const start = Effect.fnUntraced(function*(cwd: string) {
+  const file = yield* install
   yield* Effect.promise(() => writeFile(join(cwd, "s3.json"), JSON.stringify({ identities })))
   const port = yield* findFreePort
   const others = ["master", "volume", "filer"].flatMap((part) => [`${part}.port`, `${part}.port.grpc`])
