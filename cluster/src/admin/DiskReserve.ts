@@ -2,6 +2,8 @@
 import type { Configuration } from "@rookery/config/internal/Load"
 import * as Disk from "@rookery/observe/internal/Disk"
 import { Effect } from "effect"
+import type { SqlClient, SqlError } from "effect/sql"
+import * as DefaultReserve from "../health/DefaultReserve.ts"
 import * as Derive from "../programs/Derive.ts"
 import { AdminError } from "./AdminError.ts"
 
@@ -9,8 +11,8 @@ const lookMillis = 100
 
 /** Stops an import at the reserve. It must be one that can be interrupted and run again. */
 export const stopImport =
-  (configuration: Configuration) => <A, E, R>(work: Effect.Effect<A, E, R>): Effect.Effect<A, E | AdminError, R> =>
-    Effect.suspend((): Effect.Effect<A, E | AdminError, R> => {
+  (configuration: Configuration) => <A, E, R>(work: Effect.Effect<A, E, R>): Effect.Effect<A, E | AdminError | SqlError.SqlError, R | SqlClient.SqlClient> =>
+    Effect.flatMap(DefaultReserve.load, (): Effect.Effect<A, E | AdminError, R> => {
       const { databaseFolder } = Derive.disks(configuration)
       if (databaseFolder === undefined) return work
       const look = Effect.mapError(

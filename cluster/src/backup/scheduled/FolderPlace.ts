@@ -35,8 +35,9 @@ export const make = (folder: string, settings: Disk.Settings = {}): Place => {
       try: run,
       catch: (cause) => new AdminError({ message: `${folder} cannot be ${what}: ${Paths.failureOf(folder, cause)}` })
     })
+  const reserve: Disk.Settings = { ...settings, isAlwaysReserved: true }
   const requireRoom = (bytes: number) =>
-    Effect.mapError(Disk.requireRoom(folder, bytes, settings), ({ message }) => new AdminError({ message }))
+    Effect.mapError(Disk.requireRoom(folder, bytes, reserve), ({ message }) => new AdminError({ message }))
   const draftOf = (name: string): string => `${name}.part`
   const remove = (name: string) => attempt(() => rm(join(folder, name), { force: true }))
   return {

@@ -14,7 +14,8 @@ const statements = [
     mail bigint,
     PRIMARY KEY (check_name, subject)
   )`,
-  "ALTER TABLE media ADD COLUMN bytes bigint"
+  "ALTER TABLE media ADD COLUMN bytes bigint",
+  "INSERT INTO cluster_settings (name, value) SELECT 'predatesDiskReserve', 'true' WHERE EXISTS (SELECT FROM accounts)"
 ]
 
 export default Effect.flatMap(
