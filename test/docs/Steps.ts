@@ -17,6 +17,7 @@ const commands = (block: string, count: number): ReadonlyArray<string> => {
 export const [demo, start, cells, fastTests, slowTests] = commands(readme.take("Rookery"), 5)
 export const [pack, installPacked, startPacked] = commands(readme.take("Rookery"), 3)
 export const [installTarball, installFromGit, startInstalled] = commands(install.take("The package"), 3)
+export const [installPackages, installForServer, installServer] = commands(install.take("With systemd"), 3)
 export const cluster = install.inline("npm run cluster --")
 
 const takeAll = (heading: string, count: number) => Array.from({ length: count }, () => install.take(heading))
@@ -24,7 +25,7 @@ const takeAll = (heading: string, count: number) => Array.from({ length: count }
 /** Blocks that no test can run, with the reason. Tests check what they name, and run the parts that need nothing. */
 export const notRun = {
   "is a drawing": [readme.take("How it works", "")],
-  "needs root and systemd": [...takeAll("With systemd", 5), install.take("Run commands, stop and start")],
+  "needs root and systemd": [...takeAll("By hand", 5), install.take("Run commands, stop and start")],
   "needs Docker": [...takeAll("With Docker Compose", 2), install.take("Run commands, stop and start")],
   "needs Kubernetes": [...takeAll("On Kubernetes", 2), install.take("Run commands, stop and start")],
   "needs root and a domain": takeAll("TLS and proxy", 1),

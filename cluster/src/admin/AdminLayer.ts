@@ -12,6 +12,7 @@ import * as MediaStorage from "../dependencies/MediaStorage.ts"
 import { findFreePort } from "../local/FreePort.ts"
 import * as Derive from "../programs/Derive.ts"
 import * as Keys from "../secrets/Keys.ts"
+import { saveRows } from "../upgrade/BeforeMigration.ts"
 import * as Database from "./Database.ts"
 import * as DiskReserve from "./DiskReserve.ts"
 
@@ -41,7 +42,7 @@ const layerPool = <E>(
 
 /** Our own embedded database is migrated here. Other databases are only migrated by "rookery migrate". */
 const prepareSchema = Effect.fnUntraced(function*({ isOurs }: Database.Database) {
-  if (isOurs) yield* migrate
+  if (isOurs) yield* Effect.andThen(saveRows(yield* load), migrate)
   else yield* requireSchema
 })
 

@@ -6,6 +6,7 @@
 const loaders = {
   "start": async () => (await import("./Programs.ts")).start,
   "demo": async () => (await import("./Demo.ts")).command,
+  "install": async () => (await import("./Install.ts")).command,
   "accounts": async () => (await import("./Accounts.ts")).command,
   "posts": async () => (await import("./Moderation.ts")).posts,
   "reports": async () => (await import("./Moderation.ts")).reports,

@@ -5,6 +5,7 @@ import { sweep } from "@rookery/store/internal/db/Sweep"
 import * as PostErasure from "@rookery/store/internal/erasure/PostErasure"
 import { Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql"
+import * as SavedRows from "../upgrade/SavedRows.ts"
 
 const INTERVAL_MS = 300_000
 const FAILURE = "Housekeeping failed; trying again later"
@@ -22,13 +23,16 @@ const warnOfBacklog = Effect.gen(function*() {
 }).pipe(Effect.catch((error) => Effect.logWarning("the date of the first erasure could not be read", error)))
 
 export const layer = (
-  { deletedContentHours, notificationDays }: Configuration,
+  { dataDir, deletedContentHours, notificationDays }: Configuration,
   dropCopies?: PostErasure.Options["dropCopies"]
 ): Layer.Layer<never, never, SqlClient.SqlClient> =>
   Layer.effectDiscard(Effect.andThen(
     warnOfBacklog,
     Jobs.start(
       { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
-      Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT)
+      Effect.andThen(
+        SavedRows.expire(dataDir),
+        Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT)
+      )
     )
   ))

@@ -23,6 +23,7 @@ import * as NatsServer from "../servers/NatsServer.ts"
 import * as RedisServer from "../servers/RedisServer.ts"
 import { supervise, type Supervision } from "../servers/Supervise.ts"
 import { findFreePort, withPorts } from "./FreePort.ts"
+import * as Frozen from "./Frozen.ts"
 import * as MemberProcess from "./MemberProcess.ts"
 import * as SingleProcessFile from "./SingleProcessFile.ts"
 
@@ -61,6 +62,9 @@ const startServers = ({ dataDir, natsUrl, redisUrl }: Configuration, supervision
   return Effect.all({ REDIS_URL: urlOf(redisUrl, redis), NATS_URL: urlOf(natsUrl, nats) }, { concurrency: 2 })
 }
 
+/** A member that is silent this long is restarted. A runner has a larger heap to collect, and more to load again. */
+const FROZEN_MS = { front: 15_000, runner: 60_000 }
+
 /** A front sends it before it is ready, if the server has no owner. */
 const isSetupMessage = Schema.is(Schema.Struct({ setupLink: Schema.String }))
 
@@ -82,7 +86,7 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
     (error) => new CannotListen({ host, port, settings: { host: "HOST", port: "PORT" }, error })
   )
   const checks = Effect.all([refuseNewerSchema, requireUnserved, Migrate.forCluster(configuration)], { discard: true })
-  yield* Migrate.on(postgresUrl, Derive.retryPolicy(configuration), configuration.shardsPerGroup, checks)
+  yield* Migrate.withSettings(postgresUrl, configuration, checks)
   // Makes the file of the secret, so that the fronts do not each make their own.
   const { publicUrl, pushTokenSecret = Effect.void } = ServerDefaults.front(configuration, "")
   yield* pushTokenSecret
@@ -108,6 +112,11 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
   const startMember = Effect.fnUntraced(function*(kind: "runner" | "front", number: number) {
     const name = kind === "runner" ? kind : `${kind} ${number}`
     const ops = number > 0 && hasAnyOpsPort ? yield* findFreePort : opsPort + number
+    const opsUrl = Derive.opsUrl({ ...configuration, runnerHost: "127.0.0.1", opsPort: ops })
+    const watch = (member: MemberProcess.MemberProcess) =>
+      Effect.map(Frozen.watch(member, opsUrl, FROZEN_MS[kind]), (ended) => ({
+        process: { ended, output: member.logs }
+      }))
     const start = MemberProcess.start({
       name,
       program: process.argv[1]!,
@@ -115,9 +124,9 @@ export const serve = Effect.fnUntraced(function*(given: Configuration, options: 
       env: { ...env, OPS_PORT: `${ops}`, RUNNER_PORT: `${yield* findFreePort}` },
       onLine: (line) => console.log(isPretty ? `[${name}] ${line}` : line),
       onMessage: (message) => void (setupLink ??= isSetupMessage(message) ? message.setupLink : undefined)
-    }).pipe(Effect.map(({ exited, logs }) => ({ process: { ended: exited, output: logs } })))
+    }).pipe(Effect.flatMap(watch))
     yield* supervise(name, () => start, supervision)
-    return Derive.opsUrl({ ...configuration, runnerHost: "127.0.0.1", opsPort: ops })
+    return opsUrl
   })
   const opsUrl = yield* startMember("runner", 0)
   const frontOpsUrls = yield* Effect.forEach(

@@ -12,12 +12,13 @@ import {
 import * as OnlineChanges from "@rookery/store/internal/db/online/OnlineChanges"
 import { requireRights } from "@rookery/store/internal/db/ServerChecks"
 import { Console, Effect, Redacted } from "effect"
-import { SqlClient } from "effect/sql"
+import { SqlClient, type SqlError } from "effect/sql"
 import { AdminError } from "../admin/AdminError.ts"
 import * as database from "../admin/Database.ts"
 import { awaitPostgres } from "../dependencies/AwaitPostgres.ts"
 import * as DatabaseLock from "../dependencies/DatabaseLock.ts"
 import { enableReplication, requireOwnIds } from "../dependencies/OtherDatacenters.ts"
+import { saveRows } from "../upgrade/BeforeMigration.ts"
 import * as Derive from "./Derive.ts"
 
 /** What a migrated database needs before runners and fronts start. */
@@ -35,12 +36,7 @@ export const program = Effect.scoped(Effect.gen(function*() {
     SqlClient.SqlClient.use(OnlineChanges.report),
     Effect.forEach((line) => Console.log(line), { discard: true })
   )
-  yield* on(
-    found.url,
-    Derive.retryPolicy(configuration),
-    configuration.shardsPerGroup,
-    Effect.andThen(forCluster(configuration), showRest)
-  )
+  yield* withSettings(found.url, configuration, Effect.andThen(forCluster(configuration), showRest))
   yield* Console.log(`${found.what} is up to date`)
 }))
 
@@ -57,15 +53,27 @@ export const on = <E = never>(
   url: string,
   retryPolicy: ReturnType<typeof Derive.retryPolicy>,
   shardsPerGroup: number,
-  more: Effect.Effect<void, E, SqlClient.SqlClient> = Effect.void
+  more: Effect.Effect<void, E, SqlClient.SqlClient> = Effect.void,
+  before: Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient> = Effect.void
 ) =>
   Effect.gen(function*() {
     yield* awaitPostgres(url, retryPolicy, "rookery migrate")
     // The migrator hides the error if it cannot create its own table.
     if ((yield* schemaOf) === undefined) yield* requireRights
+    yield* before
     yield* Effect.catchTag(migrate, "MigrationError", cannotMigrate)
     // Warns if the schema is newer.
     yield* requireSchema
     yield* checkShardCount(shardsPerGroup)
     yield* more
   }).pipe(Effect.provide(Client.operatorLayer({ url: Redacted.make(url), applicationName: "rookery migrate" })))
+
+/** Like `on`, and first saves the rows of an embedded database. */
+export const withSettings = <E>(
+  url: string,
+  configuration: Configuration,
+  more: Effect.Effect<void, E, SqlClient.SqlClient>
+) => {
+  const before = configuration.databaseUrl === undefined ? saveRows(configuration) : Effect.void
+  return on(url, Derive.retryPolicy(configuration), configuration.shardsPerGroup, more, before)
+}

@@ -99,7 +99,7 @@ export const serve = (
   Effect.gen(function*() {
     const configuration = yield* withPorts(given)
     const checks = Effect.andThen(refuseNewerSchema, OtherDatacenters.requireOwnIds(configuration))
-    yield* Migrate.on(postgresUrl, derive.retryPolicy(configuration), configuration.shardsPerGroup, checks)
+    yield* Migrate.withSettings(postgresUrl, configuration, checks)
     yield* TraceExport.start(configuration, { serviceName: "rookery", serviceVersion: derive.version })
     const built = yield* Layer.build(layerInfrastructure(configuration, postgresUrl))
     const infrastructure = variant ? Context.add(built, IdSource, variant.ids(Context.get(built, IdSource))) : built

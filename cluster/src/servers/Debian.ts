@@ -17,7 +17,8 @@ import { ServerError } from "./ServerProcess.ts"
 
 /**
  * Tests use HAProxy as the load balancer in front of fronts, nginx as a cache, PgBouncer as a pooler, Chromium and
- * Firefox for the web app, Prometheus for the `promtool` beside it, and ffmpeg with its `ffprobe` for video.
+ * Firefox for the web app, Prometheus for the `promtool` beside it, ffmpeg with its `ffprobe` for video, and Caddy
+ * and systemd for `rookery install`.
  */
 export const serverNames = [
   "redis-server",
@@ -30,7 +31,9 @@ export const serverNames = [
   "pgbouncer",
   "ffmpeg",
   "nginx",
-  "firefox-esr"
+  "firefox-esr",
+  "caddy",
+  "systemd-analyze"
 ] as const
 export type ServerName = typeof serverNames[number]
 
@@ -45,7 +48,7 @@ const DOWNLOAD_LIMIT_MS = 300_000
 const CACHE = join(DOWNLOADS, "debian")
 /** In folders of their own, the other programs neither load their libraries nor are fetched again with them. */
 const cacheOf = (name: ServerName): string =>
-  ["age", "ffmpeg", "firefox-esr", "nginx"].includes(name) ? `${CACHE}-${name}` : CACHE
+  ["age", "ffmpeg", "firefox-esr", "nginx", "caddy", "systemd-analyze"].includes(name) ? `${CACHE}-${name}` : CACHE
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
 const binaryFolders = (name: ServerName): ReadonlyArray<string> =>
   ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(cacheOf(name), folder))
@@ -56,11 +59,13 @@ const MAC_BROWSERS: Partial<Record<ServerName, ReadonlyArray<string>>> = {
   "firefox-esr": ["/Applications/Firefox.app/Contents/MacOS/firefox"]
 }
 
-/** The name of the package, and of its program. Chromium without its windows needs a third less CPU time. */
-const packageOf = (name: ServerName): string => name === "chromium" ? "chromium-headless-shell" : name
+/** Chromium without its windows needs a third less CPU time. */
+const programOf = (name: ServerName): string => name === "chromium" ? "chromium-headless-shell" : name
+
+const packageOf = (name: ServerName): string => name === "systemd-analyze" ? "systemd" : programOf(name)
 
 const findProgram = (name: ServerName): string | undefined =>
-  findBinary(packageOf(name), binaryFolders(name)) ?? findBinary(name, binaryFolders(name)) ??
+  findBinary(programOf(name), binaryFolders(name)) ?? findBinary(name, binaryFolders(name)) ??
     MAC_BROWSERS[name]?.find(existsSync)
 
 /** Finds a server's binary without installing anything. */

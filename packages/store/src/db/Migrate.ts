@@ -233,6 +233,9 @@ export const schemaOf = Effect.gen(function*() {
   return row && nameOf(row.id, row.name)
 })
 
+/** The schema that `migrate` would change. Undefined for an empty database, and if there is nothing to do. */
+export const outdatedSchema = Effect.map(schemaOf, (found) => found !== undefined && found < newest ? found : undefined)
+
 /** The schema of the database is older or newer than this program needs. */
 export class SchemaMismatch extends Schema.TaggedError<SchemaMismatch>()("SchemaMismatch", {
   found: Schema.UndefinedOr(Schema.String),

@@ -1,0 +1,54 @@
+/** `rookery install` */
+import * as Paths from "@rookery/config/internal/Paths"
+import { reasonOf } from "@rookery/observe/internal/ReasonOf"
+import { Effect, Option, Schema } from "effect"
+import { Command, Flag } from "effect/cli"
+import { join } from "node:path"
+import { AdminError } from "../admin/AdminError.ts"
+import { install } from "../install/Install.ts"
+import * as Machine from "../install/Machine.ts"
+import { packaged } from "../programs/Packaged.ts"
+
+const flags = {
+  domain: Flag.String("domain").pipe(
+    Flag.optional,
+    Flag.withDescription("the server's domain, such as social.example. Needed only the first time")
+  ),
+  fronts: Flag.Int("fronts").pipe(
+    Flag.withSchema(Schema.Int.check(Schema.isBetween({ minimum: 0, maximum: 32 }))),
+    Flag.optional,
+    Flag.withDescription('use more cores, as "start --fronts" does; 0 returns to one process. Default: as installed')
+  ),
+  dryRun: Flag.Boolean("dry-run").pipe(Flag.withDefault(false), Flag.withDescription("show the plan; change nothing")),
+  root: Flag.String("root").pipe(
+    // A script passes an empty value if its variable is not set.
+    Flag.filter((path) => path.trim() !== "", () => "a path that is not empty"),
+    Flag.withDefault("/"),
+    Flag.withDescription("install into the system in this folder, such as an image, and start nothing")
+  )
+}
+
+export const command = Command.make(
+  "install",
+  flags,
+  Effect.fnUntraced(function*({ domain, dryRun, fronts, root }) {
+    if (packaged === undefined) {
+      return yield* new AdminError({
+        message: 'this is a checkout: run "install" from the package. See "With systemd" in docs/operations/install.md'
+      })
+    }
+    if (process.platform !== "linux") return yield* new AdminError({ message: "install needs Linux with systemd" })
+    if (!dryRun && process.getuid?.() !== 0) return yield* new AdminError({ message: "install must run as root" })
+    // The service must be able to enter the new folders.
+    process.umask(0o022)
+    const source = { ...packaged, folder: join(import.meta.dirname, "../../..") }
+    const options = { domain: Option.getOrUndefined(domain), fronts: Option.getOrUndefined(fronts), isDryRun: dryRun }
+    yield* Effect.tryPromise({
+      try: () => install(Machine.at(Paths.expand(root)), source, options, console.log),
+      catch: (cause) =>
+        cause instanceof AdminError ? cause : new AdminError({
+          message: `${reasonOf(cause)}. Correct that, and run this again as root`
+        })
+    })
+  })
+).pipe(Command.withDescription("Make this machine a server with systemd, HTTPS and nightly backups, or upgrade it"))

@@ -1,0 +1,107 @@
+/** The files for systemd and Caddy. One that a person has changed stays, and gets the new text beside it. */
+import { hash } from "node:crypto"
+import { lstat, readFile } from "node:fs/promises"
+import { isAbsolute, join } from "node:path"
+import type { Ledger } from "./Ledger.ts"
+import * as Machine from "./Machine.ts"
+import { CURRENT } from "./Releases.ts"
+import { BACKUPS, type Settings } from "./SettingsFile.ts"
+
+export const UNIT = "rookery-single.service"
+export const UNITS = "/etc/systemd/system"
+export const CADDYFILE = "/etc/caddy/Caddyfile"
+const OPTIONS = `${UNITS}/${UNIT}.d/install.conf`
+const SHIPPED_UNITS = [UNIT, `${UNIT}.d/start.conf`, "rookery-.service.d/common.conf"]
+
+export interface Choices {
+  readonly domain: string
+  /** 0 for one process. */
+  readonly fronts: number
+  readonly settings: Settings
+}
+
+export const installedFronts = async (machine: Machine.Machine): Promise<number> =>
+  Number(/^ExecStart=.{1,200} --fronts[ =](\d{1,2})/m.exec(await Machine.read(machine, OPTIONS) ?? "")?.[1] ?? 0)
+
+/** The folders of the operator's choice. `common.conf` allows only the usual ones. */
+export const otherFolders = (settings: Settings): ReadonlyArray<string> =>
+  ["BACKUP_TO", "MEDIA_FOLDER", "VIDEO_WORK_FOLDER"].map((name) => settings[name] ?? "")
+    .filter((folder) => isAbsolute(folder) && folder !== BACKUPS)
+
+const optionsOf = ({ fronts, settings }: Choices): string =>
+  [
+    '# Written by "rookery install". For your own changes, use "systemctl edit rookery-single".',
+    "[Service]",
+    ...fronts === 0 ? [] : ["ExecStart=", `ExecStart=${CURRENT}/cluster/deploy/rookery start --fronts ${fronts}`],
+    // With the minus sign, a disk that is not mounted does not keep the server from starting.
+    ...otherFolders(settings).map((folder) => `ReadWritePaths=${JSON.stringify(`-${folder.replaceAll("%", "%%")}`)}`),
+    ""
+  ].join("\n")
+
+/** The files that the guide makes from the package in `folder`, by their paths. An earlier package may lack some. */
+const fromPackage = async (folder: string, { domain, settings }: Choices): Promise<Map<string, string>> => {
+  const files = new Map<string, string>()
+  const add = async (path: string, source: string, fill = (text: string) => text) => {
+    const text = await Machine.unlessMissing(readFile(join(folder, "cluster/deploy", source), "utf8"))
+    if (text !== undefined) files.set(path, fill(text))
+  }
+  for (const name of SHIPPED_UNITS) await add(`${UNITS}/${name}`, `systemd/units/${name}`)
+  const front = `127.0.0.1:${Number(settings["PORT"]) || 8080}`
+  await add(
+    CADDYFILE,
+    "Caddyfile",
+    (text) => text.replaceAll(/\{\$DOMAIN:[^}]{1,100}\}/g, domain).replaceAll(/\{\$FRONTS:[^}]{1,100}\}/g, front)
+  )
+  return files
+}
+
+/** Whether dpkg has installed this very text, as it does with Caddy's example. */
+const isFromDebian = async (machine: Machine.Machine, path: string, text: string): Promise<boolean> =>
+  (await Machine.read(machine, "/var/lib/dpkg/status") ?? "").includes(`\n ${path} ${hash("md5", text)}`)
+
+/**
+ * `installed` is the package that runs now, whose files a person may have copied by the guide. Returns the hashes for the
+ * ledger, and the paths whose new text waits beside them.
+ */
+export const plan = async (
+  machine: Machine.Machine,
+  ledger: Ledger,
+  packages: { readonly source: string; readonly installed: string | undefined },
+  choices: Choices
+) => {
+  const wanted = new Map([
+    ["/etc/sysusers.d/rookery.conf", 'u rookery - "Rookery" /var/lib/rookery /usr/sbin/nologin\n'],
+    // With the colons, a folder that exists keeps its owner and mode.
+    ["/etc/tmpfiles.d/rookery.conf", `d ${BACKUPS} :0700 :rookery :rookery\n`],
+    [OPTIONS, optionsOf(choices)],
+    ...await fromPackage(packages.source, choices)
+  ])
+  const byGuide = packages.installed === undefined
+    ? undefined
+    : await fromPackage(Machine.locate(machine, packages.installed), choices)
+  const hashes = { ...ledger.files }
+  const steps: Array<Machine.Step> = []
+  const toMerge: Array<string> = []
+  for (const [path, text] of wanted) {
+    const entry = await Machine.unlessMissing(lstat(Machine.locate(machine, path)))
+    // A link is a person's work, such as a masked unit.
+    const found = entry?.isFile() === true ? await Machine.read(machine, path) : undefined
+    const isUntouched = found !== undefined &&
+      (hash("sha256", found) === ledger.files[path] || found === byGuide?.get(path) ||
+        await isFromDebian(machine, path, found))
+    if (found === text || entry === undefined || isUntouched) {
+      if (found !== text) steps.push({ text: `write ${path}`, apply: () => Machine.write(machine, path, text) })
+    } else if (hash("sha256", text) === ledger.files[path]) {
+      if (text === await Machine.read(machine, `${path}.new`)) toMerge.push(path)
+      steps.push({ text: `keep ${path}, which was changed` })
+    } else {
+      toMerge.push(path)
+      steps.push({
+        text: `keep ${path}, which was changed, and write ${path}.new`,
+        apply: () => Machine.write(machine, `${path}.new`, text)
+      })
+    }
+    hashes[path] = hash("sha256", text)
+  }
+  return { hashes, steps, toMerge }
+}

@@ -1,0 +1,291 @@
+/** Installs small packages into a folder, and records the programs instead of running them. test/package runs the real ones. */
+import { assert, describe, expect, it } from "@effect/vitest"
+import { install } from "@rookery/cluster/internal/install/Install"
+import { hash } from "node:crypto"
+import * as fs from "node:fs"
+import { tmpdir } from "node:os"
+import { dirname, join } from "node:path"
+
+const deploy = join(import.meta.dirname, "../../deploy")
+const ENV = "/etc/rookery/rookery.env"
+const CADDYFILE = "/etc/caddy/Caddyfile"
+const UNITS = "/etc/systemd/system"
+const UNIT = `${UNITS}/rookery-single.service`
+const OPTIONS = `${UNIT}.d/install.conf`
+const LINK = "https://club.example/setup?key=abc"
+const domain = "club.example"
+
+const put = (path, text, mode = 0o644) => {
+  fs.mkdirSync(dirname(path), { recursive: true })
+  fs.writeFileSync(path, text, { mode })
+}
+
+const setUp = ({ onTestFinished }, programs = ["systemctl", "curl", "caddy"]) => {
+  const top = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), "rookery-install-")))
+  onTestFinished(() => fs.rmSync(top, { recursive: true }))
+  const root = join(top, "root")
+  const at = (path) => join(root, path)
+  const read = (path) => fs.readFileSync(at(path), "utf8")
+  fs.mkdirSync(at("/run/systemd/system"), { recursive: true })
+  for (const name of programs) put(at(`/usr/bin/${name}`), "", 0o755)
+
+  /** As npm leaves it with the umask 077, beside a package that it does not need. */
+  const release = (minor, change = (_deploy) => {}) => {
+    const modules = join(top, `home-${minor}/node_modules`)
+    const folder = join(modules, "rookery")
+    const description = `0.${minor}.0 (build abc, schema 0${100 + minor}_some)`
+    const manifest = (name, more) => put(join(modules, name, "package.json"), JSON.stringify(more), 0o600)
+    manifest("rookery", { dependencies: { sharp: "1" }, optionalDependencies: { "for-another-platform": "1" } })
+    manifest("sharp", { dependencies: { "@img/colour": "1" } })
+    manifest("@img/colour", {})
+    manifest("unrelated", {})
+    put(join(folder, "dist/main.js"), description)
+    for (const name of ["systemd", "Caddyfile", "rookery"]) {
+      fs.cpSync(join(deploy, name), join(folder, "cluster/deploy", name), { recursive: true })
+    }
+    change(join(folder, "cluster/deploy"))
+    return { folder, version: `0.${minor}.0`, description }
+  }
+
+  const ran = []
+  const answers = {
+    "systemctl --version": "systemd 257 (257.8-1)",
+    "journalctl": `Open this link:\n\n  ${LINK}\n\nMetrics, for operators: …`
+  }
+  const run = async (program, ...args) => {
+    const line = [program, ...args].join(" ")
+    if (program.startsWith(root)) return fs.readFileSync(join(program, "../../../dist/main.js"), "utf8")
+    ran.push(line)
+    const answer = Object.entries(answers).find(([start]) => line.startsWith(start))?.[1] ?? ""
+    if (answer instanceof Error) throw answer
+    return answer
+  }
+  const first = release(6)
+  const said = []
+  const go = async (options = {}, source = first) => {
+    said.length = ran.length = 0
+    await install({ root, isRunning: true, run }, source, options, (line) => said.push(line))
+    return said.join("\n")
+  }
+  const snapshot = () =>
+    fs.globSync("**", { cwd: root, withFileTypes: true }).filter((entry) => !entry.isDirectory())
+      .map((entry) => join(entry.parentPath, entry.name)).sort()
+      .map((path) => `${path} ${fs.lstatSync(path).ino} ${fs.lstatSync(path).mtimeMs}`)
+  const refuses = async (options, message, source = first) => {
+    const before = snapshot()
+    await expect(go(options, source)).rejects.toThrow(message)
+    assert.deepStrictEqual(snapshot(), before)
+    assert.deepStrictEqual(ran.filter((line) => line !== "systemctl --version"), [])
+  }
+  return { answers, at, first, go, ran, read, refuses, release, said, snapshot }
+}
+
+describe("the first run", () => {
+  it("writes what the guide does, starts the services in order, and says what to do next", async (test) => {
+    const { at, go, ran, read } = setUp(test)
+    const said = await go({ domain })
+    assert.match(
+      read(ENV),
+      /^PUBLIC_URL=https:\/\/club\.example\nTRUSTED_PROXIES=127\.0\.0\.1\nBACKUP_TO=\/var\/backups\/rookery$/m
+    )
+    const [, key] = /^ENCRYPTION_KEY=(.{44})$/m.exec(read(ENV))
+    assert.strictEqual(fs.statSync(at(ENV)).mode & 0o777, 0o600)
+    assert.include(read(CADDYFILE), "https://club.example {")
+    assert.include(read(CADDYFILE), "reverse_proxy 127.0.0.1:8080 {")
+    assert.include(read(`${UNITS}/rookery-.service.d/common.conf`), "\nReadWritePaths=-/var/backups/rookery\n")
+
+    const modules = join(fs.realpathSync(at("/opt/rookery/current")), "..")
+    assert.sameMembers(fs.readdirSync(modules), ["rookery", "sharp", "@img"])
+    assert.strictEqual(fs.statSync(join(modules, "@img/colour/package.json")).mode & 0o777, 0o644)
+    assert.strictEqual(fs.statSync(at(fs.readlinkSync(at("/usr/local/bin/rookery")))).mode & 0o777, 0o755)
+
+    assert.deepStrictEqual(ran.slice(1, 7), [
+      "systemd-sysusers rookery.conf",
+      "systemd-tmpfiles --create rookery.conf",
+      "systemctl enable rookery-single.service caddy.service",
+      "systemctl daemon-reload",
+      "systemctl reload-or-restart caddy.service",
+      "systemctl restart rookery-single.service"
+    ])
+    for (const part of [LINK, `Keep a copy of ${ENV} on another machine`, "Copy them to another machine"]) {
+      assert.include(said, part)
+    }
+    assert.notInclude(said, key)
+  })
+
+  it("shows with --dry-run the steps that it takes without", async (test) => {
+    const { go, ran, snapshot } = setUp(test)
+    const before = snapshot()
+    const plan = (await go({ domain, isDryRun: true })).split("\n  ").slice(1)
+    assert.deepStrictEqual([snapshot(), ran], [before, ["systemctl --version"]])
+    assert.deepStrictEqual((await go({ domain })).split("\n\n")[0].trim().split("\n"), plan)
+  })
+
+  it("names all missing packages at once", async (test) => {
+    const { at, refuses, said } = setUp(test, ["systemctl", "curl"])
+    await refuses({ domain, fronts: 2 }, 'apt-get install --no-install-recommends caddy redis-server nats-server"')
+    put(at(ENV), "REDIS_URL=redis://127.0.0.1\n")
+    await refuses({ domain, fronts: 2, isDryRun: true }, 'recommends caddy nats-server"')
+    assert.include(said[0], "Without --dry-run")
+  })
+
+  it("refuses a machine that it cannot serve", async (test) => {
+    const { answers, at, refuses, said } = setUp(test)
+    answers["systemctl --version"] = "systemd 252 (252.38-1)"
+    await refuses({ domain }, "must be 254 or newer")
+    fs.rmSync(at("/run/systemd"), { recursive: true })
+    await refuses({ domain }, "systemd does not run")
+    put(at(`${UNITS}/multi-user.target.wants/rookery-front@1.service`), "")
+    await refuses({ domain }, "rookery-front@1.service of a cluster")
+    assert.isEmpty(said)
+  })
+
+  it("takes a pasted domain, and refuses what is none", async (test) => {
+    const { go, read, refuses } = setUp(test)
+    await refuses({}, "--domain social.example")
+    const bad = [
+      "",
+      "a.example:8443",
+      "a.example/x",
+      "http://a.example",
+      "a.example {\n",
+      "*.example",
+      "127.0.0.1",
+      "a..b"
+    ]
+    for (const one of bad) await refuses({ domain: one }, "--domain must name a domain")
+    await go({ domain: " https://Bücher.Example/" })
+    assert.include(read(CADDYFILE), "https://xn--bcher-kva.example {")
+  })
+
+  it("shows the log of a server that does not start, and the link although HTTPS fails", async (test) => {
+    const { answers, go, said } = setUp(test)
+    answers["systemctl restart"] = new Error("Job failed")
+    await expect(go({ domain })).rejects.toThrow(/did not start: Job failed\nThe end of its log:\nOpen/)
+    delete answers["systemctl restart"]
+    answers["curl"] = new Error("curl: (35) no certificate")
+    await expect(go()).rejects.toThrow("https://club.example does not answer yet (curl: (35) no certificate)")
+    assert.include(said.join(), LINK)
+  })
+})
+
+describe("another run", () => {
+  it("changes no file, and keeps the fronts until it is told otherwise", async (test) => {
+    const { go, read, refuses, snapshot } = setUp(test, ["systemctl", "curl", "caddy", "redis-server", "nats-server"])
+    await go({ domain, fronts: 3 })
+    assert.include(
+      read(OPTIONS),
+      "ExecStart=\nExecStart=/opt/rookery/current/cluster/deploy/rookery start --fronts 3\n"
+    )
+    const before = snapshot()
+    await go()
+    assert.deepStrictEqual(snapshot(), before)
+    await refuses({ domain: "other.example" }, "this server is club.example")
+    await go({ fronts: 0 })
+    assert.notInclude(read(OPTIONS), "ExecStart")
+  })
+
+  it("follows the settings, and brings back none that was removed", async (test) => {
+    const { at, go, read, refuses } = setUp(test)
+    await go({ domain })
+    const own = '; mine\r\nPUBLIC_URL = "https://new.example"\r\nBACKUP_TO=/mnt/50% #1\r\nPORT=8000'
+    put(at(ENV), own)
+    assert.include(await go(), "must be able to write to /mnt/50% #1")
+    assert.strictEqual(read(ENV), own)
+    assert.include(read(OPTIONS), 'ReadWritePaths="-/mnt/50%% #1"\n')
+    assert.match(read(CADDYFILE), /https:\/\/new\.example \{[^]*reverse_proxy 127\.0\.0\.1:8000 /)
+    put(at(ENV), "PUBLIC_URL=https://new.example\n")
+    assert.include(await go(), "This server makes no backups")
+
+    for (const encoding of ["utf8", "utf16le"]) {
+      put(at(ENV), Buffer.from(`\uFEFF${own}`, encoding))
+      await refuses({}, "without a byte order mark")
+    }
+    put(at(ENV), "export ENCRYPTION_KEY=x\n")
+    await refuses({ domain }, 'remove "export"')
+    fs.rmSync(at(ENV))
+    await refuses({ domain }, "put your copy back")
+  })
+})
+
+describe("files that exist", () => {
+  it("Debian's example for Caddy is replaced, unless it was changed", async (test) => {
+    for (const [text, isKept] of [[":80 {}\n", false], ["mine.example {}\n", true]]) {
+      const { at, go, read } = setUp(test)
+      put(at("/var/lib/dpkg/status"), `Package: caddy\nConffiles:\n ${CADDYFILE} ${hash("md5", ":80 {}\n")}\n`)
+      put(at(CADDYFILE), text)
+      assert.strictEqual((await go({ domain })).includes(`Merge ${CADDYFILE}.new`), isKept)
+      assert.strictEqual(read(CADDYFILE) === text, isKept)
+      assert.include(read(isKept ? `${CADDYFILE}.new` : CADDYFILE), "https://club.example {")
+      assert.strictEqual((await go()).includes("Merge"), isKept)
+      fs.rmSync(at(`${CADDYFILE}.new`), { force: true })
+      assert.notInclude(await go(), ".new")
+    }
+  })
+
+  it("a link and another program stay", async (test) => {
+    const { at, go, read } = setUp(test)
+    put(at("/usr/local/bin/rookery"), "mine")
+    put(at("/etc/caddy/sites"), "mine")
+    fs.symlinkSync("sites", at(CADDYFILE))
+    await go({ domain })
+    assert.deepStrictEqual([read("/usr/local/bin/rookery"), read(CADDYFILE)], ["mine", "mine"])
+  })
+
+  it("an installation by hand is taken over, with its key and its secret for push", async (test) => {
+    const { at, go, read, release } = setUp(test)
+    const old = release(5, (deploy) => fs.appendFileSync(join(deploy, "systemd/units/rookery-single.service"), "# 0.5"))
+    const folder = "/opt/rookery/abc/node_modules/rookery"
+    fs.cpSync(old.folder, at(folder), { recursive: true })
+    fs.symlinkSync(folder, at("/opt/rookery/current"))
+    fs.cpSync(at(`${folder}/cluster/deploy/systemd/units`), at(UNITS), { recursive: true })
+    const own = "PUBLIC_URL=https://club.example\nTRUSTED_PROXIES=::1\nENCRYPTION_KEY_FILE=/etc/key"
+    put(at(ENV), own)
+    put(at("/var/lib/rookery/push-token-secret"), "secret")
+    assert.include(await go(), `ln -sfn ${folder} /opt/rookery/current`)
+    assert.strictEqual(read(ENV), `${own}\nBACKUP_TO=/var/backups/rookery\n`)
+    assert.notInclude(read(UNIT), "# 0.5")
+  })
+})
+
+describe("an upgrade", () => {
+  const common = "rookery-.service.d/common.conf"
+  const changeUnits = (deploy) => {
+    for (const name of [common, "rookery-single.service"]) {
+      fs.appendFileSync(join(deploy, "systemd/units", name), "# new")
+    }
+  }
+
+  it("replaces the files that nobody has changed, and says how to go back", async (test) => {
+    const { answers, at, go, read, refuses, release } = setUp(test)
+    await go({ domain })
+    const [settings, previous] = [read(ENV), fs.readlinkSync(at("/opt/rookery/current"))]
+    fs.appendFileSync(at(UNIT), "# mine")
+    const file = "/var/lib/rookery/before-upgrade/0106_some.backup"
+    answers["journalctl"] = `  DATA_DIR=/var/lib/rookery rookery restore --replace ${file}\nMetrics, for operators`
+
+    const said = await go({}, release(7, changeUnits))
+    assert.include(read("/opt/rookery/current/dist/main.js"), "0.7.0")
+    assert.deepStrictEqual(
+      [UNIT, `${UNIT}.new`, `${UNITS}/${common}`].map((path) => read(path).split("\n").at(-1)),
+      ["# mine", "# new", "# new"]
+    )
+    assert.strictEqual(read(ENV), settings)
+    assert.include(said, `ln -sfn /opt/rookery/${previous} /opt/rookery/current\n  rookery restore --replace ${file}\n`)
+    assert.notInclude(said, "become the server's owner")
+    await refuses({}, "older than the installed 0.7.0")
+  })
+
+  it("keeps two earlier copies, and deletes only its own, once the new one runs", async (test) => {
+    const { answers, at, go, release } = setUp(test)
+    const versions = () => fs.readdirSync(at("/opt/rookery")).map((name) => name.split("-")[0])
+    put(at("/opt/rookery/mine/file"), "")
+    for (const minor of [6, 7, 8]) await go({ domain }, release(minor))
+    answers["systemctl restart"] = new Error("Job failed")
+    await expect(go({}, release(9))).rejects.toThrow("did not start")
+    assert.include(versions(), "0.6.0")
+    delete answers["systemctl restart"]
+    await go({}, release(10))
+    assert.sameMembers(versions(), ["0.10.0", "0.8.0", "0.9.0", "current", "mine"])
+  })
+})
