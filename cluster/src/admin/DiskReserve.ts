@@ -11,7 +11,10 @@ const lookMillis = 100
 
 /** Stops an import at the reserve. It must be one that can be interrupted and run again. */
 export const stopImport =
-  (configuration: Configuration) => <A, E, R>(work: Effect.Effect<A, E, R>): Effect.Effect<A, E | AdminError | SqlError.SqlError, R | SqlClient.SqlClient> =>
+  (configuration: Configuration) =>
+  <A, E, R>(
+    work: Effect.Effect<A, E, R>
+  ): Effect.Effect<A, E | AdminError | SqlError.SqlError, R | SqlClient.SqlClient> =>
     Effect.flatMap(DefaultReserve.load, (): Effect.Effect<A, E | AdminError, R> => {
       const { databaseFolder } = Derive.disks(configuration)
       if (databaseFolder === undefined) return work

@@ -33,6 +33,7 @@ const loaders = {
   "archive": async () => (await import("./Archive.ts")).command,
   "past": async () => (await import("./Past.ts")).command,
   "shards": async () => (await import("./Shards.ts")).command,
+  "clock": async () => (await import("./Clock.ts")).command,
   "degrade": async () => (await import("./Degrade.ts")).command,
   "datacenters": async () => (await import("./Datacenters.ts")).command,
   "config": async () => (await import("./Config.ts")).command,

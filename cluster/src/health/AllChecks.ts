@@ -6,6 +6,7 @@ import type { Configuration } from "@rookery/config/internal/Load"
 import * as BackupCheck from "./BackupCheck.ts"
 import * as CellChecks from "./CellChecks.ts"
 import type { Check } from "./Check.ts"
+import * as ClockCheck from "./ClockCheck.ts"
 import * as DiskCheck from "./DiskCheck.ts"
 import * as JobCheck from "./JobCheck.ts"
 
@@ -19,6 +20,7 @@ export interface Process {
 export const of = (configuration: Configuration, { cells, kind }: Process): ReadonlyArray<Check> => [
   DiskCheck.make(configuration, kind !== "runner"),
   BackupCheck.make(configuration, kind !== "doctor"),
+  ClockCheck.check,
   JobCheck.check,
   ...(configuration.links === undefined ? [] : CellChecks.make(cells))
 ]

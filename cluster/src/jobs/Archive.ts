@@ -8,7 +8,10 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { step } from "@rookery/store/internal/archive/Archive"
 import { status } from "@rookery/store/internal/archive/Status"
+import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
+import { operation } from "@rookery/store/internal/db/Statement"
 import { Clock, Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
 
 const DAY_MS = 86_400_000
 
@@ -48,7 +51,9 @@ const measure = (archiveAfterDays: number) =>
 const run = (archiveAfterDays: number) =>
   Effect.gen(function*() {
     for (let i = 0; i < STEPS_MAX; i++) {
-      const { did } = yield* step(yield* archiveCutoff(archiveAfterDays))
+      // After a jump of the clock, even the current month would look old.
+      const mayBegin = yield* operation("archive.clock", DeletionPause.allows(yield* SqlClient.SqlClient))
+      const { did } = yield* step(yield* archiveCutoff(mayBegin ? archiveAfterDays : 0))
       if (did === "idle" || did === "busy") return
       Metrics.archiveSteps.at(did).value++
       yield* Jobs.progress

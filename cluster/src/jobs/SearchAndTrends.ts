@@ -4,6 +4,7 @@
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
+import { leadMillis } from "@rookery/store/internal/ids/IdSource"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type TrendRules, TrendStore } from "@rookery/store/internal/trends/TrendStore"
@@ -39,7 +40,8 @@ const refreshAlone: Effect.Effect<Refresh, never, TrendStore> = Effect.map(Trend
 
 const compute = (options: Options, refresh: Refresh) =>
   Effect.gen(function*() {
-    yield* refresh(yield* Clock.currentTimeMillis, {
+    // Trends take the ages of posts from their ids.
+    yield* refresh((yield* Clock.currentTimeMillis) + (yield* leadMillis), {
       halfLifeMillis: options.trendsHalfLifeMillis,
       accountsMin: options.trendsAccountsMin,
       everyMillis: options.trendsMillis

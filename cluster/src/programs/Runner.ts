@@ -8,6 +8,7 @@ import type { OtherDatacenters } from "../dependencies/OtherDatacenters.ts"
 import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as BackupJob from "../jobs/BackupJob.ts"
+import * as ClockWatch from "../jobs/ClockWatch.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"
 import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
@@ -28,6 +29,7 @@ export const program = Effect.gen(function*() {
     const tables = Layer.mergeAll(
       Housekeeping.layer(configuration, replication.dropCopies),
       MediaHousekeeping.layer,
+      ClockWatch.layer,
       SecretsJob.layer,
       Archive.layer(configuration),
       BackupJob.layer(configuration, configuration.databaseUrl!),

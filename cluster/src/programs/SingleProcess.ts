@@ -25,6 +25,7 @@ import * as WebApp from "../dependencies/WebApp.ts"
 import * as CheckJob from "../health/CheckJob.ts"
 import * as Archive from "../jobs/Archive.ts"
 import * as BackupJob from "../jobs/BackupJob.ts"
+import * as ClockWatch from "../jobs/ClockWatch.ts"
 import * as GraphJob from "../jobs/GraphJob.ts"
 import * as Housekeeping from "../jobs/Housekeeping.ts"
 import * as MediaHousekeeping from "../jobs/MediaHousekeeping.ts"
@@ -116,6 +117,7 @@ export const serve = (
         ),
         Housekeeping.layer(configuration, replication.dropCopies),
         MediaHousekeeping.layer,
+        ClockWatch.layer,
         SecretsJob.layer,
         Archive.layer(configuration),
         variant === undefined ? BackupJob.layer(configuration, postgresUrl) : Layer.empty,

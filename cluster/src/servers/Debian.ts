@@ -17,8 +17,8 @@ import { ServerError } from "./ServerProcess.ts"
 
 /**
  * Tests use HAProxy as the load balancer in front of fronts, nginx as a cache, PgBouncer as a pooler, Chromium and
- * Firefox for the web app, Prometheus for the `promtool` beside it, ffmpeg with its `ffprobe` for video, and Caddy
- * and systemd for `rookery install`.
+ * Firefox for the web app, Prometheus for the `promtool` beside it, ffmpeg with its `ffprobe` for video, faketime for
+ * a wrong clock, and Caddy and systemd for `rookery install`.
  */
 export const serverNames = [
   "redis-server",
@@ -32,6 +32,7 @@ export const serverNames = [
   "ffmpeg",
   "nginx",
   "firefox-esr",
+  "faketime",
   "caddy",
   "systemd-analyze"
 ] as const
@@ -48,7 +49,9 @@ const DOWNLOAD_LIMIT_MS = 300_000
 const CACHE = join(DOWNLOADS, "debian")
 /** In folders of their own, the other programs neither load their libraries nor are fetched again with them. */
 const cacheOf = (name: ServerName): string =>
-  ["age", "ffmpeg", "firefox-esr", "nginx", "caddy", "systemd-analyze"].includes(name) ? `${CACHE}-${name}` : CACHE
+  ["age", "faketime", "ffmpeg", "firefox-esr", "nginx", "caddy", "systemd-analyze"].includes(name)
+    ? `${CACHE}-${name}`
+    : CACHE
 /** Chromium's file in `usr/bin` is a script that works only where the package is installed. */
 const binaryFolders = (name: ServerName): ReadonlyArray<string> =>
   ["usr/lib/chromium", "usr/bin", "usr/sbin"].map((folder) => join(cacheOf(name), folder))
@@ -143,7 +146,7 @@ export const ensureServers = Effect.fnUntraced(function*(
 const isCached = (name: ServerName): boolean => findProgram(name)?.startsWith(CACHE) === true
 
 /** Homebrew's names, where they differ from Debian's. */
-const FORMULAS: Partial<Record<ServerName, string>> = { "redis-server": "redis" }
+const FORMULAS: Partial<Record<ServerName, string>> = { "redis-server": "redis", faketime: "libfaketime" }
 
 /** Says how to install programs on a system. */
 export const installAdvice = (names: ReadonlyArray<ServerName>, platform: NodeJS.Platform): string => {

@@ -65,6 +65,7 @@ export const groups: Readonly<Record<string, Readonly<Record<string, string>>>> 
     "search-index": "updates the search index",
     "trends": "computes trends",
     "schema-changes": "builds indexes and fills tables after an upgrade",
+    "clock-watch": "notices a clock that jumps or is set back",
     "archive": "compresses old months",
     "housekeeping": "deletes expired rows, and erases deleted posts",
     "media-housekeeping": "deletes unused media, and measures the rest",

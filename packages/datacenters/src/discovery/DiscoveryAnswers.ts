@@ -2,6 +2,7 @@
 import * as PublicTimelines from "@rookery/domain/internal/timelines/PublicTimelines"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
 import { ForYouStore } from "@rookery/store/internal/forYou/ForYouStore"
+import { leadMillis } from "@rookery/store/internal/ids/IdSource"
 import { LinkTrendStore } from "@rookery/store/internal/links/LinkTrendStore"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -34,11 +35,12 @@ const answerShared = Effect.fnUntraced(function*<Q, A>(
 ) {
   let last: { readonly key: string; readonly result: Effect.Effect<A, StoreError> } | undefined
   const scope = yield* Effect.scope
+  const lead = Effect.provideContext(leadMillis, yield* Effect.context<never>())
   yield* answer(
     topology,
     kind,
     Effect.fnUntraced(function*(question) {
-      const now = yield* Clock.currentTimeMillis
+      const now = (yield* Clock.currentTimeMillis) + (yield* lead)
       const key = `${Math.floor(now / Math.max(1, millisOf(question)))} ${
         JsonMessage.encodeText(kind.request, question)
       }`

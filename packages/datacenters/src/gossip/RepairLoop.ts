@@ -9,6 +9,7 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import { leadMillis } from "@rookery/store/internal/ids/IdSource"
 import { Clock, Effect, Semaphore } from "effect"
 import { LinkDown } from "../links/DatacenterLinks.ts"
 import { forEachOther, nameOf, others } from "../Topology.ts"
@@ -37,9 +38,10 @@ const bucketParts = 64n
 /** Margin for clock differences, and for tombstones that one datacenter deletes before the other. */
 const tombstoneMarginMillis = day
 
-/** The ranges of records that can be compared with `origin` at the time `now`. */
-const rangesAt = ({ datacenters: { own }, settings }: GossipContext, origin: number, now: number) => {
-  const deletedAfter = now - settings.tombstoneMillis + tombstoneMarginMillis
+/** The ranges of records that can be compared with `origin` at `time`, while new ids are ahead of it by `lead`. */
+const rangesAt = ({ datacenters: { own }, settings }: GossipContext, origin: number, time: number, lead: number) => {
+  const now = time + lead
+  const deletedAfter = time - settings.tombstoneMillis + tombstoneMarginMillis
   const ranges = (kinds: ReadonlyArray<GossipKind>, from: bigint, to: bigint): ReadonlyArray<GossipRange> =>
     from >= to ? [] : kinds.map((kind) => ({ kind, origin, asker: own, from, to, deletedAfter }))
   const days = Math.ceil((now - Snowflake.epochMillis) / day) + 1
@@ -130,7 +132,7 @@ const whenReady = <E>(context: GossipContext, origin: number, round: Effect.Effe
 export const catchUp = Effect.fnUntraced(function*(context: GossipContext, listener: ApplyListener, origin: number) {
   const isReady = readiness(context, origin)
   while (!(yield* isReady)) yield* Effect.sleep(abilityCheckMillis)
-  const { everything } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+  const { everything } = rangesAt(context, origin, yield* Clock.currentTimeMillis, yield* leadMillis)
   yield* Repair.compare({ ...Repair.pass(context, listener, origin), asksMax: Infinity }, everything())
 })
 
@@ -145,7 +147,7 @@ const recent = (context: GossipContext, listener: ApplyListener, origin: number,
     waited = 0
     const pass = Repair.pass(context, listener, origin)
     const now = yield* Clock.currentTimeMillis
-    const { ahead, between } = rangesAt(context, origin, now)
+    const { ahead, between } = rangesAt(context, origin, now, yield* leadMillis)
     yield* compare(pass, [...between(hour / 6, 0), ...ahead()])
     if (rounds % 4 === 0) yield* compare(pass, between(2 * hour, hour / 6))
     if (rounds % 40 === 0) yield* compare(pass, between(26 * hour, 2 * hour))
@@ -181,7 +183,12 @@ const fullScan = (context: GossipContext, listener: ApplyListener, origin: numbe
     const { connected, since } = context.links.state(name)
     if (!connected) return fullScanMillis
     const hasReferences = yield* context.gossip.readsReferences(origin)
-    const { dayOf, days, everything, scanStep } = rangesAt(context, origin, yield* Clock.currentTimeMillis)
+    const { dayOf, days, everything, scanStep } = rangesAt(
+      context,
+      origin,
+      yield* Clock.currentTimeMillis,
+      yield* leadMillis
+    )
     if (upSince !== since || hadReferences !== hasReferences) {
       upSince = since
       hadReferences = hasReferences

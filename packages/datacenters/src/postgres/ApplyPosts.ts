@@ -6,6 +6,7 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as IdLead from "@rookery/store/internal/clock/IdLead"
 import { bools, int8s } from "@rookery/store/internal/db/Statement"
 import { unlessSilenced } from "@rookery/store/internal/groups/GroupWrites"
 import {
@@ -153,9 +154,9 @@ const insert = (
 ) => sql<{ id: PostId; outboxId: bigint }>`
       WITH ${inputOf(sql, changes)}, ${sql.literal(rowsOfInput)}, late AS (
         INSERT INTO post_changes (post_id, author, kind)
-        SELECT id, ${sql.literal(source)}, ${changeKinds.late} FROM input i WHERE id < ${
-          lateBelow(now)
-        } RETURNING post_id
+        SELECT id, ${sql.literal(source)}, ${changeKinds.late} FROM input i WHERE id < ${lateBelow(now)} + (${
+          sql.literal(IdLead.current)
+        } << 22) RETURNING post_id
       ), for_snapshots AS (
         INSERT INTO late_posts (until, lowest)
         SELECT * FROM (SELECT ${endOfHour(now)}::bigint AS until, min(post_id) AS lowest FROM late) n

@@ -1,4 +1,5 @@
 /** Deletes expired tombstones. Those with replies stay, since threads are found through them. */
+import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
 import { int8s, type Sql } from "@rookery/store/internal/db/Statement"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
@@ -23,7 +24,8 @@ export const makeSweep = (sql: SqlClient.SqlClient, tombstoneMillis: number, row
     const expired = yield* sql<Position>`
       SELECT deleted_at::text AS at, id FROM posts
       WHERE deleted_at >= ${at} AND deleted_at < now() - ${BigInt(tombstoneMillis)} * interval '1 millisecond'
-        AND (deleted_at, id) > (${at}, ${after.id}::bigint) ORDER BY deleted_at, id LIMIT ${rows}`
+        AND (deleted_at, id) > (${at}, ${after.id}::bigint) AND ${DeletionPause.allowsSql(sql)}
+      ORDER BY deleted_at, id LIMIT ${rows}`
     const gone = yield* sql`
       WITH old AS MATERIALIZED (
         SELECT id FROM unnest(${int8s(expired.map(({ id }) => id))}) p (id)

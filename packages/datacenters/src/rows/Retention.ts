@@ -4,6 +4,7 @@
  * were skipped do not come back.
  */
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
+import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
 import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
@@ -47,7 +48,8 @@ const defaultMillis = (sql: SqlClient.SqlClient): Sql<number> =>
 
 /**
  * Gives up the rows that are older than `setting` milliseconds, and makes the datacenter sparse. With 0 it does nothing.
- * It waits while a process of an earlier version runs here, and until the rows of the last call are deleted.
+ * It waits while a process of an earlier version runs here, after a jump of the clock, and until the rows of the last
+ * call are deleted.
  */
 export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setting: number | undefined) {
   const millis = setting ?? (yield* defaultMillis(sql))
@@ -56,7 +58,7 @@ export const raise = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, setti
   yield* sql`
     UPDATE gossip_datacenters SET rows_from = ${from}, raised_at = now()
     WHERE own AND (rows_from IS NULL OR rows_from < ${from} AND expired_to >= rows_from)
-      AND ${allHereSql(sql, "sparseRows")}`
+      AND ${allHereSql(sql, "sparseRows")} AND ${DeletionPause.allowsSql(sql, millis)}`
 })
 
 /** What another datacenter has said about itself. */

@@ -261,6 +261,9 @@ describe("replication of posts", () => {
         const sweep = Tombstones.makeSweep(sql, 1_000, 2)
         assert.deepStrictEqual(yield* Effect.replicateEffect(sweep, 3), [0, 0, 1])
         yield* sql`UPDATE posts SET reply_to = NULL WHERE reply_to = ${first + 1n}`
+        yield* sql`INSERT INTO clock_state (seen_at) VALUES (0) ON CONFLICT (single) DO UPDATE SET seen_at = 0`
+        assert.strictEqual(yield* sweep, 0, "the clock has jumped")
+        yield* sql`DELETE FROM clock_state`
         assert.strictEqual(yield* sweep, 1)
       }))
     })))

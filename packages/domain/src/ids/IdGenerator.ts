@@ -22,7 +22,16 @@ export interface Lease {
   readonly highWater: number
   /** From this time on, another process may hold the lease. */
   readonly expiresAt: number
+  /** Set while ids run ahead of the clock: by `millis` at the time `at`. */
+  readonly lead?: { readonly millis: number; readonly at: number } | undefined
 }
+
+/**
+ * How far ids are ahead of the clock at `now`. Their time runs at half speed until the clock has caught up. If it stood
+ * still, the ids of two processes would sort by machine.
+ */
+export const leadAt = ({ lead }: Lease, now: number): number =>
+  lead === undefined ? 0 : Math.max(0, lead.millis - (now - lead.at) / 2)
 
 export interface IdGenerator {
   lease: Lease | undefined
@@ -77,13 +86,14 @@ export const revoke = (generator: IdGenerator): void => {
 export const next = (generator: IdGenerator, now: number): bigint | Refusal => {
   const { lease } = generator
   if (lease === undefined || now >= lease.expiresAt) return leaseOver
-  let millis = Math.max(Math.floor(now), generator.lastMillis)
+  const time = now + leadAt(lease, now)
+  let millis = Math.max(Math.floor(time), generator.lastMillis)
   let sequence = (lease.part ?? 0) * partLength
   const last = lease.part === undefined ? Snowflake.sequenceMax : sequence + partLength - 1
   if (millis === generator.lastMillis) {
     if (generator.sequence < last) sequence = generator.sequence + 1
     else {
-      const wait = millis + 1 - now
+      const wait = millis + 1 - time
       if (wait <= waitMillisMax) return { _tag: "Wait", millis: wait }
       millis++
     }

@@ -19,7 +19,7 @@ const fields = {
   activityType: ActivityType,
   /** The preview of a link. The server sets it after publishing. */
   card: Card,
-  /** The original time of an imported post, in milliseconds since 1970. Its id may hold it only roughly (ids/PastIds.ts). */
+  /** When the post was written, in milliseconds since 1970, if its id does not say: it is imported, or ids ran ahead. */
   createdAt: Schema.Int,
   /** An app's custom fields, as the text of a JSON object (CustomFields.ts). */
   custom: Schema.String,
@@ -98,6 +98,17 @@ export const replaceText = (blob: PartsBlob.PartsBlob | undefined): boolean => {
 /** When a post was written, in milliseconds since 1970. */
 export const createdAt = (id: PostId, blob: PartsBlob.PartsBlob | undefined): number =>
   (blob?.includes('"createdAt":') === true ? read(blob).createdAt : undefined) ?? Snowflake.millisOf(id)
+
+/** Dates a new post whose id is ahead of the clock by `leadMillis`. If its parts are full, it keeps the id's time. */
+export const dated = <A extends { readonly parts?: PartsBlob.PartsBlob }>(
+  draft: A,
+  id: bigint,
+  leadMillis: number
+): A =>
+  leadMillis === 0 ? draft : PartsBlob.attach(
+    draft,
+    Result.getOrUndefined(PartsBlob.patched(draft.parts, { createdAt: Snowflake.millisOf(id) - leadMillis }))
+  )
 
 /** The group of a post or a draft. Parses only parts that may have one. */
 export const groupOf = ({ parts }: { readonly parts?: PartsBlob.PartsBlob }): AccountId | null =>

@@ -4,6 +4,7 @@
  */
 import { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Media from "@rookery/domain/internal/media/Media"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post, PostDraft } from "@rookery/domain/internal/posts/Post"
 import { published, publishGroupSize } from "@rookery/observe/internal/Metrics"
 import { NotFound, Refused } from "@rookery/protocol/internal/Errors"
@@ -47,12 +48,13 @@ export const make = (write: PostStore["Service"]["publish"], claimMillis: number
   Effect.map(IdSource, (ids) =>
     Effect.fnUntraced(function*(proposals: ReadonlyArray<Proposal>) {
       const minted = yield* ids.mintMany(proposals.length)
+      const lead = ids.leadMillis?.() ?? 0
       const results = yield* write(proposals.map(({ draft, requestKey, state }, i) => ({
         id: PostId.make(minted[i]!),
         author: state.account,
         version: AuthorState.versionOf(state),
         requestKey,
-        draft,
+        draft: Parts.dated(draft, minted[i]!, lead),
         claimMillis
       })))
       hooks.onCommit()

@@ -37,11 +37,12 @@ export const allTables = `SELECT oid, relname FROM pg_class WHERE ${
 } AND relkind IN ('r', 'p') AND NOT relispartition`
 
 /**
- * Leaves out Effect's list of running processes, the unfinished copy of a month that is being archived, and the notes
- * on the last backup of this database. Unlogged tables may be lost at any time, and a replica cannot read them.
+ * Leaves out Effect's list of running processes, the unfinished copy of a month that is being archived, the last look at
+ * the clock, and the notes on the last backup of this database. Unlogged tables may be lost at any time, and a replica
+ * cannot read them.
  */
 const dataTables = `${allTables} AND relpersistence = 'p'
-  AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup|backup_schedule)$'`
+  AND relname !~ '^(cluster_(runners|locks|runner_migrations)|posts_.*_packed|last_backup|backup_schedule|clock_state)$'`
 
 export interface Table {
   readonly name: string

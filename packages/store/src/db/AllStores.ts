@@ -4,6 +4,7 @@ import { AccountStore } from "../accounts/AccountStore.ts"
 import { AppStore } from "../apps/AppStore.ts"
 import { OAuthStore } from "../auth/OAuthStore.ts"
 import { AuthorStore } from "../author/AuthorStore.ts"
+import { ClockStore } from "../clock/ClockStore.ts"
 import { ClusterStore } from "../cluster/ClusterStore.ts"
 import { AnnouncementStore } from "../community/AnnouncementStore.ts"
 import { ArtworkStore } from "../community/ArtworkStore.ts"
@@ -82,6 +83,7 @@ export const stores = Layer.mergeAll(
   Layer.effect(GroupStore, GroupStore.make),
   Layer.effect(InstanceStore, InstanceStore.make),
   Layer.effect(KeywordStore, KeywordStore.make),
+  Layer.effect(ClockStore, ClockStore.make),
   Layer.effect(LeaseStore, LeaseStore.make),
   Layer.effect(ListStore, ListStore.make),
   Layer.effect(ActivityMailStore, ActivityMailStore.make),

@@ -101,6 +101,7 @@ import appActiveDays from "./migrations/0124_app_active_days.ts"
 import sweepPositions from "./migrations/0125_sweep_positions.ts"
 import problems from "./migrations/0126_problems.ts"
 import scheduledBackups from "./migrations/0127_scheduled_backups.ts"
+import clock from "./migrations/0128_clock.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -203,7 +204,8 @@ const migrations = {
   "0124_app_active_days": appActiveDays,
   "0125_sweep_positions": sweepPositions,
   "0126_problems": problems,
-  "0127_scheduled_backups": scheduledBackups
+  "0127_scheduled_backups": scheduledBackups,
+  "0128_clock": clock
 }
 
 const table = "rookery_migrations"

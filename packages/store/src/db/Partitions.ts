@@ -2,12 +2,20 @@
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as DeletionPause from "../clock/DeletionPause.ts"
+import * as IdLead from "../clock/IdLead.ts"
 
 /**
  * Number of future months with a partition. Each partition costs a lookup for every author of a timeline, so there are
  * few empty ones.
  */
 const monthsAhead = 1
+
+/**
+ * A clock that is years ahead must not leave a partition for each month. With more months missing, posts go into the
+ * tail until the clock is trusted. If ids then stay ahead, the months that they skip share one partition.
+ */
+const gapMonthsMax = 3
 
 /** Advisory lock for changes of the schema. */
 export const schemaLock = 7_215_030_001n
@@ -29,13 +37,23 @@ const monthNamed = (name: string): number => Number(name.slice(6, 10)) * 12 + Nu
  */
 export const ensurePartitions = Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
-  const rows = yield* sql<{ name: string; now: Date }>`
-    SELECT c.relname::text AS name, now() AS now FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid
-    WHERE i.inhparent = 'posts'::regclass
-    UNION ALL SELECT '', now()`
-  const wanted = monthOf(rows[0]!.now) + monthsAhead
+  const rows = yield* sql<{ name: string; now: Date; hasClock: boolean }>`
+    SELECT name, now(), to_regclass('clock_state') IS NOT NULL AS "hasClock" FROM (
+      SELECT c.relname::text AS name FROM pg_inherits i JOIN pg_class c ON c.oid = i.inhrelid
+      WHERE i.inhparent = 'posts'::regclass
+      UNION ALL SELECT ''
+    ) names`
+  const { hasClock, now } = rows[0]!
+  const [clock] = hasClock
+    ? yield* sql<{ lead: bigint; isTrusted: boolean }>`
+      SELECT ${sql.literal(IdLead.current)} AS lead, ${DeletionPause.allowsSql(sql)} AS "isTrusted"`
+    : []
+  const { isTrusted = true, lead = 0n } = clock ?? {}
+  const wanted = monthOf(new Date(now.getTime() + Number(lead))) + monthsAhead
   const last = Math.max(...rows.map((row) => /^posts_[0-9]{6}$/.test(row.name) ? monthNamed(row.name) : -1))
-  if (last < wanted) yield* sql.withTransaction(extend(sql, rows.length > 1, last, wanted))
+  const isFar = last !== -1 && wanted - last > gapMonthsMax
+  if (last >= wanted || (isFar && !isTrusted)) return
+  yield* sql.withTransaction(extend(sql, rows.length > 1, last, wanted, isFar && lead > 0n))
 })
 
 /** Timelines are read from an index alone only where vacuum has been. By default it waits until a table has grown by a fifth. */
@@ -46,7 +64,7 @@ const partition = (name: string, from: string, to: string): string =>
   `CREATE TABLE ${name} PARTITION OF posts FOR VALUES FROM (${from}) TO (${to}) ${partitionOptions}`
 
 /** Detaches the tail, creates the months and a new tail, and moves the posts of the old one. */
-const extend = (sql: SqlClient.SqlClient, exists: boolean, last: number, wanted: number) =>
+const extend = (sql: SqlClient.SqlClient, exists: boolean, last: number, wanted: number, skips: boolean) =>
   Effect.gen(function*() {
     yield* sql`SELECT pg_advisory_xact_lock(${schemaLock})`
     const done = yield* sql`SELECT 1 FROM pg_class WHERE relname = ${nameOf(wanted)}`
@@ -56,7 +74,9 @@ const extend = (sql: SqlClient.SqlClient, exists: boolean, last: number, wanted:
       yield* sql.unsafe(`ALTER TABLE posts DETACH PARTITION ${tail}`)
       yield* sql.unsafe(`ALTER TABLE ${tail} RENAME TO ${tail}_old`)
     } else yield* sql.unsafe(partition("posts_early", "MINVALUE", `${floorOf(first)}`))
-    for (let month = first; month <= wanted; month++) {
+    const own = skips ? wanted - monthsAhead : first
+    if (skips) yield* sql.unsafe(partition(nameOf(own - 1), `${floorOf(first)}`, `${floorOf(own)}`))
+    for (let month = own; month <= wanted; month++) {
       yield* sql.unsafe(partition(nameOf(month), `${floorOf(month)}`, `${floorOf(month + 1)}`))
     }
     yield* sql.unsafe(partition(tail, `${floorOf(wanted + 1)}`, "MAXVALUE"))

@@ -6,6 +6,7 @@ import { SqlClient } from "effect/sql"
 import * as AppMessageRows from "../apps/AppMessageRows.ts"
 import { sweepKeys as sweepAccountKeys } from "../auth/Logins.ts"
 import { sweepExpired } from "../auth/OAuthCodes.ts"
+import * as DeletionPause from "../clock/DeletionPause.ts"
 import * as PostErasure from "../erasure/PostErasure.ts"
 import { sweepEngagements } from "../forYou/EngagementStore.ts"
 import { sweepLists } from "../forYou/ForYouStore.ts"
@@ -68,6 +69,13 @@ const drain = (step: Effect.Effect<number, StoreError>): Effect.Effect<number, S
     }
     return sum
   })
+
+/** Like `drain`, but does nothing until `pauseMillis` after a jump of the clock. It asks before each step. */
+const drainByAge = (sql: SqlClient.SqlClient, pauseMillis: number): typeof drain => (step) =>
+  drain(Effect.flatMap(
+    operation("sweep.clock", Effect.suspend(() => DeletionPause.allows(sql, pauseMillis))),
+    (isAllowed) => isAllowed ? step : Effect.succeed(0)
+  ))
 
 /** Deletes request keys after a day, except the ids that apps gave their posts. The time comes from the post's id. */
 const sweepKeys = (sql: SqlClient.SqlClient) =>
@@ -174,40 +182,43 @@ export const sweep = (
   { notificationDays, ...erasure }: SweepOptions
 ): Effect.Effect<SweepResult, StoreError, SqlClient.SqlClient> => Effect.gen(function*() {
   const sql = yield* SqlClient.SqlClient
+  // Whatever deletes by age must use one of these two, or check the pause in its own statement.
+  const drainOld = drainByAge(sql, DeletionPause.pauseMillisMax)
+  const drainRecent = drainByAge(sql, DeletionPause.dayMillis)
   yield* operation("sweep.partitions", ensurePartitions)
-  const keys = yield* drain(sweepKeys(sql))
+  const keys = yield* drainRecent(sweepKeys(sql))
   const reposts = yield* drain(sweepReposts(sql))
-  yield* drain(sweepPolls(sql))
+  yield* drainRecent(sweepPolls(sql))
   yield* drain(operation("sweep.earlierDeletions", PostErasure.queueEarlier(sql)))
   yield* drain(PostErasure.step(sql, erasure))
   yield* drain(operation("sweep.tags", sweepUnusedTags(sql, rowsPerStep)))
-  const expired = (yield* drain(operation("sweep.expired", sweepExpired(sql, rowsPerStep)))) +
-    (yield* drain(operation("sweep.places", sweepPlaces(sql, rowsPerStep)))) +
-    (yield* drain(operation("sweep.pendingLogins", sweepPending(sql, rowsPerStep)))) +
-    (yield* drain(operation("sweep.accountKeys", sweepAccountKeys(sql, rowsPerStep)))) +
-    (yield* drain(operation("sweep.mails", sweepMails(sql, rowsPerStep))))
-  const changes = yield* drain(sweepChanges(sql))
+  const expired = (yield* drainOld(operation("sweep.expired", sweepExpired(sql, rowsPerStep)))) +
+    (yield* drainOld(operation("sweep.places", sweepPlaces(sql, rowsPerStep)))) +
+    (yield* drainOld(operation("sweep.pendingLogins", sweepPending(sql, rowsPerStep)))) +
+    (yield* drainOld(operation("sweep.accountKeys", sweepAccountKeys(sql, rowsPerStep)))) +
+    (yield* drainOld(operation("sweep.mails", sweepMails(sql, rowsPerStep))))
+  const changes = yield* drainOld(sweepChanges(sql))
   yield* drain(operation("sweep.recount", recountPrivate(sql)))
-  yield* drain(operation("sweep.scheduled", sweepRefused(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.scheduled", sweepRefused(sql, rowsPerStep)))
   yield* drain(operation("sweep.letters", convertLetters(sql)))
   yield* drain(operation("sweep.activity", countActivity(sql)))
-  yield* drain(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep)))
-  yield* drain(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep, "app_active_days")))
-  yield* drain(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
-  yield* drain(operation("sweep.evidence", eraseEvidence(sql)))
+  yield* drainOld(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.activeDays", sweepActiveDays(sql, rowsPerStep, "app_active_days")))
+  yield* drainOld(operation("sweep.signUps", sweepSignUps(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.evidence", eraseEvidence(sql)))
   yield* drain(operation("sweep.leftovers", sweepLeftovers(sql, rowsPerStep)))
-  yield* drain(operation("sweep.groups", sweepGroups(sql)))
+  yield* drainRecent(operation("sweep.groups", sweepGroups(sql)))
   yield* drain(operation("sweep.keptFiles", releaseCopies(sql)))
-  yield* drain(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
-  yield* drain(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))
-  yield* drain(operation("sweep.links", sweepLinks(sql, rowsPerStep)))
-  yield* drain(operation("sweep.oldDeliveries", WebhookSweep.sweepOld(sql, 10 * rowsPerStep)))
+  yield* drainRecent(operation("sweep.engagements", sweepEngagements(sql, 10 * rowsPerStep)))
+  yield* drainRecent(operation("sweep.forYouLists", sweepLists(sql, rowsPerStep)))
+  yield* drainRecent(operation("sweep.links", sweepLinks(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.oldDeliveries", WebhookSweep.sweepOld(sql, 10 * rowsPerStep)))
   yield* drain(operation("sweep.surplusDeliveries", WebhookSweep.sweepSurplus(sql, 10 * rowsPerStep)))
   yield* operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql))
-  yield* drain(operation("sweep.groupEvents", GroupEvents.sweepOld(sql, notificationDays, rowsPerStep)))
-  const mutes = yield* drain(sweepMutes(sql))
-  const notifications = yield* drain(sweepNotifications(sql, notificationDays))
-  yield* drain(operation("sweep.appMessages", AppMessageRows.sweepOld(sql, notificationDays, rowsPerStep)))
-  yield* drain(operation("sweep.appDevices", AppDevices.sweepExpired(sql, rowsPerStep)))
+  yield* drainOld(operation("sweep.groupEvents", GroupEvents.sweepOld(sql, notificationDays, rowsPerStep)))
+  const mutes = yield* drainOld(sweepMutes(sql))
+  const notifications = yield* drainOld(sweepNotifications(sql, notificationDays))
+  yield* drainOld(operation("sweep.appMessages", AppMessageRows.sweepOld(sql, notificationDays, rowsPerStep)))
+  yield* drainOld(operation("sweep.appDevices", AppDevices.sweepExpired(sql, rowsPerStep)))
   return { changes, keys, reposts, expired, mutes, notifications }
 })

@@ -363,6 +363,19 @@ CREATE TABLE card_pictures (
 );
 ALTER TABLE card_pictures ADD CONSTRAINT card_pictures_pkey PRIMARY KEY (picture, post_id);
 
+CREATE TABLE clock_state (
+  single boolean DEFAULT true NOT NULL,
+  seen_at bigint NOT NULL,
+  lead bigint DEFAULT 0 NOT NULL,
+  jumped_from bigint,
+  jumped_to bigint,
+  set_back_from bigint,
+  set_back_to bigint,
+  is_repaired boolean DEFAULT true NOT NULL
+);
+ALTER TABLE clock_state ADD CONSTRAINT clock_state_pkey PRIMARY KEY (single);
+ALTER TABLE clock_state ADD CONSTRAINT clock_state_single_check CHECK (single);
+
 CREATE TABLE cluster_settings (
   name text NOT NULL,
   value text NOT NULL

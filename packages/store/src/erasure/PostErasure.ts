@@ -3,6 +3,7 @@ import type { PostId } from "@rookery/domain/internal/ids/Ids"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
+import * as DeletionPause from "../clock/DeletionPause.ts"
 import { int8s, operation, type Sql, type Stored } from "../db/Statement.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { removeFromIndex } from "../search/SearchRows.ts"
@@ -83,6 +84,7 @@ export const step = Effect.fnUntraced(
         UPDATE post_erasures SET due_at = now() + interval '4 minutes' WHERE post_id = ANY(ARRAY(
           SELECT post_id FROM post_erasures
           WHERE deleted_at <= now() - ${deletedContentHours}::int * interval '1 hour' AND due_at <= now()
+            AND ${DeletionPause.allowsSql(sql, deletedContentHours * 3_600_000)}
           ORDER BY deleted_at LIMIT ${postsPerStep} FOR UPDATE SKIP LOCKED
         )) RETURNING post_id AS id, is_remote(post_id) AS "isRemote"`
     )
@@ -106,7 +108,10 @@ export const queueEarlier = (sql: SqlClient.SqlClient): Sql<number> =>
   Effect.map(
     sql`
       WITH backlog AS MATERIALIZED (
-        SELECT * FROM erasure_backlog WHERE begins_at <= now() FOR UPDATE SKIP LOCKED
+        SELECT * FROM erasure_backlog WHERE begins_at <= now() AND ${
+          DeletionPause.allowsSql(sql, 7 * DeletionPause.dayMillis)
+        }
+        FOR UPDATE SKIP LOCKED
       ), part AS MATERIALIZED (
         SELECT p.* FROM backlog b, LATERAL (
           SELECT author, id, deleted_at FROM posts WHERE deleted_at IS NOT NULL AND (author, id) > (b.last_author, b.last_post)

@@ -1,5 +1,5 @@
 /** Port for minting ids. */
-import { Context, type Effect, Schema } from "effect"
+import { Context, Effect, Option, Schema } from "effect"
 
 /**
  * No id could be minted in time. Nothing was changed, so the caller may retry. `blockFull`: all machine ids of the
@@ -23,4 +23,12 @@ export class IdSource extends Context.Service<IdSource, {
   readonly mint: Effect.Effect<bigint, IdsUnavailable>
   /** Returns `count` ascending ids. Other callers may get ids between them. */
   readonly mintMany: (count: number) => Effect.Effect<Array<bigint>, IdsUnavailable>
+  /** Milliseconds by which new ids are ahead of the clock (clock/IdLead.ts). Without it, they never are. */
+  readonly leadMillis?: () => number
 }>()("rookery/store/IdSource") {}
+
+/** The lead of this process's ids, without a statement. 0 if it mints none. */
+export const leadMillis: Effect.Effect<number> = Effect.map(
+  Effect.serviceOption(IdSource),
+  (ids) => Option.getOrUndefined(ids)?.leadMillis?.() ?? 0
+)

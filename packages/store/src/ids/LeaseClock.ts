@@ -42,6 +42,7 @@ export const synchronize = (self: LeaseClock, asked: ClockReading, lease: Machin
   return {
     machine: lease.machine,
     ...lease.part !== undefined && { part: lease.part },
+    ...lease.lead !== undefined && { lead: { millis: lease.lead, at: lease.databaseNow } },
     startAbove: lease.startAbove,
     highWater: lease.highWater,
     expiresAt: lease.expiresAt - (now.monotonic - asked.monotonic)

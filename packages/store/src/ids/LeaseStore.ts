@@ -4,6 +4,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as FeatureLevels from "@rookery/domain/internal/releases/FeatureLevels"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as ClockWatch from "../clock/ClockWatch.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 
 /** The machine ids of a datacenter, both inclusive. */
@@ -25,6 +26,8 @@ export interface MachineLease {
   /** The high water of the previous holder. New ids start above it. */
   readonly startAbove: number
   readonly databaseNow: number
+  /** Set while ids must be this far ahead of `databaseNow`. */
+  readonly lead?: number
 }
 
 interface Row {
@@ -34,6 +37,7 @@ interface Row {
   readonly highWater: bigint
   readonly startAbove: bigint
   readonly databaseNow: bigint
+  readonly lead: bigint
 }
 
 /**
@@ -54,16 +58,17 @@ const leaseOf = (row: Row | undefined): MachineLease | undefined =>
     expiresAt: Number(row.expiresAt),
     highWater: Number(row.highWater),
     startAbove: Number(row.startAbove),
-    databaseNow: Number(row.databaseNow)
+    databaseNow: Number(row.databaseNow),
+    ...row.lead > 0n && { lead: Number(row.lead) }
   }
 
 const now = "floor(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
 
 const columns = `machine, holder, expires_at AS "expiresAt", high_water AS "highWater",
-  start_above AS "startAbove", clock.now AS "databaseNow"`
+  start_above AS "startAbove", clock.now AS "databaseNow", clock.lead`
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
-  const clock = sql.literal(`(SELECT ${now} AS now) AS clock`)
+  const clock = sql.literal(`(SELECT now, id_lead(now) AS lead FROM (SELECT ${now} AS now) c) AS clock`)
   const returning = sql.literal(columns)
 
   /**
@@ -77,7 +82,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       WHERE machine BETWEEN ${first} AND ${last} AND (holder IS NULL OR expires_at <= clock.now)
         AND NOT is_remote(id_at(clock.now,
           CASE WHEN machine < ${machines}::int THEN machine ELSE (machine - ${machines}::int) / ${parts}::int END))
-      ORDER BY greatest(high_water, clock.now), high_water = 0, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
+      ORDER BY greatest(high_water, clock.now + clock.lead), high_water = 0, machine LIMIT 1 FOR UPDATE OF machine_leases SKIP LOCKED
     )`
 
   /** Gives a free machine id its parts. Returns false if none is free. */
@@ -118,7 +123,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           )
           UPDATE machine_leases SET holder = ${holder}, marked_holder = ${holder},
             expires_at = clock.now + ${leaseMillis}::bigint, start_above = greatest(high_water, water),
-            high_water = greatest(clock.now, high_water, water) + ${aheadMillis}::bigint
+            high_water = greatest(clock.now + clock.lead, high_water, water) + ${aheadMillis}::bigint
           FROM free, above, ${clock} WHERE machine = free RETURNING ${returning}`,
         ([row]) => leaseOf(row)
       )
@@ -128,6 +133,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     })
     return sql`INSERT INTO machine_leases (machine) SELECT generate_series(${block.first}::int, ${block.last}::int)
         ON CONFLICT DO NOTHING`.pipe(
+      Effect.andThen(ClockWatch.observe(sql)),
       Effect.andThen(block.isShared === true ? takePart : take(block.first, block.last)),
       (effect) => operation("LeaseStore.acquire", effect)
     )
@@ -143,14 +149,20 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
     holder: string,
     leaseMillis: number,
     aheadMillis: number
-  ): Sql<MachineLease | undefined> =>
-    Effect.map(
-      sql<Row>`
-        UPDATE machine_leases SET expires_at = clock.now + ${leaseMillis}::bigint,
-          high_water = greatest(high_water, clock.now + ${aheadMillis}::bigint)
-        FROM ${clock} WHERE ${isHeld(machine, holder)} RETURNING ${returning}`,
-      ([row]) => leaseOf(row)
+  ): Sql<MachineLease | undefined> => {
+    const extend = sql<Row & { isSetBack: boolean | null }>`
+      UPDATE machine_leases SET expires_at = clock.now + ${leaseMillis}::bigint,
+        high_water = greatest(high_water, clock.now + clock.lead + ${aheadMillis}::bigint)
+      FROM ${clock} WHERE ${isHeld(machine, holder)}
+      RETURNING ${returning}, (SELECT seen_at FROM clock_state) > clock.now + ${ClockWatch.toleranceMillis} AS "isSetBack"`
+    return extend.pipe(
+      // The next id needs its lead at once.
+      Effect.flatMap((rows) =>
+        rows[0]?.isSetBack === true ? Effect.andThen(ClockWatch.observe(sql), extend) : Effect.succeed(rows)
+      ),
+      Effect.map(([row]) => leaseOf(row))
     )
+  }
 
   /**
    * Releases the machine id. Its high water stays, unless the holder says up to which time it has used it: the next one

@@ -3,7 +3,8 @@
  * lease is replaced by one for another machine id. While the lease cannot be proven, nothing is minted.
  *
  * Ids contain the database's time. Between renewals, this process advances it with its monotonic clock. So all
- * processes of a datacenter agree on the time, and changes of the wall clock have no effect.
+ * processes of a datacenter agree on the time, and changes of the wall clock have no effect. While posts from a
+ * clock that was ahead exist, all processes add the same lead (clock/IdLead.ts).
  */
 import * as IdGenerator from "@rookery/domain/internal/ids/IdGenerator"
 import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
@@ -185,7 +186,9 @@ const makeMinting = (options: LeasedIdsOptions, state: State) => {
         orElse: () => unavailable(state)
       })
     })
-  return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany }
+  const leadMillis = (): number =>
+    state.mint.lease === undefined ? 0 : Math.round(IdGenerator.leadAt(state.mint.lease, LeaseClock.now(state.clock)))
+  return { mint: Effect.map(mintMany(1), (ids) => ids[0]!), mintMany, leadMillis }
 }
 
 const make = (

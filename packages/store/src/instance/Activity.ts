@@ -7,6 +7,7 @@ import * as Limits from "@rookery/domain/internal/Limits"
 import { Clock, Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
 import type { WeekActivity } from "../accounts/AccountTypes.ts"
+import * as IdLead from "../clock/IdLead.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 
 /** Number of weeks that clients show. */
@@ -30,11 +31,12 @@ const isCounted = "repost_of IS NULL AND NOT is_remote(id)"
 export const countActivity = (sql: SqlClient.SqlClient): Effect.Effect<number, SqlError.SqlError> =>
   sql.withTransaction(Effect.gen(function*() {
     const [at] = yield* sql<
-      { countedTo: bigint }
-    >`SELECT counted_to AS "countedTo" FROM activity_progress FOR UPDATE SKIP LOCKED`
+      { countedTo: bigint; lead: bigint }
+    >`SELECT counted_to AS "countedTo", ${sql.literal(IdLead.ofAllProcesses)} AS lead
+      FROM activity_progress FOR UPDATE SKIP LOCKED`
     if (at === undefined) return 0
     // Newer posts may not all be committed yet, and an id below `counted_to` would never be counted.
-    const settled = Snowflake.floorAt((yield* Clock.currentTimeMillis) - Limits.overlapMillis)
+    const settled = Snowflake.floorAt((yield* Clock.currentTimeMillis) + Number(at.lead) - Limits.overlapMillis)
     const [part] = yield* sql<{ read: bigint; last: bigint | null }>`
       WITH part AS MATERIALIZED (
         SELECT id, ${

@@ -8,6 +8,7 @@ import type { File, Media, MediaEdit } from "@rookery/domain/internal/media/Medi
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { textLocations } from "../archive/Reader.ts"
+import * as DeletionPause from "../clock/DeletionPause.ts"
 import { int8s, operation, operations, type Sql, type Stored, texts } from "../db/Statement.ts"
 import { withCopies } from "../moderation/reports/EvidenceSweep.ts"
 import { groupOf, isInPrivateGroup, isOpen } from "../posts/AudienceSql.ts"
@@ -212,6 +213,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const markExpired = (limit: number, minutes: number) => sql<ExpiredMedia>`
     UPDATE media SET state = ${states.expired}, post_id = NULL WHERE id = ANY(ARRAY(
       SELECT id FROM media WHERE expires_at <= now() - ${minutes}::int * interval '1 minute'
+        AND ${DeletionPause.allowsSql(sql, DeletionPause.dayMillis)}
       ORDER BY expires_at LIMIT ${limit} FOR UPDATE SKIP LOCKED
     )) RETURNING id, objects`
 

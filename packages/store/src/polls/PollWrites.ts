@@ -1,6 +1,6 @@
 /** Polls of new and edited posts, as parts of the statements that write the posts. */
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Poll from "@rookery/domain/internal/polls/Poll"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { SqlClient, Statement } from "effect/sql"
 import { int8s, storable, texts } from "../db/Statement.ts"
 import type { PublishRow } from "../posts/PostTypes.ts"
@@ -20,7 +20,7 @@ export const insertPolls = (sql: SqlClient.SqlClient, rows: ReadonlyArray<Publis
   const wanted = rows.flatMap(({ draft, id }, i) =>
     draft.poll === undefined || draft.repostOf !== null
       ? []
-      : [{ ord: BigInt(i + 1), poll: textOf(draft.poll, Snowflake.millisOf(id)) }]
+      : [{ ord: BigInt(i + 1), poll: textOf(draft.poll, Parts.createdAt(id, draft.parts)) }]
   )
   return wanted.length === 0 ? sql`` : sql`
     polling AS (

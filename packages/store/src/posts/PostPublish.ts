@@ -11,9 +11,9 @@
  * (db/migrations/0033_private_counts.ts).
  */
 import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Poll from "@rookery/domain/internal/polls/Poll"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
+import * as Parts from "@rookery/domain/internal/posts/Parts"
 import * as PartsBlob from "@rookery/domain/internal/posts/PartsBlob"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Effect } from "effect"
@@ -224,7 +224,7 @@ const publishedOf = (input: PublishRow, row: PublishedRow): PublishResult => {
     app: appOf(input),
     ...(draft.poll === undefined || row.repostOf !== null
       ? {}
-      : { poll: Poll.ofDraft(draft.poll, Snowflake.millisOf(input.id)) })
+      : { poll: Poll.ofDraft(draft.poll, Parts.createdAt(input.id, draft.parts)) })
   }
   return {
     _tag: "Published",

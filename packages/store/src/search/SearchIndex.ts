@@ -9,6 +9,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Limits from "@rookery/domain/internal/Limits"
 import { Effect } from "effect"
 import type { SqlClient, SqlError } from "effect/sql"
+import * as IdLead from "../clock/IdLead.ts"
 import * as OpenTransactions from "../db/OpenTransactions.ts"
 import { hasBacklog, reindexStep } from "./SearchReindex.ts"
 import { isIndexedHere, replace, type Row, rowsOf } from "./SearchRows.ts"
@@ -29,7 +30,7 @@ const stepMax = 2_000
 interface Progress {
   readonly postsTo: bigint
   readonly changesFrom: string
-  /** Milliseconds since 1970, by the database's clock. */
+  /** The time of new ids, in milliseconds since 1970. */
   readonly now: number
   readonly oldestOpen: string
   readonly hasChanges: boolean
@@ -41,7 +42,7 @@ const lockProgress = (sql: SqlClient.SqlClient) =>
   Effect.map(
     sql<Progress>`
       SELECT posts_to AS "postsTo", changes_from::text AS "changesFrom",
-        (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS now,
+        (extract(epoch FROM clock_timestamp()) * 1000 + ${sql.literal(IdLead.ofAllProcesses)})::float8 AS now,
         ${sql.literal(OpenTransactions.oldest)}::text AS "oldestOpen",
         EXISTS (SELECT FROM post_changes WHERE arrived >= changes_from) AS "hasChanges",
         ${sql.literal(hasBacklog)} AS "hasBacklog"

@@ -11,8 +11,9 @@ import { visibleCondition } from "../notifications/NotificationRows.ts"
 import { isPublic } from "../posts/AudienceSql.ts"
 import { type EventsSince, type RecentEvent, streamEventKinds } from "./StreamEventTypes.ts"
 
-/** The time in the id `p.id`, in milliseconds since 1970. */
-const postMillis = `(p.id / ${Snowflake.floorAt(Snowflake.millisOf(0n) + 1)} + ${Snowflake.millisOf(0n)})::float8`
+const idMillis = `(p.id / ${Snowflake.floorAt(Snowflake.millisOf(0n) + 1)} + ${Snowflake.millisOf(0n)})::float8`
+/** When the post `p` was written, in milliseconds since 1970. While ids have a lead, their time runs at half speed. */
+const postMillis = `CASE r.lead WHEN 0 THEN ${idMillis} ELSE 2 * (${idMillis} - r.lead) - r.since END`
 const millisOf = (column: string) => `floor(extract(epoch FROM ${column}) * 1000)::float8`
 
 export const recentEvents = (
@@ -30,11 +31,11 @@ export const recentEvents = (
       WHERE c.created_at >= to_timestamp(${Math.min(...people.map(({ since }) => since))}::float8 / 1000)
     )
     SELECT r.account, e.kind, e.id, e.millis
-    FROM unnest(
+    FROM (SELECT account, since, lead, floor + (lead << 22) AS floor FROM unnest(
       ${int8s(people.map(({ account }) => account))},
       ${float8s(people.map(({ since }) => since))},
       ${int8s(people.map(({ since }) => Snowflake.floorAt(since)))}
-    ) AS r (account, since, floor)
+    ) AS asked (account, since, floor), id_lead(since::bigint) AS lead) r
     CROSS JOIN LATERAL (
       WITH sources AS MATERIALIZED (
         SELECT followee AS author, ${
@@ -69,7 +70,8 @@ export const recentEvents = (
         UNION ALL
         SELECT ${streamEventKinds.notification}::int, n.id, ${sql.literal(millisOf("n.created_at"))}
         FROM (SELECT * FROM notifications WHERE account = r.account ORDER BY id DESC LIMIT ${limit}) n
-        WHERE n.created_at >= to_timestamp(r.since / 1000) AND NOT n.filtered AND ${sql.literal(visibleCondition)}
+        WHERE n.created_at BETWEEN to_timestamp(r.since / 1000) AND clock_timestamp()
+          AND NOT n.filtered AND ${sql.literal(visibleCondition)}
       ) found
       WHERE millis >= r.since GROUP BY kind, id ORDER BY 3 DESC LIMIT ${limit}
     ) e

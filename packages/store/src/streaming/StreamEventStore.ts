@@ -89,7 +89,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const rows = (account: AccountId, from: Position, limit: number) => {
     const since = sql`${String(from.transaction)}::text::xid8`
     const range = (column: string) => sql`${sql.literal(column)} >= ${since} AND ${sql.literal(column)} < s.oldest`
-    const floor = Snowflake.floorAt(from.millis - lookBackMillis)
+    // A time in the future may come from a clock that was set back since. Later posts can then have lower ids.
+    const isAhead = from.millis > Date.now() + Limits.overlapMillis
+    const floor = Snowflake.floorAt(isAhead ? Date.now() - positionAgeMax : from.millis - lookBackMillis)
     return sql<StreamEventRow & { oldest: bigint; next: bigint; now: number; restoredAt: bigint; expiredTo: bigint }>`
       WITH s AS MATERIALIZED (${sql.literal(oldestOpen)}), sources AS MATERIALIZED (
         SELECT followee AS author, follower AS reader FROM follows WHERE follower = ${account} AND active

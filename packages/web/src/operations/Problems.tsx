@@ -5,6 +5,7 @@ import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
 import { useLocale } from "../words/Words.ts"
+import { ConfirmClock } from "./ConfirmClock.tsx"
 
 export const Problems = (): ReactNode => {
   const { code } = useLocale()
@@ -16,6 +17,7 @@ export const Problems = (): ReactNode => {
         <li key={`${check} ${subject}`}>
           <strong>{text}</strong>
           <p>{advice}</p>
+          {["clock-jumped", "clock-set-back"].includes(kind) && <ConfirmClock label={texts.confirmClock} />}
           <p className="quiet">
             {texts.since(Times.full(Date.parse(since), code))}
             {kind.startsWith("disk-") && <a href="/admin/storage">{storage.title}</a>}

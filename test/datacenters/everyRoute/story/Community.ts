@@ -93,6 +93,7 @@ export const figures = async ({ max, mona, olga, staff, visitors }: Cast) => {
   await olga("GET x/admin/storage", undefined, {
     steady: ({ accounts, media_bytes }) => ({ media_bytes, sizes: accounts.map(({ bytes }) => bytes) })
   })
+  await olga("POST x/admin/clock/confirm", { now: new Date().toISOString() })
   await olga("GET x/admin/cluster", undefined, { steady: Object.keys })
   await olga("GET x/admin/checklist")
   await staff("GET x/admin/log?limit=200")

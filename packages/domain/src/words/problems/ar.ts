@@ -38,6 +38,29 @@ export const problems: ProblemTexts = {
       text: () => "لم ينشئ هذا الخادم أي نسخة احتياطية.",
       advice: makeBackups
     },
+    "clock-jumped": {
+      text: ({ endAt, fromAt, toAt }) =>
+        `قفزت ساعة الخادم من ${isolated(fromAt)} إلى ${
+          isolated(toAt)
+        }. إما أنها خاطئة أو أن الخادم كان متوقفًا. حذف البيانات القديمة متوقف حتى ${isolated(endAt)} على أبعد تقدير.`,
+      advice:
+        "إن كان الوقت خاطئًا فصحّحه وأعد تشغيل الخادم. وإن كان صحيحًا فأكّد ذلك في صفحة الإدارة أو بالأمر «rookery clock confirm»."
+    },
+    "clock-set-back": {
+      text: ({ fromAt, toAt }) =>
+        `أُرجعت ساعة الخادم من ${isolated(fromAt)} إلى ${
+          isolated(toAt)
+        }. تحتفظ المنشورات السابقة بتواريخها، وتظهر الجديدة فوقها.`,
+      advice:
+        "إن كان الوقت ما زال خاطئًا فصحّحه. ثم أعد تشغيل الخادم وأكّد الوقت في صفحة الإدارة أو بالأمر «rookery clock confirm»."
+    },
+    "clock-differs": {
+      text: ({ differenceMillis, machine }) =>
+        `تختلف ساعة ${isolated(machine)} عن ساعة قاعدة البيانات بمقدار ${
+          isolated(differenceMillis)
+        }. قد تغيب منشورات عن الخطوط الزمنية.`,
+      advice: "فعّل خدمة مزامنة الوقت (NTP) على الجهازين."
+    },
     "job-fails": {
       text: ({ job, reason }) => `مهمة الخلفية ${isolated(job)} تفشل باستمرار: ${isolated(reason)}`,
       advice: "التفاصيل في سجل الخادم. تُعاد المحاولة تلقائيًا."

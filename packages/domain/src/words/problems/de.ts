@@ -35,6 +35,23 @@ export const problems: ProblemTexts = {
       text: () => "Dieser Server hat noch keine Sicherung erstellt.",
       advice: makeBackups
     },
+    "clock-jumped": {
+      text: ({ endAt, fromAt, toAt }) =>
+        `Die Uhr des Servers ist von ${fromAt} auf ${toAt} gesprungen. Entweder geht sie falsch, oder der Server war ausgeschaltet. Alte Daten werden vorerst nicht gelöscht, längstens bis ${endAt}.`,
+      advice:
+        "Wenn die Zeit falsch ist, korrigiere sie und starte den Server neu. Wenn sie stimmt, bestätige das in der Verwaltung oder mit „rookery clock confirm“."
+    },
+    "clock-set-back": {
+      text: ({ fromAt, toAt }) =>
+        `Die Uhr des Servers wurde von ${fromAt} auf ${toAt} zurückgestellt. Frühere Beiträge behalten ihr Datum, und neue erscheinen über ihnen.`,
+      advice:
+        "Wenn die Zeit noch falsch ist, korrigiere sie. Starte dann den Server neu und bestätige die Zeit in der Verwaltung oder mit „rookery clock confirm“."
+    },
+    "clock-differs": {
+      text: ({ differenceMillis, machine }) =>
+        `Die Uhr von ${machine} weicht von der Uhr der Datenbank ab. Unterschied: ${differenceMillis}. In Timelines können Beiträge fehlen.`,
+      advice: "Schalte auf beiden Rechnern einen Zeitdienst (NTP) ein."
+    },
     "job-fails": {
       text: ({ job, reason }) => `Der Hintergrundjob ${job} schlägt immer wieder fehl: ${reason}`,
       advice: "Einzelheiten stehen im Log des Servers. Der Job wird automatisch wiederholt."

@@ -36,6 +36,23 @@ export const problems = {
       text: () => "This server has made no backup.",
       advice: makeBackups
     },
+    "clock-jumped": {
+      text: ({ endAt, fromAt, toAt }: Values<"endAt" | "fromAt" | "toAt">) =>
+        `The server’s clock jumped from ${fromAt} to ${toAt}. Either it is wrong, or the server was switched off. Old data is not deleted until ${endAt} at the latest.`,
+      advice:
+        "If the time is wrong, correct it and restart the server. If it is right, confirm that in the administration area, or with “rookery clock confirm”."
+    },
+    "clock-set-back": {
+      text: ({ fromAt, toAt }: Values<"fromAt" | "toAt">) =>
+        `The server’s clock was set back from ${fromAt} to ${toAt}. Posts from before keep their dates, and new ones appear above them.`,
+      advice:
+        "If the time is still wrong, correct it. Then restart the server, and confirm the time in the administration area, or with “rookery clock confirm”."
+    },
+    "clock-differs": {
+      text: ({ differenceMillis, machine }: Values<"differenceMillis" | "machine">) =>
+        `The clock of ${machine} differs from the database’s by ${differenceMillis}. Timelines can miss posts.`,
+      advice: "Turn on a time service (NTP) on both machines."
+    },
     "job-fails": {
       text: ({ job, reason }: Values<"job" | "reason">) => `The background job ${job} keeps failing: ${reason}`,
       advice: "The server’s log has the details. The job is retried automatically."

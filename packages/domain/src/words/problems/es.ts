@@ -35,6 +35,23 @@ export const problems: ProblemTexts = {
       text: () => "Este servidor no ha hecho ninguna copia de seguridad.",
       advice: makeBackups
     },
+    "clock-jumped": {
+      text: ({ endAt, fromAt, toAt }) =>
+        `El reloj del servidor saltó de ${fromAt} a ${toAt}. O está mal, o el servidor estuvo apagado. El borrado de datos antiguos queda en pausa, como mucho hasta ${endAt}.`,
+      advice:
+        "Si la hora es incorrecta, corrígela y reinicia el servidor. Si es correcta, confírmalo en la administración o con «rookery clock confirm»."
+    },
+    "clock-set-back": {
+      text: ({ fromAt, toAt }) =>
+        `El reloj del servidor se atrasó de ${fromAt} a ${toAt}. Las publicaciones anteriores conservan su fecha, y las nuevas aparecen encima.`,
+      advice:
+        "Si la hora sigue siendo incorrecta, corrígela. Después reinicia el servidor y confirma la hora en la administración o con «rookery clock confirm»."
+    },
+    "clock-differs": {
+      text: ({ differenceMillis, machine }) =>
+        `El reloj de ${machine} difiere en ${differenceMillis} del de la base de datos. Pueden faltar publicaciones en las cronologías.`,
+      advice: "Activa un servicio de hora (NTP) en ambas máquinas."
+    },
     "job-fails": {
       text: ({ job, reason }) => `La tarea en segundo plano ${job} falla una y otra vez: ${reason}`,
       advice: "El registro del servidor tiene los detalles. La tarea se reintenta sola."

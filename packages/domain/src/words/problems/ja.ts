@@ -36,6 +36,23 @@ export const problems: ProblemTexts = {
       text: () => "このサーバーはまだバックアップを作成していません。",
       advice: makeBackups
     },
+    "clock-jumped": {
+      text: ({ endAt, fromAt, toAt }) =>
+        `サーバーの時計が ${fromAt} から ${toAt} に飛びました。時計が間違っているか、サーバーが停止していました。古いデータの削除を最長で ${endAt} まで停止します。`,
+      advice:
+        "時刻が間違っている場合は、修正してサーバーを再起動してください。正しい場合は、管理画面または「rookery clock confirm」で確定してください。"
+    },
+    "clock-set-back": {
+      text: ({ fromAt, toAt }) =>
+        `サーバーの時計が ${fromAt} から ${toAt} に戻されました。それ以前の投稿の日時は変わらず、新しい投稿はその上に表示されます。`,
+      advice:
+        "時刻がまだ間違っている場合は修正してください。その後サーバーを再起動し、管理画面または「rookery clock confirm」で時刻を確定してください。"
+    },
+    "clock-differs": {
+      text: ({ differenceMillis, machine }) =>
+        `${machine} の時計がデータベースの時計と ${differenceMillis} ずれています。タイムラインから投稿が抜けることがあります。`,
+      advice: "両方のマシンで時刻同期 (NTP) を有効にしてください。"
+    },
     "job-fails": {
       text: ({ job, reason }) => `バックグラウンドジョブ ${job} が失敗し続けています: ${reason}`,
       advice: "詳細はサーバーのログにあります。ジョブは自動的に再試行されます。"

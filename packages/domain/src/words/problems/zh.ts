@@ -33,6 +33,21 @@ export const problems: ProblemTexts = {
       text: () => "此服务器还没有创建过备份。",
       advice: makeBackups
     },
+    "clock-jumped": {
+      text: ({ endAt, fromAt, toAt }) =>
+        `服务器时钟从 ${fromAt} 跳到了 ${toAt}。可能是时钟有误，也可能是服务器曾经关机。旧数据的删除已暂停，最迟到 ${endAt} 恢复。`,
+      advice: "如果时间有误，请更正并重启服务器。如果时间正确，请在管理页面确认，或运行“rookery clock confirm”。"
+    },
+    "clock-set-back": {
+      text: ({ fromAt, toAt }) =>
+        `服务器时钟从 ${fromAt} 回拨到了 ${toAt}。此前的帖子保留原日期，新帖子显示在它们上方。`,
+      advice: "如果时间仍然有误，请更正。然后重启服务器，并在管理页面确认时间，或运行“rookery clock confirm”。"
+    },
+    "clock-differs": {
+      text: ({ differenceMillis, machine }) =>
+        `${machine} 的时钟与数据库的时钟相差 ${differenceMillis}。时间线可能漏掉帖子。`,
+      advice: "请在两台机器上启用时间同步服务（NTP）。"
+    },
     "job-fails": {
       text: ({ job, reason }) => `后台任务 ${job} 持续失败：${reason}`,
       advice: "详情见服务器日志。任务会自动重试。"

@@ -8,6 +8,7 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { Choices, ForYouStore, Start } from "@rookery/store/internal/forYou/ForYouStore"
+import { leadMillis } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -34,6 +35,7 @@ export interface Reader extends Choices {
   /** With what the server has learned. */
   readonly scoring: Score.Settings
   readonly history: Effect.Effect<Omit<Start, keyof Choices>, StoreError>
+  /** The time of new ids, by which posts have their age. */
   readonly now: number
 }
 
@@ -52,7 +54,7 @@ export const load = (deps: Needs, me: Account, willRank = false): Effect.Effect<
       deps.commonLists.rejected,
       RelatedPosts.resolve(deps.scoring, WithoutDatabase.orElse(deps.commonLists.areRelatedPostsTied, true)),
       WithoutDatabase.orElse(deps.commonLists.tuning, null),
-      Clock.currentTimeMillis
+      Effect.zipWith(Clock.currentTimeMillis, leadMillis, (now, lead) => now + lead)
     ]),
     ([own, bits, follows, rejected, given, tuning, now]) => ({
       controls: own.controls,

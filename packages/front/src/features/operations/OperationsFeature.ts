@@ -5,6 +5,7 @@ import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
 import * as AdminFigureRoutes from "./AdminFigureRoutes.ts"
+import * as ClockRoute from "./ClockRoute.ts"
 import * as DoctorRoutes from "./DoctorRoutes.ts"
 import * as HealthRoutes from "./HealthRoutes.ts"
 import * as OverviewRoute from "./OverviewRoute.ts"
@@ -20,18 +21,20 @@ interface Operations extends Feature {
 export const make = (
   deps: Deps & DoctorRoutes.Needs,
   isDraining: () => boolean
-): Effect.Effect<Operations, never, AttachmentStore | OverviewRoute.Stores | Scope.Scope> => {
+): Effect.Effect<Operations, never, AttachmentStore | ClockRoute.Stores | OverviewRoute.Stores | Scope.Scope> => {
   const readiness = Readiness.make({ ...deps, isDraining })
   const needs = { ...deps, readiness }
-  return Effect.zipWith(OverviewRoute.make(needs), StorageRoute.make(needs), (overview, storage) => ({
-    routes: [
-      ...HealthRoutes.routes(needs),
-      ...ServerStatusRoutes.routes(needs),
-      ...AdminFigureRoutes.routes(needs),
-      ...DoctorRoutes.routes(needs),
-      overview,
-      storage
-    ],
-    readiness
-  }))
+  return Effect.map(
+    Effect.all([OverviewRoute.make(needs), StorageRoute.make(needs), ClockRoute.make(needs)]),
+    (own) => ({
+      routes: [
+        ...HealthRoutes.routes(needs),
+        ...ServerStatusRoutes.routes(needs),
+        ...AdminFigureRoutes.routes(needs),
+        ...DoctorRoutes.routes(needs),
+        ...own
+      ],
+      readiness
+    })
+  )
 }

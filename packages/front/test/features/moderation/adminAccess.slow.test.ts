@@ -82,6 +82,7 @@ owner     admin:write                        DELETE x/apps/:id
 owner     admin:write                        POST   x/apps/:id/keys
 owner     admin:write                        DELETE x/apps/:id/keys/:key
 owner     admin:read                         GET    x/checklist
+owner     admin:write                        POST   x/clock/confirm
 admin     admin:read                         GET    x/cluster
 admin     admin:read                         GET    x/cluster/posts/:id
 admin     admin:read                         GET    x/documents/:kind

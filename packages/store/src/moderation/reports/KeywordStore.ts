@@ -10,6 +10,7 @@ import { flaggedMax, flaggedPerAccountMax } from "@rookery/domain/internal/moder
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
+import * as IdLead from "../../clock/IdLead.ts"
 import * as Moments from "../../db/Moments.ts"
 import * as OpenTransactions from "../../db/OpenTransactions.ts"
 import { operations, type Sql, storable } from "../../db/Statement.ts"
@@ -62,7 +63,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const all = sql<KeywordRule>`SELECT ${columns} FROM keyword_rules ORDER BY id DESC`
 
   const lockProgress = sql<Progress>`
-    SELECT arrived::text, post_id AS "postId", floor, millis_of(now()) AS now,
+    SELECT arrived::text, post_id AS "postId", floor, millis_of(now()) + ${sql.literal(IdLead.ofAllProcesses)} AS now,
       arrived > pg_snapshot_xmax(pg_current_snapshot()) OR millis_of(at) < ${
         sql.literal(Moments.millisOf("restoredAt"))
       } AS "isStale"

@@ -36,6 +36,7 @@ export const admin = {
   lastMonth: "آخر 30 يومًا",
   noRules: "لا قواعد بعد",
   problems: {
+    confirmClock: "الساعة صحيحة",
     title: "المشكلات",
     none: "لا توجد",
     since: (when: string): string => `منذ ${when}`

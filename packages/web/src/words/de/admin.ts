@@ -36,6 +36,7 @@ export const admin = {
   lastMonth: "Die letzten 30 Tage",
   noRules: "Noch keine Regeln",
   problems: {
+    confirmClock: "Die Uhr stimmt",
     title: "Probleme",
     none: "Keine gefunden",
     since: (when: string): string => `Seit ${when}`

@@ -36,6 +36,7 @@ export const admin = {
   lastMonth: "The last 30 days",
   noRules: "No rules yet",
   problems: {
+    confirmClock: "The clock is right",
     title: "Problems",
     none: "None found",
     since: (when: string): string => `Since ${when}`

@@ -36,6 +36,7 @@ export const admin = {
   lastMonth: "Los últimos 30 días",
   noRules: "Aún no hay normas",
   problems: {
+    confirmClock: "La hora es correcta",
     title: "Problemas",
     none: "Ninguno detectado",
     since: (when: string): string => `Desde el ${when}`

@@ -36,6 +36,7 @@ export const admin = {
   lastMonth: "過去30日間",
   noRules: "ルールはまだありません",
   problems: {
+    confirmClock: "時計は正しい",
     title: "問題",
     none: "見つかりません",
     since: (when: string): string => `${when} から`

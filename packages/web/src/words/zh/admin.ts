@@ -36,6 +36,7 @@ export const admin = {
   lastMonth: "最近 30 天",
   noRules: "还没有规则",
   problems: {
+    confirmClock: "时钟正确",
     title: "问题",
     none: "未发现",
     since: (when: string): string => `始于 ${when}`

@@ -54,7 +54,9 @@ export const contentFor = Effect.fnUntraced(function*(needs: Needs, to: Recipien
     { viewer: to, context: "home", skeleton: HomeTimeline.idsFromDatabase(needs, to) },
     { maxId: undefined, sinceId: floor > to.homeReadUpTo ? floor : to.homeReadUpTo, minId: 0n, limit: readMax }
   )
-  const posts = best(to, JSON.parse((yield* reader.present(to, page.items)).toString()) as Array<Entries.Status>)
+  const found = JSON.parse((yield* reader.present(to, page.items)).toString()) as Array<Entries.Status>
+  // While ids are ahead of the clock, the floor lets older posts through.
+  const posts = best(to, found.filter((post) => Date.parse(post.created_at) >= since))
   const unread = yield* Notifications.page(
     needs,
     to,

@@ -13,6 +13,7 @@ import * as PostLines from "./PostLines.ts"
 /** Parts of the `Status` entity. */
 export interface Status {
   readonly id: string
+  readonly created_at: string
   readonly account: PlainText.Person & { readonly id: string }
   readonly visibility: string
   readonly in_reply_to_id: string | null
