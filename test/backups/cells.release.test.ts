@@ -38,6 +38,7 @@ for (const isRemote of [false, true]) {
         const said = yield* run(`npx rookery datacenters grow b ${addresses}`, 0, env)
         assert.match(said, /backup" has only the cell a[^]*b makes its own nightly backups in s3:/)
         yield* a.stop
+        const files = siteFiles()
         const home = isRemote ? "elsewhere" : ".data/site/b"
         /** Returns the effect that stops its NATS server. */
         const setUpMachine = Effect.gen(function*() {
@@ -50,6 +51,8 @@ for (const isRemote of [false, true]) {
           return Scope.close(scope, Exit.void)
         })
         const stopNats = yield* setUpMachine
+        // What the operator has adapted on the machine of b comes back too.
+        files[".data/site/b/nats.conf"] = readFileSync(join(folder, home, "nats.conf"), "utf8")
         yield* preparePostgres(join(folder, home, "postgres"))
         // b gets no settings for backups here: `grow` has given them to it.
         const startB = (more = {}) => start(`DATA_DIR=${home} npx rookery start`, more)
@@ -80,7 +83,7 @@ for (const isRemote of [false, true]) {
         const [, ofA] = yield* a.says(stored, 180_000)
         assert.strictEqual(yield* bucket.openUploads, 0)
         yield* community.requireAllAt(url)
-        const [before, files] = [yield* answersOf(url, people), siteFiles()]
+        const before = yield* answersOf(url, people)
 
         const restore = `npx rookery site restore ${bucket.address} --identity key.txt`
         yield* a.stop
