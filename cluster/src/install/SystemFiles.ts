@@ -38,6 +38,10 @@ const optionsOf = ({ fronts, settings }: Choices): string =>
     ""
   ].join("\n")
 
+/** Replaces each `{$NAME:default}` in a Caddyfile. */
+const withVariable = (text: string, name: string, value: string): string =>
+  text.split(`{$${name}:`).map((part, i) => i === 0 ? part : value + part.slice(part.indexOf("}") + 1)).join("")
+
 /** The files that the guide makes from the package in `folder`, by their paths. An earlier package may lack some. */
 const fromPackage = async (folder: string, { domain, settings }: Choices): Promise<Map<string, string>> => {
   const files = new Map<string, string>()
@@ -50,7 +54,7 @@ const fromPackage = async (folder: string, { domain, settings }: Choices): Promi
   await add(
     CADDYFILE,
     "Caddyfile",
-    (text) => text.replaceAll(/\{\$DOMAIN:[^}]{1,100}\}/g, domain).replaceAll(/\{\$FRONTS:[^}]{1,100}\}/g, front)
+    (text) => withVariable(withVariable(text, "DOMAIN", domain), "FRONTS", front)
   )
   return files
 }
