@@ -31,7 +31,7 @@ export const layer = (
     Jobs.start(
       { name: "housekeeping", everyMillis: INTERVAL_MS, hasJitter: true, failure: FAILURE },
       Effect.andThen(
-        SavedRows.expire(dataDir),
+        SavedRows.expireUnlessPaused(dataDir),
         Effect.timeout(sweep({ deletedContentHours, dropCopies, notificationDays }), LIMIT)
       )
     )

@@ -2,7 +2,9 @@
  * The files with the rows of the embedded database from before a migration. They have content that people delete later,
  * so they are few and short-lived (docs/community/deletion.md).
  */
+import * as DeletionPause from "@rookery/store/internal/clock/DeletionPause"
 import { Clock, Effect } from "effect"
+import { SqlClient, type SqlError } from "effect/sql"
 import { existsSync } from "node:fs"
 import { readdir, rm, stat, utimes } from "node:fs/promises"
 import { join, resolve } from "node:path"
@@ -35,3 +37,10 @@ export const expire = Effect.fnUntraced(function*(dataDir: string) {
     }
   })
 }, Effect.catch(({ cause }) => Effect.logWarning("the rows from before an upgrade could not be deleted", cause)))
+
+/** For a running server: after a jump of the clock, the files only seem old. */
+export const expireUnlessPaused = (dataDir: string): Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient> =>
+  Effect.gen(function*() {
+    if (!existsSync(folderOf(dataDir))) return
+    if (yield* DeletionPause.allows(yield* SqlClient.SqlClient, KEPT_DAYS * DAY_MS)) yield* expire(dataDir)
+  })
