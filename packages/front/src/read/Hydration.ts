@@ -49,6 +49,8 @@ export const namedIn = (item: Hydrated): ReadonlyArray<AccountId> =>
 
 export interface Hydration {
   readonly owners: Owners
+  /** Whether there are other datacenters. */
+  readonly hasRemotePosts: boolean
   /** Returns posts in the order of `ids`. Undefined for a deleted post, or a repost of one. */
   readonly posts: (ids: ReadonlyArray<bigint>) => Effect.Effect<ReadonlyArray<Hydrated | undefined>, StoreError>
   /**
@@ -181,8 +183,9 @@ export const make = (
   Effect.gen(function*() {
     const accounts = yield* RenderedAccounts.make(stores.accounts, addresses, limits)
     const postCaches: Array<Cache<bigint, StatusJson.RenderedPost>> = []
+    const hasRemotePosts = remotePosts !== RemotePosts.none
     // A repost from another datacenter may arrive apart from the counter that invalidates its post.
-    const keepsReposters = remotePosts === RemotePosts.none
+    const keepsReposters = !hasRemotePosts
     const makeCache = (source: RemotePosts.PostSource) =>
       Effect.tap(
         makePosts(source, accounts, addresses, limits, keepsReposters),
@@ -228,6 +231,7 @@ export const make = (
         return item ?? { rendered: rendered({ ...post, repostOf: null }), author, inner: undefined }
       }),
       owners: remotePosts.owners,
+      hasRemotePosts,
       accounts: accounts.all,
       accountsByIds: accounts.byIds,
       fillAccountsDuring: accounts.fillAccountsDuring,

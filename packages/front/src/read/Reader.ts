@@ -181,7 +181,8 @@ export const make = (
         Effect.map(fillVisible(timeline, { maxId, sinceId, minId: 0n, limit }), (older) => older.items),
       timeline.context === "home" && timeline.viewer !== undefined
         ? RepeatedReposts.inHomeOf(timeline.viewer, relations.blocksAndMutes)
-        : undefined
+        : undefined,
+      hydration.hasRemotePosts ? RepeatedReposts.remoteSkewMillis : undefined
     )
 
   /** Whether a repost is a repeat depends on the visible entries below it. So this rule runs on filled pages. */

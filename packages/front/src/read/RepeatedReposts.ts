@@ -18,12 +18,18 @@ export type ReadOlder<E> = (below: bigint, limit: number, sinceId?: bigint) => E
 
 const isRepost = (item: Hydrated): boolean => item.inner !== undefined
 
+/**
+ * How much older than its post a repost may seem, if each has its id from another datacenter's clock. Without a bound,
+ * nearly every page would load 40 further posts.
+ */
+export const remoteSkewMillis = 3_600_000
+
 /** An id below the reposted posts and all their reposts. Those are newer than their post, as far as clocks agree. */
-const belowOriginals = (items: ReadonlyArray<Hydrated>): bigint => {
+const belowOriginals = (items: ReadonlyArray<Hydrated>, skewMillis: number): bigint => {
   const oldest = Math.min(
     ...items.map(({ inner }) => inner === undefined ? Infinity : Snowflake.millisOf(inner.rendered.id))
   )
-  return Snowflake.floorAt(oldest - Limits.overlapMillis)
+  return Snowflake.floorAt(oldest - skewMillis)
 }
 
 /** Returns those of the reposts whose post the timeline may have a second time. */
@@ -53,7 +59,8 @@ export const inHomeOf = (viewer: Account, context: ViewerContext): Suspects<Stor
 export const hide = <E>(
   items: ReadonlyArray<Hydrated>,
   readOlder: ReadOlder<E>,
-  suspectsAmong: Suspects<E> = Effect.succeed
+  suspectsAmong: Suspects<E> = Effect.succeed,
+  skewMillis: number = Limits.overlapMillis
 ): Effect.Effect<ReadonlyArray<Hydrated>, E> => {
   const reposts = items.filter(isRepost)
   if (reposts.length === 0) return Effect.succeed(items)
@@ -61,7 +68,7 @@ export const hide = <E>(
     if (suspects.length === 0) return Effect.succeed([])
     const missing = TimelineRules.repostDistance - (items.length - 1 - items.lastIndexOf(suspects.at(-1)!))
     const below = items.at(-1)!.rendered.id
-    const sinceId = missing <= 0 ? below : belowOriginals(suspects)
+    const sinceId = missing <= 0 ? below : belowOriginals(suspects, skewMillis)
     return sinceId >= below ? Effect.succeed([]) : readOlder(below, missing, sinceId)
   })
   return Effect.map(

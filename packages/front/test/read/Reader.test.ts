@@ -121,13 +121,13 @@ describe("a page", () => {
     Effect.gen(function*() {
       const at = (minute: number, millis = 0) => Snowflake.floorAt(Date.UTC(2026, 0, 1, 0, minute) + millis)
       const ids = Array.from({ length: 500 }, (_, n) => at(n + 1))
-      const readWith = Effect.fnUntraced(function*(reposts: ReadonlyMap<bigint, bigint>) {
+      const readWith = Effect.fnUntraced(function*(reposts: ReadonlyMap<bigint, bigint>, hasRemotePosts = false) {
         const counts = { reads: 0, hydrations: 0 }
         const posts = (requested: ReadonlyArray<bigint>) => {
           counts.hydrations += requested.length
           return Effect.succeed(requested.map((id) => hydrated(id, reposts.get(id))))
         }
-        const reader = Reader.make({ posts }, { of: () => Effect.succeed(new Map()) }, {})
+        const reader = Reader.make({ posts, hasRemotePosts }, { of: () => Effect.succeed(new Map()) }, {})
         const skeleton = ReadAhead.of((part) => {
           counts.reads++
           return Effect.succeed(plain(ids, part))
@@ -143,6 +143,8 @@ describe("a page", () => {
       assert.deepStrictEqual(yield* repostOf(at(475, 30_000)), { reads: 1, hydrations: 25, isShown: true })
       assert.isFalse((yield* repostOf(at(460))).isShown)
       assert.isFalse((yield* repostOf(at(460, Limits.clockSkewMillisMax), at(460))).isShown)
+      // The post comes from a datacenter whose clock is 20 minutes ahead.
+      assert.isFalse((yield* readWith(new Map([[at(490), at(500, 1)], [at(480), at(500, 1)]]), true)).isShown)
     }))
 
   it.effect("says where to continue if too many posts are hidden to fill it", () =>
