@@ -96,6 +96,8 @@ it.live(
       const other = yield* (yield* connect(url, "monthly report")).reserve
       const inOther = (...texts) => Effect.forEach(texts, (text) => other.executeRaw(text, []))
       const lines = []
+      // It stays in one transaction for a whole backup, which can outlast the server's limit.
+      yield* inOther("SET idle_in_transaction_session_timeout = 0")
       yield* inOther("BEGIN", "SELECT FROM likes LIMIT 1")
       yield* Effect.all([
         logTo(lines)(on(sql)(migrate)),
