@@ -30,6 +30,7 @@ it.live(
       const { one } = yield* startOne(dataDir, env)
       const [, first] = yield* one.says(/wrote and checked \S+\/(\S+\.backup):/, 180_000)
       requireOnly(first!)
+      assert.notInclude(one.output, "█")
       assert.strictEqual(statSync(join(place, first!)).mode & 0o777, 0o600)
       execFileSync("sha256sum", ["--check", `${first}.sha256`], { cwd: place })
       one.kill("SIGTERM")

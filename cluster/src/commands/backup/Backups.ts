@@ -28,8 +28,10 @@ const now = Command.make(
     const written = yield* Effect.gen(function*() {
       yield* requireSchema
       yield* ScheduledBackups.takeLock
-      if (ifDue && !(yield* Due.isDueOrMissing(place, configuration))) return undefined
-      return yield* withSteps((onStep) => Run.run(place, configuration, onStep))
+      if (!ifDue) return yield* withSteps((onStep) => Run.run(place, configuration, onStep))
+      if (!(yield* Due.isDueOrMissing(place, configuration))) return undefined
+      // Without progress bars: the output goes into a log, where they would bury an error.
+      return yield* Run.run(place, configuration, () => {})
     }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
     if (written === undefined) return yield* Console.log("no backup is due")
     const { address, pictures, problems, rows, size } = written
