@@ -41,8 +41,7 @@ export const check = Effect.fnUntraced(function*(from: string | Source, onStep: 
     })
   }
   const owner = BackupOwner.nameIn(header.layout, entries.filter((entry) => entry.kind === "rows"))
-  const checked: Checked = { path, source, header, owner }
-  return checked
+  return { path, source, header, owner } satisfies Checked
 })
 
 /** Runs `change` in a transaction. Fails if a server uses the database, and lets none start meanwhile. */
