@@ -94,7 +94,8 @@ export const figures = async ({ max, mona, olga, staff, visitors }: Cast) => {
     steady: ({ accounts, media_bytes }) => ({ media_bytes, sizes: accounts.map(({ bytes }) => bytes) })
   })
   await olga("POST x/admin/clock/confirm", { now: new Date().toISOString() })
-  await olga("GET x/admin/cluster", undefined, { steady: Object.keys })
+  const { cell } = await olga("GET x/admin/cluster", undefined, { steady: Object.keys })
+  await olga(`GET x/admin/cluster?cell=${cell}`, undefined, { steady: Object.keys })
   await olga("GET x/admin/checklist")
   await staff("GET x/admin/log?limit=200")
   for (const path of ["v1/instance", "v2/instance", "v1/instance/activity", "/nodeinfo/2.0"]) {

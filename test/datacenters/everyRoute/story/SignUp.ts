@@ -87,7 +87,7 @@ export const applications = async ({ actor, apply, mailedLink, mona, olga, serve
   await jon.submit(await jon.submit(await jon.visit("/sign-up?reason=Crows"), form), { email: emailOf("jon2") })
   await jon.submit(await jon.visit(await mailedLink(emailOf("jon2"), "/confirm-email")))
 
-  await staff("GET x/admin/overview")
+  await staff("GET x/admin/overview?language=de")
   await staff("GET v1/admin/accounts?pending=true")
   await mona.vary("x/admin/applications", paging)
   const [second, first] = await staff("GET x/admin/applications")
