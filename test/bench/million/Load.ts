@@ -145,7 +145,11 @@ const catchUp = Effect.fnUntraced(function*(sql: Sql, posts: number) {
     yield* SearchRows.replace(sql, yield* SearchRows.rowsOf(sql, ids))
   }
   yield* sql`UPDATE search_progress SET posts_to = ${newest[0]!.id}`
+  // Today's statement calls a function that the schema of an earlier release lacks.
+  const lacksLead = (yield* sql`SELECT WHERE to_regproc('id_lead') IS NULL`).length > 0
+  if (lacksLead) yield* sql`CREATE FUNCTION id_lead(bigint) RETURNS bigint RETURN 0`
   yield* Effect.repeat(countActivity(sql), { until: (read) => read === 0 })
+  if (lacksLead) yield* sql`DROP FUNCTION id_lead`
   yield* sql`SELECT 1 FROM keyword_restart()`
 })
 
