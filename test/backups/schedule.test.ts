@@ -30,11 +30,10 @@ it.live(
       const { one } = yield* startOne(dataDir, env)
       const [, first] = yield* one.says(/wrote and checked \S+\/(\S+\.backup):/, 180_000)
       requireOnly(first!)
-      assert.notInclude(one.output, "█")
       assert.strictEqual(statSync(join(place, first!)).mode & 0o777, 0o600)
       execFileSync("sha256sum", ["--check", `${first}.sha256`], { cwd: place })
       one.kill("SIGTERM")
-      yield* one.ended
+      assert.notInclude((yield* one.ended).output, "█")
 
       yield* rookery(["backups", "now", "--if-due"], 0, /no backup is due/, env)
       yield* rookery(["backups", "now"], 1, /too full.*must stay free/, { ...env, DISK_RESERVE_MEGABYTES: "1000000" })
