@@ -9,12 +9,16 @@ import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as PostBytes from "./PostBytes.ts"
+import * as Slots from "./Slots.ts"
+
+const lengthBytes = 2
+const prefixAtMax = 0xffff
 
 class CompactPost implements StatusJson.RenderedPost {
-  /** The packed post, followed by the head from `headAt` on. */
+  /** `packed post | slots | length of the slots in two bytes | prefix`. The prefix begins at `prefixAt`. */
   readonly bytes: string
   /**
-   * `headAt` in the upper half, and the flags of the packed post in the lower. With these and the author, the rules need
+   * `prefixAt` in the upper half, and the flags of the packed post in the lower. With these and the author, the rules need
    * not read the string of most posts, which would be another cache miss.
    */
   readonly word: number
@@ -23,9 +27,9 @@ class CompactPost implements StatusJson.RenderedPost {
   readonly hi: number
   readonly lo: number
 
-  constructor(id: bigint, bytes: string, headAt: number) {
+  constructor(id: bigint, bytes: string, prefixAt: number) {
     this.bytes = bytes
-    this.word = (headAt << 16) | PostBytes.flagsIn(bytes)
+    this.word = (prefixAt << 16) | PostBytes.flagsIn(bytes)
     this.authorNo = PostBytes.authorNoIn(bytes)
     this.hi = Snowflake.high(id) | 0
     this.lo = Snowflake.low(id) | 0
@@ -34,7 +38,7 @@ class CompactPost implements StatusJson.RenderedPost {
   get id(): PostId {
     return Snowflake.fromWords(this.hi, this.lo >>> 0) as PostId
   }
-  get headAt(): number {
+  get prefixAt(): number {
     return this.word >>> 16
   }
   get visibility(): Visibility {
@@ -81,15 +85,26 @@ class CompactPost implements StatusJson.RenderedPost {
   get tags(): ReadonlyArray<string> {
     return PostText.tagsOf(this.post)
   }
+  get prefix(): string {
+    return this.bytes.slice(this.prefixAt)
+  }
+  get slots(): string {
+    return this.bytes.slice(this.slotsAt, this.prefixAt - lengthBytes)
+  }
   get head(): string {
-    return this.bytes.slice(this.headAt)
+    return this.prefix
   }
   get tail(): Buffer {
     return StatusJson.tailOf(PostBytes.isRepostIn(this.bytes), PostBytes.hasPartsIn(this.bytes), this.quotePolicy)
   }
 
+  private get slotsAt(): number {
+    const end = this.prefixAt - lengthBytes
+    return end - (this.bytes.charCodeAt(end) | (this.bytes.charCodeAt(end + 1) << 8))
+  }
+
   private unpacked() {
-    return PostBytes.unpack(this.id, Buffer.from(this.bytes.slice(0, this.headAt), "latin1"))
+    return PostBytes.unpack(this.id, Buffer.from(this.bytes.slice(0, this.slotsAt), "latin1"))
   }
 }
 
@@ -98,8 +113,8 @@ class LargerPost extends CompactPost {
   readonly groupNo: LocalNo | undefined
   readonly reposters: BigInt64Array | undefined
 
-  constructor({ groupNo, id, reposters }: StatusJson.RenderedPost, bytes: string, headAt: number) {
-    super(id, bytes, headAt)
+  constructor({ groupNo, id, reposters }: StatusJson.RenderedPost, bytes: string, prefixAt: number) {
+    super(id, bytes, prefixAt)
     this.groupNo = groupNo
     this.reposters = reposters
   }
@@ -114,35 +129,38 @@ export const compact = (rendered: StatusJson.RenderedPost): StatusJson.RenderedP
   ) {
     return rendered
   }
-  return packedOf(rendered, rendered.post, rendered.head) ?? rendered
+  return packedOf(rendered, rendered.post, rendered) ?? rendered
 }
 
-const packedOf = (rendered: StatusJson.RenderedPost, post: Post, head: string) => {
+const packedOf = (rendered: StatusJson.RenderedPost, post: Post, json: Slots.Slotted) => {
   const { groupNo, id, reposters, username } = rendered
   const packed = PostBytes.pack(post, username)
   if (packed === undefined) return undefined
+  const prefixAt = packed.length + json.slots.length + lengthBytes
+  if (prefixAt > prefixAtMax) return undefined
   return groupNo === undefined && reposters === undefined
-    ? new CompactPost(id, joined(packed, head), packed.length)
-    : new LargerPost(rendered, joined(packed, head), packed.length)
+    ? new CompactPost(id, joined(packed, json), prefixAt)
+    : new LargerPost(rendered, joined(packed, json), prefixAt)
 }
 
 /** Returns the rendering of `post`, which differs from that of `rendered` only in its number of likes. */
 export const withLikes = (rendered: StatusJson.RenderedPost, post: Post): StatusJson.RenderedPost | undefined => {
-  const head = StatusJson.headWithLikes(rendered.head, post.likes)
+  const json = Slots.fill(rendered, { likes: () => String(post.likes) })
   return rendered instanceof CompactPost
-    ? packedOf(rendered, post, head)
-    : { ...rendered, post, head, hasInteractions: StatusJson.hasInteractions(post) }
+    ? packedOf(rendered, post, json)
+    : { ...rendered, ...json, head: json.prefix, post, hasInteractions: StatusJson.hasInteractions(post) }
 }
 
 /** Reused memory, large enough for nearly all posts. */
 const scratch = Buffer.alloc(16 * 1024)
 
-/** Joins both into one flat string. The `+` operator would keep both parts and add a third object. */
-const joined = (packed: Buffer, head: string): string => {
-  const length = packed.length + head.length
+/** Joins all into one flat string. The `+` operator would keep the parts and add further objects. */
+const joined = (packed: Buffer, { prefix, slots }: Slots.Slotted): string => {
+  const length = packed.length + slots.length + lengthBytes + prefix.length
   const memory = length > scratch.length ? Buffer.alloc(length) : scratch
   packed.copy(memory)
-  memory.write(head, packed.length, "latin1")
+  const slotsEnd = packed.length + memory.write(slots, packed.length, "latin1")
+  memory.write(prefix, memory.writeUInt16LE(slots.length, slotsEnd), "latin1")
   return memory.toString("latin1", 0, length)
 }
 
@@ -159,6 +177,7 @@ export const sizeOf = (rendered: StatusJson.RenderedPost): number =>
 const contentBytes = (rendered: StatusJson.RenderedPost): number =>
   rendered instanceof CompactPost
     ? rendered.bytes.length + objectBytes
-    : rendered.head.length + (rendered.post.text.length + (rendered.post.parts?.length ?? 0)) * 2 + unpackedBytes +
+    : rendered.prefix.length + rendered.slots.length +
+      (rendered.post.text.length + (rendered.post.parts?.length ?? 0)) * 2 + unpackedBytes +
       // Its own tail, and the objects of the emoji.
       (rendered.emojis === undefined ? 0 : 3 * rendered.tail.length)

@@ -245,7 +245,7 @@ export const make = (
       dropContaining: (texts) => {
         const has = (text: string): boolean => texts.length > soughtMax || texts.some((one) => text.includes(one))
         for (const cache of postCaches) {
-          dropFrom(cache, (one) => (has(one.head) || one.poll?.options.some(has) === true) && one.id)
+          dropFrom(cache, (one) => (has(one.prefix) || one.poll?.options.some(has) === true) && one.id)
         }
         dropFrom<number, RenderedAccounts.RenderedAccount>(accounts, ({ json, row }) => has(json) && row.no)
       },

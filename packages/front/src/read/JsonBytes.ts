@@ -3,17 +3,20 @@
  * second, so this saves the garbage collector many strings. It writes one text at a time, from `begin` to `finish`,
  * within one turn of the event loop.
  */
+import * as Slots from "./Slots.ts"
 
 /** Reused memory, large enough for nearly every text. A larger text gets its own memory. */
 const scratch = Buffer.allocUnsafeSlow(64 * 1024)
 
 let out = scratch
 let at = 0
+let slots = ""
 
 /** Starts a new text and discards an unfinished one. */
 export const begin = (): void => {
   out = scratch
   at = 0
+  slots = ""
 }
 
 const reserve = (bytes: number): void => {
@@ -64,6 +67,46 @@ export const string = (text: string): void => {
   ascii('"')
 }
 
+/** Records what `write` writes as a slot. */
+export const slot = <A>(name: Slots.Name, write: (value: A) => void, value: A): void => {
+  const from = at
+  write(value)
+  slots += Slots.record(name, from, at)
+}
+
+export const value = (any: unknown): void => json(JSON.stringify(any))
+
+/** For each key whose value has a slot, a function that writes the value. */
+export type Writers<A> = { readonly [key in keyof A]?: (value: A[key]) => void }
+
+/** Writes the keys of an object as `JSON.stringify` does, without the braces. */
+export const keys = <A extends object>(all: A, writers: Writers<A>): void => {
+  const from = at
+  for (const key in all) {
+    if (all[key] === undefined) continue
+    if (at > from) ascii(",")
+    string(key)
+    ascii(":")
+    const write = writers[key] ?? value
+    write(all[key])
+  }
+}
+
+export const object = <A extends object>(all: A, writers: Writers<A>): void => {
+  ascii("{")
+  keys(all, writers)
+  ascii("}")
+}
+
+export const list = <A>(items: ReadonlyArray<A>, write: (item: A) => void): void => {
+  ascii("[")
+  items.forEach((item, i) => {
+    if (i > 0) ascii(",")
+    write(item)
+  })
+  ascii("]")
+}
+
 /**
  * Returns everything since `begin` as UTF-8, with one character for each byte. A string is one object for the garbage
  * collector. A buffer would be three, with memory outside the heap.
@@ -73,6 +116,12 @@ export const finish = (): string => {
   begin()
   return whole
 }
+
+/** Like {@link finish}, with the slots. */
+export const finishSlotted = (): Slots.Slotted => ({ slots, prefix: finish() })
+
+/** Converts normal text to the form that {@link finish} returns. */
+export const bytesOf = (text: string): string => Buffer.from(text).toString("latin1")
 
 /** Converts the result of {@link finish} to normal text. */
 export const textOf = (whole: string): string => Buffer.from(whole, "latin1").toString("utf8")

@@ -5,6 +5,7 @@ import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as QuoteJson from "../features/quotes/QuoteJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
 import type { Hydrated } from "./Hydration.ts"
+import * as Slots from "./Slots.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
 
 const open = 0x5b
@@ -19,14 +20,25 @@ const applicationOf = ({ inner }: Hydrated, state: ViewerState | undefined): Buf
 const quoteOf = ({ inner }: Hydrated, state: ViewerState | undefined): ViewerState["quote"] =>
   inner === undefined ? state?.quote : undefined
 
-const headOf = ({ inner, rendered }: Hydrated, state: ViewerState | undefined): string =>
-  state === undefined || inner !== undefined ? rendered.head : state.quote?.head ?? state.head ?? rendered.head
+const sensitized: Slots.Fills = { sensitive: () => "true" }
+
+/** The state of a repost is that of the reposted post. */
+const prefixOf = ({ author, inner, rendered }: Hydrated, state: ViewerState | undefined): string => {
+  const own = inner === undefined ? state : undefined
+  const forced = author.row.sensitized === true ? sensitized : undefined
+  // A prefix that a program gives begins like the shared one, so only the first slot is still in its place.
+  const given = own?.quote?.head ?? own?.head
+  if (given !== undefined) return Slots.fill({ prefix: given, slots: rendered.slots }, { ...forced }).prefix
+  const reacted = own?.emoji === undefined ? undefined : { reaction: ReactionJson.markOwn(own.emoji) }
+  if ((forced ?? reacted ?? own?.fills) === undefined) return rendered.prefix
+  return Slots.fill(rendered, { ...forced, ...reacted, ...own?.fills }).prefix
+}
 
 const sizeOf = (item: Hydrated, state: ViewerState | undefined): number => {
   const inserted = (state?.filtered?.length ?? 0) + applicationOf(item, state).length - StatusJson.nullBytes.length
   const quote = quoteOf(item, state)
-  const head = headOf(item, state).length + (quote === undefined ? 0 : quote.json.length - StatusJson.nullBytes.length)
-  const own = head + item.author.json.length + item.rendered.tail.length + inserted
+  const quoted = quote === undefined ? 0 : quote.json.length - StatusJson.nullBytes.length
+  const own = prefixOf(item, state).length + quoted + item.author.json.length + item.rendered.tail.length + inserted
   return item.inner === undefined ? own : own + sizeOf(item.inner, state) + StatusJson.repostEnd.length
 }
 
@@ -64,19 +76,6 @@ const insertQuote = (out: Buffer, end: number, state: ViewerState | undefined, i
   return replace(out, at, at + StatusJson.nullBytes.length, end, state.quote.json)
 }
 
-const sensitiveKey = '"sensitive":'
-
-/** Overwrites the value in the head at `start`. The key stands before any text that people type. */
-const markSensitive = (out: Buffer, start: number, head: string): void => {
-  const at = head.indexOf(sensitiveKey) + sensitiveKey.length
-  if (head.startsWith("false", at)) out.set(StatusJson.trueBytes, start + at)
-}
-
-const markReaction = (out: Buffer, start: number, head: string, emoji: string): void => {
-  const at = ReactionJson.meAt(head, emoji)
-  if (at >= 0) out.set(StatusJson.trueBytes, start + at)
-}
-
 /** Writes one status to `out` at `start` and returns where it ends. */
 const copy = (
   out: Buffer,
@@ -87,10 +86,7 @@ const copy = (
 ): number => {
   const { tail } = item.rendered
   let at = start
-  const head = headOf(item, state)
-  at += out.write(head, at, "latin1")
-  if (item.author.row.sensitized === true) markSensitive(out, start, head)
-  if (state?.emoji !== undefined) markReaction(out, start, head, state.emoji)
+  at += out.write(prefixOf(item, state), at, "latin1")
   at += out.write(item.author.json, at, "latin1")
   out.set(tail, at)
   if (state?.liked === true) out.set(StatusJson.trueBytes, at + StatusJson.favouritedAt)

@@ -1,4 +1,5 @@
 /** What a viewer did with a post. */
+import type { Fills } from "./Slots.ts"
 
 export interface ViewerState {
   readonly liked: boolean
@@ -18,10 +19,12 @@ export interface ViewerState {
   readonly filtered?: Buffer
   /** Set if the viewer may quote the post, although strangers may not. */
   readonly mayQuote?: true
-  /** For a post whose card depends on the viewer: the head that replaces the shared one. */
+  /** What differs for this viewer in the post's prefix. */
+  readonly fills?: Fills
+  /** For a quote: the value of its key `quote`. Its `head` is like the one below. */
+  readonly quote?: { readonly json: Buffer; readonly head?: string }
+  /** For programs of 0.4 and 0.5: a whole prefix that replaces the shared one. */
   readonly head?: string
-  /** For a quote: the value of its key `quote`, and the head that replaces the shared one. */
-  readonly quote?: { readonly json: Buffer; readonly head: string }
 }
 
 export const emptyState: ViewerState = {
@@ -34,3 +37,9 @@ export const emptyState: ViewerState = {
 }
 
 export type ViewerStateByPost = ReadonlyMap<bigint, ViewerState>
+
+/** Adds to the state of a post. It keeps the fills of other slots. */
+export const extend = (states: Map<bigint, ViewerState>, id: bigint, more: Partial<ViewerState>): void => {
+  const state = states.get(id) ?? emptyState
+  states.set(id, { ...state, ...more, ...more.fills && { fills: { ...state.fills, ...more.fills } } })
+}

@@ -37,7 +37,9 @@ describe("the likes of a cached post", () => {
           hydration.dropPostUnlessEqual(commit(likes))
           const cached = yield* read
           const fresh = StatusJson.render(database.post, cached.username, addresses)
-          for (const field of ["head", "tail", "post", "hasInteractions"]) assert.deepEqual(cached[field], fresh[field])
+          for (const field of ["prefix", "slots", "tail", "post", "hasInteractions"]) {
+            assert.deepEqual(cached[field], fresh[field])
+          }
         }
         assert.strictEqual(database.loads, 1)
       }

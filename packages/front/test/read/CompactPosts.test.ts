@@ -16,7 +16,7 @@ const fieldsOf = (rendered: StatusJson.RenderedPost) => {
     app,
     authorNo,
     hasInteractions: isMarked,
-    head,
+    prefix,
     id,
     mentioned,
     pinned,
@@ -25,6 +25,7 @@ const fieldsOf = (rendered: StatusJson.RenderedPost) => {
     quotePolicy,
     replyToAuthor,
     repostOf,
+    slots,
     tags,
     tail,
     username,
@@ -33,7 +34,7 @@ const fieldsOf = (rendered: StatusJson.RenderedPost) => {
   return {
     app,
     authorNo,
-    head,
+    prefix,
     id,
     isMarked,
     mentioned,
@@ -43,6 +44,7 @@ const fieldsOf = (rendered: StatusJson.RenderedPost) => {
     quotePolicy,
     replyToAuthor,
     repostOf,
+    slots,
     tags,
     tail,
     username,
@@ -101,7 +103,7 @@ describe("a compacted rendered post", () => {
   it("knows its size, and is not compacted twice", () => {
     const rendered = render(plain)
     const compacted = CompactPosts.compact(rendered)
-    assert.isAbove(CompactPosts.sizeOf(compacted), rendered.head.length + Buffer.byteLength(plain.text))
+    assert.isAbove(CompactPosts.sizeOf(compacted), rendered.prefix.length + Buffer.byteLength(plain.text))
     assert.isBelow(CompactPosts.sizeOf(compacted), CompactPosts.sizeOf(rendered))
     assert.strictEqual(CompactPosts.compact(compacted), compacted)
   })

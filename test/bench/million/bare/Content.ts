@@ -105,13 +105,13 @@ export const read = async (
     const author = people.get(post?.author)
     const inner = author && (post.repostOf === null ? "" : status(post.repostOf))
     if (inner === undefined) return undefined
-    const { head, tail } = StatusJson.render(post, author.username, addresses)
+    const { prefix, tail } = StatusJson.render(post, author.username, addresses)
     const own = Object.keys(states).filter((name) => found[name].includes(post.repostOf ?? id))
     const marked = own.reduce(
       (text, name) => text.replace(`"${name}":false`, `"${name}":true`),
       tail.toString("latin1")
     )
-    return head + author.json + marked + (inner && `${inner}}`)
+    return prefix + author.json + marked + (inner && `${inner}}`)
   }
   return {
     status,

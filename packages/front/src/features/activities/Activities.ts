@@ -1,10 +1,10 @@
 /** Chooses posts by their activity type. */
-import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Hydrated } from "../../read/Hydration.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
+import * as Slots from "../../read/Slots.ts"
 
-/** A repost has the type of its original. Looking at the JSON first saves unpacking cached posts that have none. */
+/** A repost has the type of its original. Reading the slot saves unpacking cached posts. */
 export const hasTypeIn = (types: ReadonlyArray<string>, item: Hydrated): boolean => {
-  const { rendered } = item.inner ?? item
-  return rendered.head.includes('"activity_type":') &&
-    types.includes(Parts.read(rendered.post.parts).activityType ?? "")
+  const json = Slots.read((item.inner ?? item).rendered, "activityType")
+  return json !== undefined && types.includes(JSON.parse(JsonBytes.textOf(json)) as string)
 }

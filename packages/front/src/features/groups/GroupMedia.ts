@@ -13,7 +13,7 @@ import type { ApiError } from "../../http/Errors.ts"
 import type { Fields } from "../../http/input/Fields.ts"
 import * as Input from "../../http/input/Input.ts"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
-import { emptyState } from "../../read/ViewerState.ts"
+import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
 import { ofOpenPost, withTicket } from "../media/MediaJson.ts"
@@ -40,19 +40,9 @@ export const addressesFor = (addresses: Addresses, viewer: Account | undefined, 
     : withTicket(addresses, ticketFor(addresses, group, viewer))
 }
 
-/** Cached posts have empty tickets. No text has a bare quotation mark. */
-const emptyTicket = /ticket=(?=","(?:preview|remote)_url":)/g
-
-/** Custom fields follow the attachments and may have the same keys. A ticket there would go to their author's URL. */
-const withTickets = (head: string, ticket: string): string => {
-  const customAt = head.indexOf(',"custom":')
-  const end = customAt === -1 ? head.length : customAt
-  return head.slice(0, end).replace(emptyTicket, `ticket=${ticket}`) + head.slice(end)
-}
-
 const hasFiles = (item: Hydrated): boolean => privateGroupOf(item) !== undefined && item.rendered.hasMedia === true
 
-/** Adds to the viewer states the heads with the viewer's tickets. */
+/** Adds the viewer's tickets to the viewer states. */
 export const addTo = (others: ViewerStates, addresses: Addresses): ViewerStates => ({
   of: (viewer, items, committed) =>
     viewer === undefined || !items.some(hasFiles) ?
@@ -60,10 +50,8 @@ export const addTo = (others: ViewerStates, addresses: Addresses): ViewerStates 
       Effect.map(others.of(viewer, items, committed), (known) => {
         const states = new Map(known)
         for (const item of items.filter(hasFiles)) {
-          const { head, id } = item.rendered
-          const state = states.get(id) ?? emptyState
           const ticket = ticketFor(addresses, privateGroupOf(item)!, viewer)
-          states.set(id, { ...state, head: withTickets(state.head ?? head, ticket) })
+          extend(states, item.rendered.id, { fills: { ticket: () => ticket } })
         }
         return states
       })

@@ -7,6 +7,7 @@ import * as Media from "@rookery/domain/internal/media/Media"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { Addresses } from "../../http/Addresses.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
 import { urlOf } from "../media/MediaJson.ts"
@@ -47,8 +48,20 @@ const entityOf = (card: Shown, addresses: Addresses, authorUrl: string | undefin
   }
 }
 
+export type Entity = ReturnType<typeof entityOf>
+
+const writeAuthor = (author: Entity["authors"][number]): void =>
+  JsonBytes.object(author, { account: (account) => JsonBytes.slot("creator", JsonBytes.value, account) })
+
+/** Writes the card of a status, with a slot for what is live. */
+export const write = (card: Entity | null, live: LiveCard | undefined): void => {
+  if (live === undefined) JsonBytes.value(card)
+  else if (card === null) JsonBytes.slot("card", JsonBytes.value, card)
+  else JsonBytes.object(card, { authors: (authors) => JsonBytes.list(authors, writeAuthor) })
+}
+
 /** The card of another site's page, which leads to `target`. CardStates.ts adds its creator's account. */
-export const ofPage = (card: Card, target: string | undefined, addresses: Addresses): object => {
+export const ofPage = (card: Card, target: string | undefined, addresses: Addresses): Entity => {
   const { creator, creatorId } = card
   const authorUrl = creatorId === undefined ? undefined : AccountJson.profileUrl(addresses.publicUrl, creator)
   return { ...entityOf(card, addresses, authorUrl, null), url: target ?? card.link }
@@ -71,7 +84,7 @@ export const ofOwn = (
   author: AccountRow,
   post: Post | undefined,
   settings: Addresses & { readonly title: string }
-): ReturnType<typeof entityOf> => {
+): Entity => {
   const profile = AccountJson.profileUrl(settings.publicUrl, author.username)
   const emojis = Emoji.of(settings, author.displayName, (name) => [name])
   const authorName = lineOf(withoutEmoji(author.displayName, emojis), lengthsMax.name) || author.username

@@ -9,8 +9,9 @@ import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
+import * as JsonBytes from "../../read/JsonBytes.ts"
 import * as Rules from "../../read/Rules.ts"
-import { emptyState } from "../../read/ViewerState.ts"
+import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { FrontSettings } from "../../Settings.ts"
@@ -40,13 +41,6 @@ const makeNumbers = ({ accounts }: Needs) =>
       )
   })
 
-/** Replaces the `null` under a key of a head. Texts cannot contain the match: their quotation marks are escaped. */
-const withValue = (head: string, key: string, bytes: string): string =>
-  head.replace(`"${key}":null`, () => `"${key}":${bytes}`)
-
-const withCard = (head: string, card: object): string =>
-  withValue(head, "card", Buffer.from(JSON.stringify(card)).toString("latin1"))
-
 const isPlain = (item: Hydrated): boolean => (item.inner ?? item).rendered.liveCard === undefined
 
 export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerStates> =>
@@ -64,23 +58,24 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
     const withOwnCard = Effect.fnUntraced(
       function*(viewer: Account | undefined, item: Hydrated, author: AccountRow, post?: Post) {
         const card = CardJson.ofOwn(author, post, settings)
-        const head = withCard(item.rendered.head, card)
+        const json = JsonBytes.bytesOf(JSON.stringify(card))
+        const fills = { card: () => json }
         const filters = viewer && (yield* needs.blocksAndMutes.of(viewer, () => [])).filters
-        if (viewer === undefined || filters === undefined || author.id === viewer.id) return { head }
+        if (viewer === undefined || filters === undefined || author.id === viewer.id) return { fills }
         const matches = PostFilters.matchesOf(filters, viewer, item, [
           card.title,
           card.description,
           card.image_description
         ])
-        if (matches.length === 0) return { head }
+        if (matches.length === 0) return { fills }
         const filtered = FilterJson.results(item.rendered.id, Filters.toReport(matches))
-        return matches.some(({ filter }) => filter.action === "hide") ? { filtered } : { head, filtered }
+        return matches.some(({ filter }) => filter.action === "hide") ? { filtered } : { fills, filtered }
       }
     )
 
-    /** Returns undefined if the shared head is right for this viewer. */
+    /** Returns undefined if the shared prefix is right for this viewer. */
     const stateOf = Effect.fnUntraced(function*(viewer: Account | undefined, item: Hydrated) {
-      const { head, liveCard } = item.rendered
+      const { liveCard } = item.rendered
       if (liveCard === undefined || (liveCard.kind !== "creator" && settings.linkPreviews !== true)) return undefined
       if (liveCard.kind === "post") {
         const [linked] = yield* Rules.visible(needs, viewer, yield* hydration.posts([liveCard.id]), "offered", null)
@@ -89,7 +84,7 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
       }
       const person = yield* personNamed(viewer, liveCard.username)
       if (liveCard.kind === "profile") return person && (yield* withOwnCard(viewer, item, person.row))
-      return person?.row.id === liveCard.id ? { head: withValue(head, "account", person.json) } : undefined
+      return person?.row.id === liveCard.id ? { fills: { creator: () => person.json } } : undefined
     })
 
     const of: ViewerStates["of"] = (viewer, items, committed) =>
@@ -101,7 +96,7 @@ export const addTo = (others: ViewerStates, needs: Needs): Effect.Effect<ViewerS
           // All at once, so that they share their queries.
           const added = yield* Effect.forEach(posts, (post) => stateOf(viewer, post), { concurrency: "unbounded" })
           posts.forEach(({ rendered: { id } }, i) => {
-            if (added[i] !== undefined) states.set(id, { ...(states.get(id) ?? emptyState), ...added[i] })
+            if (added[i] !== undefined) extend(states, id, added[i])
           })
           return states
         })

@@ -1,7 +1,7 @@
 /**
- * Renders a post as JSON that is the same for every viewer: `head`, then the author's account, then `tail`. The viewer
- * state (liked, reposted and so on) has fixed places in the tail. `true ` is as long as `false`, so setting a value
- * only overwrites five bytes of a copy.
+ * Renders a post as JSON that is the same for every viewer: `prefix`, then the author's account, then `tail`. What
+ * may differ in the prefix has a slot (Slots.ts). The viewer state (liked, reposted and so on) has fixed places in the
+ * tail. `true ` is as long as `false`, so setting a value only overwrites five bytes of a copy.
  */
 import * as PostText from "@rookery/domain/internal/formatting/PostText"
 import type { Reading } from "@rookery/domain/internal/formatting/Reading"
@@ -18,6 +18,7 @@ import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import { type Addresses, hostOf } from "../../http/Addresses.ts"
 import * as JsonBytes from "../../read/JsonBytes.ts"
+import type { Slotted } from "../../read/Slots.ts"
 import * as AccountJson from "../accounts/AccountJson.ts"
 import * as Emoji from "../community/Emoji.ts"
 import * as CardJson from "../links/CardJson.ts"
@@ -28,7 +29,7 @@ import * as PartsJson from "./PartsJson.ts"
 import * as ReactionJson from "./reactions/ReactionJson.ts"
 import * as TextHtml from "./TextHtml.ts"
 
-export interface RenderedPost {
+export interface RenderedPost extends Slotted {
   readonly id: PostId
   readonly authorNo: LocalNo
   /** The local number of its group. */
@@ -65,7 +66,7 @@ export interface RenderedPost {
   readonly username: string
   /** Hashtags, normalised as in TextTokens. */
   readonly tags: ReadonlyArray<string>
-  /** UTF-8 JSON, with one character for each byte. */
+  /** @deprecated The name of `prefix` up to 0.5. */
   readonly head: string
   /** For a repost, it ends where the reposted status is inserted. */
   readonly tail: Buffer
@@ -105,7 +106,7 @@ const makeOrigin = (publicUrl: string): Origin => {
     publicUrl,
     host: hostOf(publicUrl),
     uri: Buffer.from(`,"uri":"${AccountJson.actorUri(text, "")}`),
-    url: Buffer.from(`","url":"${AccountJson.profileUrl(text, "")}`)
+    url: Buffer.from(AccountJson.profileUrl(text, ""))
   }
 }
 
@@ -131,11 +132,9 @@ const mentionEntity = (publicUrl: string) => ({ id, username }: Post["mentions"]
   acct: username
 })
 
-/** A private group's post gets empty tickets, which GroupMedia.ts fills for each viewer. */
-const addressesIn = (post: Post, addresses: Addresses): Addresses => {
-  const audience = Audience.of(post)
-  if (Audience.isPrivateGroup(audience)) return MediaJson.withTicket(addresses, "")
-  return Audience.isOpen(audience) && post.media.some(({ file }) => file) ? MediaJson.ofOpenPost(addresses) : addresses
+interface Optional {
+  readonly card?: CardJson.Entity | null
+  readonly activity_type?: string
 }
 
 /** Parsed links, mentions and hashtags of a text. */
@@ -143,10 +142,9 @@ interface Named {
   readonly reading: Reading
   readonly tags: ReadonlyArray<string>
   /** The keys of its optional content. Undefined if the tail has their defaults. */
-  readonly optional: object | undefined
+  readonly optional: Optional | undefined
+  readonly liveCard: CardJson.LiveCard | undefined
 }
-
-const likesKey = `,"favourites_count":`
 
 /** Constant parts of the JSON, in order. */
 const pieces = {
@@ -154,14 +152,15 @@ const pieces = {
   createdAt: Buffer.from(`","created_at":"`),
   replyTo: Buffer.from(`","in_reply_to_id":`),
   replyToAuthor: Buffer.from(`,"in_reply_to_account_id":`),
-  notSensitive: Buffer.from(`,"sensitive":false,"spoiler_text":`),
-  sensitive: Buffer.from(`,"sensitive":true,"spoiler_text":`),
+  sensitive: Buffer.from(`,"sensitive":`),
+  spoiler: Buffer.from(`,"spoiler_text":`),
   visibility: Buffer.from(`,"visibility":"`),
   language: Buffer.from(`","language":`),
   ofUri: Buffer.from("/statuses/"),
+  url: Buffer.from(`","url":"`),
   replies: Buffer.from(`","replies_count":`),
   reposts: Buffer.from(`,"reblogs_count":`),
-  likes: Buffer.from(likesKey),
+  likes: Buffer.from(`,"favourites_count":`),
   quotes: Buffer.from(`,"quotes_count":`),
   editedAt: Buffer.from(`,"edited_at":`),
   content: Buffer.from(`,"content":`),
@@ -184,7 +183,9 @@ const writeFacts = (id: string, post: Post): void => {
   writeId(post.replyTo)
   JsonBytes.bytes(pieces.replyToAuthor)
   writeId(post.replyToAuthor)
-  JsonBytes.bytes(post.sensitive ? pieces.sensitive : pieces.notSensitive)
+  JsonBytes.bytes(pieces.sensitive)
+  JsonBytes.slot("sensitive", JsonBytes.ascii, post.sensitive ? "true" : "false")
+  JsonBytes.bytes(pieces.spoiler)
   JsonBytes.string(post.spoiler)
   JsonBytes.bytes(pieces.visibility)
   JsonBytes.ascii(Audience.shownAs(Audience.of(post)))
@@ -198,10 +199,13 @@ const writeAddresses = (id: string, username: string, { uri, url }: Origin): voi
   JsonBytes.inner(username)
   JsonBytes.bytes(pieces.ofUri)
   JsonBytes.ascii(id)
-  JsonBytes.bytes(url)
-  JsonBytes.inner(username)
-  JsonBytes.ascii("/")
-  JsonBytes.ascii(id)
+  JsonBytes.bytes(pieces.url)
+  JsonBytes.slot("url", () => {
+    JsonBytes.bytes(url)
+    JsonBytes.inner(username)
+    JsonBytes.ascii("/")
+    JsonBytes.ascii(id)
+  }, undefined)
 }
 
 const writeCounts = ({ editedAt, likes, quotes = 0, replies, reposts }: Post): void => {
@@ -210,7 +214,7 @@ const writeCounts = ({ editedAt, likes, quotes = 0, replies, reposts }: Post): v
   JsonBytes.bytes(pieces.reposts)
   JsonBytes.ascii(String(reposts))
   JsonBytes.bytes(pieces.likes)
-  JsonBytes.ascii(String(likes))
+  JsonBytes.slot("likes", JsonBytes.ascii, String(likes))
   JsonBytes.bytes(pieces.quotes)
   JsonBytes.ascii(String(quotes))
   JsonBytes.bytes(pieces.editedAt)
@@ -220,7 +224,36 @@ const writeCounts = ({ editedAt, likes, quotes = 0, replies, reposts }: Post): v
 const writeList = <A>(items: ReadonlyArray<A>, entity: (item: A) => unknown): void =>
   items.length === 0 ? JsonBytes.ascii("[]") : JsonBytes.json(JSON.stringify(items.map(entity)))
 
-const headOf = (post: Post, username: string, named: Named, addresses: Addresses): string => {
+/** The address ends with `ticket=`. */
+const writeWithTicket = (url: string): void => {
+  JsonBytes.ascii('"')
+  JsonBytes.inner(url)
+  JsonBytes.slot("ticket", JsonBytes.ascii, "")
+  JsonBytes.ascii('"')
+}
+
+/** A private group's post gets empty tickets, which GroupMedia.ts fills for each viewer. */
+const writeMedia = (post: Post, addresses: Addresses): void => {
+  const audience = Audience.of(post)
+  if (Audience.isPrivateGroup(audience)) {
+    const writers = { url: writeWithTicket, preview_url: writeWithTicket }
+    const own = MediaJson.withTicket(addresses, "")
+    return JsonBytes.list(post.media, (media) => JsonBytes.object(MediaJson.entity(media, own), writers))
+  }
+  const hasOpenFiles = Audience.isOpen(audience) && post.media.some(({ file }) => file)
+  const own = hasOpenFiles ? MediaJson.ofOpenPost(addresses) : addresses
+  writeList(post.media, (media) => MediaJson.entity(media, own))
+}
+
+const writeOptional = (optional: Optional, liveCard: CardJson.LiveCard | undefined): void => {
+  JsonBytes.ascii(",")
+  JsonBytes.keys(optional, {
+    card: (card) => CardJson.write(card ?? null, liveCard),
+    activity_type: (type) => JsonBytes.slot("activityType", JsonBytes.value, type)
+  })
+}
+
+const prefixOf = (post: Post, username: string, named: Named, addresses: Addresses): Slotted => {
   const { publicUrl } = addresses
   const id = String(post.id)
   const html = TextHtml.ofReading(
@@ -231,24 +264,19 @@ const headOf = (post: Post, username: string, named: Named, addresses: Addresses
   writeFacts(id, post)
   writeAddresses(id, username, originOf(publicUrl))
   writeCounts(post)
-  if (post.reactions !== undefined) JsonBytes.json(ReactionJson.ofStatus(post.reactions, addresses))
+  if (post.reactions !== undefined) ReactionJson.writeKey(post.reactions, addresses)
   JsonBytes.bytes(pieces.content)
-  JsonBytes.string(html)
+  JsonBytes.slot("content", JsonBytes.string, html)
   JsonBytes.bytes(pieces.mentions)
   writeList(Groups.linkedPeople(post), mentionEntity(publicUrl))
   JsonBytes.bytes(pieces.tags)
   writeList(named.tags, (name) => ({ name, url: TextHtml.tagUrl(publicUrl, name) }))
   JsonBytes.bytes(pieces.media)
-  writeList(post.media, (media) => MediaJson.entity(media, addresses))
-  if (named.optional !== undefined) JsonBytes.json(`,${JSON.stringify(named.optional).slice(1, -1)}`)
+  writeMedia(post, addresses)
+  if (named.optional !== undefined) writeOptional(named.optional, named.liveCard)
+  JsonBytes.slot("keys", JsonBytes.ascii, "")
   JsonBytes.bytes(pieces.account)
-  return JsonBytes.finish()
-}
-
-/** Replaces the number of likes in a head. No text can contain its key, since quotation marks are escaped there. */
-export const headWithLikes = (head: string, likes: number): string => {
-  const from = head.indexOf(likesKey) + likesKey.length
-  return `${head.slice(0, from)}${likes}${head.slice(head.indexOf(",", from))}`
+  return JsonBytes.finishSlotted()
 }
 
 /** `application`, which only the author sees, must follow the viewer state. `poll` has one place in all tails. */
@@ -265,7 +293,7 @@ const makeTails = (more: object): Readonly<Record<QuotePolicy, Buffer>> => ({
 
 const plainTails = makeTails(PartsJson.statusDefaults)
 const repostTail = makeTail(PartsJson.statusDefaults, QuoteJson.repostTailEnd)
-/** A post with parts has their keys in its head. So all posts still share their tails. */
+/** A post with parts has their keys in its prefix. So all posts still share their tails. */
 const tailsBesideParts = makeTails({})
 
 /** Pages skip the viewer state of other posts. That is why bookmarks are counted, although nobody sees the number. */
@@ -329,6 +357,7 @@ export const render = (
       ...card && { card: CardJson.ofPage(card, Links.targetOf(post, card, tokens), addresses) }
     }
     : undefined
+  const { prefix, slots } = prefixOf(post, username, { reading, tags, optional, liveCard }, addresses)
   return {
     id,
     authorNo,
@@ -351,12 +380,9 @@ export const render = (
     post,
     username,
     tags,
-    head: headOf(
-      post,
-      username,
-      { reading, tags, optional },
-      addressesIn(post, addresses)
-    ),
+    prefix,
+    slots,
+    head: prefix,
     tail: emojis === undefined
       ? tailOf(repostOf !== null, hasParts, quotePolicy)
       : tailWithEmojis(post, emojis, hasParts)

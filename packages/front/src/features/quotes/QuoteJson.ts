@@ -1,6 +1,7 @@
 /** The keys `quote_approval` and `quote` of a status. They depend on the viewer, and end its tail (StatusJson.ts). */
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/internal/quotes/Quotes"
+import * as Slots from "../../read/Slots.ts"
 
 /** Both have the same length, so one can overwrite the other. JSON allows the spaces. */
 export const allowed = Buffer.from('"automatic"')
@@ -30,17 +31,13 @@ export const whole = (state: QuoteState, status: Buffer | undefined): Buffer =>
 export const shallow = (state: QuoteState, id: bigint | undefined): Buffer =>
   Buffer.from(JSON.stringify({ state, quoted_status_id: id === undefined ? null : String(id) }))
 
-/** Finds the value of a key in a head. Texts cannot contain the match, since their quotation marks are escaped. */
-const valueAt = (head: string, key: string): number => head.indexOf(`,"${key}":"`) + key.length + 5
-
 /**
- * Returns the head of a quoting post with a link to the quoted one before its text, unless it has that link. Clients
- * that know quotes hide the paragraph by its class.
+ * Puts a link to the quoted post before the text of a quoting one, unless it has that link. Clients that know quotes
+ * hide the paragraph by its class.
  */
-export const withLink = (head: string, quotedHead: string): string => {
-  const urlAt = valueAt(quotedHead, "url")
-  const url = quotedHead.slice(urlAt, quotedHead.indexOf('","', urlAt))
-  if (head.includes(`href=\\"${url}\\"`)) return head
-  const at = valueAt(head, "content")
-  return `${head.slice(0, at)}<p class=\\"quote-inline\\">RE: <a href=\\"${url}\\">${url}</a></p>${head.slice(at)}`
+export const linkTo = (quoted: Slots.Slotted): Slots.Fills => {
+  const url = Slots.read(quoted, "url")!
+  const paragraph = `<p class=\\"quote-inline\\">RE: <a href=\\"${url}\\">${url}</a></p>`
+  // What people type has no quotation marks in the HTML, so only a link can match.
+  return { content: (html) => html.includes(`href=\\"${url}\\"`) ? html : `"${paragraph}${html.slice(1)}` }
 }

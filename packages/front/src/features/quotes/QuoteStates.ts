@@ -9,7 +9,7 @@ import { Effect } from "effect"
 import { audienceOf, type Hydrated, type Hydration } from "../../read/Hydration.ts"
 import * as Presentation from "../../read/Presentation.ts"
 import * as Rules from "../../read/Rules.ts"
-import { emptyState, type ViewerState, type ViewerStateByPost } from "../../read/ViewerState.ts"
+import { extend, type ViewerStateByPost } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as QuoteJson from "./QuoteJson.ts"
@@ -85,11 +85,11 @@ const statesOf = (
 ): Effect.Effect<ViewerStateByPost, StoreError> =>
   items.every(isPlain) ? deps.others.of(viewer, items, committed) : Effect.gen(function*() {
     const states = new Map(yield* deps.others.of(viewer, items, committed))
-    const add = ({ rendered: { id } }: Hydrated, more: Partial<ViewerState>) =>
-      states.set(id, { ...(states.get(id) ?? emptyState), ...more })
     const posts = items.map((item) => item.inner ?? item)
     if (viewer !== undefined) {
-      for (const post of yield* quotableAmong(deps.relations, viewer, posts)) add(post, { mayQuote: true })
+      for (const post of yield* quotableAmong(deps.relations, viewer, posts)) {
+        extend(states, post.rendered.id, { mayQuote: true })
+      }
     }
     const quoting = posts.filter(({ rendered }) => rendered.quoteOf !== null)
     if (quoting.length === 0) return states
@@ -100,8 +100,7 @@ const statesOf = (
       const json = nested === undefined
         ? QuoteJson.shallow(state, quoted?.rendered.id)
         : QuoteJson.whole(state, quoted && Presentation.one(quoted, nested, viewer === undefined))
-      const head = states.get(item.rendered.id)?.head ?? item.rendered.head
-      add(item, { quote: { json, head: quoted === undefined ? head : QuoteJson.withLink(head, quoted.rendered.head) } })
+      extend(states, item.rendered.id, { quote: { json }, ...quoted && { fills: QuoteJson.linkTo(quoted.rendered) } })
     }
     return states
   })

@@ -8,7 +8,7 @@ import * as ReplyRules from "@rookery/domain/internal/replies/ReplyRules"
 import { Effect } from "effect"
 import { audienceOf, type Hydrated } from "../../read/Hydration.ts"
 import type { Relations } from "../../read/Relationships.ts"
-import { emptyState } from "../../read/ViewerState.ts"
+import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"
 import * as WithoutDatabase from "../../read/WithoutDatabase.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -56,8 +56,6 @@ const keysOf = ({ rendered }: Hydrated, thread: Thread, replier: ReplyRules.Repl
   }
 }
 
-const headEnd = ',"account":'
-
 export const addTo = (others: ViewerStates, threads: Threads, relations: Relations): ViewerStates => {
   const isRuled = (item: Hydrated): boolean => hasRules(threads, item.inner ?? item)
   return {
@@ -77,10 +75,7 @@ export const addTo = (others: ViewerStates, threads: Threads, relations: Relatio
         const replier = yield* replierOf(relations, viewer, found)
         posts.forEach((post, i) => {
           const keys = JSON.stringify(keysOf(post, found[i]!, replier)).slice(1, -1)
-          if (keys === "") return
-          const state = states.get(post.rendered.id) ?? emptyState
-          const head = (state.head ?? post.rendered.head).slice(0, -headEnd.length)
-          states.set(post.rendered.id, { ...state, head: `${head},${keys}${headEnd}` })
+          if (keys !== "") extend(states, post.rendered.id, { fills: { keys: () => `,${keys}` } })
         })
         return states
       })

@@ -56,7 +56,7 @@ const contentOf = (post: Post, publicUrl: string): string => {
 
 const textOrNull = (id: bigint | null): string | null => id === null ? null : String(id)
 
-export const headOf = (post: Post, username: string, addresses: Addresses): string => {
+export const prefixOf = (post: Post, username: string, addresses: Addresses): string => {
   const { publicUrl } = addresses
   const fields = {
     id: String(post.id),

@@ -104,12 +104,12 @@ const addresses = { publicUrl: "https://rookery.example" }
 
 /** Returns the rendered parts as text. Fails if the bytes are not valid UTF-8. */
 const shown = (post: Post, username: string, from = addresses) => {
-  const { head, tags } = StatusJson.render(post, username, from)
-  return { head: JsonBytes.textOf(head), tags }
+  const { prefix, tags } = StatusJson.render(post, username, from)
+  return { prefix: JsonBytes.textOf(prefix), tags }
 }
 
 const plain = (post: Post, username: string, from = addresses) => ({
-  head: PlainStatus.headOf(post, username, from),
+  prefix: PlainStatus.prefixOf(post, username, from),
   tags: TextTokens.tagsOf(post.text)
 })
 
@@ -130,9 +130,9 @@ describe("a status", () => {
   it("does not change when others are rendered", () => {
     const random = Seeded.make(seed)
     const posts = Array.from({ length: 50 }, () => postOf(random))
-    const heads = posts.map((post) => StatusJson.render(post, "ada", addresses).head)
-    heads.forEach((head, i) =>
-      assert.strictEqual(JsonBytes.textOf(head), plain(posts[i]!, "ada").head, `seed ${seed}, post ${i}`)
+    const prefixes = posts.map((post) => StatusJson.render(post, "ada", addresses).prefix)
+    prefixes.forEach((prefix, i) =>
+      assert.strictEqual(JsonBytes.textOf(prefix), plain(posts[i]!, "ada").prefix, `seed ${seed}, post ${i}`)
     )
   })
 

@@ -116,7 +116,14 @@ it.live("an owner of release 0.4 is asked for no more than it allows, and its re
     // The post is 1. Its first reply, 2, is answered by the last one.
     const ids = Array.from({ length: 200 }, (_, i) => BigInt(i + 2))
     const hydrated = (id) => ({
-      rendered: { id, quoteOf: null, post: { id, author: 8n, replyTo: id === 201n ? 2n : 1n }, head: "", tail: "" },
+      rendered: {
+        id,
+        quoteOf: null,
+        post: { id, author: 8n, replyTo: id === 201n ? 2n : 1n },
+        prefix: "",
+        slots: "",
+        tail: ""
+      },
       author: { json: "" }
     })
     const deps = {

@@ -1,10 +1,8 @@
-/**
- * Renders reactions. Those of a post are in its head, which all viewers share. A viewer's own only overwrites five
- * bytes of a copy, as the viewer state does (StatusJson.ts).
- */
+/** Renders reactions. Those of a post are in its prefix, which all viewers share. A viewer's own fills a slot. */
 import { isShortcode } from "@rookery/domain/internal/community/CustomEmoji"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import type { Addresses } from "../../../http/Addresses.ts"
+import * as JsonBytes from "../../../read/JsonBytes.ts"
 import * as Emoji from "../../community/Emoji.ts"
 
 type Picture = Partial<Pick<Emoji.Entity, "static_url" | "url">>
@@ -33,27 +31,38 @@ export const ofLike = (name: string | undefined, addresses: Addresses): object =
     : { emoji: Reactions.qualified(name!), ...picture.static_url && { emoji_url: picture.static_url } }
 }
 
-/** White space in the head of a post that has left out an unknown emoji, which this front may yet learn of. */
+/** White space in the prefix of a post that has left out an unknown emoji, which this front may yet learn of. */
 const unknownMark = "\t"
 
-/** The key of a status, with a comma before it. It must stand before `content`. */
-export const ofStatus = (counts: Reactions.Counts, addresses: Addresses): string => {
-  const shown = entities(counts, addresses).map((one) => ({ me: false, ...one }))
-  const key = shown.length === 0 ? "" : `,"reactions":${JSON.stringify(shown)}`
-  return shown.length < counts.length ? key + unknownMark : key
+/** What the slot of a reaction holds. */
+const firstKeysOf = (name: string, isOwn: boolean): string =>
+  JsonBytes.bytesOf(`"me":${isOwn},"name":${JSON.stringify(name)}`)
+
+/** Writes the key of a status, with a comma before it. */
+export const writeKey = (counts: Reactions.Counts, addresses: Addresses): void => {
+  const shown = entities(counts, addresses)
+  if (shown.length > 0) {
+    JsonBytes.ascii(',"reactions":')
+    JsonBytes.list(shown, ({ name, ...rest }) => {
+      JsonBytes.ascii("{")
+      JsonBytes.slot("reaction", JsonBytes.ascii, firstKeysOf(name, false))
+      JsonBytes.ascii(",")
+      JsonBytes.keys(rest, {})
+      JsonBytes.ascii("}")
+    })
+  }
+  if (shown.length < counts.length) JsonBytes.ascii(unknownMark)
 }
 
-/** What the head of a post with this reaction contains, with one character for each byte. */
-const markOf = (name: string): string => `false,"name":"${Buffer.from(name).toString("latin1")}"`
-
-/** A cached post is stale after a change of these custom emoji if its head contains one of the texts. */
+/** A cached post is stale after a change of these custom emoji if its prefix contains one of the texts. */
 export const marksOf = (shortcodes: ReadonlyArray<string>): ReadonlyArray<string> => [
   unknownMark,
-  ...shortcodes.map(markOf)
+  ...shortcodes.map((name) => firstKeysOf(name, false))
 ]
 
-/** Returns where a head has the `me` of a reaction, or -1. Custom fields, after `content`, may look the same. */
-export const meAt = (head: string, name: string): number => {
-  const at = head.indexOf(markOf(Reactions.qualified(name)))
-  return at < head.indexOf(',"content":') ? at : -1
+/** Fills the slots of reactions for a viewer who has reacted with this emoji. */
+export const markOwn = (emoji: string): (json: string) => string => {
+  const name = Reactions.qualified(emoji)
+  const shared = firstKeysOf(name, false)
+  return (json) => json === shared ? firstKeysOf(name, true) : json
 }
