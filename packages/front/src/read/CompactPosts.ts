@@ -145,7 +145,7 @@ const packedOf = (rendered: StatusJson.RenderedPost, post: Post, json: Slots.Slo
 
 /** Returns the rendering of `post`, which differs from that of `rendered` only in its number of likes. */
 export const withLikes = (rendered: StatusJson.RenderedPost, post: Post): StatusJson.RenderedPost | undefined => {
-  const json = Slots.fill(rendered, { likes: () => String(post.likes) })
+  const json = Slots.filled(rendered, { likes: () => String(post.likes) })
   return rendered instanceof CompactPost
     ? packedOf(rendered, post, json)
     : { ...rendered, ...json, head: json.prefix, post, hasInteractions: StatusJson.hasInteractions(post) }

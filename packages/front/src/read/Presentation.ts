@@ -26,12 +26,15 @@ const sensitized: Slots.Fills = { sensitive: () => "true" }
 const prefixOf = ({ author, inner, rendered }: Hydrated, state: ViewerState | undefined): string => {
   const own = inner === undefined ? state : undefined
   const forced = author.row.sensitized === true ? sensitized : undefined
-  // A prefix that a program gives begins like the shared one, so only the first slot is still in its place.
   const given = own?.quote?.head ?? own?.head
-  if (given !== undefined) return Slots.fill({ prefix: given, slots: rendered.slots }, { ...forced }).prefix
+  if (given !== undefined) {
+    // A prefix that a program gives begins like the shared one, so only the first slot is still in its place.
+    const slotted = { prefix: given, slots: rendered.slots }
+    return forced === undefined ? given : Slots.filled(slotted, forced).prefix
+  }
   const reacted = own?.emoji === undefined ? undefined : { reaction: ReactionJson.markOwn(own.emoji) }
   if ((forced ?? reacted ?? own?.fills) === undefined) return rendered.prefix
-  return Slots.fill(rendered, { ...forced, ...reacted, ...own?.fills }).prefix
+  return Slots.filled(rendered, { ...forced, ...reacted, ...own?.fills }).prefix
 }
 
 const sizeOf = (item: Hydrated, state: ViewerState | undefined): number => {

@@ -1,5 +1,5 @@
 /**
- * Named places in the JSON prefix of a status. The renderer records them (`JsonBytes.slot`), and `fill` replaces what
+ * Named places in the JSON prefix of a status. The renderer records them (`JsonBytes.slot`), and `filled` replaces what
  * they hold. Nothing may search the JSON instead: custom fields can look like any other part of it.
  */
 
@@ -52,7 +52,7 @@ const offsetAt = (slots: string, at: number): number =>
 export const record = (name: Name, from: number, to: number): string => entry(names.indexOf(name), from, to)
 
 /** The result can be filled again. */
-export const fill = ({ prefix, slots }: Slotted, fills: Fills): Slotted => {
+export const filled = ({ prefix, slots }: Slotted, fills: Fills): Slotted => {
   let [json, moved, copied] = ["", "", 0]
   for (let at = 0; at < slots.length; at += slotBytes) {
     const [code, from, to] = [slots.charCodeAt(at), offsetAt(slots, at + 1), offsetAt(slots, at + 4)]
