@@ -72,8 +72,8 @@ const makeRelations = Effect.map(UserTimeline.client, (reader) => {
   return { follow, block, mute, answer, removeFollower }
 })
 
-/** Helpers that read timelines and open live feeds. */
-const makeFeeds = Effect.gen(function*() {
+/** Helpers that read timelines and open live streams. */
+const makeReaders = Effect.gen(function*() {
   const directory = yield* ShardDirectory.make
   const shards = yield* TimelineShard.client
   const sessions = yield* Session.client
@@ -84,7 +84,7 @@ const makeFeeds = Effect.gen(function*() {
       requests: PageBatch.encodeRequests([{ readerNo: by.no, reader: by.id, maxId, sinceId: 0n, minId: 0n, limit }])
     }).pipe(Effect.map((bytes) => PageBatch.decodeAnswers(bytes)[0]!.entries.map((entry) => entry.id)))
 
-  /** Opens a live feed for one person, like a front. Returns the ids of the posts received so far. */
+  /** Opens a live stream for one person, like a front. Returns the ids of the posts received so far. */
   const listen = (by: Person) =>
     Effect.gen(function*() {
       const received: Array<bigint> = []
@@ -103,7 +103,7 @@ const makeFeeds = Effect.gen(function*() {
 })
 
 const makeClients = Effect.gen(function*() {
-  return { ...yield* makePeople, ...yield* makeRelations, ...yield* makeFeeds }
+  return { ...yield* makePeople, ...yield* makeRelations, ...yield* makeReaders }
 })
 
 /** Runs `use` with one runner and a fresh database. */

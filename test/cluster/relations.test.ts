@@ -1,5 +1,5 @@
 /**
- * Tests how blocks, mutes and follow requests change windows and live feeds, with the actors of one runner on a real
+ * Tests how blocks, mutes and follow requests change windows and live streams, with the actors of one runner on a real
  * database.
  */
 import { assert, describe, it } from "@effect/vitest"
@@ -62,7 +62,7 @@ describe("relations", () => {
         yield* soon(home(ann), (ids) => ids.length === 2 && ids[0] === second.id && ids[1] === post.id)
       })))
 
-  it.live("a live feed shows a person again when a mute ends, without a read", () =>
+  it.live("a live stream shows a person again when a mute ends, without a read", () =>
     withActors({}, ({ follow, listen, mute, publish, quiet, signUp }) =>
       Effect.scoped(Effect.gen(function*() {
         const [ann, bob] = [yield* signUp("ann"), yield* signUp("bob")]
@@ -104,7 +104,7 @@ describe("relations", () => {
         })
     ))
 
-  it.live("a live feed leaves out blocked and muted authors in push and pull mode, and shows them again later", () =>
+  it.live("a live stream leaves out blocked and muted authors in push and pull mode, and shows them again later", () =>
     withActors(
       { threshold: { promoteAt: 3, demoteShare: 0.5 } },
       ({ becomes, block, follow, listen, mute, publish, quiet, signUp }) =>
@@ -144,7 +144,7 @@ describe("relations", () => {
         const names = Array.from({ length: 10 }, (_, n) => `star${n}`)
         const fans = yield* Effect.forEach(["ann", "bob", "cat"], signUp)
         const stars = yield* Effect.forEach(names, signUp)
-        const feeds = yield* Effect.forEach(fans, listen)
+        const streams = yield* Effect.forEach(fans, listen)
         // After this post the authors have loaded their followers, and each further follow updates them.
         yield* Effect.forEach(stars, (star) => publish(star))
         // A post that is still being delivered may also reach somebody who follows after it.
@@ -153,7 +153,7 @@ describe("relations", () => {
         const posts = yield* Effect.forEach(stars, first, { concurrency: "unbounded" })
         yield* quiet
         const due = fans.map((_, n) => posts.flatMap((ofStar) => ofStar.slice(n)).map((post): bigint => post.id))
-        for (const [n, received] of feeds.entries()) {
+        for (const [n, received] of streams.entries()) {
           yield* soon(Effect.sync(() => [...received]), (ids) => ids.length >= due[n]!.length)
           assert.sameMembers(received, due[n]!)
         }

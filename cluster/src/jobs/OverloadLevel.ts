@@ -4,7 +4,7 @@
  */
 import { isLevel, type Level } from "@rookery/front/internal/admission/Levels"
 import * as Jobs from "@rookery/observe/internal/Jobs"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect, Queue, Stream } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 
@@ -31,7 +31,7 @@ export const write = (level: Level) =>
  */
 export const stream: Stream.Stream<Level, never, SqlClient.SqlClient> = Stream.callback((levels) =>
   Jobs.run(
-    { name: "overload-level", everyMillis: lookMillis, sign: WorkSigns.clusterSetting(name), isQuiet: true },
+    { name: "overload-level", everyMillis: lookMillis, when: PendingWork.clusterSetting(name), isQuiet: true },
     Effect.flatMap(read, (level) => Queue.offer(levels, level))
   ), { bufferSize: 1, strategy: "sliding" })
 

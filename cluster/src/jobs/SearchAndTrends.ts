@@ -5,10 +5,10 @@
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import { leadMillis } from "@rookery/store/internal/ids/IdSource"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { SearchStore } from "@rookery/store/internal/search/SearchStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { type TrendRules, TrendStore } from "@rookery/store/internal/trends/TrendStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Clock, Effect, Layer } from "effect"
 
 /** Times in milliseconds. */
@@ -57,7 +57,7 @@ export const layer = <R = never>(
       {
         name: "search-index",
         everyMillis: options.searchIndexMillis,
-        sign: WorkSigns.unindexedPosts,
+        when: PendingWork.unindexedPosts,
         failure: "Indexing posts for search failed; trying again later"
       },
       catchUp

@@ -2,7 +2,7 @@
  * The connections of a member to runners.
  *
  * When a runner loses its shards, Effect sends new messages elsewhere, but still waits for earlier ones. If the runner
- * hangs, they block their queues and event feeds until it continues. So this module closes those connections, and
+ * hangs, they block their queues and event channels until it continues. So this module closes those connections, and
  * Effect sends the messages to the new owners.
  */
 import * as NodeSocket from "@effect/platform-node/NodeSocket"

@@ -14,7 +14,7 @@ import * as Registry from "./identity/Registry.ts"
 import * as RemoteLogIns from "./identity/RemoteLogIns.ts"
 import * as RemoteCounts from "./insights/RemoteCounts.ts"
 import * as FrontCells from "./links/FrontCells.ts"
-import * as FrontQuestions from "./links/FrontQuestions.ts"
+import * as FrontScatterGather from "./links/FrontScatterGather.ts"
 import * as Probes from "./links/Probes.ts"
 import * as RemotePosts from "./posts/RemotePosts.ts"
 import * as Propagating from "./profiles/Propagating.ts"
@@ -62,7 +62,7 @@ export const connect = (
       registry: { ...registry, site, appCells: yield* AppCells.make(topology), logIns: RemoteLogIns.make(topology) },
       instances: Instances.make(topology),
       cells: FrontCells.make(topology),
-      questions: FrontQuestions.make(topology),
+      questions: FrontScatterGather.make(topology),
       remoteCounts: yield* RemoteCounts.make(topology),
       remoteGroups: RemoteGroups.make(topology, propagation),
       remotePosts,

@@ -6,8 +6,8 @@ import type { Deps } from "../src/Deps.ts"
 import * as AccountChanges from "../src/features/accounts/AccountChanges.ts"
 import * as AuthChanges from "../src/features/auth/AuthChanges.ts"
 import * as FilterChanges from "../src/features/filters/FilterChanges.ts"
+import type { ListCache } from "../src/features/lists/ListCache.ts"
 import * as ListChanges from "../src/features/lists/ListChanges.ts"
-import type { ListFeeds } from "../src/features/lists/ListFeeds.ts"
 import type { ListStreams } from "../src/features/lists/ListStreams.ts"
 import * as PostChanges from "../src/features/posts/PostChanges.ts"
 import * as RelationChanges from "../src/features/relations/RelationChanges.ts"
@@ -24,7 +24,7 @@ export type { StreamCheck } from "../src/features/streaming/TokenRecheck.ts"
 
 export interface InvalidationTargets extends Pick<Deps, "blocksAndMutes" | "hydration" | "tokens"> {
   readonly authorPages: AuthorPages
-  readonly listFeeds: ListFeeds
+  readonly listFeeds: ListCache
   readonly listStreams: ListStreams
   readonly streams: StreamCheck
   readonly sendFiltersChanged: (account: bigint) => void
@@ -42,7 +42,7 @@ export const listen = (bus: Bus["Service"], to: InvalidationTargets): Effect.Eff
     AuthChanges.listener(to),
     RelationChanges.listener(to),
     FilterChanges.listener(to),
-    ListChanges.listener(to),
+    ListChanges.listener({ listCache: to.listFeeds }),
     TimelineChanges.listener(to),
     StreamChanges.listener({ check: to.streams, lists: to.listStreams, sendFiltersChanged: to.sendFiltersChanged })
   ])

@@ -5,7 +5,7 @@ import { Context, Effect } from "effect"
 import { Availability } from "./datacenters/Availability.ts"
 import { Cells } from "./datacenters/Cells.ts"
 import { Propagation } from "./datacenters/Propagation.ts"
-import { Questions } from "./datacenters/Questions.ts"
+import { ScatterGather } from "./datacenters/ScatterGather.ts"
 import * as FeaturedProfiles from "./features/accounts/FeaturedProfiles.ts"
 import * as Registry from "./features/auth/Registry.ts"
 import type { RemoteGroups } from "./features/groups/GroupLookup.ts"
@@ -23,7 +23,8 @@ export interface OtherDatacenters {
   readonly availability?: Availability
   readonly cells?: Cells
   readonly propagation?: Propagation
-  readonly questions?: Questions
+  /** Releases promise the name of this field. */
+  readonly questions?: ScatterGather
   readonly remoteCounts?: RemoteCounts
   readonly remoteGroups?: RemoteGroups
   readonly remotePosts: RemotePosts.RemotePosts
@@ -39,7 +40,7 @@ export const provide = ({ availability, cells, propagation, questions }: OtherDa
       availability ? Context.make(Availability, availability) : Context.empty(),
       cells ? Context.make(Cells, cells) : Context.empty(),
       propagation ? Context.make(Propagation, propagation) : Context.empty(),
-      questions ? Context.make(Questions, questions) : Context.empty()
+      questions ? Context.make(ScatterGather, questions) : Context.empty()
     )
   )
 

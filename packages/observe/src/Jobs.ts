@@ -26,7 +26,9 @@ export interface Job {
    * Leaves out rounds while the database shows no work. A round that fails or returns a `Pause` is followed by another
    * in any case. It has no effect on a job that runs more often than the check.
    */
-  readonly sign?: WorkCheck.Sign
+  readonly when?: WorkCheck.Condition
+  /** What `when` was called up to 0.5. Only for programs of those releases. */
+  readonly sign?: WorkCheck.Condition
   /** A pause after a failure that `due` does not end. `backoff` is 200, 400 … ms, at most 5 s. */
   readonly retryMillis?: number | "backoff"
   /** The message that a failure is logged with. */
@@ -106,11 +108,11 @@ const failed = (job: Job, state: JobStates.State, cause: Cause.Cause<unknown>): 
 
 const jittered = (millis: number): number => millis * (0.8 + 0.4 * Math.random())
 
-/** A job with a sign runs about this often without it, for work that the sign does not show. */
+/** A job with a condition also runs about this often while it is false, for work that it does not show. */
 const safetyMillis = 120_000
 
 /** Ends like a pause of `everyMillis` if there is work, and otherwise when a check finds some. */
-const awaitSign = (watcher: WorkCheck.Watcher, state: JobStates.State): Effect.Effect<unknown> => {
+const awaitWork = (watcher: WorkCheck.Watcher, state: JobStates.State): Effect.Effect<unknown> => {
   const { due, everyMillis } = state
   const wait = Effect.suspend(() => {
     watcher.isWaiting = state.isIdle = true
@@ -125,8 +127,8 @@ const awaitSign = (watcher: WorkCheck.Watcher, state: JobStates.State): Effect.E
 /** Runs the job in this fiber, until it is interrupted. */
 export const run = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>): Effect.Effect<never, never, R> =>
   Effect.gen(function*() {
-    const { due = Latch.makeUnsafe(), everyMillis, name, retryMillis, sign } = job
-    const watcher = sign && everyMillis >= WorkCheck.everyMillis ? yield* WorkCheck.watch(sign, due) : undefined
+    const { due = Latch.makeUnsafe(), everyMillis, name, retryMillis, when = job.sign } = job
+    const watcher = when && everyMillis >= WorkCheck.everyMillis ? yield* WorkCheck.watch(when, due) : undefined
     const state = JobStates.make(name, everyMillis, due, yield* Clock.Clock)
 
     const pause = (wanted: number): Effect.Effect<unknown> => {
@@ -136,7 +138,7 @@ export const run = <E, R>(job: Job, round: Effect.Effect<unknown, E, R>): Effect
       state.isIdle = millis === Infinity
       return state.isIdle ? due.await : Effect.timeoutOption(due.await, millis)
     }
-    const usualPause = () => watcher === undefined ? pause(everyMillis) : awaitSign(watcher, state)
+    const usualPause = () => watcher === undefined ? pause(everyMillis) : awaitWork(watcher, state)
     const pauseAfterFailure = (): Effect.Effect<unknown> =>
       retryMillis === undefined ? pause(everyMillis) : Effect.sleep(
         retryMillis === "backoff" ? jittered(Math.min(5_000, 100 * 2 ** state.failures)) : retryMillis

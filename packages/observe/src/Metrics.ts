@@ -237,8 +237,8 @@ export const authorPageMisses = counter(
   "rookery_author_page_misses_total",
   "Pages of profiles' posts read from the database"
 )
-export const listFeedHits = counter("rookery_list_feed_hits_total", "Reads of list timelines whose list was in memory")
-export const listFeedMisses = counter(
+export const listCacheHits = counter("rookery_list_feed_hits_total", "Reads of list timelines whose list was in memory")
+export const listCacheMisses = counter(
   "rookery_list_feed_misses_total",
   "Reads of list timelines whose list was loaded from the database"
 )

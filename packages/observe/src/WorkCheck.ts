@@ -1,18 +1,22 @@
 /**
- * Lets the jobs of a process share one query. Each names a sign of work in the database, and sleeps until a check finds
- * it. Writers need not tell anybody, so it does not matter which process, command or release wrote.
+ * Lets the jobs of a process share one query. Each names an SQL condition for pending work, and sleeps until a check
+ * finds it true. Writers need not tell anybody, so it does not matter which process, command or release wrote.
  */
 import { Context, Effect, type Latch, type Scope } from "effect"
 
-export interface Sign {
+export interface Condition {
   /** A cheap SQL expression. The job has work while it is true. */
   readonly sql: string
   /** The job has work when the value has changed instead. A value must not come back. */
   readonly isVersion?: boolean
 }
 
+/** @public What `Condition` was called up to 0.5. */
+export type Sign = Condition
+
 export interface Watcher {
-  readonly sign: Sign
+  /** The job's condition. Releases promise the name of this field. */
+  readonly sign: Condition
   readonly due: Latch.Latch
   /** Only a job that waits is woken. */
   isWaiting: boolean
@@ -29,11 +33,11 @@ export const Watchers = Context.Reference<Set<Watcher> | undefined>("@rookery/ob
 })
 
 /** Adds a job until the scope closes. Returns undefined if no check runs. */
-export const watch = (sign: Sign, due: Latch.Latch): Effect.Effect<Watcher | undefined, never, Scope.Scope> =>
+export const watch = (condition: Condition, due: Latch.Latch): Effect.Effect<Watcher | undefined, never, Scope.Scope> =>
   Effect.gen(function*() {
     const watchers = yield* Watchers
     if (watchers === undefined) return undefined
-    const watcher: Watcher = { sign, due, isWaiting: false, seen: undefined }
+    const watcher: Watcher = { sign: condition, due, isWaiting: false, seen: undefined }
     watchers.add(watcher)
     yield* Effect.addFinalizer(() => Effect.sync(() => watchers.delete(watcher)))
     return watcher

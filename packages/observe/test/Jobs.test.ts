@@ -36,8 +36,8 @@ const broken = Effect.sync(() => {
   throw new Error("broken")
 })
 
-describe("a job with a sign", () => {
-  /** Starts a check whose signs have the given values. Set `values.fault` to replace its query. */
+describe("a job with a condition", () => {
+  /** Starts a check whose conditions have the given values. Set `values.fault` to replace its query. */
   const checked = (test) => () =>
     Effect.gen(function*() {
       const [watchers, values] = [new Set<WorkCheck.Watcher>(), Object.create(null)]
@@ -52,8 +52,8 @@ describe("a job with a sign", () => {
   it.effect(
     "runs only while there is work, no more often than its interval, and rarely without",
     checked(function*(values) {
-      const times = yield* timesOf({ name: "signed", everyMillis: 3_000, sign: { sql: "work" } }, () => Effect.void)
-      const fast = yield* timesOf({ name: "fast", everyMillis: 500, sign: { sql: "none" } }, () => Effect.void)
+      const times = yield* timesOf({ name: "signed", everyMillis: 3_000, when: { sql: "work" } }, () => Effect.void)
+      const fast = yield* timesOf({ name: "fast", everyMillis: 500, when: { sql: "none" } }, () => Effect.void)
       yield* seconds(10)
       assert.isAtLeast(fast.length, 20)
       values.work = "true"
@@ -71,7 +71,7 @@ describe("a job with a sign", () => {
     "runs once for each version, also for one that came during a round, and again after a failure",
     checked(function*(values) {
       const rounds = { 3: Effect.delay(Effect.sync(() => void (values.version = "c")), 200), 4: Effect.fail("away") }
-      const job = { name: "versioned", everyMillis: 1_000, isQuiet: true, sign: { sql: "version", isVersion: true } }
+      const job = { name: "versioned", everyMillis: 1_000, isQuiet: true, when: { sql: "version", isVersion: true } }
       const times = yield* timesOf(job, (count) => rounds[count] ?? Effect.void)
       yield* seconds(5)
       values.version = "b"
@@ -83,7 +83,7 @@ describe("a job with a sign", () => {
   it.effect(
     "runs as without it while the check fails or hangs",
     checked(function*(values) {
-      const times = yield* timesOf({ name: "alone", everyMillis: 1_000, sign: { sql: "work" } }, () => Effect.void)
+      const times = yield* timesOf({ name: "alone", everyMillis: 1_000, when: { sql: "work" } }, () => Effect.void)
       values.fault = Effect.fail("away")
       yield* seconds(2)
       values.fault = Effect.never

@@ -23,11 +23,11 @@ export interface LiveEvent {
 }
 
 /**
- * Begins the first chunk that the feed of a shard carries for all shards of its runner. It is a record of its own kind:
- * `kind | feed | chunksBefore | count | count × shard`.
+ * Begins the first chunk that the channel of a shard carries for all shards of its runner. It is a record of its own
+ * kind: `kind | channel | chunksBefore | count | count × shard`.
  */
 export interface CarrierStart {
-  /** A random number for the events of one runner to one front. */
+  /** A random id of the shared channel from one runner to one front. Releases promise the name of this field. */
   readonly feed: bigint
   /** Number of chunks that earlier carriers have sent. */
   readonly chunksBefore: number

@@ -5,7 +5,7 @@
 import type { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import type { Entry, PageQuery } from "@rookery/domain/internal/timelines/TimelinePage"
-import * as ListFeeds from "@rookery/front/internal/features/lists/ListFeeds"
+import * as ListCache from "@rookery/front/internal/features/lists/ListCache"
 import * as ListTimeline from "@rookery/front/internal/features/lists/ListTimeline"
 import * as Hydration from "@rookery/front/internal/read/Hydration"
 import type { Owners } from "@rookery/front/internal/read/Owners"
@@ -57,7 +57,7 @@ export const make = <E>(
     })
     const stores = { posts: yield* PostStore, accounts: yield* AccountStore }
     const hydration = yield* Hydration.make(stores, { publicUrl: "http://localhost" }, limits, remotePosts)
-    const listFeeds = yield* ListFeeds.make(yield* ListStore, limits.listFeedBytes, limits.authorPageMillis)
+    const listCache = yield* ListCache.make(yield* ListStore, limits.listFeedBytes, limits.authorPageMillis)
     const reader = Reader.make(hydration, { of: () => Effect.succeed(new Map()) }, { follows, blocksAndMutes })
 
     const idsOf = (me: Person): Reader.SkeletonRead<E | StoreError> => (query) => {
@@ -74,7 +74,7 @@ export const make = <E>(
     const clear = Effect.sync(() => {
       blocksAndMutes.clear()
       hydration.clear()
-      listFeeds.clear()
+      listCache.clear()
     })
 
     const withoutCaches = <F>(read: Effect.Effect<Reader.Page, F>) =>
@@ -82,8 +82,8 @@ export const make = <E>(
 
     const readList = (me: Person, list: bigint, query: PageQuery) =>
       Effect.flatMap(
-        listFeeds.of(me.id, list),
-        (feed) => ListTimeline.page({ listFeeds, reader }, accountOf(me), feed!, query)
+        listCache.of(me.id, list),
+        (cached) => ListTimeline.page({ listCache, reader }, accountOf(me), cached!, query)
       )
 
     const made: HomeReader<E> = {

@@ -59,7 +59,7 @@ const actors: ReadonlyArray<Actor> = [
     name: "Session",
     folder: "session",
     open: {
-      FrontFeeds: ["make"],
+      EventChannels: ["make"],
       SessionLive: ["SessionLive"],
       SessionState: ["closeAll", "enqueue", "flush", "isOnline", "make", "notify"]
     }

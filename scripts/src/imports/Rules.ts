@@ -61,7 +61,7 @@ const OTHER_PORTS = new Set([
   "SharedResults",
   "ShownTo",
   "StoreError",
-  "WorkSigns"
+  "PendingWork"
 ])
 
 /**

@@ -5,29 +5,29 @@
 import { vi } from "@effect/vitest"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as JobStates from "@rookery/observe/internal/JobStates"
-import type { Sign } from "@rookery/observe/internal/WorkCheck"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import type { Condition } from "@rookery/observe/internal/WorkCheck"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import { setTimeout } from "node:timers/promises"
 
-const anyRow = (table: string): Sign => ({ sql: `EXISTS (SELECT FROM ${table})` })
+const anyRow = (table: string): Condition => ({ sql: `EXISTS (SELECT FROM ${table})` })
 
-/** `settle` runs these jobs while any database shows their sign. */
-const settling: ReadonlyArray<readonly [Sign, ...Array<string>]> = [
-  [WorkSigns.outboxRows, "outbox-sweep"],
+/** `settle` runs these jobs while any database shows their condition. */
+const settling: ReadonlyArray<readonly [Condition, ...Array<string>]> = [
+  [PendingWork.outboxRows, "outbox-sweep"],
   [anyRow("gossip_marks, gossip_datacenters"), "gossip-counters"],
   [anyRow("gossip_outbox"), "gossip-send"],
-  [WorkSigns.replicatedTables, "replicated-tables", "watched-tables", "announcements"],
-  [WorkSigns.instanceSettings, "settings-exchange", "settings-reload"],
-  [WorkSigns.backfills, "remote-backfill"],
-  [WorkSigns.sanctions, "sanctions"],
-  [WorkSigns.accountRemovals, "account-removals"],
-  [WorkSigns.inviterFollows, "inviter-follows"],
-  [WorkSigns.groupJoins, "group-joins"],
+  [PendingWork.replicatedTables, "replicated-tables", "watched-tables", "announcements"],
+  [PendingWork.instanceSettings, "settings-exchange", "settings-reload"],
+  [PendingWork.backfills, "remote-backfill"],
+  [PendingWork.sanctions, "sanctions"],
+  [PendingWork.accountRemovals, "account-removals"],
+  [PendingWork.inviterFollows, "inviter-follows"],
+  [PendingWork.groupJoins, "group-joins"],
   [anyRow("mails"), "mail"],
   [anyRow("link_jobs"), "link-previews"],
   [anyRow("push_messages"), "push"],
-  [WorkSigns.webhookDeliveries, "webhooks"]
+  [PendingWork.webhookDeliveries, "webhooks"]
 ]
 
 /** The story runs these itself. */
@@ -119,11 +119,11 @@ interface Parts {
 
 /** Returns a function that waits until all that follows from earlier requests has happened everywhere. */
 export const makeSettle = ({ hasMessagesUnderWay, query, run, skip }: Parts) => {
-  const signs = `SELECT ${settling.map(([{ sql }]) => `(${sql})::text`).join()}`
+  const conditions = `SELECT ${settling.map(([{ sql }]) => `(${sql})::text`).join()}`
   const versions: Array<string> = []
   const work = async () => {
     const wasQuiet = !hasMessagesUnderWay()
-    const rows = await query(signs)
+    const rows = await query(conditions)
     const due = settling.flatMap(([{ isVersion }, ...jobs], i) => {
       const [before, now] = [versions[i], versions[i] = rows.map((row) => row[i]).join()]
       return (isVersion ? now !== before : now.includes("true")) ? jobs : []

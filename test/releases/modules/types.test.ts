@@ -24,7 +24,7 @@ const edits = [
     "cut: required end"
   ],
   ["front/routes/markers", "const routes = (deps: Needs", "$& & { added: number }", "routes(deps): required added"],
-  ["front/routes/lists", "interface Needs extends Pick<Deps, ", `$&"tables" | `, "routes(deps): required tables"],
+  ["front/routes/filters", "interface Needs extends Pick<Deps, ", `$&"tables" | `, "routes(deps): required tables"],
   ["front/oauth/Secrets", /const digest = .*/, "const digest = (_: string) => 1", "digest(): changed string to number"],
   ["front/oauth/Scopes", "export const covers", "const covers", "covers: removed"],
   ["domain/Snowflake", "const floorAt = (millis: number)", "const floorAt = ()", "floorAt: dropped millis"]

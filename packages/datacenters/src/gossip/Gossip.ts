@@ -28,8 +28,8 @@ import * as AccountRanks from "../rows/AccountRanks.ts"
 import * as Backfill from "../rows/Backfill.ts"
 import * as Expiry from "../rows/Expiry.ts"
 import * as ReadAnswers from "../rows/ReadAnswers.ts"
-import * as DeputyCopies from "../site/DeputyCopies.ts"
 import * as Joining from "../site/Joining.ts"
+import * as PeerCopies from "../site/PeerCopies.ts"
 import * as TableReplication from "../tables/TableReplication.ts"
 import { forEachOther, remoteOwnerOf } from "../Topology.ts"
 import * as Applier from "./Applier.ts"
@@ -111,7 +111,7 @@ const start = (runner: ReplicationRunner, context: GossipContext, due: Latch.Lat
     yield* AccountRanks.start(context)
     yield* RepairLoop.start(context, listener)
     yield* Joining.start(context, listener)
-    yield* DeputyCopies.start(context)
+    yield* PeerCopies.start(context)
     return RemoteContentFetcherLive(contents)
   })
 

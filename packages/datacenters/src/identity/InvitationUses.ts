@@ -1,7 +1,7 @@
 /**
  * Counts the uses of an invitation in the datacenter that made it, so that their number is exact. While a cell is
- * unavailable, its first deputy counts on its replicated copy. That may lack the last uses, but with two counters an
- * invitation admits at most twice its limit.
+ * unavailable, its first quorum peer counts on its replicated copy. That may lack the last uses, but with two counters
+ * an invitation admits at most twice its limit.
  */
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
@@ -11,7 +11,7 @@ import { Effect, type Scope } from "effect"
 import { answer, ask } from "../links/DatacenterCalls.ts"
 import type { LinkError } from "../links/DatacenterLinks.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
-import * as Deputies from "../site/Deputies.ts"
+import * as QuorumPeers from "../site/QuorumPeers.ts"
 import type * as Topology from "../Topology.ts"
 
 export const set = (
@@ -21,14 +21,14 @@ export const set = (
 ): Effect.Effect<boolean, DatacenterUnreachable | StoreError> => {
   const { account, invitation: { datacenter, id }, isUsed } = use
   const question = { invitation: String(id), account: String(account), isUsed }
-  const at = (counter: number): Deputies.Call<boolean> =>
+  const at = (counter: number): QuorumPeers.Call<boolean> =>
     counter === topology.datacenters.own
       ? invitations.setUse(use)
       : Effect.map(ask(topology, counter, IdentityRequests.invitationUse, question), ({ isValid }) => isValid)
-  const [deputy] = Deputies.of(topology.datacenters, datacenter)
-  return deputy === undefined
+  const [peer] = QuorumPeers.of(topology.datacenters, datacenter)
+  return peer === undefined
     ? at(datacenter)
-    : Effect.catchTag(at(datacenter), "DatacenterUnreachable", () => at(deputy))
+    : Effect.catchTag(at(datacenter), "DatacenterUnreachable", () => at(peer))
 }
 
 /** Answers other datacenters until the scope closes. */

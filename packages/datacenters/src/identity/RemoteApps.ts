@@ -21,7 +21,9 @@ type OAuth = OAuthStore["Service"]
 /** In code units. With a longer name, release 0.2 refuses the answer, and nobody there could use the program. */
 const nameLengthMax = 200
 
-/** Programs never change and are never removed, so any copy is as good as the original. A cell's deputies have one. */
+/**
+ * Programs never change and are never removed, so any copy is as good as the original. A cell's quorum peers have one.
+ */
 const askForCopy = (topology: Topology.Linked, owner: number, clientId: string, failure: DatacenterUnreachable) =>
   Effect.gen(function*() {
     const among = Topology.otherCells(topology).filter((cell) => cell !== owner)

@@ -1,6 +1,6 @@
 /**
- * The steps of username reservations. Each runs in the datacenter that decides about the names, and in its deputies
- * (site/Deputies.ts). One message has many names.
+ * The steps of username reservations. Each runs in the datacenter that decides about the names, and in its quorum
+ * peers (site/QuorumPeers.ts). One message has many names.
  */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
@@ -8,9 +8,9 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { ask } from "../links/DatacenterCalls.ts"
-import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
-import * as Deputies from "../site/Deputies.ts"
+import * as PeerRequests from "../messages/requests/PeerRequests.ts"
+import * as QuorumPeers from "../site/QuorumPeers.ts"
 import * as Topology from "../Topology.ts"
 import type { UsernameReservation, UsernameReservationStore } from "./UsernameReservationStore.ts"
 
@@ -139,7 +139,7 @@ export const runStepHere = (
     : Effect.as(deps.usernameReservations[step](reservations), reservations.map(() => true))
 
 type Reservations = ReadonlyArray<UsernameReservation>
-type Answers = Deputies.Call<ReadonlyArray<boolean>>
+type Answers = QuorumPeers.Call<ReadonlyArray<boolean>>
 type StepAt = (step: Step, reservations: Reservations) => Answers
 
 /** Reserves names in two places. Those that the second refuses, or all if it fails, are released in the first. */
@@ -154,37 +154,37 @@ const reserveBoth = (first: StepAt, second: StepAt, reservations: Reservations):
   })
 
 /** Runs a step for the names of another cell. */
-export const runStepAsDeputy = (deps: Deps, decider: number, asker: number): StepAt =>
+export const runStepAsPeer = (deps: Deps, decider: number, asker: number): StepAt =>
   Effect.fnUntraced(function*(step, reservations) {
-    const { deputies } = deps.usernameReservations
+    const { deputies: peers } = deps.usernameReservations
     if (step === "reserve") {
-      yield* Deputies.requireMandate(deps.topology, deputies, decider, asker)
+      yield* QuorumPeers.requireMandate(deps.topology, peers, decider, asker)
       // Only the decider knows whether the successor has given up the name.
-      if (asker === decider) yield* deputies.forgetMoved(reservations.map(({ key }) => key))
+      if (asker === decider) yield* peers.forgetMoved(reservations.map(({ key }) => key))
     }
     return yield* runStepHere(deps, step, reservations)
   })
 
-const atDeputy = (deps: Deps, decider: number, deputy: number, millis?: number): StepAt =>
-  deputy === deps.topology.datacenters.own ?
-    runStepAsDeputy(deps, decider, deputy) :
+const atPeer = (deps: Deps, decider: number, peer: number, millis?: number): StepAt =>
+  peer === deps.topology.datacenters.own ?
+    runStepAsPeer(deps, decider, peer) :
     (step, reservations) =>
       askInParts(
         deps.topology,
-        deputy,
+        peer,
         reservations,
-        (claims) => ask(deps.topology, deputy, DeputyRequests.reservation, { decider, step, claims }, millis)
+        (claims) => ask(deps.topology, peer, PeerRequests.reservation, { decider, step, claims }, millis)
       )
 
-/** A reservation needs the answer of one deputy. The later steps are only told to them. */
-const atOwnDeputies = (deps: Deps): StepAt =>
+/** A reservation needs the answer of one peer. The later steps are only told to them. */
+const atOwnPeers = (deps: Deps): StepAt =>
   Effect.fnUntraced(function*(step, reservations) {
-    const { topology, usernameReservations: { deputies } } = deps
-    const pair = yield* Deputies.needed(topology, deputies)
-    const call = (deputy: number, millis?: number) =>
-      atDeputy(deps, topology.datacenters.own, deputy, millis)(step, reservations)
-    if (pair !== undefined && step === "reserve") return yield* Deputies.atOne(pair, call)
-    if (pair !== undefined) yield* Deputies.tell(pair, call)
+    const { topology, usernameReservations: { deputies: peers } } = deps
+    const pair = yield* QuorumPeers.needed(topology, peers)
+    const call = (peer: number, millis?: number) =>
+      atPeer(deps, topology.datacenters.own, peer, millis)(step, reservations)
+    if (pair !== undefined && step === "reserve") return yield* QuorumPeers.atOne(pair, call)
+    if (pair !== undefined) yield* QuorumPeers.tell(pair, call)
     return reservations.map(() => true)
   })
 
@@ -192,24 +192,24 @@ const atOwnDeputies = (deps: Deps): StepAt =>
 export const runStepAsDecider = (deps: Deps, step: Step, reservations: Reservations): Answers => {
   const here: StepAt = (one, some) => runStepHere(deps, one, some)
   return step === "reserve"
-    ? reserveBoth(here, atOwnDeputies(deps), reservations)
-    : Effect.andThen(here(step, reservations), atOwnDeputies(deps)(step, reservations))
+    ? reserveBoth(here, atOwnPeers(deps), reservations)
+    : Effect.andThen(here(step, reservations), atOwnPeers(deps)(step, reservations))
 }
 
-/** Reservations that the deputies have granted. Their later steps do not wait for the decider again. */
-const grantedByDeputies = new WeakSet<UsernameReservation>()
+/** Reservations that the peers have granted. Their later steps do not wait for the decider again. */
+const grantedByPeers = new WeakSet<UsernameReservation>()
 
 const runStepAt = (deps: Deps, decider: number, step: Step, reservations: Reservations): Answers => {
   const { topology } = deps
   if (decider === topology.datacenters.own) return runStepAsDecider(deps, step, reservations)
-  const atDeputies = (pair: Deputies.Pair): Answers => {
-    const [first, second] = [atDeputy(deps, decider, pair[0]), atDeputy(deps, decider, pair[1])]
+  const atPeers = (pair: QuorumPeers.Pair): Answers => {
+    const [first, second] = [atPeer(deps, decider, pair[0]), atPeer(deps, decider, pair[1])]
     if (step !== "reserve") return Effect.andThen(first(step, reservations), second(step, reservations))
-    for (const one of reservations) grantedByDeputies.add(one)
+    for (const one of reservations) grantedByPeers.add(one)
     return reserveBoth(first, second, reservations)
   }
-  if (step !== "reserve" && grantedByDeputies.has(reservations[0]!)) {
-    return atDeputies(Deputies.pairOf(topology.datacenters, decider)!)
+  if (step !== "reserve" && grantedByPeers.has(reservations[0]!)) {
+    return atPeers(QuorumPeers.pairOf(topology.datacenters, decider)!)
   }
   const atDecider = askInParts(
     topology,
@@ -217,7 +217,7 @@ const runStepAt = (deps: Deps, decider: number, step: Step, reservations: Reserv
     reservations,
     (claims) => ask(topology, decider, IdentityRequests.usernameReservation, { step, claims })
   )
-  return Deputies.instead(topology, decider, atDecider, atDeputies)
+  return QuorumPeers.instead(topology, decider, atDecider, atPeers)
 }
 
 /** Runs a step in the datacenters that decide about the names. Returns the accounts for which it succeeded. */

@@ -10,7 +10,7 @@ import { int2s, int8s, operation, operations, type Sql, type Stored, texts } fro
 import { StoreError } from "@rookery/store/internal/StoreError"
 import { Data, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
-import * as DeputyStore from "../site/DeputyStore.ts"
+import * as PeerStore from "../site/PeerStore.ts"
 
 /**
  * `key` is the name in the form used for comparison. `datacenter` is the number of the datacenter that owns the
@@ -186,7 +186,8 @@ export const make = Effect.gen(function*() {
       )
     },
     create,
-    deputies: yield* DeputyStore.make
+    /** The store of the quorum peers. Releases promise the name of this field. */
+    deputies: yield* PeerStore.make
   }
 })
 

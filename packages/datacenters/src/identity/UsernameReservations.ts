@@ -17,11 +17,11 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import * as Datacenters from "../Datacenters.ts"
 import { answer } from "../links/DatacenterCalls.ts"
-import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
+import * as PeerRequests from "../messages/requests/PeerRequests.ts"
 import { answerCells } from "../site/CellCalls.ts"
 import * as Topology from "../Topology.ts"
-import { type Deps, runStep, runStepAsDecider, runStepAsDeputy, type Step } from "./ReservationSteps.ts"
+import { type Deps, runStep, runStepAsDecider, runStepAsPeer, type Step } from "./ReservationSteps.ts"
 import type { UsernameReservation } from "./UsernameReservationStore.ts"
 
 type Person = Pick<NewAccount, "id" | "username">
@@ -72,7 +72,7 @@ const createReserved = (deps: Deps, account: NewAccount, reservations: ReadonlyA
 
 /**
  * Creates an account, like the store's `create`. Fails with `DatacenterUnreachable` if the datacenter that decides
- * about the name is unreachable, and its deputies cannot act for it.
+ * about the name is unreachable, and its quorum peers cannot act for it.
  */
 export const createAccount = (
   deps: Deps,
@@ -139,11 +139,11 @@ const violationOf = (
     : "another datacenter decides about the name"
 }
 
-const serveAsDeputy = (deps: Deps) =>
-  answerCells(deps.topology, DeputyRequests.reservation, ({ claims, decider, step }, from) => {
+const serveAsPeer = (deps: Deps) =>
+  answerCells(deps.topology, PeerRequests.reservation, ({ claims, decider, step }, from) => {
     const ownerOf = (account: string): number => Datacenters.ownerOf(deps.topology.datacenters, BigInt(account)) ?? from
     const reservations = claims.map((claim) => reservationOf(ownerOf(claim.account))(claim))
-    return Effect.map(runStepAsDeputy(deps, decider, from)(step, reservations), (yes) => ({ yes }))
+    return Effect.map(runStepAsPeer(deps, decider, from)(step, reservations), (yes) => ({ yes }))
   })
 
 /** Answers other datacenters' questions about names, until the scope closes. */
@@ -162,4 +162,4 @@ export const serve = (deps: Deps) =>
         ? Effect.map(deps.usernameReservations.existsOrAbandon(reservations), (yes) => ({ yes }))
         : Effect.fail("the account does not belong to this datacenter")
     })
-  ).pipe(Effect.andThen(serveAsDeputy(deps)))
+  ).pipe(Effect.andThen(serveAsPeer(deps)))

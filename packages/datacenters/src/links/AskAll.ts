@@ -3,7 +3,7 @@
  * caller decides whether it can do without them.
  */
 import * as PartialAnswers from "@rookery/front/internal/datacenters/PartialAnswers"
-import type { Gathered } from "@rookery/front/internal/datacenters/Questions"
+import type { Gathered } from "@rookery/front/internal/datacenters/ScatterGather"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import { Effect } from "effect"
 import type { RequestKind } from "../messages/JsonMessage.ts"

@@ -3,7 +3,7 @@
  * empty questions that every release knows: runners answer the first and fronts the second, both from their database.
  */
 import type { Availability } from "@rookery/front/internal/datacenters/Availability"
-import type { Gathered } from "@rookery/front/internal/datacenters/Questions"
+import type { Gathered } from "@rookery/front/internal/datacenters/ScatterGather"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { Effect } from "effect"
 import * as FollowRequests from "../messages/requests/FollowRequests.ts"

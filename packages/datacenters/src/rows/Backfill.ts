@@ -6,9 +6,9 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { int8s } from "@rookery/store/internal/db/Statement"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { groupOf } from "@rookery/store/internal/posts/AudienceSql"
 import { reloadWindow } from "@rookery/store/internal/timelines/WindowReload"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import type { ApplyListener } from "../gossip/ApplyListener.ts"
@@ -103,7 +103,7 @@ export const start = Effect.fnUntraced(function*(context: GossipContext, listene
   const job: Jobs.Job = {
     name: "remote-backfill",
     everyMillis,
-    sign: WorkSigns.backfills,
+    when: PendingWork.backfills,
     retryMillis: "backoff",
     failure
   }

@@ -1,7 +1,7 @@
 /**
  * Keeps e-mail addresses unique in a site (docs/decisions/0206). A cell that wants an address locks its hash in the
  * cell that decides about it, asks the others whether they have the address, and then writes it. The deciding cell and
- * its deputies remember who has locked a hash before. Only those cells must answer.
+ * its quorum peers remember who has locked a hash before. Only those cells must answer.
  */
 import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
 import { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
@@ -12,23 +12,23 @@ import { createHash, randomUUID } from "node:crypto"
 import * as Datacenters from "../Datacenters.ts"
 import { unanswered } from "../links/AskAll.ts"
 import { ask } from "../links/DatacenterCalls.ts"
-import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
 import * as IdentityRequests from "../messages/requests/IdentityRequests.ts"
+import * as PeerRequests from "../messages/requests/PeerRequests.ts"
 import * as SiteRequests from "../messages/requests/SiteRequests.ts"
 import type * as Topology from "../Topology.ts"
 import { answerCells, askCells } from "./CellCalls.ts"
 import * as CellStore from "./CellStore.ts"
-import * as Deputies from "./Deputies.ts"
-import * as DeputyStore from "./DeputyStore.ts"
+import * as PeerStore from "./PeerStore.ts"
+import * as QuorumPeers from "./QuorumPeers.ts"
 
 export interface Deps {
   readonly topology: Topology.Linked
   readonly store: CellStore.CellStore
-  readonly deputies: DeputyStore.DeputyStore
+  readonly peers: PeerStore.PeerStore
 }
 
 export const makeDeps = (topology: Topology.Linked) =>
-  Effect.map(Effect.all({ store: CellStore.make, deputies: DeputyStore.make }), (all): Deps => ({ ...all, topology }))
+  Effect.map(Effect.all({ store: CellStore.make, peers: PeerStore.make }), (all): Deps => ({ ...all, topology }))
 
 /** A lock that a crash has left ends by itself. Its holder gives up long before. */
 export const lockMillis = 60_000
@@ -45,7 +45,7 @@ const deciderOf = (datacenters: Datacenters.Datacenters, email: string): number 
   return deciders[UsernameSlots.slotOf(email) % deciders.length] ?? datacenters.cells[0]!
 }
 
-type Call<A> = Deputies.Call<A>
+type Call<A> = QuorumPeers.Call<A>
 type Claim = CellStore.AddressClaim
 
 /** The cells that may have the address, or null if somebody else has locked it. */
@@ -60,35 +60,35 @@ const lockBoth = (first: Locking, second: Locking, undo: Call<unknown>): Locking
     return more === null ? yield* Effect.as(undo, null) : [...cells, ...more]
   })
 
-const lockAsDeputy = ({ deputies, store, topology }: Deps, decider: number, claim: Claim, asker: number): Locking =>
-  Effect.andThen(Deputies.requireMandate(topology, deputies, decider, asker), store.lockAddress(claim, lockMillis))
+const lockAsPeer = ({ peers, store, topology }: Deps, decider: number, claim: Claim, asker: number): Locking =>
+  Effect.andThen(QuorumPeers.requireMandate(topology, peers, decider, asker), store.lockAddress(claim, lockMillis))
 
-const lockAtDeputy = (deps: Deps, decider: number, claim: Claim) => (deputy: number, millis?: number): Locking =>
-  deputy === deps.topology.datacenters.own
-    ? lockAsDeputy(deps, decider, claim, deputy)
+const lockAtPeer = (deps: Deps, decider: number, claim: Claim) => (peer: number, millis?: number): Locking =>
+  peer === deps.topology.datacenters.own
+    ? lockAsPeer(deps, decider, claim, peer)
     : Effect.map(
-      ask(deps.topology, deputy, DeputyRequests.lockAddress, { ...claim, decider }, millis),
+      ask(deps.topology, peer, PeerRequests.lockAddress, { ...claim, decider }, millis),
       ({ cells }) => cells
     )
 
-const unlockAtDeputy = ({ store, topology }: Deps, claim: Claim) => (deputy: number, millis?: number): Call<unknown> =>
-  deputy === topology.datacenters.own
+const unlockAtPeer = ({ store, topology }: Deps, claim: Claim) => (peer: number, millis?: number): Call<unknown> =>
+  peer === topology.datacenters.own
     ? store.unlockAddress(claim)
-    : ask(topology, deputy, DeputyRequests.unlockAddress, claim, millis)
+    : ask(topology, peer, PeerRequests.unlockAddress, claim, millis)
 
 const lockAsDecider = (deps: Deps, claim: Claim): Locking => {
-  const { deputies, store, topology } = deps
-  const atDeputy = Effect.flatMap(
-    Deputies.needed(topology, deputies),
-    (pair) => pair ? Deputies.atOne(pair, lockAtDeputy(deps, topology.datacenters.own, claim)) : Effect.succeed([])
+  const { peers, store, topology } = deps
+  const atPeer = Effect.flatMap(
+    QuorumPeers.needed(topology, peers),
+    (pair) => pair ? QuorumPeers.atOne(pair, lockAtPeer(deps, topology.datacenters.own, claim)) : Effect.succeed([])
   )
-  return lockBoth(store.lockAddress(claim, lockMillis), atDeputy, store.unlockAddress(claim))
+  return lockBoth(store.lockAddress(claim, lockMillis), atPeer, store.unlockAddress(claim))
 }
 
 const unlockAsDecider = (deps: Deps, claim: Claim): Call<void> =>
   Effect.gen(function*() {
-    const pair = yield* Deputies.needed(deps.topology, deps.deputies)
-    if (pair !== undefined) yield* Deputies.tell(pair, unlockAtDeputy(deps, claim))
+    const pair = yield* QuorumPeers.needed(deps.topology, deps.peers)
+    if (pair !== undefined) yield* QuorumPeers.tell(pair, unlockAtPeer(deps, claim))
     yield* deps.store.unlockAddress(claim)
   })
 
@@ -106,18 +106,18 @@ const lock = (deps: Deps, decider: number, claim: Claim): Call<Lock | null> => {
     ? lockAsDecider(deps, claim)
     : Effect.map(ask(topology, decider, SiteRequests.lockAddress, claim), ({ cells }) => cells)
   const unlock = isHere ? unlockAsDecider(deps, claim) : ask(topology, decider, SiteRequests.unlockAddress, claim)
-  return Deputies.instead<Lock | null>(
+  return QuorumPeers.instead<Lock | null>(
     topology,
     decider,
     // A server that has become the first cell has addresses without claims.
     Effect.map(atDecider, (cells) => cells && { required: [...cells, decider], unlock }),
     (pair) => {
-      const [lockAt, unlockAt] = [lockAtDeputy(deps, decider, claim), unlockAtDeputy(deps, claim)]
-      // The deputies have copied only the decider's own addresses, and not whom it has given the others.
+      const [lockAt, unlockAt] = [lockAtPeer(deps, decider, claim), unlockAtPeer(deps, claim)]
+      // The peers have copied only the decider's own addresses, and not whom it has given the others.
       const others = topology.datacenters.cells.filter((cell) => cell !== decider)
       return Effect.map(
         lockBoth(lockAt(pair[0]), lockAt(pair[1]), unlockAt(pair[0])),
-        (cells) => cells && { required: [...cells, ...others], unlock: Deputies.tell(pair, unlockAt) }
+        (cells) => cells && { required: [...cells, ...others], unlock: QuorumPeers.tell(pair, unlockAt) }
       )
     }
   )
@@ -179,8 +179,8 @@ export const serve = Effect.fnUntraced(function*(deps: Deps) {
   )
   yield* answerCells(
     topology,
-    DeputyRequests.lockAddress,
-    ({ decider, ...wanted }, asker) => answerOf(lockAsDeputy(deps, decider, wanted, asker))
+    PeerRequests.lockAddress,
+    ({ decider, ...wanted }, asker) => answerOf(lockAsPeer(deps, decider, wanted, asker))
   )
-  yield* answerCells(topology, DeputyRequests.unlockAddress, (wanted) => Effect.as(store.unlockAddress(wanted), {}))
+  yield* answerCells(topology, PeerRequests.unlockAddress, (wanted) => Effect.as(store.unlockAddress(wanted), {}))
 })

@@ -6,7 +6,7 @@ import * as Datacenters from "../../src/Datacenters.ts"
 import { askAll, find, whole } from "../../src/links/AskAll.ts"
 import { answer, ask } from "../../src/links/DatacenterCalls.ts"
 import { Links } from "../../src/links/DatacenterLinks.ts"
-import * as FrontQuestions from "../../src/links/FrontQuestions.ts"
+import * as FrontScatterGather from "../../src/links/FrontScatterGather.ts"
 import * as LinksMemory from "../../src/memory/LinksMemory.ts"
 import { kind } from "../../src/messages/JsonMessage.ts"
 import * as Patience from "../../src/rows/Patience.ts"
@@ -58,7 +58,7 @@ describe("asking all datacenters", () => {
       const question = { name: "echo", request: AccountId, answer: Schema.Array(AccountId) }
       const [own] = yield* Effect.forEach(
         all.slice(0, 3),
-        (one) => FrontQuestions.make(one).share(question, (id) => Effect.succeed([id]))
+        (one) => FrontScatterGather.make(one).share(question, (id) => Effect.succeed([id]))
       )
       const [here, , there] = names.map((_, machine) => AccountId.make(Snowflake.make(Date.now(), machine, 0)))
       const who = ({ answers, missing }) => [answers, missing].map((list) => list.map((one) => one.datacenter))

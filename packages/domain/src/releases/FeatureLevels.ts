@@ -24,7 +24,7 @@ export const features = {
   feeds: 2,
   /** Knows that ids of `formerMachines` in the topology stay with their datacenter. */
   formerMachines: 2,
-  /** Gives out usernames and addresses together with the deputies of its cell, and answers as a deputy. */
+  /** Gives out usernames and addresses together with the quorum peers of its cell, and answers as one. */
   deputies: 2,
   /** Sends mail through the server that the owner has set up, and encrypts its password. */
   ownersMailServer: 2,

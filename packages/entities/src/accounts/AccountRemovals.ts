@@ -5,7 +5,7 @@
 import { Bus } from "@rookery/bus/internal/Bus"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { AccountStore } from "@rookery/store/internal/accounts/AccountStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import * as Invalidations from "../Invalidations.ts"
 
@@ -24,7 +24,7 @@ export const start = Effect.gen(function*() {
   yield* Jobs.singleton({
     name: "account-removals",
     everyMillis: intervalMillis,
-    sign: WorkSigns.accountRemovals,
+    when: PendingWork.accountRemovals,
     failure: "deleting an account failed; trying again"
   }, round)
 })

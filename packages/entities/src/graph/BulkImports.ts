@@ -5,7 +5,7 @@
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import type { PostDelivery } from "../author/PostDelivery.ts"
 import type { PostInvalidations } from "../Invalidations.ts"
@@ -61,5 +61,5 @@ export const watch = (runner: Needs) =>
       return undefined
     })
     const failure = "could not check for bulk imports"
-    yield* Jobs.start({ name: "bulk-imports", everyMillis, sign: WorkSigns.imports, failure }, check)
+    yield* Jobs.start({ name: "bulk-imports", everyMillis, when: PendingWork.imports, failure }, check)
   })

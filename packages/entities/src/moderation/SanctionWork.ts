@@ -5,7 +5,7 @@
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import { PostOwner } from "@rookery/protocol/internal/PostOwner"
 import { type PostRemoval, SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 
@@ -28,5 +28,8 @@ export const start = (runner: Runtime) =>
       return (yield* sanctions.reviewReactions()) ? Jobs.after(0) : undefined
     })
     const failure = "carrying out decisions of the staff failed; trying again"
-    yield* Jobs.singleton({ name: "sanctions", everyMillis: intervalMillis, sign: WorkSigns.sanctions, failure }, round)
+    yield* Jobs.singleton(
+      { name: "sanctions", everyMillis: intervalMillis, when: PendingWork.sanctions, failure },
+      round
+    )
   })

@@ -10,7 +10,7 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import { outboxOldestSeconds, outboxRows, outboxSwept } from "@rookery/observe/internal/Metrics"
 import * as ShardDirectory from "@rookery/protocol/internal/ShardDirectory"
 import { type OutboxRow, OutboxStore } from "@rookery/store/internal/outbox/OutboxStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import { ShardId, Sharding } from "effect/cluster"
 import * as Invalidations from "../Invalidations.ts"
@@ -152,7 +152,7 @@ export const start = (runner: Needs) =>
       {
         name: "outbox-sweep",
         everyMillis: sweepMillis,
-        sign: WorkSigns.dueIn("outbox", "claimed_until"),
+        when: PendingWork.dueIn("outbox", "claimed_until"),
         isDelayed: true,
         due: runner.outboxDue,
         failure: "the outbox sweep failed; retrying"
@@ -180,7 +180,7 @@ export const start = (runner: Needs) =>
       {
         name: "outbox-backlog",
         everyMillis: measureMillis,
-        sign: WorkSigns.outboxRows,
+        when: PendingWork.outboxRows,
         failure: "measuring the outbox failed; retrying"
       },
       measure

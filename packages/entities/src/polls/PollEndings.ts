@@ -3,8 +3,8 @@
  * notified.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { PollStore } from "@rookery/store/internal/polls/PollStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import * as NotificationDelivery from "../notifications/NotificationDelivery.ts"
 
@@ -16,7 +16,7 @@ export const start = (runner: NotificationDelivery.NotificationSignal) =>
     const step = Effect.tap(notifyEnded, (count) => Effect.sync(() => count > 0 && NotificationDelivery.wake(runner)))
     const failure = "notifying people of ended polls failed; trying again"
     yield* Jobs.singleton(
-      { name: "poll-endings", everyMillis: intervalMillis, sign: WorkSigns.endedPolls, failure },
+      { name: "poll-endings", everyMillis: intervalMillis, when: PendingWork.endedPolls, failure },
       Effect.repeat(step, { while: (count) => count > 0 })
     )
   })

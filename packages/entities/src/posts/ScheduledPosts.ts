@@ -16,8 +16,8 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import { scheduledPosts } from "@rookery/observe/internal/Metrics"
 import { type NotFound, Refused } from "@rookery/protocol/internal/Errors"
 import * as PostBatches from "@rookery/protocol/internal/PostBatches"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { type DuePost, ScheduledPostStore } from "@rookery/store/internal/posts/ScheduledPostStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect } from "effect"
 import type { ActorClients } from "../ActorClients.ts"
 import * as Replication from "../Replication.ts"
@@ -107,12 +107,12 @@ export const start = (runner: Needs, replication: Replication.Replication = Repl
         ? yield* store.claim(inFlightMax - inFlight, claimMillis)
         : []
       for (const post of posts) publishLater(post)
-      if (due === undefined || due > WorkSigns.scheduledSoonMillis) return undefined
+      if (due === undefined || due > PendingWork.scheduledSoonMillis) return undefined
       return Jobs.after(Math.min(pauseMillisMax, Math.max(pauseMillisMin, due)))
     })
     const failure = "looking for scheduled posts failed; trying again"
     yield* Jobs.start(
-      { name: "scheduled-posts", everyMillis: pauseMillisMax, sign: WorkSigns.scheduledPosts, failure },
+      { name: "scheduled-posts", everyMillis: pauseMillisMax, when: PendingWork.scheduledPosts, failure },
       publishDue
     )
   })

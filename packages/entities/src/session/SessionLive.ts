@@ -12,7 +12,7 @@ import * as SessionState from "./SessionState.ts"
 
 type Needs = Runtime & TimelineMemory & Pick<ActorClients, "directory">
 
-const noFeed = new Unavailable({ reason: "the front has no event feed from this shard yet" })
+const noChannel = new Unavailable({ reason: "the front has no event channel from this shard yet" })
 
 export const SessionLive = (runner: Needs) =>
   Session.toLayer(
@@ -22,13 +22,13 @@ export const SessionLive = (runner: Needs) =>
 
       const withShard = Effect.suspend(() => {
         const shard = runner.shards.get(shardNo)
-        return shard === undefined ? Effect.fail(noFeed) : Effect.succeed(shard)
+        return shard === undefined ? Effect.fail(noChannel) : Effect.succeed(shard)
       })
 
       return Session.of({
         Connect: ({ payload }) =>
           Effect.flatMap(withShard, (shard) => {
-            if (!SessionState.connect(shard.sessions, payload.accountNo, payload.front)) return Effect.fail(noFeed)
+            if (!SessionState.connect(shard.sessions, payload.accountNo, payload.front)) return Effect.fail(noChannel)
             // The window decides which live events a person gets. Wait for its load: if the load finds a post first,
             // its delivery is not new, and there would be no live event.
             return orUnavailable(Residency.ready(Residency.touch(runner, shard, payload.accountNo, BigInt(entityId))))

@@ -2,8 +2,8 @@
  * The state of the `Session` actors of one shard, and every change of it. A person's state is their entry in the table:
  * the fronts through which they are connected.
  *
- * - Only the person's actor connects them (`SessionLive.ts`). A connection ends through it too, or with its feed.
- * - Each front has one bounded feed of live events (`FrontFeeds.ts`).
+ * - Only the person's actor connects them (`SessionLive.ts`). A connection ends through it too, or with its channel.
+ * - Each front has one bounded channel of live events (`EventChannels.ts`).
  * - The shard hosts the table, so events for many people start no entity, and the state outlives the entity.
  */
 import * as RecentKeys from "@rookery/domain/internal/structures/RecentKeys"
@@ -11,16 +11,19 @@ import { liveEvents, sessions } from "@rookery/observe/internal/Metrics"
 import { Unavailable } from "@rookery/protocol/internal/Errors"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Cause, Effect, Queue } from "effect"
-import * as SharedFeed from "./SharedFeed.ts"
+import * as SharedChannel from "./SharedChannel.ts"
 
-/** Maximum chunks that wait in one feed. If a front falls further behind, its feed ends and it must subscribe again. */
-export const feedChunksMax = 1_024
+/**
+ * Maximum chunks that wait in one channel. If a front falls further behind, its channel ends and it must subscribe
+ * again.
+ */
+export const channelChunksMax = 1_024
 
-interface Feed {
+interface Channel {
   readonly queue: Queue.Queue<Uint8Array, Unavailable>
   pending: Array<EventBatch.LiveEvent>
-  /** If set, events go there, and `queue` has only signals. Fronts of earlier versions do not share feeds. */
-  shared?: { readonly feed: SharedFeed.SharedFeed; readonly member: SharedFeed.Member }
+  /** If set, events go there, and `queue` has only signals. Fronts of earlier versions do not share channels. */
+  shared?: { readonly feed: SharedChannel.SharedChannel; readonly member: SharedChannel.Member }
 }
 
 /** Number of sent notifications that are remembered, so that a repeated outbox row sends nothing twice. */
@@ -29,7 +32,8 @@ const deliveredMax = 4_096
 export interface SessionTable {
   /** The fronts of each connected person. Most people have one, stored without an array. */
   readonly frontsOf: ReadonlyMap<number, string | ReadonlyArray<string>>
-  readonly feeds: Map<string, Feed>
+  /** The event channel of each front. Releases promise the names of this field and of `shared.feed`. */
+  readonly feeds: Map<string, Channel>
   /** The ids of the last notifications that were sent, oldest first. */
   readonly delivered: Set<bigint>
 }
@@ -50,7 +54,8 @@ const setFronts = (table: SessionTable, person: number, fronts: ReadonlyArray<st
 }
 
 /**
- * Connects a person through a front. Returns false if the front has no open feed, since the person would get no events.
+ * Connects a person through a front. Returns false if the front has no open channel, since the person would get no
+ * events.
  */
 export const connect = (table: SessionTable, person: number, front: string): boolean => {
   if (!table.feeds.has(front)) return false
@@ -66,7 +71,7 @@ export const frontCount = (table: SessionTable, person: number): number => front
 
 export const isOnline = (table: SessionTable, person: number): boolean => table.frontsOf.has(person)
 
-/** Queues a live event for one person. `flush` sends it, unless the feed is shared: that sends by itself. */
+/** Queues a live event for one person. `flush` sends it, unless the channel is shared: that sends by itself. */
 export const enqueue = (
   table: SessionTable,
   person: number,
@@ -75,10 +80,10 @@ export const enqueue = (
   authorNo: number
 ): void => {
   for (const front of frontsAt(table, person)) {
-    const feed = table.feeds.get(front)
-    if (feed === undefined) continue
-    if (feed.shared === undefined) EventBatch.append(feed.pending, person, kind, postId, authorNo)
-    else SharedFeed.add(feed.shared.feed, person, kind, postId, authorNo)
+    const channel = table.feeds.get(front)
+    if (channel === undefined) continue
+    if (channel.shared === undefined) EventBatch.append(channel.pending, person, kind, postId, authorNo)
+    else SharedChannel.add(channel.shared.feed, person, kind, postId, authorNo)
     liveEvents.value++
   }
 }
@@ -95,71 +100,73 @@ export const notify = (table: SessionTable, events: ReadonlyArray<EventBatch.Liv
 /** Returns the people who were connected through the front. */
 const dropFront = (table: SessionTable, front: string): Array<number> => {
   const shared = table.feeds.get(front)?.shared
-  if (shared !== undefined) SharedFeed.leave(shared.feed, shared.member)
+  if (shared !== undefined) SharedChannel.leave(shared.feed, shared.member)
   table.feeds.delete(front)
   const people = [...table.frontsOf.keys()].filter((person) => frontsAt(table, person).includes(front))
   for (const person of people) disconnect(table, person, front)
   return people
 }
 
-const endFeed = (table: SessionTable, front: string, reason: string): void => {
-  const feed = table.feeds.get(front)
-  if (feed === undefined) return
-  Queue.failCauseUnsafe(feed.queue, Cause.fail(new Unavailable({ reason })))
+const endChannel = (table: SessionTable, front: string, reason: string): void => {
+  const channel = table.feeds.get(front)
+  if (channel === undefined) return
+  Queue.failCauseUnsafe(channel.queue, Cause.fail(new Unavailable({ reason })))
   dropFront(table, front)
 }
 
-const fellBehind = "the event feed fell behind"
+const fellBehind = "the event channel fell behind"
 
 /**
- * Sends all queued events. A full feed ends, since its front is too slow. The front reads the missed posts when it
+ * Sends all queued events. A full channel ends, since its front is too slow. The front reads the missed posts when it
  * subscribes again.
  */
 export const flush = (table: SessionTable): void => {
-  for (const [front, feed] of table.feeds) {
-    if (feed.pending.length === 0) continue
-    const chunk = EventBatch.encode(feed.pending)
-    feed.pending = []
-    if (!Queue.offerUnsafe(feed.queue, chunk)) endFeed(table, front, fellBehind)
+  for (const [front, channel] of table.feeds) {
+    if (channel.pending.length === 0) continue
+    const chunk = EventBatch.encode(channel.pending)
+    channel.pending = []
+    if (!Queue.offerUnsafe(channel.queue, chunk)) endChannel(table, front, fellBehind)
   }
 }
 
-/** Opens the feed of a front. An older feed of the same front ends. */
+/** Opens the channel of a front. An older channel of the same front ends. */
 export const open = (table: SessionTable, front: string): Effect.Effect<Queue.Dequeue<Uint8Array, Unavailable>> =>
-  Effect.map(Queue.dropping<Uint8Array, Unavailable>(feedChunksMax), (queue) => {
-    endFeed(table, front, "another feed of this front was opened")
+  Effect.map(Queue.dropping<Uint8Array, Unavailable>(channelChunksMax), (queue) => {
+    endChannel(table, front, "another channel of this front was opened")
     table.feeds.set(front, { queue, pending: [] })
     return queue
   })
 
 const signal = new Uint8Array(0)
 
-/** Makes the feed that `open` has just returned a member of `feed`. */
+/** Makes the channel that `open` has just returned a member of `channel`. */
 export const share = (
   table: SessionTable,
   front: string,
   shard: number,
-  feed: SharedFeed.SharedFeed
-): SharedFeed.Member => {
+  channel: SharedChannel.SharedChannel
+): SharedChannel.Member => {
   const own = table.feeds.get(front)!
-  const member: SharedFeed.Member = {
+  const member: SharedChannel.Member = {
     shard,
     wake: () => void Queue.offerUnsafe(own.queue, signal),
-    end: () => endFeed(table, front, fellBehind)
+    end: () => endChannel(table, front, fellBehind)
   }
-  own.shared = { feed, member }
-  SharedFeed.join(feed, member)
+  own.shared = { feed: channel, member }
+  SharedChannel.join(channel, member)
   return member
 }
 
-/** Closes the feed, unless it has ended or the front has opened a newer one. Returns the people who were connected. */
+/**
+ * Closes the channel, unless it has ended or the front has opened a newer one. Returns the people who were connected.
+ */
 export const close = (
   table: SessionTable,
   front: string,
   queue: Queue.Dequeue<Uint8Array, Unavailable>
 ): ReadonlyArray<number> => table.feeds.get(front)?.queue === queue ? dropFront(table, front) : []
 
-/** Ends all feeds, because the shard moves to another runner or may have moved. */
+/** Ends all channels, because the shard moves to another runner or may have moved. */
 export const closeAll = (table: SessionTable): void => {
-  for (const front of table.feeds.keys()) endFeed(table, front, "the shard has moved")
+  for (const front of table.feeds.keys()) endChannel(table, front, "the shard has moved")
 }

@@ -2,7 +2,7 @@
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { ModeRow } from "@rookery/store/internal/author/AuthorStore"
 import { AuthorStore } from "@rookery/store/internal/author/AuthorStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Effect } from "effect"
 import type { Runtime } from "../Runtime.ts"
 import * as ShardWindows from "../userTimeline/ShardWindows.ts"
@@ -77,7 +77,12 @@ export const keepFresh = (runner: Needs) =>
     yield* readAgain(runner)
     const failure = "the authors' modes could not be read"
     yield* Jobs.start(
-      { name: "author-modes", everyMillis: runner.settings.modesIntervalMillis, sign: WorkSigns.authorModes, failure },
+      {
+        name: "author-modes",
+        everyMillis: runner.settings.modesIntervalMillis,
+        when: PendingWork.authorModes,
+        failure
+      },
       readAgain(runner)
     )
   })

@@ -15,7 +15,7 @@ import { Entity, Sharding } from "effect/cluster"
 import type { ActorClients } from "../ActorClients.ts"
 import type { OutboxClaims } from "../outbox/OutboxClaims.ts"
 import type { Runtime } from "../Runtime.ts"
-import * as FrontFeeds from "../session/FrontFeeds.ts"
+import * as EventChannels from "../session/EventChannels.ts"
 import * as SessionState from "../session/SessionState.ts"
 import { orUnavailable } from "../Unavailability.ts"
 import * as FollowChanges from "../userTimeline/FollowChanges.ts"
@@ -59,7 +59,7 @@ const onlyIf =
   <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E | Unavailable, R> =>
     Effect.suspend((): Effect.Effect<A, E | Unavailable, R> => isAllowed() ? effect : Effect.fail(refusal))
 
-export const TimelineShardLive = (runner: Needs, openFeed = FrontFeeds.make(runner)) =>
+export const TimelineShardLive = (runner: Needs, openChannel = EventChannels.make(runner)) =>
   TimelineShard.toLayer(
     Effect.gen(function*() {
       const { entityId, shardId } = yield* Entity.CurrentAddress
@@ -137,7 +137,7 @@ export const TimelineShardLive = (runner: Needs, openFeed = FrontFeeds.make(runn
           })),
         PublicTimelinePages: ({ payload }) =>
           whenReadable(Effect.forEach(payload.queries, publicTimelinePage, { concurrency: publicTimelinePagesMax })),
-        Events: ({ payload }) => Stream.unwrap(whenTrusted(openFeed(source, payload)))
+        Events: ({ payload }) => Stream.unwrap(whenTrusted(openChannel(source, payload)))
       })
     }),
     { concurrency: "unbounded", maxIdleTime: "Infinity", disableFatalDefects: true }

@@ -83,10 +83,10 @@ describe("LocalDeliveries", () => {
   it.effect("sends the live events of one turn together, without a timer", () =>
     Effect.gen(function*() {
       const { deliver, shard } = makeLocal()
-      const feed = yield* SessionState.open(shard.sessions, "front")
+      const channel = yield* SessionState.open(shard.sessions, "front")
       SessionState.connect(shard.sessions, 10, "front")
       const received = Effect.map(
-        Queue.clear(feed),
+        Queue.clear(channel),
         (chunks) =>
           chunks.map((chunk) => EventBatch.decode(chunk).map(({ people, postId }) => [Number(postId), people]))
       )

@@ -10,9 +10,9 @@ const notification = (id: bigint, ...people: Array<number>): EventBatch.LiveEven
   people
 })
 
-/** Returns the events that wait in a front's feed. */
-const drain = (feed: Queue.Dequeue<Uint8Array, unknown>) =>
-  Effect.map(Queue.clear(feed), (chunks) => chunks.flatMap((chunk) => EventBatch.decode(chunk)))
+/** Returns the events that wait in a front's channel. */
+const drain = (channel: Queue.Dequeue<Uint8Array, unknown>) =>
+  Effect.map(Queue.clear(channel), (chunks) => chunks.flatMap((chunk) => EventBatch.decode(chunk)))
 
 describe("SessionTable", () => {
   it.effect("sends a repeated notification once to each front of its person", () =>
@@ -33,9 +33,9 @@ describe("SessionTable", () => {
       const table = SessionState.make()
       SessionState.notify(table, Array.from({ length: 10_000 }, (_, i) => notification(BigInt(i + 1), 1)))
       assert.strictEqual(table.delivered.size, 4_096)
-      const feed = yield* SessionState.open(table, "one")
+      const channel = yield* SessionState.open(table, "one")
       SessionState.connect(table, 1, "one")
       SessionState.notify(table, [notification(10_000n, 1), notification(10_001n, 1)])
-      assert.deepStrictEqual(yield* drain(feed), [notification(10_001n, 1)])
+      assert.deepStrictEqual(yield* drain(channel), [notification(10_001n, 1)])
     }))
 })

@@ -88,12 +88,12 @@ describe("ShardWindows", () => {
   it.effect("sends live events for posts below a partial window, and keeps those that arrive while it is extended", () =>
     Effect.gen(function*() {
       const shard = makeShard()
-      const feed = yield* SessionState.open(shard.sessions, "f1")
+      const channel = yield* SessionState.open(shard.sessions, "f1")
       const reader = addReader(shard, 10, [author], 50n)
       SessionState.connect(shard.sessions, 10, "f1")
       reader.latePosts = TimelineWindow.make(8)
       for (const [kind, post] of [["push", 60], ["push", 30], ["edit", 40]] as const) deliver(shard, kind, post, [10])
-      assert.deepStrictEqual((yield* received(feed)).map(([, post]) => post), [60, 30, 40])
+      assert.deepStrictEqual((yield* received(channel)).map(([, post]) => post), [60, 30, 40])
       // The window no longer has 55, so it was deleted during the load.
       UserTimelineState.extend(
         reader,
@@ -107,7 +107,7 @@ describe("ShardWindows", () => {
   it.effect("sends one live event for a post that was loaded before its fan-out, if the window still has it", () =>
     Effect.gen(function*() {
       const shard = makeShard()
-      const feed = yield* SessionState.open(shard.sessions, "f1")
+      const channel = yield* SessionState.open(shard.sessions, "f1")
       const [reader, leaver] = [addReader(shard, 10), addReader(shard, 11)]
       for (const no of [10, 11]) SessionState.connect(shard.sessions, no, "f1")
       const [hi, lo] = [1_000_000, 7]
@@ -129,7 +129,7 @@ describe("ShardWindows", () => {
       }
       ShardWindows.deliverOne(shard, record)
       ShardWindows.deliverOne(shard, record)
-      assert.deepStrictEqual(yield* received(feed), [[EventBatch.kinds.update, Number(id), [10]]])
+      assert.deepStrictEqual(yield* received(channel), [[EventBatch.kinds.update, Number(id), [10]]])
     }))
 
   it("reuses the memory of a dropped window, and empties the old one", () => {
@@ -286,10 +286,10 @@ describe("ShardWindows", () => {
 })
 
 describe("SessionTable", () => {
-  it.effect("lists a person as online while one of their fronts has a feed", () =>
+  it.effect("lists a person as online while one of their fronts has a channel", () =>
     Effect.gen(function*() {
       const table = SessionState.make()
-      assert.isFalse(SessionState.connect(table, 1, "a"), "a front without a feed would get no events")
+      assert.isFalse(SessionState.connect(table, 1, "a"), "a front without a channel would get no events")
       const a = yield* SessionState.open(table, "a")
       yield* SessionState.open(table, "b")
       for (const front of ["a", "b", "a"]) SessionState.connect(table, 1, front)
@@ -305,7 +305,7 @@ describe("SessionTable", () => {
       const table = SessionState.make()
       const queue = yield* SessionState.open(table, "slow")
       SessionState.connect(table, 1, "slow")
-      for (let post = 0; post <= SessionState.feedChunksMax; post++) {
+      for (let post = 0; post <= SessionState.channelChunksMax; post++) {
         SessionState.enqueue(table, 1, EventBatch.kinds.update, BigInt(post), author)
         SessionState.flush(table)
       }

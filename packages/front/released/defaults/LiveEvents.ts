@@ -1,9 +1,9 @@
 /** `LiveEvents` for programs that were written against a release. */
-import * as Live from "../../src/features/streaming/feeds/LiveEvents.ts"
+import * as Live from "../../src/features/streaming/channels/LiveEvents.ts"
 import { completed, notificationSubjects } from "./Defaults.ts"
 import type { DispatchDeps } from "./Dispatch.ts"
 
-export * from "../../src/features/streaming/feeds/LiveEvents.ts"
+export * from "../../src/features/streaming/channels/LiveEvents.ts"
 
 type Given = Parameters<typeof Live.make>
 

@@ -4,8 +4,8 @@
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { InstanceStore } from "@rookery/store/internal/instance/InstanceStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Cause, Effect, Schedule, type Scope, Semaphore } from "effect"
 
 const checkMillis = 1_000
@@ -61,7 +61,7 @@ export const start = (
     yield* Jobs.start({
       name: "watched-tables",
       everyMillis: checkMillis,
-      sign: WorkSigns.replicatedTables,
+      when: PendingWork.replicatedTables,
       isDelayed: true,
       failure
     }, check)

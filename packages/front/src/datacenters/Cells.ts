@@ -2,7 +2,7 @@
 import { Context, type Effect } from "effect"
 
 export interface Link {
-  /** Its number in the answers of `Questions`. */
+  /** Its number in the answers of `ScatterGather`. */
   readonly datacenter: number
   readonly name: string
   /** When it went down, in milliseconds since 1970. Undefined while it is up. */

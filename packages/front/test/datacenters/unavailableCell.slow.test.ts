@@ -1,4 +1,4 @@
-/** Tests sign-up and log-in while the first of three cells is cut off. Without gossip, only deputies know its names. */
+/** Tests sign-up and log-in while the first of three cells is cut off. Without gossip, only peers know its names. */
 import { assert, it } from "@effect/vitest"
 import * as UsernameSlots from "@rookery/domain/internal/accounts/UsernameSlots"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
@@ -52,7 +52,7 @@ const story = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: Ar
   yield* all[0]!.sql`INSERT INTO retired_usernames (key, username, account) VALUES (${gone}, ${gone}, ${1n << 40n})`
   const oldApp = yield* alone.register()
 
-  // Without a copy, the deputies decide nothing.
+  // Without a copy, the peers decide nothing.
   cutOff(fixture, 0)
   const early = yield* inWest!(nameAt(0, "early"))
   assert.deepStrictEqual([early.status, early.headers.get("retry-after"), yield* people], [503, "5", 3])
@@ -70,7 +70,7 @@ const story = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: Ar
   const annToken = (yield* west!.ok("POST", "/api/v1/accounts", { token: app.access_token, json })).access_token
   cutOff(fixture, 0, false)
 
-  yield* Effect.forEach(all, ({ startDeputy }) => startDeputy)
+  yield* Effect.forEach(all, ({ startPeer }) => startPeer)
   const newApp = yield* east!.register()
   const { code } = yield* east!.ok("POST", "/api/x/invitations", { token: owner.token, json: { max_uses: 2 } })
   const provider = yield* startProvider(publicUrl, { zoe: {}, newcomer: {} })
@@ -157,14 +157,14 @@ const story = Effect.fnUntraced(function*(fixture: DatacentersFixture, mails: Ar
   assertExplained(yield* browser.visit(back), german.other)
   assert.include((yield* verify(west!, owner.token)).body.error, "cannot be reached")
 
-  // The east respects what the deputies have decided, and its own failed attempts have left nothing.
+  // The east respects what the peers have decided, and its own failed attempts have left nothing.
   cutOff(fixture, 0, false)
   yield* onlyOpen(0)
   assert.include((yield* inEast!(twin, { email: "third@else.example" })).body.error, "Username has already been")
   assert.strictEqual((yield* inEast!(lonely)).status, 200)
   assert.include((yield* browser.visit(lastLink)).text, `@${last}`)
 
-  // A deputy that was restored may have forgotten decisions, until it has copied them again.
+  // A peer that was restored may have forgotten decisions, until it has copied them again.
   cutOff(fixture, 0)
   yield* onlyOpen(1)
   yield* all[2]!.sql`INSERT INTO cluster_settings (name, value) VALUES ('restoredAt', '1')`

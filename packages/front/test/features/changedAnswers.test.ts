@@ -20,7 +20,7 @@ const makeDeps = Effect.map(remotePostFixture, ({ hydration, lose }) => {
     blocksAndMutes: { of: () => Effect.succeed(new Map()), drop: () => {} },
     interactions: { drop: () => {}, barrier: Effect.succeed(true) },
     authorPages: { drop: () => {} },
-    listFeeds: { posted: () => {} },
+    listCache: { posted: () => {} },
     bus: { publish: () => Effect.void },
     posts: { repostBy: () => Effect.succeed(repost.id) },
     calls: { like: committed({ post: announced }), publish: committed(repost), remove: committed(undefined) },

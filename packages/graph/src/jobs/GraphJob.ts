@@ -10,7 +10,7 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import { type GraphPhase, GraphRunStore, type GraphScores } from "@rookery/store/internal/graph/GraphRunStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { Clock, Data, Deferred, Effect, Schedule } from "effect"
 import * as GraphThread from "./GraphThread.ts"
 import { latestStart, minuteOf } from "./Schedule.ts"
@@ -24,7 +24,7 @@ export interface Settings {
 
 /** How often the runner looks for requests. */
 const lookMillis = 1_000
-/** Longer than a job with a sign ever pauses. */
+/** Longer than a job with a condition ever pauses. */
 const nearMillis = 180_000
 /** How often a run shows its progress. It does so in long steps too, so that nobody takes it for dead. */
 const reportMillis = 2_000
@@ -147,7 +147,7 @@ export const start = (settings: Settings) =>
       yield* store.requestUnlessSince(since)
       asked = since
     })
-    // The sign does not show that the daily start has come.
+    // The condition does not show that the daily start has come.
     const pause = Effect.map(
       Clock.currentTimeMillis,
       (now) =>
@@ -155,7 +155,7 @@ export const start = (settings: Settings) =>
     )
     const failure = "looking for work on the follow graph failed; trying again"
     yield* Jobs.singleton(
-      { name: "graph-job", everyMillis: lookMillis, sign: WorkSigns.graphRuns, failure },
+      { name: "graph-job", everyMillis: lookMillis, when: PendingWork.graphRuns, failure },
       Effect.provideService(askDaily.pipe(Effect.andThen(work(settings)), Effect.andThen(pause)), GraphRunStore, store)
     )
   })

@@ -5,7 +5,7 @@ import { Context, Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
 import { followUpClaimMillis, taskKinds } from "../outbox/OutboxTask.ts"
-import * as WorkSigns from "../WorkSigns.ts"
+import * as PendingWork from "../PendingWork.ts"
 import { authorColumns, authorOf, type AuthorRow, headings, type ModeRow, type StoredAuthor } from "./AuthorRows.ts"
 
 export type { AuthorRow, ModeRow } from "./AuthorRows.ts"
@@ -105,7 +105,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   )
 
   const importVersion = Effect.map(
-    sql<{ mark: bigint }>`SELECT ${sql.literal(WorkSigns.imports.sql)} AS mark`,
+    sql<{ mark: bigint }>`SELECT ${sql.literal(PendingWork.imports.sql)} AS mark`,
     ([row]) => row!.mark
   )
 

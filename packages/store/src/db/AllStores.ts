@@ -36,6 +36,7 @@ import { StaffStore } from "../moderation/sanctions/StaffStore.ts"
 import { NotificationPolicyStore } from "../notifications/NotificationPolicyStore.ts"
 import { NotificationStore } from "../notifications/NotificationStore.ts"
 import { OutboxStore } from "../outbox/OutboxStore.ts"
+import * as PendingWork from "../PendingWork.ts"
 import { PollStore } from "../polls/PollStore.ts"
 import { PostStore } from "../posts/PostStore.ts"
 import { SavedPostStore } from "../posts/SavedPostStore.ts"
@@ -55,7 +56,6 @@ import { TrendReviewStore } from "../trends/TrendReviewStore.ts"
 import { TrendStore } from "../trends/TrendStore.ts"
 import { ConversionStore } from "../video/ConversionStore.ts"
 import { WebhookStore } from "../webhooks/WebhookStore.ts"
-import * as WorkSigns from "../WorkSigns.ts"
 
 /** The stores alone. It starts no job. */
 export const stores = Layer.mergeAll(
@@ -117,4 +117,4 @@ export const stores = Layer.mergeAll(
 )
 
 /** Needs the `SqlClient` of a pool (Client.ts) on a migrated database. */
-export const layer = Layer.merge(WorkSigns.layer, stores)
+export const layer = Layer.merge(PendingWork.layer, stores)

@@ -2,7 +2,7 @@
 import type { Health } from "@rookery/domain/internal/cluster/ClusterView"
 import { Effect, type Scope } from "effect"
 import { Cells } from "../../datacenters/Cells.ts"
-import { type Question, Questions } from "../../datacenters/Questions.ts"
+import { type Question, ScatterGather } from "../../datacenters/ScatterGather.ts"
 import { cellMillis } from "./Deadlines.ts"
 
 export interface Reply<A> {
@@ -18,7 +18,7 @@ export const share = <Q, A>(
 ): Effect.Effect<(asked: Q) => Effect.Effect<ReadonlyArray<Reply<A>>>, never, Scope.Scope> =>
   Effect.gen(function*() {
     const cells = yield* Cells
-    const others = yield* (yield* Questions).share({ ...question, millis: cellMillis }, handle)
+    const others = yield* (yield* ScatterGather).share({ ...question, millis: cellMillis }, handle)
     return (asked) =>
       Effect.zipWith(handle(asked), others.all(asked), (own, { answers, missing }) => {
         const links = cells.links()

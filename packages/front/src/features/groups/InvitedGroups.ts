@@ -3,9 +3,9 @@ import * as Groups from "@rookery/domain/internal/groups/Groups"
 import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import type { GroupJoin } from "@rookery/store/internal/groups/GroupStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { Invitations } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, Schedule, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
@@ -57,7 +57,7 @@ export const start = (deps: Needs): Effect.Effect<() => void, never, Scope.Scope
   QueueWorker.start({
     name: "group-joins",
     everyMillis,
-    sign: WorkSigns.groupJoins,
+    when: PendingWork.groupJoins,
     atOnce: 4,
     claim: (free) => deps.groups.store.claimJoins(free, claimMillis),
     handle: Effect.fnUntraced(function*({ account, groups }: GroupJoin) {

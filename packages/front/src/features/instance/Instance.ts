@@ -8,8 +8,8 @@ import * as Options from "@rookery/domain/internal/instance/Options"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { InstanceStore, SavedSettings } from "@rookery/store/internal/instance/InstanceStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { WatchedTables } from "../../cache/WatchedTables.ts"
 import type { FrontSettings } from "../../Settings.ts"
@@ -113,7 +113,7 @@ export const start = (
     yield* Jobs.start({
       name: "settings-reload",
       everyMillis: reloadMillis,
-      sign: WorkSigns.instanceSettings,
+      when: PendingWork.instanceSettings,
       isDelayed: true,
       failure
     }, reload)

@@ -5,8 +5,8 @@ import * as Parts from "@rookery/domain/internal/posts/Parts"
 import type { Post } from "@rookery/domain/internal/posts/Post"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import type { LinkJob, LinkStore } from "@rookery/store/internal/links/LinkStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { PostStore } from "@rookery/store/internal/posts/PostStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import { hostOf } from "../../http/Addresses.ts"
@@ -92,7 +92,7 @@ export const start = (needs: Needs): Effect.Effect<void, never, Scope.Scope> =>
   Effect.asVoid(QueueWorker.start({
     name: "link-previews",
     everyMillis: pollMillis,
-    sign: WorkSigns.dueIn("link_jobs", "due_at"),
+    when: PendingWork.dueIn("link_jobs", "due_at"),
     retryMillis: 10 * pollMillis,
     atOnce,
     claim: (_, underWay: ReadonlyArray<LinkJob>) =>

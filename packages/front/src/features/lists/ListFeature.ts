@@ -3,19 +3,19 @@ import { ListStore } from "@rookery/store/internal/lists/ListStore"
 import { Effect } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
+import * as ListCache from "./ListCache.ts"
 import * as ListChanges from "./ListChanges.ts"
-import * as ListFeeds from "./ListFeeds.ts"
 import * as ListRoutes from "./ListRoutes.ts"
 
 export interface Shared {
-  readonly listFeeds: ListFeeds.ListFeeds
+  readonly listCache: ListCache.ListCache
 }
 
 export const make = (deps: Deps): Effect.Effect<Feature & { readonly shared: Shared }, never, ListStore> =>
   Effect.gen(function*() {
     const { limits } = deps.settings
     const lists = yield* ListStore
-    const listFeeds = yield* ListFeeds.make(lists, limits.listFeedBytes, limits.authorPageMillis)
-    const needs = { ...deps, listFeeds, lists }
-    return { routes: ListRoutes.routes(needs), listener: ListChanges.listener(needs), shared: { listFeeds } }
+    const listCache = yield* ListCache.make(lists, limits.listFeedBytes, limits.authorPageMillis)
+    const needs = { ...deps, listCache, lists }
+    return { routes: ListRoutes.routes(needs), listener: ListChanges.listener(needs), shared: { listCache } }
   })

@@ -16,13 +16,13 @@ import * as ActivityFilter from "../activities/ActivityFilter.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as PostSchemas from "../posts/PostSchemas.ts"
 import { accountList, addressOf, anyAccount, found } from "../RouteSteps.ts"
+import type { ListCache } from "./ListCache.ts"
 import * as ListChanges from "./ListChanges.ts"
-import type { ListFeeds } from "./ListFeeds.ts"
 import * as ListSchemas from "./ListSchemas.ts"
 import * as ListTimeline from "./ListTimeline.ts"
 
 interface Needs extends Pick<Deps, "accounts" | "blocksAndMutes" | "bus" | "calls" | "reader" | "settings"> {
-  readonly listFeeds: ListFeeds
+  readonly listCache: ListCache
   readonly lists: ListStore["Service"]
 }
 
@@ -187,8 +187,8 @@ const timeline = (deps: Needs) =>
   personal("GET", "/api/v1/timelines/list/:id", "read:lists", (request, me) =>
     Effect.gen(function*() {
       const bounds = ActivityFilter.queryOf(yield* decodeTimeline(request.fields))
-      const feed = yield* found(yield* deps.listFeeds.of(me.id, yield* listId(request)))
-      const page = yield* ListTimeline.page(deps, me, feed, bounds)
+      const cached = yield* found(yield* deps.listCache.of(me.id, yield* listId(request)))
+      const page = yield* ListTimeline.page(deps, me, cached, bounds)
       const bytes = yield* deps.reader.present(me, page.items)
       const link = LinkHeader.ofPage(addressOf(deps, request), request.rawQuery, page.cursors)
       return Answer.partial(Answer.page(bytes, link), page.isPartial)

@@ -17,7 +17,7 @@ import * as Frames from "../streaming/Frames.ts"
 import * as StreamNames from "../streaming/StreamNames.ts"
 import * as Subscriptions from "../streaming/Subscriptions.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
-import type { ListFeeds } from "./ListFeeds.ts"
+import type { ListCache } from "./ListCache.ts"
 import * as ListTimeline from "./ListTimeline.ts"
 
 export interface ListStreams {
@@ -35,7 +35,7 @@ export interface ListStreams {
 }
 
 interface ListStreamDeps extends Pick<Deps, "hydration" | "reader"> {
-  readonly listFeeds: ListFeeds
+  readonly listCache: ListCache
   readonly subscriptions: Subscriptions.Subscriptions
   readonly viewerStates: ViewerStates
   readonly bufferMax: number
@@ -92,10 +92,10 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   const load = (list: WatchedList): void => {
     const load = ++list.loads
     list.members = undefined
-    deps.run(Effect.ignore(Effect.map(deps.listFeeds.of(list.owner, list.id), (feed) => {
+    deps.run(Effect.ignore(Effect.map(deps.listCache.of(list.owner, list.id), (cached) => {
       if (load !== list.loads) return
-      if (feed === undefined) refuse(list)
-      else list.members = feed.members
+      if (cached === undefined) refuse(list)
+      else list.members = cached.members
     })))
   }
 
@@ -103,17 +103,17 @@ export const make = (deps: ListStreamDeps): ListStreams => {
   const sendStatus =
     (event: "update" | "status.update", post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
       Effect.gen(function*() {
-        const feed = yield* deps.listFeeds.of(list.owner, list.id)
+        const cached = yield* deps.listCache.of(list.owner, list.id)
         const [client] = clientsOf(list)
-        if (feed === undefined || client === undefined) return
-        const item = yield* ListTimeline.find(deps, client.account, feed, post)
+        if (cached === undefined || client === undefined) return
+        const item = yield* ListTimeline.find(deps, client.account, cached, post)
         if (item === undefined || isRepostedAgain(item)) return
         send(list, Frames.status(event, item, yield* deps.viewerStates.of(client.account, [item])))
       })
 
   /** Even the id of a post is only for those who could read it. */
   const sendDeletion = (author: bigint, post: bigint) => (list: WatchedList): Effect.Effect<void, StoreError> =>
-    Effect.map(deps.listFeeds.couldShow(list.owner, author, post), (could) => {
+    Effect.map(deps.listCache.couldShow(list.owner, author, post), (could) => {
       if (could) send(list, Frames.deleted(post))
     })
 
@@ -138,8 +138,8 @@ export const make = (deps: ListStreamDeps): ListStreams => {
       const list = StreamNames.listOf(stream)
       if (list === undefined) return Effect.void
       return Effect.flatMap(
-        deps.listFeeds.of(person.id, list),
-        (feed) => feed === undefined ? Effect.fail(notFound()) : Effect.void
+        deps.listCache.of(person.id, list),
+        (cached) => cached === undefined ? Effect.fail(notFound()) : Effect.void
       )
     },
     start: ({ account: { id: owner } }, stream) => {

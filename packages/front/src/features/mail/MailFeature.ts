@@ -5,9 +5,9 @@ import { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import { ProblemStore } from "@rookery/store/internal/health/ProblemStore"
 import { MailStore } from "@rookery/store/internal/mail/MailStore"
 import { SanctionStore } from "@rookery/store/internal/moderation/sanctions/SanctionStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type { Feature } from "../Feature.ts"
@@ -42,7 +42,7 @@ export const make = (
       () => deps.settings.mail
     )
     yield* Jobs.start(
-      { name: "problem-mails", everyMillis: 5_000, sign: WorkSigns.unmailedProblems },
+      { name: "problem-mails", everyMillis: 5_000, when: PendingWork.unmailedProblems },
       // Problems wait for a mail server.
       Effect.suspend(() => deps.settings.mail === undefined ? Effect.void : problems.queueMails)
     )

@@ -5,8 +5,8 @@
 import * as Logs from "@rookery/observe/internal/Logs"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import type { DueMail, MailStore } from "@rookery/store/internal/mail/MailStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { StoreError } from "@rookery/store/internal/StoreError"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Clock, Effect, type Scope } from "effect"
 import * as Delivery from "./Delivery.ts"
 import * as Mails from "./Mails.ts"
@@ -60,7 +60,7 @@ export const start = (
     QueueWorker.start({
       name: "mail",
       everyMillis: pauseMillis,
-      sign: WorkSigns.dueIn("mails", "attempt_at"),
+      when: PendingWork.dueIn("mails", "attempt_at"),
       retryMillis: pauseMillis,
       atOnce: mailsAtOnce,
       slow: { afterMillis: Delivery.slowMillis, totalMax: connectionsMax },

@@ -9,7 +9,7 @@ import { StaffStore, statuses } from "@rookery/store/internal/moderation/sanctio
 import { Context, Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
 import { Propagation } from "../../datacenters/Propagation.ts"
-import { Questions } from "../../datacenters/Questions.ts"
+import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import * as Waiting from "../../datacenters/Waiting.ts"
 import type { Deps } from "../../Deps.ts"
 import * as PostChanges from "../posts/PostChanges.ts"
@@ -55,7 +55,7 @@ const removal = {
 }
 
 const widenStaff = Effect.gen(function*() {
-  const [staff, { share }] = [yield* StaffStore, yield* Questions]
+  const [staff, { share }] = [yield* StaffStore, yield* ScatterGather]
   const askContacts = yield* share(contacts, staff.details)
   const askSearch = yield* share(search, ({ filter, query }) => staff.find(filter, query))
   const withContacts = <A extends { readonly id: AccountId }>(rows: ReadonlyArray<A>) =>
@@ -81,7 +81,7 @@ const widenStaff = Effect.gen(function*() {
 /** Has the owner delete the post now. Without its answer, the request waits in a replicated table. */
 const makeRemoval = Effect.fnUntraced(function*(deps: Needs, moderation: ModerationStore["Service"]) {
   const propagation = yield* Propagation
-  const ask = yield* (yield* Questions).share(
+  const ask = yield* (yield* ScatterGather).share(
     removal,
     ({ by, post, reason }) =>
       Effect.tap(deps.calls.moderate(post, by, reason), (gone) => Effect.sync(() => PostChanges.removed(deps, gone)))

@@ -1,7 +1,7 @@
 /** The owner says what time it is, which ends the pause of deletion after a jump of the clock. */
 import { ClockStore } from "@rookery/store/internal/clock/ClockStore"
 import { Effect, Schema, type Scope } from "effect"
-import * as Questions from "../../datacenters/Questions.ts"
+import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { invalid } from "../../http/Errors.ts"
@@ -31,7 +31,7 @@ const doc = {
 export const make = (deps: Pick<Deps, "accounts">): Effect.Effect<Route, never, Scope.Scope | Stores> =>
   Effect.gen(function*() {
     const { confirmAt } = yield* ClockStore
-    const ask = yield* Questions.everywhere(question, ({ millis }) => Effect.all({ shows: confirmAt(millis) }))
+    const ask = yield* ScatterGather.everywhere(question, ({ millis }) => Effect.all({ shows: confirmAt(millis) }))
     return forRole("owner")(deps, "POST", "clock/confirm", "admin:write", doc, (request) =>
       Effect.gen(function*() {
         const { now } = yield* decode(request.fields)

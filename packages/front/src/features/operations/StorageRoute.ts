@@ -2,7 +2,7 @@
 import * as Disk from "@rookery/observe/internal/Disk"
 import { AttachmentStore } from "@rookery/store/internal/media/AttachmentStore"
 import { Effect, Schema, type Scope } from "effect"
-import * as Questions from "../../datacenters/Questions.ts"
+import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import type { Route } from "../../http/Route.ts"
@@ -47,7 +47,7 @@ export const make = (
 ): Effect.Effect<Route, never, AttachmentStore | Scope.Scope> =>
   Effect.gen(function*() {
     const attachments = yield* AttachmentStore
-    const ask = yield* Questions.everywhere(question, () => attachments.usage(accountsMax))
+    const ask = yield* ScatterGather.everywhere(question, () => attachments.usage(accountsMax))
     return administrative(deps, "GET", "storage", "admin:read", doc, () =>
       Effect.gen(function*() {
         const all = yield* ask({})

@@ -11,7 +11,7 @@ import { Effect } from "effect"
 import * as Invalidations from "../../cache/Invalidations.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Account } from "../auth/Identity.ts"
-import type { ListFeeds } from "../lists/ListFeeds.ts"
+import type { ListCache } from "../lists/ListCache.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 
@@ -32,14 +32,14 @@ const dropAround = ({ hydration, interactions }: Needs, post: Post): void => {
 }
 
 export const published = (
-  deps: Needs & { readonly authorPages: AuthorPages; readonly listFeeds: ListFeeds },
+  deps: Needs & { readonly authorPages: AuthorPages; readonly listCache: ListCache },
   post: Post
 ): void => {
   dropAround(deps, post)
   deps.authorPages.drop(post.author)
   const group = Groups.of(post)
   if (group !== null) deps.authorPages.drop(group)
-  deps.listFeeds.posted(group ?? post.author, post.id)
+  deps.listCache.posted(group ?? post.author, post.id)
   deps.hydration.published(post)
 }
 

@@ -11,7 +11,7 @@ import { documented, personal, type Route, withRateClass } from "../../http/Rout
 import type { Hydrated } from "../../read/Hydration.ts"
 import { emptyState } from "../../read/ViewerState.ts"
 import type { Account } from "../auth/Identity.ts"
-import type { ListFeeds } from "../lists/ListFeeds.ts"
+import type { ListCache } from "../lists/ListCache.ts"
 import { statusAnswer, targetOf } from "../RouteSteps.ts"
 import type { AuthorPages } from "../timelines/AuthorPages.ts"
 import * as PopularPosts from "./PopularPosts.ts"
@@ -23,7 +23,7 @@ import { undoneAnswer, undoTargetOf } from "./Undoing.ts"
 
 interface Needs extends PostChanges.Needs, Pick<Deps, "blocksAndMutes" | "calls" | "follows" | "hydration" | "reader"> {
   readonly authorPages: AuthorPages
-  readonly listFeeds: ListFeeds
+  readonly listCache: ListCache
   readonly posts: PostStore["Service"]
 }
 

@@ -30,7 +30,7 @@ import type { Account } from "../auth/Identity.ts"
 import * as FeedInput from "../feeds/FeedInput.ts"
 import * as GroupInput from "../groups/GroupInput.ts"
 import * as HandedBack from "../groups/HandedBack.ts"
-import type { ListFeeds } from "../lists/ListFeeds.ts"
+import type { ListCache } from "../lists/ListCache.ts"
 import * as MediaInput from "../media/MediaInput.ts"
 import { pollOf } from "../polls/PollInput.ts"
 import * as QuoteInput from "../quotes/QuoteInput.ts"
@@ -62,7 +62,7 @@ interface Needs
     QuoteInput.Needs
 {
   readonly authorPages: AuthorPages
-  readonly listFeeds: ListFeeds
+  readonly listCache: ListCache
   readonly posts: Pick<PostStore["Service"], "byRequestKey">
   readonly scheduledPosts: ScheduledPostStore["Service"]
   readonly views: Views

@@ -6,7 +6,7 @@ import { PostId } from "@rookery/domain/internal/ids/Ids"
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import type { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import { Effect, Schema, type Scope } from "effect"
-import { everywhere } from "../../datacenters/Questions.ts"
+import { everywhere } from "../../datacenters/ScatterGather.ts"
 
 export interface Views {
   readonly count: (id: bigint) => void

@@ -5,8 +5,8 @@
 import * as WebPush from "@rookery/domain/internal/push/WebPush"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { Message } from "@rookery/store/internal/push/PushStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as PushDelivery from "./PushDelivery.ts"
@@ -55,7 +55,7 @@ export const start = (needs: Needs): Effect.Effect<() => void, never, Scope.Scop
     return yield* QueueWorker.start({
       name: "push",
       everyMillis: pollMillis,
-      sign: WorkSigns.dueIn("push_messages", "due_at"),
+      when: PendingWork.dueIn("push_messages", "due_at"),
       atOnce,
       gatherMillis,
       claim,

@@ -3,7 +3,7 @@ import { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { FollowStore } from "@rookery/store/internal/relations/FollowStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
-import { Questions } from "../../datacenters/Questions.ts"
+import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 
 const question = {
@@ -22,7 +22,7 @@ export const widen = Effect.fnUntraced(function*({ accounts, follows }: Pick<Dep
     if (row === undefined || row.hideCollections || row.disabledAt !== null) return { accounts: [] }
     return yield* follows[list](account, { ...query, withoutPrivateGroups: true })
   })
-  const ask = yield* (yield* Questions).share(question, shown)
+  const ask = yield* (yield* ScatterGather).share(question, shown)
   const page = (list: Asked["list"]): FollowStore["Service"]["following"] => (account, query) =>
     Effect.flatMap(
       ask.owner(account, { account, list, query }),

@@ -1,7 +1,7 @@
 /** Makes new members follow the person who invited them, as soon as their account is open. */
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { InviterFollow, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as RelationChanges from "../relations/RelationChanges.ts"
@@ -20,7 +20,7 @@ export const start = (
   QueueWorker.start({
     name: "inviter-follows",
     everyMillis,
-    sign: WorkSigns.inviterFollows,
+    when: PendingWork.inviterFollows,
     atOnce: 4,
     claim: (free) => inviterFollows.claim(free, claimMillis),
     handle: Effect.fnUntraced(function*({ account, inviter }: InviterFollow) {

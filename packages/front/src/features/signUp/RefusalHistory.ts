@@ -2,7 +2,7 @@
 import type { BlockList, DomainBlock } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
-import { Questions } from "../../datacenters/Questions.ts"
+import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 
 const { Array: List, BigInt: Id, Int, Struct } = Schema
 
@@ -27,7 +27,7 @@ const withOthers = (block: DomainBlock, others: ReadonlyArray<Counted>): DomainB
 }
 
 export const widen = Effect.fnUntraced(function*(blocks: BlockList<DomainBlock>) {
-  const ask = yield* (yield* Questions).share(question, blocks.page)
+  const ask = yield* (yield* ScatterGather).share(question, blocks.page)
   const page: BlockList<DomainBlock>["page"] = (query) =>
     Effect.zipWith(blocks.page(query), ask.all(query), (own, { answers }) => {
       const others = answers.flatMap(({ answer }) => answer)

@@ -5,7 +5,7 @@ import type { NotificationPolicyStore } from "@rookery/store/internal/notificati
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import { AccountIds } from "../../datacenters/Pages.ts"
-import { Questions } from "../../datacenters/Questions.ts"
+import { ScatterGather } from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import type { ApiError } from "../../http/Errors.ts"
 
@@ -48,7 +48,7 @@ const question = { name: "presence", request: AccountId, answer: AccountIds }
 
 /** Owners decide themselves, since only they know who hides their presence or mutes the viewer. */
 export const everywhere = Effect.fnUntraced(function*(deps: Needs) {
-  const ask = yield* (yield* Questions).share(question, here(deps))
+  const ask = yield* (yield* ScatterGather).share(question, here(deps))
   const online: Online = Effect.fnUntraced(function*(viewer) {
     const people = yield* followeesOf(deps, viewer)
     const ids = people.map(({ id }) => id)

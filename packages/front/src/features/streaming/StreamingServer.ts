@@ -17,7 +17,7 @@ import * as ViewerStates from "../../read/ViewerStates.ts"
 import * as GroupMedia from "../groups/GroupMedia.ts"
 import * as GroupStreams from "../groups/GroupStreams.ts"
 import * as CardStates from "../links/CardStates.ts"
-import type { ListFeeds } from "../lists/ListFeeds.ts"
+import type { ListCache } from "../lists/ListCache.ts"
 import * as ListStreams from "../lists/ListStreams.ts"
 import * as NotificationLoader from "../notifications/NotificationLoader.ts"
 import * as ReactionStreams from "../posts/reactions/ReactionStreams.ts"
@@ -25,10 +25,10 @@ import * as QuoteStates from "../quotes/QuoteStates.ts"
 import * as ReplyStates from "../replies/ReplyStates.ts"
 import * as HomeEvents from "../timelines/HomeEvents.ts"
 import * as PublicTimelineStreams from "../timelines/PublicTimelineStreams.ts"
+import * as LiveEvents from "./channels/LiveEvents.ts"
 import * as Client from "./Client.ts"
 import * as Dispatch from "./Dispatch.ts"
 import * as EventStreams from "./EventStreams.ts"
-import * as LiveEvents from "./feeds/LiveEvents.ts"
 import type { Frame } from "./Frames.ts"
 import * as People from "./People.ts"
 import type * as StreamRequest from "./StreamRequest.ts"
@@ -58,7 +58,7 @@ interface Needs extends
   readonly homePage: TimelineStore["Service"]["homePage"]
   readonly isDoctorKey: WebSockets.WebSocketDeps["isDoctorKey"]
   readonly notificationSubjects: Deps["notificationSubjects"]
-  readonly listFeeds: ListFeeds
+  readonly listCache: ListCache
   readonly notifications: NotificationStore["Service"]
   readonly oauth: OAuthStore["Service"]
   readonly polls: PollStore["Service"]

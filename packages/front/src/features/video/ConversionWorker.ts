@@ -9,9 +9,9 @@ import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import type { MediaStore } from "@rookery/store/internal/media/MediaStore"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import { StoreError } from "@rookery/store/internal/StoreError"
 import type { Conversion, ConversionStore } from "@rookery/store/internal/video/ConversionStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Cause, Effect, type Scope } from "effect"
 import { createWriteStream } from "node:fs"
 import { stat } from "node:fs/promises"
@@ -125,7 +125,7 @@ export const start = (needs: Needs): Effect.Effect<() => void, never, Scope.Scop
   QueueWorker.start({
     name: "video",
     everyMillis: pollMillis,
-    sign: WorkSigns.dueIn("media_conversions", "claimed_until"),
+    when: PendingWork.dueIn("media_conversions", "claimed_until"),
     atOnce: needs.video.atOnce,
     claim: () =>
       Effect.map(needs.conversions.claim(needs.video.programs !== undefined, claimMillis), (job) => job ? [job] : []),

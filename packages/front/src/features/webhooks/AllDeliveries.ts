@@ -4,7 +4,7 @@ import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import type { WebhookStore } from "@rookery/store/internal/webhooks/WebhookStore"
 import { Effect, Schema } from "effect"
 import * as Pages from "../../datacenters/Pages.ts"
-import { everywhere } from "../../datacenters/Questions.ts"
+import { everywhere } from "../../datacenters/ScatterGather.ts"
 
 const { BigInt: Id, Date: Time, Int, NullOr, Struct } = Schema
 

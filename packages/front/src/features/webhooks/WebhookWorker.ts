@@ -6,8 +6,8 @@ import * as RateWindows from "@rookery/domain/internal/structures/RateWindows"
 import * as Webhooks from "@rookery/domain/internal/webhooks/Webhooks"
 import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
+import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { Delivery, Receiver } from "@rookery/store/internal/webhooks/WebhookStore"
-import * as WorkSigns from "@rookery/store/internal/WorkSigns"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import * as WebhookDelivery from "./WebhookDelivery.ts"
@@ -63,7 +63,7 @@ export const start = (needs: Needs): Effect.Effect<() => void, never, Scope.Scop
   return QueueWorker.start({
     name: "webhooks",
     everyMillis: pollMillis,
-    sign: WorkSigns.webhookDeliveries,
+    when: PendingWork.webhookDeliveries,
     atOnce,
     gatherMillis,
     claim,

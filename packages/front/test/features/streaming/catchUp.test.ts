@@ -76,7 +76,7 @@ describe("a stream without a cursor", () => {
       yield* (yield* Session.client)(bob.id).Disconnect({ accountNo: account!.no, front: "front-1" })
       const missed = yield* writeMore
       assert.isEmpty(socket.received)
-      // A second feed with the same name ends that of the front, as a move of the shard does.
+      // A second channel with the same name ends that of the front, as a move of the shard does.
       const directory = yield* ShardDirectory.make
       const shard = (yield* TimelineShard.client)(directory.timelineShardId(directory.shardOf(bob.id)))
       yield* Effect.flip(Stream.runDrain(shard.Events({ front: "front-1" })))

@@ -3,7 +3,7 @@ import { PostId } from "@rookery/domain/internal/ids/Ids"
 import type { App, AppStore, Found, Wanted } from "@rookery/store/internal/apps/AppStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect, Predicate, Schema, type Scope } from "effect"
-import { Questions } from "../../../datacenters/Questions.ts"
+import { ScatterGather } from "../../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../../Deps.ts"
 import { type ApiError, loginDisabled, notFound, unavailable } from "../../../http/Errors.ts"
 import type { Request, Route } from "../../../http/Route.ts"
@@ -105,8 +105,8 @@ export const make = (deps: Needs, routes: ReadonlyArray<Route>): Effect.Effect<A
       return { status, body: Buffer.from(body).toString() }
     }, Effect.catchTag("ApiError", (error) => Effect.succeed(outcomeOf(error))))
 
-    const questions = yield* Questions
-    const [finder, actor] = [yield* questions.share(finding, findHere), yield* questions.share(acting, actHere)]
+    const { share } = yield* ScatterGather
+    const [finder, actor] = [yield* share(finding, findHere), yield* share(acting, actHere)]
 
     /** Asks only the cells of the authors, unless one is not named, or so new that it is not known here yet. */
     const findElsewhere = Effect.fnUntraced(function*(app: bigint, wanted: ReadonlyArray<Wanted>) {

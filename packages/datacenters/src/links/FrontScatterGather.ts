@@ -1,5 +1,5 @@
-/** Implements the port `Questions` of fronts. */
-import type { Questions } from "@rookery/front/internal/datacenters/Questions"
+/** Implements the port `ScatterGather` of fronts. */
+import type { ScatterGather } from "@rookery/front/internal/datacenters/ScatterGather"
 import { Effect, Schema } from "effect"
 import { waitMillis } from "../rows/Patience.ts"
 import { answerCells } from "../site/CellCalls.ts"
@@ -10,7 +10,7 @@ import { answer, ask } from "./DatacenterCalls.ts"
 const asText = <T>(codec: Schema.Codec<T, unknown>): Schema.Codec<T, string> =>
   Schema.fromJsonString(Schema.toCodecJson(codec))
 
-export const make = (topology: Topology.Linked): Questions => ({
+export const make = (topology: Topology.Linked): ScatterGather => ({
   share: ({ isForSite = false, millis = waitMillis, name, ...codecs }, handle) => {
     const kind = { name, request: asText(codecs.request), answer: asText(codecs.answer) }
     const askable = (isAtSite = isForSite) => isAtSite ? Topology.otherCells(topology) : Topology.others(topology)

@@ -1,7 +1,7 @@
 /**
  * Receives live events from every timeline shard that has people connected to this front. Each shard has one stream of
- * events, its feed. When a feed ends, the front opens it again, and reports from its own table who is connected.
- * `CatchUp` sends what they missed. A runner sends the events of all its shards through one of their feeds.
+ * events, its channel. When a channel ends, the front opens it again, and reports from its own table who is connected.
+ * `CatchUp` sends what they missed. A runner sends the events of all its shards through one of their channels.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as Logs from "@rookery/observe/internal/Logs"
@@ -30,7 +30,7 @@ export interface LiveEvents {
 /** People who are reported to one shard at the same time. */
 const connectsAtOnce = 16
 
-/** Time until a feed that ended opens again. It is random, so that not all fronts do it at once. */
+/** Time until a channel that ended opens again. It is random, so that not all fronts do it at once. */
 const reopening = Schedule.jittered(Schedule.spaced(150))
 
 /**
@@ -49,7 +49,7 @@ export const make = (
 ): Effect.Effect<LiveEvents, never, Scope.Scope> =>
   Effect.gen(function*() {
     const { people } = dispatching
-    const feeds = yield* FiberMap.make<number>()
+    const channels = yield* FiberMap.make<number>()
     const reconnects = yield* FiberMap.make<number>()
     const catchUp = yield* CatchUp.make(people, streamEvents, (events) => Dispatch.dispatch(dispatching, events))
     const { arrived, handOver } = yield* StreamHandover.make(bus, people, catchUp)
@@ -61,9 +61,11 @@ export const make = (
       run: yield* FiberSet.makeRuntime<never, void, never>()
     })
     const carriers = Carriers.make()
-    /** A runner may still have feeds of an earlier process with this front's name. They must not carry our events. */
+    /**
+     * A runner may still have channels of an earlier process with this front's name. They must not carry our events.
+     */
     const processId = randomUUID()
-    /** Shards that have had an open feed. */
+    /** Shards that have had an open channel. */
     const opened = new Set<number>()
 
     const startOver = (shard: number): void => {
@@ -87,8 +89,8 @@ export const make = (
       )
 
     const onChunk = (shard: number, chunk: Uint8Array) => {
-      // Every feed starts with an empty chunk, also when the cluster has moved it to another runner. That runner does
-      // not know our people.
+      // Every channel starts with an empty chunk, also when the cluster has moved it to another runner. That runner
+      // does not know our people.
       if (chunk.byteLength === 0) {
         const delay = opened.has(shard) ? Math.random() * reconnectMillisMax : 0
         startOver(shard)
@@ -98,7 +100,7 @@ export const make = (
       return Effect.sync(() => enqueue(EventBatch.decode(chunk)))
     }
 
-    const feed = (shard: number) =>
+    const channel = (shard: number) =>
       Effect.suspend(() => {
         startOver(shard)
         const shardsWithLoss = Carriers.watch(carriers, shard)
@@ -111,7 +113,7 @@ export const make = (
         Effect.repeat(reopening)
       )
 
-    const ensureFeed = (shard: number) => FiberMap.run(feeds, shard, feed(shard), { onlyIfMissing: true })
+    const ensureChannel = (shard: number) => FiberMap.run(channels, shard, channel(shard), { onlyIfMissing: true })
 
     const connectAll = Effect.suspend(() =>
       Effect.forEach(
@@ -129,7 +131,7 @@ export const make = (
           arrived(person)
           return person.connected
             ? Effect.void
-            : Effect.andThen(ensureFeed(person.account.shard), connectPerson(person))
+            : Effect.andThen(ensureChannel(person.account.shard), connectPerson(person))
         }),
       disconnect: ({ account }) =>
         Effect.suspend(() =>

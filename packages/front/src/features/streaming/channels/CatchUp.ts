@@ -17,11 +17,11 @@ import * as SentEvents from "./SentEvents.ts"
 type Events = ReadonlyArray<EventBatch.LiveEvent>
 
 export interface CatchUp {
-  /** Sends the events of a shard's feed, without those that a catch-up has sent. */
+  /** Sends the events of a shard's channel, without those that a catch-up has sent. */
   readonly send: (shard: number, events: Events) => Effect.Effect<void, StoreError>
   /** Like `send`, for several shards in one dispatch. */
   readonly sendAll: (events: EventsByShard) => Effect.Effect<void, StoreError>
-  /** Notes that the feed of a shard was interrupted. */
+  /** Notes that the channel of a shard was interrupted. */
   readonly interrupted: (shard: number) => void
   /** Continues where another front stopped. */
   readonly resume: (person: People.Person, closed: ClosedStream) => void
@@ -31,7 +31,7 @@ export interface CatchUp {
 
 interface ShardState {
   readonly sent: SentEvents.SentEvents
-  /** Until this time, the feed may bring events that were sent already. */
+  /** Until this time, the channel may bring events that were sent already. */
   repeatsUntil: number
   /** Number of running dispatches. Their events are in `sent`, but may not be in the sockets yet. */
   sending: number

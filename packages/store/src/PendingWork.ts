@@ -1,6 +1,6 @@
 /**
- * The signs of work that jobs wait for (`WorkCheck.ts`), and the job that reads them all in one statement. A sign may
- * be true without work. If it is false with work, that waits for minutes.
+ * The conditions that say whether a job has pending work (`WorkCheck.ts`), and the job that checks them all in one
+ * statement. A condition may be true without work. If it is false with work, that waits for minutes.
  */
 import * as Jobs from "@rookery/observe/internal/Jobs"
 import * as WorkCheck from "@rookery/observe/internal/WorkCheck"
@@ -11,11 +11,11 @@ import { operation } from "./db/Statement.ts"
 import { unmailed } from "./health/ProblemStore.ts"
 import { hasBacklog } from "./search/SearchReindex.ts"
 
-const anyRow = (from: string): WorkCheck.Sign => ({ sql: `EXISTS (SELECT FROM ${from})` })
-const version = (query: string): WorkCheck.Sign => ({ sql: `(${query})`, isVersion: true })
+const anyRow = (from: string): WorkCheck.Condition => ({ sql: `EXISTS (SELECT FROM ${from})` })
+const version = (query: string): WorkCheck.Condition => ({ sql: `(${query})`, isVersion: true })
 
 /** For a queue of `Claims.ts`: a row is due. */
-export const dueIn = (table: string, due: string): WorkCheck.Sign => anyRow(`${table} WHERE ${due} <= now()`)
+export const dueIn = (table: string, due: string): WorkCheck.Condition => anyRow(`${table} WHERE ${due} <= now()`)
 
 export const outboxRows = anyRow("outbox")
 export const endedPolls = anyRow("polls WHERE notified_to IS NOT NULL AND expires_at <= now()")
@@ -38,13 +38,13 @@ export const webhookDeliveries = anyRow(
 export const scheduledSoonMillis = 2 * WorkCheck.everyMillis
 export const scheduledPosts = anyRow(`scheduled_posts WHERE attempt_at <= now() + interval '${scheduledSoonMillis} ms'`)
 
-export const sanctions: WorkCheck.Sign = {
+export const sanctions: WorkCheck.Condition = {
   sql: `${dueIn("restrictions", "review_at").sql} OR ${anyRow("post_removals WHERE NOT is_remote(post)").sql}
     OR ${anyRow("reaction_reviews").sql}`
 }
 
 /** The index passes a post only when no earlier one can still be committed. */
-export const unindexedPosts: WorkCheck.Sign = {
+export const unindexedPosts: WorkCheck.Condition = {
   sql: `EXISTS (SELECT FROM posts WHERE id > (SELECT posts_to FROM search_progress))
     OR EXISTS (SELECT FROM post_changes WHERE arrived >= (SELECT changes_from FROM search_progress)) OR ${hasBacklog}`
 }
@@ -67,7 +67,7 @@ export const replicatedTables = version(`
   LEFT JOIN LATERAL (SELECT position FROM replicated_rows WHERE table_name = t.name ORDER BY 1 LIMIT 1) r (first) ON true`)
 
 export const instanceSettings = version("SELECT xmin FROM instance_settings")
-export const clusterSetting = (name: "overloadLevel"): WorkCheck.Sign =>
+export const clusterSetting = (name: "overloadLevel"): WorkCheck.Condition =>
   version(`SELECT xmin FROM cluster_settings WHERE name = '${name}'`)
 
 /** Runs the check for the jobs that start with this layer in their context. */

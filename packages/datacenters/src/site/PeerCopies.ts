@@ -1,6 +1,6 @@
 /**
- * Gives a deputy what it needs while its cell is unavailable (Deputies.ts): once the usernames and the hashes of the
- * addresses, and from then on each app that is registered there.
+ * Gives a quorum peer what it needs while its cell is unavailable (QuorumPeers.ts): once the usernames and the hashes
+ * of the addresses, and from then on each app that is registered there.
  */
 import * as Secrets from "@rookery/front/internal/features/auth/Secrets"
 import * as Jobs from "@rookery/observe/internal/Jobs"
@@ -11,13 +11,13 @@ import * as Datacenters from "../Datacenters.ts"
 import { ofSecret } from "../http/SecretOwner.ts"
 import * as UsernameReservationStore from "../identity/UsernameReservationStore.ts"
 import { ask, askPatiently } from "../links/DatacenterCalls.ts"
-import * as DeputyRequests from "../messages/requests/DeputyRequests.ts"
+import * as PeerRequests from "../messages/requests/PeerRequests.ts"
 import * as Topology from "../Topology.ts"
 import * as Addresses from "./Addresses.ts"
 import { answerCells } from "./CellCalls.ts"
 import * as CellStore from "./CellStore.ts"
-import * as Deputies from "./Deputies.ts"
-import { type Copy, rowsMax } from "./DeputyStore.ts"
+import { type Copy, rowsMax } from "./PeerStore.ts"
+import * as QuorumPeers from "./QuorumPeers.ts"
 
 const makeDeps = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const names = yield* UsernameReservationStore.make
@@ -43,16 +43,16 @@ const appsAfter = Effect.fnUntraced(function*({ store, topology }: Deps, after: 
   return { apps, lastApp }
 })
 
-const newsFor = Effect.fnUntraced(function*(deps: Deps, deputy: number, lastApp: bigint) {
+const newsFor = Effect.fnUntraced(function*(deps: Deps, peer: number, lastApp: bigint) {
   const { cell, store, topology: { datacenters } } = deps
-  const enrolment = yield* store.enrolment(deputy, Addresses.lockMillis)
+  const enrolment = yield* store.enrolment(peer, Addresses.lockMillis)
   if (enrolment?.isQuiet === true) return { epoch: enrolment.epoch, ...yield* appsAfter(deps, lastApp) }
-  const isNew = enrolment === undefined && Deputies.of(datacenters, datacenters.own).includes(deputy)
-  if (isNew && (yield* cell.isKnownByAll(deputy))) yield* store.enrol(deputy)
+  const isNew = enrolment === undefined && QuorumPeers.of(datacenters, datacenters.own).includes(peer)
+  if (isNew && (yield* cell.isKnownByAll(peer))) yield* store.enrol(peer)
   return null
 })
 
-const pageOf = ({ store, topology: { datacenters } }: Deps, part: DeputyRequests.Part, after: string | null) =>
+const pageOf = ({ store, topology: { datacenters } }: Deps, part: PeerRequests.Part, after: string | null) =>
   Effect.map(store.holders(part, after), (rows) => ({
     names: rows.filter(({ key }) => Datacenters.usernameOwnerOf(datacenters, key) === datacenters.own),
     addresses: rows.flatMap(({ email }) => email ? [Addresses.keyOf(email)] : []),
@@ -60,9 +60,9 @@ const pageOf = ({ store, topology: { datacenters } }: Deps, part: DeputyRequests
   }))
 
 const copyPage = Effect.fnUntraced(
-  function*(deps: Deps, cell: number, part: DeputyRequests.Part, after: string | null) {
+  function*(deps: Deps, cell: number, part: PeerRequests.Part, after: string | null) {
     const { names, store, topology } = deps
-    const page = yield* askPatiently(topology, cell, DeputyRequests.page, { part, after })
+    const page = yield* askPatiently(topology, cell, PeerRequests.page, { part, after })
     yield* names.confirm(
       page.names.map((name) => ({
         ...name,
@@ -70,7 +70,7 @@ const copyPage = Effect.fnUntraced(
       }))
     )
     yield* store.addAddresses(cell, page.addresses)
-    const { parts } = DeputyRequests
+    const { parts } = PeerRequests
     return { part: page.next === null ? parts[parts.indexOf(part) + 1] ?? null : part, after: page.next }
   }
 )
@@ -81,11 +81,11 @@ const round = (deps: Deps, cell: number) =>
     const copy = yield* store.copyOf(cell)
     // The cell will need an answer from the fronts here.
     if (copy === undefined && !(yield* levels.allEverywhere("deputies"))) return undefined
-    const { news } = yield* ask(topology, cell, DeputyRequests.poll, { lastApp: copy?.lastApp ?? 0n })
+    const { news } = yield* ask(topology, cell, PeerRequests.poll, { lastApp: copy?.lastApp ?? 0n })
     if (news === null) return undefined
     const save = (next: Copy) => Effect.as(store.saveCopy(cell, next), Jobs.after(0))
     const { apps, epoch, lastApp } = news
-    if (copy?.epoch !== epoch) return yield* save({ epoch, part: DeputyRequests.parts[0], after: null, lastApp: 0n })
+    if (copy?.epoch !== epoch) return yield* save({ epoch, part: PeerRequests.parts[0], after: null, lastApp: 0n })
     if (copy.part === null && copy.lastApp === lastApp) return undefined
     yield* Effect.forEach(apps, oauth.saveRemoteApp, { discard: true })
     return yield* save({ ...copy, lastApp, ...copy.part && (yield* copyPage(deps, cell, copy.part, copy.after)) })
@@ -94,19 +94,19 @@ const round = (deps: Deps, cell: number) =>
     Effect.catchTag("DatacenterUnreachable", () => Effect.void)
   )
 
-/** Answers this cell's deputies, and copies the cells whose deputy it is, until the scope closes. */
+/** Answers this cell's peers, and copies the cells whose peer it is, until the scope closes. */
 export const start = Effect.fnUntraced(function*(topology: Topology.Linked) {
   const { datacenters } = topology
   if (datacenters.site === undefined) return
   const deps = yield* makeDeps(topology)
   yield* answerCells(
     topology,
-    DeputyRequests.poll,
-    ({ lastApp }, deputy) => Effect.map(newsFor(deps, deputy, lastApp), (news) => ({ news }))
+    PeerRequests.poll,
+    ({ lastApp }, peer) => Effect.map(newsFor(deps, peer, lastApp), (news) => ({ news }))
   )
-  yield* answerCells(topology, DeputyRequests.page, ({ after, part }) => pageOf(deps, part, after))
+  yield* answerCells(topology, PeerRequests.page, ({ after, part }) => pageOf(deps, part, after))
   yield* Topology.forEachOther(topology, (cell) => {
-    if (!Deputies.of(datacenters, cell).includes(datacenters.own)) return Effect.void
+    if (!QuorumPeers.of(datacenters, cell).includes(datacenters.own)) return Effect.void
     const name = Topology.nameOf(topology, cell)
     const failure = `copying the usernames and apps of ${name} failed; retrying`
     const job: Jobs.Job = { name: `deputy:${name}`, everyMillis: 1_000, retryMillis: "backoff", failure }

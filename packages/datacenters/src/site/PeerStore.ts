@@ -1,4 +1,4 @@
-/** What a cell stores about its deputies, and as a deputy of others (Deputies.ts). */
+/** What a cell stores about its quorum peers, and as a peer of others (QuorumPeers.ts). */
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { OAuthApp } from "@rookery/store/internal/auth/OAuthStore"
 import * as Moments from "@rookery/store/internal/db/Moments"
@@ -6,9 +6,9 @@ import { int4s, operations, texts } from "@rookery/store/internal/db/Statement"
 import { allHereSql } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
-import type { Part } from "../messages/requests/DeputyRequests.ts"
+import type { Part } from "../messages/requests/PeerRequests.ts"
 
-/** How far a deputy has copied a cell. */
+/** How far a peer has copied a cell. */
 export interface Copy {
   readonly epoch: string
   /** Null if it has everything. */
@@ -35,23 +35,23 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       after ?? ""
     } ORDER BY key LIMIT ${rowsMax}`
   return operations("DeputyStore", {
-    /** The number of deputies that have begun to copy this cell. */
+    /** The number of peers that have begun to copy this cell. */
     enrolled: () => Effect.map(sql`SELECT FROM deputies`, (rows) => rows.length),
-    /** Does nothing while a process runs here that would decide without the deputies. */
-    enrol: (deputy: number) =>
+    /** Does nothing while a process runs here that would decide without the peers. */
+    enrol: (peer: number) =>
       Effect.asVoid(sql`
-        INSERT INTO deputies SELECT ${deputy}::smallint WHERE ${allHereSql(sql, "deputies")} ON CONFLICT DO NOTHING`),
+        INSERT INTO deputies SELECT ${peer}::smallint WHERE ${allHereSql(sql, "deputies")} ON CONFLICT DO NOTHING`),
     /**
      * Undefined for a cell that is not enrolled. `isQuiet` is false while an address is locked that may have been locked
-     * without the deputies.
+     * without the peers.
      */
-    enrolment: (deputy: number, lockMillis: number) =>
+    enrolment: (peer: number, lockMillis: number) =>
       Effect.map(
         sql<{ epoch: string; isQuiet: boolean }>`
           SELECT concat(millis_of(since), '/', ${restoredAt}) AS epoch, now() > locks_end OR NOT EXISTS (
             SELECT FROM address_claims WHERE locked_until > now() AND locked_until <= locks_end) AS "isQuiet"
           FROM deputies, LATERAL (SELECT since + ${lockMillis}::int * interval '1 millisecond' AS locks_end) l
-          WHERE cell = ${deputy}`,
+          WHERE cell = ${peer}`,
         ([row]) => row
       ),
     holders: (part: Part, after: string | null) =>
@@ -77,7 +77,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         INSERT INTO deputy_copies VALUES (${cell}, ${epoch}, ${restoredAt}, ${part}, ${after}, ${lastApp})
         ON CONFLICT (cell) DO UPDATE SET (epoch, restored_at, part, after, last_app) =
           (excluded.epoch, excluded.restored_at, excluded.part, excluded.after, excluded.last_app)`),
-    /** Deputies are not told of moves, after which the former account has another name. */
+    /** Peers are not told of moves, after which the former account has another name. */
     forgetMoved: (keys: ReadonlyArray<string>) =>
       Effect.asVoid(sql`
         DELETE FROM username_claims c USING accounts a WHERE c.key = ANY(${texts(keys)}) AND c.state = 1
@@ -90,4 +90,4 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   })
 })
 
-export type DeputyStore = Effect.Success<typeof make>
+export type PeerStore = Effect.Success<typeof make>

@@ -1,7 +1,7 @@
 /** Tests the record of sent live events. */
 import { assert, describe, it } from "@effect/vitest"
 import { kinds } from "@rookery/protocol/internal/EventBatch"
-import * as SentEvents from "../../../../src/features/streaming/feeds/SentEvents.ts"
+import * as SentEvents from "../../../../src/features/streaming/channels/SentEvents.ts"
 
 const update = (n: number, people: ReadonlyArray<number>) => ({
   kind: kinds.update,

@@ -16,7 +16,7 @@ import type { SkeletonRead } from "../../read/Reader.ts"
 import * as RecentPosts from "./RecentPosts.ts"
 
 /** A list in memory. */
-export interface ListFeed {
+export interface CachedList {
   readonly list: List
   readonly members: ReadonlySet<bigint>
   readonly filter: RecentPosts.AccountFilter
@@ -26,11 +26,11 @@ export interface ListFeed {
   position: number
 }
 
-export interface ListFeeds {
+export interface ListCache {
   /** Returns a list of this person; undefined if they have no such list. */
-  readonly of: (owner: AccountId, list: bigint) => Effect.Effect<ListFeed | undefined, StoreError>
+  readonly of: (owner: AccountId, list: bigint) => Effect.Effect<CachedList | undefined, StoreError>
   /** Reads the ids of the list's timeline. */
-  readonly idsOf: (feed: ListFeed) => SkeletonRead<StoreError>
+  readonly idsOf: (cached: CachedList) => SkeletonRead<StoreError>
   readonly couldShow: ListStore["Service"]["couldShow"]
   /** Records a new post. Pass 0 if only the author is known; then their lists are loaded again. */
   readonly posted: (author: bigint, post: bigint) => void
@@ -56,7 +56,7 @@ const idsIn = (packed: Uint8Array): ReadonlyArray<bigint> => {
   return Array.from({ length: packed.byteLength / idBytes }, (_, i) => view.getBigInt64(i * idBytes))
 }
 
-const insert = ({ window }: Pick<ListFeed, "window">, id: bigint): void =>
+const insert = ({ window }: Pick<CachedList, "window">, id: bigint): void =>
   void TimelineWindow.insert(window, Snowflake.high(id), Snowflake.low(id), 0)
 
 /** The owner is part of the key. So nobody can make this front load the lists of others, which is expensive. */
@@ -70,24 +70,24 @@ const wantedBy = (key: string): Pick<List, "id" | "owner"> => {
 const newest = { maxId: undefined, sinceId: 0n, minId: 0n, limit: windowEntriesMax }
 
 /** `position` is the one before the load, since `ids` may lack posts that were announced during the load. */
-const feedOf = (
+const cachedOf = (
   { members: packed, ...list }: ListWithMembers,
   ids: ReadonlyArray<bigint>,
   position: number
-): ListFeed => {
+): CachedList => {
   const members = idsIn(packed)
-  const feed = {
+  const cached = {
     list,
     members: new Set(members),
     filter: RecentPosts.filterOf(members),
     window: TimelineWindow.make(windowEntriesMax),
     position
   }
-  TimelineWindow.reserve(feed.window, ids.length)
-  for (const id of ids) insert(feed, id)
+  TimelineWindow.reserve(cached.window, ids.length)
+  for (const id of ids) insert(cached, id)
   const floor = ids.length < windowEntriesMax ? 0n : ids[ids.length - 1]!
-  TimelineWindow.raiseFloor(feed.window, Snowflake.high(floor), Snowflake.low(floor))
-  return feed
+  TimelineWindow.raiseFloor(cached.window, Snowflake.high(floor), Snowflake.low(floor))
+  return cached
 }
 
 const load = (lists: ListStore["Service"], recent: RecentPosts.RecentPosts) => (keys: ReadonlyArray<string>) =>
@@ -95,29 +95,29 @@ const load = (lists: ListStore["Service"], recent: RecentPosts.RecentPosts) => (
     const position = recent.position()
     const found = yield* lists.withMembers(keys.map(wantedBy))
     const pages = yield* Effect.forEach(found, (list) => lists.page(list, newest))
-    return new Map(found.map((list, i) => [keyOf(list.owner, list.id), feedOf(list, pages[i]!, position)]))
+    return new Map(found.map((list, i) => [keyOf(list.owner, list.id), cachedOf(list, pages[i]!, position)]))
   })
 
 /**
  * Adds the posts that were announced since the last call. Returns false if some are unknown, so that the list must be
  * loaded again.
  */
-const catchUp = (feed: ListFeed, recent: RecentPosts.RecentPosts): boolean => {
+const catchUp = (cached: CachedList, recent: RecentPosts.RecentPosts): boolean => {
   let isKnown = true
-  const position = recent.since(feed.position, feed.filter, (author, post) => {
-    if (!feed.members.has(author)) return
+  const position = recent.since(cached.position, cached.filter, (author, post) => {
+    if (!cached.members.has(author)) return
     if (post === 0n) isKnown = false
-    else insert(feed, post)
+    else insert(cached, post)
   })
-  feed.position = position ?? feed.position
+  cached.position = position ?? cached.position
   return isKnown && position !== undefined
 }
 
 /** `bytesMax` limits the cache. `millis` is the lifetime of its lists, in case an announcement was lost. */
-export const make = (lists: ListStore["Service"], bytesMax: number, millis: number): Effect.Effect<ListFeeds> => {
+export const make = (lists: ListStore["Service"], bytesMax: number, millis: number): Effect.Effect<ListCache> => {
   const recent = RecentPosts.make()
   return Effect.map(
-    LoadingCache.make<string, ListFeed>({
+    LoadingCache.make<string, CachedList>({
       bytesMax,
       sizeOf: ({ members }) => 12 * windowEntriesMax + 60 * members.size + 2_000,
       millis,
@@ -125,20 +125,20 @@ export const make = (lists: ListStore["Service"], bytesMax: number, millis: numb
       batchMax: listsPerLoad,
       loadsMax,
       load: load(lists, recent),
-      onHit: (count) => void (Metrics.listFeedHits.value += count),
-      onMiss: (count) => void (Metrics.listFeedMisses.value += count)
+      onHit: (count) => void (Metrics.listCacheHits.value += count),
+      onMiss: (count) => void (Metrics.listCacheMisses.value += count)
     }),
     (cache) => {
-      const current = (key: string): Effect.Effect<ListFeed | undefined, StoreError> =>
-        Effect.flatMap(cache.all([key]), ([feed]) => {
-          if (feed === undefined || catchUp(feed, recent)) return Effect.succeed(feed)
+      const current = (key: string): Effect.Effect<CachedList | undefined, StoreError> =>
+        Effect.flatMap(cache.all([key]), ([cached]) => {
+          if (cached === undefined || catchUp(cached, recent)) return Effect.succeed(cached)
           cache.invalidate(key)
           return Effect.map(cache.all([key]), ([again]) => again)
         })
 
       /** Reads the part of a page below the window, or the whole page if `minId` is below it. */
       const complete = (
-        { list }: ListFeed,
+        { list }: CachedList,
         query: TimelinePage.PageQuery,
         { entries, floor }: TimelinePage.MemoryPage
       ) => {
@@ -152,10 +152,10 @@ export const make = (lists: ListStore["Service"], bytesMax: number, millis: numb
 
       return {
         of: (owner, list) => current(keyOf(owner, list)),
-        idsOf: (feed) => (query) => {
-          if (query.shownTo !== undefined) return lists.page(feed.list, query)
-          const page = TimelinePage.read([feed.window], query)
-          return page.complete ? Effect.succeed(page.entries.map((entry) => entry.id)) : complete(feed, query, page)
+        idsOf: (cached) => (query) => {
+          if (query.shownTo !== undefined) return lists.page(cached.list, query)
+          const page = TimelinePage.read([cached.window], query)
+          return page.complete ? Effect.succeed(page.entries.map((entry) => entry.id)) : complete(cached, query, page)
         },
         couldShow: lists.couldShow,
         posted: recent.add,

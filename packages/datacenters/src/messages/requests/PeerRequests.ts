@@ -1,15 +1,15 @@
-/** Requests between a cell and its deputies (site/Deputies.ts). */
+/** Requests between a cell and its quorum peers (site/QuorumPeers.ts). */
 import { Schema } from "effect"
 import { Account, Id, kind } from "../JsonMessage.ts"
 import { Claim, SharedApp } from "./SiteRequests.ts"
 
-/** What a deputy copies once, in this order. */
+/** What a peer copies once, in this order. */
 export const parts = ["accounts", "retired", "reservations"] as const
 export type Part = (typeof parts)[number]
 
 /**
- * Makes the asker a deputy, and fetches the apps that were registered after `lastApp`. The answer is null if the cell
- * is not ready for deputies. If `epoch` changes, the deputy must copy everything again.
+ * Makes the asker a peer, and fetches the apps that were registered after `lastApp`. The answer is null if the cell
+ * is not ready for peers. If `epoch` changes, the peer must copy everything again.
  */
 export const poll = kind(
   "deputy-poll",

@@ -1,25 +1,25 @@
-/** Tests that the shards of a runner share one feed to a front, and what the runner reports when the front dies. */
+/** Tests that the shards of a runner share one channel to a front, and what the runner reports when the front dies. */
 import { assert, describe, it } from "@effect/vitest"
 import { StreamMoves } from "@rookery/protocol/internal/BusMessages"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import { Effect, Exit, Fiber, Queue, Schema, Scope, Stream } from "effect"
 import { TestClock } from "effect/testing"
-import * as FrontFeeds from "../../src/session/FrontFeeds.ts"
+import * as EventChannels from "../../src/session/EventChannels.ts"
 import * as SentChunks from "../../src/session/SentChunks.ts"
 import * as SessionState from "../../src/session/SessionState.ts"
-import * as SharedFeed from "../../src/session/SharedFeed.ts"
+import * as SharedChannel from "../../src/session/SharedChannel.ts"
 
 const { update } = EventBatch.kinds
 const start = 1_000_000
 
-/** Opens feeds of the shards 1 to 3. The person 10 × shard is connected to each. */
+/** Opens channels of the shards 1 to 3. The person 10 × shard is connected to each. */
 const setUp = Effect.fnUntraced(function*(request: { readonly sharedBy?: string } = { sharedBy: "process" }) {
   const clock = { now: start }
   const reports = yield* Queue.unbounded<typeof StreamMoves.Type>()
   const publish = (_: string, data: Uint8Array) =>
     Effect.asVoid(Queue.offer(reports, Schema.decodeSync(StreamMoves)(Buffer.from(data).toString())))
   const runFork = Effect.runForkWith(yield* Effect.context<never>())
-  const open = FrontFeeds.make({ now: () => clock.now, runFork })
+  const open = EventChannels.make({ now: () => clock.now, runFork })
   const shards = yield* Effect.forEach(
     [1, 2, 3],
     Effect.fnUntraced(function*(shard) {
@@ -44,8 +44,8 @@ const setUp = Effect.fnUntraced(function*(request: { readonly sharedBy?: string 
 
 const eventsOf = (chunk: Uint8Array) => EventBatch.decode(chunk).map(({ people, postId }) => [postId, people])
 
-describe("the feeds of a front at one runner", () => {
-  it.effect("send the events of all shards in one chunk, through another feed when the first ends", () =>
+describe("the channels of a front at one runner", () => {
+  it.effect("send the events of all shards in one chunk, through another channel when the first ends", () =>
     Effect.gen(function*() {
       const { one, three, two } = yield* setUp()
       const first = EventBatch.carrierStartOf(yield* one.next)!
@@ -75,7 +75,7 @@ describe("the feeds of a front at one runner", () => {
   it.effect("all end if the front falls too far behind", () =>
     Effect.gen(function*() {
       const { one, two } = yield* setUp()
-      for (let id = 0; id <= SharedFeed.pendingWordsMax / 16; id++) one.post(BigInt(id))
+      for (let id = 0; id <= SharedChannel.pendingWordsMax / 16; id++) one.post(BigInt(id))
       assert.isFalse(SessionState.isOnline(two.sessions, 20))
       for (const { next } of [one, two]) assert.propertyVal(yield* Effect.flip(next), "_tag", "Unavailable")
     }))

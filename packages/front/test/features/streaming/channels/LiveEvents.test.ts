@@ -10,8 +10,8 @@ import type { ActorCalls } from "../../../../src/ActorCalls.ts"
 import type { Deps } from "../../../../src/Deps.ts"
 import type { Account } from "../../../../src/features/auth/Identity.ts"
 import type { NotificationLoader } from "../../../../src/features/notifications/NotificationLoader.ts"
+import * as LiveEvents from "../../../../src/features/streaming/channels/LiveEvents.ts"
 import * as Client from "../../../../src/features/streaming/Client.ts"
-import * as LiveEvents from "../../../../src/features/streaming/feeds/LiveEvents.ts"
 import * as People from "../../../../src/features/streaming/People.ts"
 import { unavailable } from "../../../../src/http/Errors.ts"
 import type { Hydration } from "../../../../src/read/Hydration.ts"
@@ -61,22 +61,22 @@ const enter = (people: People.People, n: number) => {
   return { client, person, sent, socket }
 }
 
-/** A shard with feeds that the test opens, fills and breaks. */
+/** A shard with channels that the test opens, fills and breaks. */
 const makeShard = () => {
-  const feeds: Array<Queue.Queue<Uint8Array, Unavailable>> = []
+  const channels: Array<Queue.Queue<Uint8Array, Unavailable>> = []
   const reports: Array<string> = []
   let isUp = true
   const calls = {
     events: () =>
       Stream.unwrap(Effect.map(Queue.unbounded<Uint8Array, Unavailable>(), (queue) => {
-        feeds.push(queue)
+        channels.push(queue)
         return Stream.fromQueue(queue)
       })),
     connect: (id: AccountId) =>
       Effect.suspend(() => (reports.push(`+${id}`), isUp ? Effect.void : Effect.fail(unavailable()))),
     disconnect: (id: AccountId) => Effect.sync(() => void reports.push(`-${id}`))
   } as unknown as ActorCalls
-  return { feeds, reports, calls, setUp: (up: boolean) => void (isUp = up) }
+  return { channels, reports, calls, setUp: (up: boolean) => void (isUp = up) }
 }
 
 const hydration = { dropPost: () => {}, posts: () => Effect.succeed([]) } as unknown as Hydration
@@ -101,7 +101,7 @@ const deletion = (people: ReadonlyArray<number>) =>
 
 const opened = new Uint8Array(0)
 
-describe("the feeds of a front", () => {
+describe("the channels of a front", () => {
   it.effect("open again when they end, and the front reports its people to the shard again", () =>
     Effect.gen(function*() {
       const people = People.make()
@@ -112,21 +112,21 @@ describe("the feeds of a front", () => {
       yield* events.connect(bob.person)
       yield* events.connect(ann.person)
       yield* TestClock.adjust(1)
-      assert.lengthOf(shard.feeds, 1, "one feed for the shard")
+      assert.lengthOf(shard.channels, 1, "one channel for the shard")
       assert.deepStrictEqual(shard.reports, ["+1", "+2"])
-      yield* Queue.offer(shard.feeds[0]!, deletion([1, 2]))
+      yield* Queue.offer(shard.channels[0]!, deletion([1, 2]))
       yield* TestClock.adjust(1)
       assert.deepStrictEqual([ann.sent.length, bob.sent.length], [1, 1])
 
-      yield* Queue.fail(shard.feeds[0]!, new Unavailable({ reason: "the shard has moved" }))
+      yield* Queue.fail(shard.channels[0]!, new Unavailable({ reason: "the shard has moved" }))
       yield* TestClock.adjust(500)
-      assert.lengthOf(shard.feeds, 2)
-      yield* Queue.offer(shard.feeds[1]!, opened)
+      assert.lengthOf(shard.channels, 2)
+      yield* Queue.offer(shard.channels[1]!, opened)
       yield* TestClock.adjust(1)
       assert.deepStrictEqual(shard.reports.slice(2), ["+1", "+2"])
 
-      // The cluster has moved the feed, and the same stream starts again.
-      yield* Queue.offer(shard.feeds[1]!, opened)
+      // The cluster has moved the channel, and the same stream starts again.
+      yield* Queue.offer(shard.channels[1]!, opened)
       yield* TestClock.adjust(2_000)
       assert.deepStrictEqual(shard.reports.slice(4), ["+1", "+2"])
     }))
@@ -140,7 +140,7 @@ describe("the feeds of a front", () => {
       const bob = enter(people, 2)
       yield* events.connect(ann.person)
       shard.setUp(false)
-      yield* Queue.offer(shard.feeds[0]!, opened)
+      yield* Queue.offer(shard.channels[0]!, opened)
       yield* TestClock.adjust(1)
       yield* Effect.flip(events.connect(bob.person))
       assert.isUndefined(People.remove(people, enter(people, 2).client), "bob has another socket")
@@ -154,7 +154,7 @@ describe("the feeds of a front", () => {
     }))
 
   it.effect.each([{ chunksBefore: 2, sent: 1 }, { chunksBefore: 3, sent: 2 }])(
-    "read Postgres only if a chunk was lost when another feed began to carry a runner's events",
+    "read Postgres only if a chunk was lost when another channel began to carry a runner's events",
     ({ chunksBefore, sent }) =>
       Effect.gen(function*() {
         const people = People.make()
@@ -164,12 +164,12 @@ describe("the feeds of a front", () => {
         const events = yield* make(shard, people, () => Effect.succeed([lost]))
         for (const { person } of [ann, bob]) yield* events.connect(person)
         yield* TestClock.adjust(1)
-        yield* Queue.offerAll(shard.feeds[0]!, [
+        yield* Queue.offerAll(shard.channels[0]!, [
           EventBatch.encode([], { feed: 5n, chunksBefore: 0, shards: [1] }),
           deletion([10])
         ])
         yield* TestClock.adjust(1)
-        yield* Queue.offer(shard.feeds[1]!, EventBatch.encode([], { feed: 5n, chunksBefore, shards: [2] }))
+        yield* Queue.offer(shard.channels[1]!, EventBatch.encode([], { feed: 5n, chunksBefore, shards: [2] }))
         yield* TestClock.adjust(1_000)
         assert.deepStrictEqual([ann.sent.length, bob.sent.length], [0, sent])
       })
@@ -183,7 +183,7 @@ describe("the feeds of a front", () => {
       const slow = enter(people, 1)
       yield* events.connect(slow.person)
       slow.socket.bufferedAmount = 1_001
-      yield* Queue.offer(shard.feeds[0]!, deletion([1]))
+      yield* Queue.offer(shard.channels[0]!, deletion([1]))
       yield* TestClock.adjust(1)
       assert.deepStrictEqual([slow.sent.length, slow.socket.closedWith], [0, 1013])
       Client.endIfClosing(slow.client)

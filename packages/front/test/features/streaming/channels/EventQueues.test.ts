@@ -3,7 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { AccountId, LocalNo } from "@rookery/domain/internal/ids/Ids"
 import { kinds } from "@rookery/protocol/internal/EventBatch"
 import { Effect } from "effect"
-import * as EventQueues from "../../../../src/features/streaming/feeds/EventQueues.ts"
+import * as EventQueues from "../../../../src/features/streaming/channels/EventQueues.ts"
 import * as People from "../../../../src/features/streaming/People.ts"
 
 /** The people 1 to 3 are on the shards of the same numbers. A dispatch lasts until the test ends it. */

@@ -1,8 +1,8 @@
 /**
  * Lets a site give out usernames and addresses while the cell that decides about them is unavailable
- * (docs/decisions/0206). Each cell has two deputies, and a decision needs two of the three: the cell and one deputy, or
- * both deputies. Any two decisions thus share a database, which refuses the later one. DeputyCopies.ts gives the
- * deputies what the cell has decided before it had them.
+ * (docs/decisions/0206). Each cell has two quorum peers, and a decision needs two of the three: the cell and one peer,
+ * or both peers. Any two decisions thus share a database, which refuses the later one. PeerCopies.ts gives the peers
+ * what the cell has decided before it had them. Tables, messages and jobs call a peer a "deputy".
  */
 import type { DatacenterUnreachable } from "@rookery/front/internal/features/auth/Registry"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -10,7 +10,7 @@ import { Effect } from "effect"
 import type { Datacenters } from "../Datacenters.ts"
 import { unanswered } from "../links/AskAll.ts"
 import type * as Topology from "../Topology.ts"
-import type { DeputyStore } from "./DeputyStore.ts"
+import type { PeerStore } from "./PeerStore.ts"
 
 export type Call<A> = Effect.Effect<A, DatacenterUnreachable | StoreError>
 
@@ -27,12 +27,12 @@ export const pairOf = (datacenters: Datacenters, cell: number): Pair | undefined
 }
 
 /**
- * Returns the deputies that this cell needs for a decision. Call it after the decision is committed here: if it returns
- * none, a deputy has yet to begin its copy, and will find the decision.
+ * Returns the peers that this cell needs for a decision. Call it after the decision is committed here: if it returns
+ * none, a peer has yet to begin its copy, and will find the decision.
  */
 export const needed = (
   { datacenters }: Topology.Linked,
-  store: DeputyStore
+  store: PeerStore
 ): Effect.Effect<Pair | undefined, StoreError> => {
   const pair = pairOf(datacenters, datacenters.own)
   return pair === undefined ? Effect.undefined : Effect.map(store.enrolled(), (count) => count < 2 ? undefined : pair)
@@ -41,37 +41,37 @@ export const needed = (
 /** Short, since the cell that has asked us waits only three seconds. */
 const askMillis = 1_000
 
-/** Asks the second deputy if the first does not answer. */
-export const atOne = <A>([first, second]: Pair, call: (deputy: number, millis?: number) => Call<A>): Call<A> =>
+/** Asks the second peer if the first does not answer. */
+export const atOne = <A>([first, second]: Pair, call: (peer: number, millis?: number) => Call<A>): Call<A> =>
   Effect.catchTag(call(first, askMillis), "DatacenterUnreachable", () => call(second))
 
-/** Tells both deputies something that they can do without: their locks and reservations end by themselves. */
-export const tell = (pair: Pair, call: (deputy: number, millis: number) => Call<unknown>): Effect.Effect<void> =>
+/** Tells both peers something that they can do without: their locks and reservations end by themselves. */
+export const tell = (pair: Pair, call: (peer: number, millis: number) => Call<unknown>): Effect.Effect<void> =>
   Effect.forEach(
     pair,
-    (deputy) => Effect.catch(call(deputy, askMillis), (error) => Effect.logDebug("a deputy was not told", error)),
+    (peer) => Effect.catch(call(peer, askMillis), (error) => Effect.logDebug("a peer was not told", error)),
     { concurrency: 2, discard: true }
   )
 
-/** Runs `atDeputies` if `atDecider` gets no answer from another cell. If they fail too, the error names the decider. */
+/** Runs `atPeers` if `atDecider` gets no answer from another cell. If they fail too, the error names the decider. */
 export const instead = <A>(
   { datacenters }: Topology.Linked,
   decider: number,
   atDecider: Call<A>,
-  atDeputies: (pair: Pair) => Call<A>
+  atPeers: (pair: Pair) => Call<A>
 ): Call<A> => {
   const pair = decider === datacenters.own ? undefined : pairOf(datacenters, decider)
   return pair === undefined ? atDecider : Effect.catchTag(
     atDecider,
     "DatacenterUnreachable",
-    (error) => Effect.catchTag(atDeputies(pair), "DatacenterUnreachable", () => Effect.fail(error))
+    (error) => Effect.catchTag(atPeers(pair), "DatacenterUnreachable", () => Effect.fail(error))
   )
 }
 
 /** Fails unless this cell may act for the decider: at its own request, or with a copy of all its decisions. */
 export const requireMandate = (
   topology: Topology.Linked,
-  store: DeputyStore,
+  store: PeerStore,
   decider: number,
   asker: number
 ): Call<void> =>
@@ -79,5 +79,5 @@ export const requireMandate = (
     const { datacenters } = topology
     if (asker === decider) return
     if (of(datacenters, decider).includes(datacenters.own) && (yield* store.copyOf(decider))?.part === null) return
-    return yield* unanswered(topology, decider, "its deputy has not copied it yet")
+    return yield* unanswered(topology, decider, "its peer has not copied it yet")
   })

@@ -1,6 +1,7 @@
 /**
- * Port: lets a feature ask the fronts of other datacenters for what only they have. A feature declares a question with
- * its answer once, and gets the functions that ask it. The response to the client is marked as partial by itself.
+ * Port for scatter-gather: sends one question to the fronts of other datacenters, and collects their answers until a
+ * deadline. A feature declares a question with its answer once, and gets the functions that ask it. The response to the
+ * client is marked as partial by itself.
  */
 import { Context, Effect, type Schema, type Scope } from "effect"
 import type { DatacenterUnreachable } from "../features/auth/Registry.ts"
@@ -36,7 +37,7 @@ export interface Asker<Q, A> {
   ) => Effect.Effect<Gathered<A>>
 }
 
-export interface Questions {
+export interface ScatterGather {
   /** Answers other datacenters with `handle` until the scope closes. It must not ask the same question itself. */
   readonly share: <Q, A, E>(
     question: Question<Q, A>,
@@ -47,14 +48,14 @@ export interface Questions {
 const nobody = () => Effect.succeed({ answers: [], missing: [] })
 
 /** The default is for a single datacenter. */
-export const Questions = Context.Reference<Questions>("@rookery/front/datacenters/Questions", {
+export const ScatterGather = Context.Reference<ScatterGather>("@rookery/front/datacenters/ScatterGather", {
   defaultValue: () => ({ share: () => Effect.succeed({ all: nobody, owner: nobody, owners: nobody }) })
 })
 
 /** Returns a function that runs `handle` in every datacenter. The answer of this one comes first. */
 export const everywhere = Effect.fnUntraced(
   function*<Q, A, E>(question: Question<Q, A>, handle: (question: Q) => Effect.Effect<A, E>) {
-    const ask = yield* (yield* Questions).share(question, handle)
+    const ask = yield* (yield* ScatterGather).share(question, handle)
     return (asked: Q): Effect.Effect<ReadonlyArray<A>, E> =>
       Effect.zipWith(
         handle(asked),

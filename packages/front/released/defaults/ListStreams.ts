@@ -1,0 +1,8 @@
+/** `ListStreams` for programs that were written against a release. */
+import * as Live from "../../src/features/lists/ListStreams.ts"
+import { supplyListCache } from "./Lists.ts"
+
+export * from "../../src/features/lists/ListStreams.ts"
+
+/** @public */
+export const make = supplyListCache(Live.make)
