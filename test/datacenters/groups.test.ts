@@ -217,6 +217,19 @@ const story = Effect.gen(function*() {
     yield* becomes("the group", one.list(`/accounts/${chess.id}/statuses`), [move.id])
     yield* becomes("its count", Effect.map(one.api(`/accounts/${chess.id}`), (group) => group.statuses_count), 1)
   }
+  // Each datacenter notifies its own people of an important post, also if its row has expired there, and counts them.
+  const important = `/${chess.id}/important/${move.id}`
+  yield* teacher.groups("PUT", `/${chess.id}/members/${ann.id}`, { role: "moderator" })
+  yield* ann.groups("PUT", important)
+  for (const one of [teacher, ben]) {
+    yield* becomes("the important post", Effect.map(one.notified, ([newest]) => newest), `status ${move.id}`)
+  }
+  const waiting = Effect.map(ann.groups("GET", `${important}/waiting`), (all) => [all.asked_count, idsOf(all.accounts)])
+  assert.sameMembers((yield* waiting)[1], [teacher.id, ben.id])
+  yield* ben.groups("POST", `${important}/acknowledge`)
+  assert.deepStrictEqual(yield* waiting, [2, [teacher.id]])
+  yield* ann.groups("DELETE", `/${chess.id}/pins/${move.id}`)
+  yield* becomes("the acknowledgements", rows(south, "SELECT 1 FROM acknowledgements"), [])
   yield* ben.api(`/accounts/${chess.id}/follow`, { body: { reblogs: true } })
   yield* becomes("ben's home", ben.homeIds, [move.id])
   for (const at of all) {

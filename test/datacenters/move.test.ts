@@ -133,6 +133,7 @@ const beforeMove = Effect.gen(function*() {
     filters: ", 1, '[]'",
     conversation_mutes: ", 1",
     announcement_dismissals: ", 1",
+    acknowledgements: ", 1",
     for_you_controls: ", 20, '{de}'",
     for_you_less: ", 1, 2, '{birds}'",
     mail_choices: ", false, true, false, 'off', 'de'",

@@ -117,6 +117,7 @@ export const tables: ReadonlyMap<string, Table> = new Map(Object.entries({
     "limited_accounts"
   ]),
   announcement_dismissals: plain("announcement_dismissals", "announcement", ["announcement"]),
+  acknowledgements: plain("acknowledgements", "marking", ["marking", "created_at"]),
   for_you_controls: plain("for_you_controls", "1", ["strangers", "languages"]),
   for_you_less: plain("for_you_less", "id", ["post_id", "author", "tags"]),
   mail_choices: plain("mail_choices", "1", ["mentions", "messages", "follow_requests", "groups", "digest", "language"]),

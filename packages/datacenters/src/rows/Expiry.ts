@@ -37,6 +37,7 @@ const reasons = [
   has("reposts WHERE post_id = p.id AND NOT is_remote(account)"),
   has("posts r WHERE r.reply_to = p.id AND NOT is_remote(r.id)"),
   has("quotes WHERE quoted = p.id AND NOT revoked AND NOT is_remote(post_id)"),
+  has("important_posts WHERE post_id = p.id AND NOT ended"),
   has("poll_votes WHERE post_id = p.id"),
   has("post_counts WHERE post_id = p.id AND bookmarks > 0"),
   // The owner has this datacenter's share of the counters, or is about to get it.

@@ -43,6 +43,9 @@ export const Command = Schema.Union([
   Schema.TaggedStruct("SetRole", { account: AccountId, role: Schema.Literals(roles) }),
   Schema.TaggedStruct("Change", { change: Change }),
   Schema.TaggedStruct("Pin", { post: PostId, isPinned: Schema.Boolean }),
+  /** `author` wrote the post, and the moderator `by` marks it. */
+  Schema.TaggedStruct("MarkImportant", { post: PostId, author: AccountId, by: AccountId }),
+  Schema.TaggedStruct("UnmarkImportant", { post: PostId }),
   Schema.TaggedStruct("Delete", { by: Schema.optionalKey(AccountId) })
 ])
 export type Command = typeof Command.Type

@@ -39,13 +39,15 @@ export const features = {
   /** Passes on the emoji of a like, to runners and to other datacenters. */
   reactions: 2,
   /** Takes the keys and creates the accounts of an app that spreads them over cells. */
-  appCells: 2
+  appCells: 2,
+  /** Marks important posts of groups, mails them, and says who has not acknowledged them. */
+  importantPosts: 3
 } as const
 
 export type Feature = keyof typeof features
 
 /** The first release with each level. */
-const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5"]
+const releases: ReadonlyArray<string> = ["0.3 or earlier", "0.4", "0.5", "0.6"]
 
 /** The level of this program. */
 export const current: number = Math.max(...Object.values(features))

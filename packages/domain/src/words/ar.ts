@@ -279,6 +279,7 @@ export const ar: Texts = {
 
   push: {
     favourite: (name) => `إعجاب بمنشورك من ${name}`,
+    important: (name) => `منشور مهم من ${name}`,
     reaction: (name, emoji) => `تفاعل ${emoji} على منشورك من ${name}`,
     reblog: (name) => `إعادة نشر لمنشورك من ${name}`,
     follow: (name) => `متابعة جديدة من ${name}`,

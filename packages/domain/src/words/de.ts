@@ -305,6 +305,7 @@ export const de: Texts = {
 
   push: {
     favourite: (name) => `${name} gefällt dein Beitrag`,
+    important: (name) => `Wichtiger Beitrag von ${name}`,
     reaction: (name, emoji) => `${name} hat mit ${emoji} auf deinen Beitrag reagiert`,
     reblog: (name) => `${name} hat deinen Beitrag geteilt`,
     follow: (name) => `${name} folgt dir jetzt`,

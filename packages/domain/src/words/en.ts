@@ -312,6 +312,7 @@ export const en = {
   /** Titles of push messages, by the kind of notification. */
   push: {
     favourite: (name: string) => `${name} liked your post`,
+    important: (name: string) => `Important post from ${name}`,
     reaction: (name: string, emoji: string) => `${name} reacted to your post with ${emoji}`,
     reblog: (name: string) => `${name} reposted your post`,
     follow: (name: string) => `${name} followed you`,

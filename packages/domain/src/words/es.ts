@@ -303,6 +303,7 @@ export const es: Texts = {
 
   push: {
     favourite: (name) => `A ${name} le gustó tu publicación`,
+    important: (name) => `Publicación importante de ${name}`,
     reaction: (name, emoji) => `${name} reaccionó con ${emoji} a tu publicación`,
     reblog: (name) => `${name} republicó tu publicación`,
     follow: (name) => `${name} empezó a seguirte`,

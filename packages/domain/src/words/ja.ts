@@ -288,6 +288,7 @@ export const ja: Texts = {
 
   push: {
     favourite: (name) => `${name}さんがあなたの投稿にいいねしました`,
+    important: (name) => `${name}さんからの重要な投稿`,
     reaction: (name, emoji) => `${name}さんがあなたの投稿に${emoji}でリアクションしました`,
     reblog: (name) => `${name}さんがあなたの投稿をリポストしました`,
     follow: (name) => `${name}さんにフォローされました`,

@@ -275,6 +275,7 @@ export const zh: Texts = {
 
   push: {
     favourite: (name) => `${name} 赞了你的帖子`,
+    important: (name) => `来自 ${name} 的重要帖子`,
     reaction: (name, emoji) => `${name} 用 ${emoji} 回应了你的帖子`,
     reblog: (name) => `${name} 转发了你的帖子`,
     follow: (name) => `${name} 关注了你`,

@@ -40,6 +40,10 @@ export const gates = {
     // The route puts the name of the option first.
     refusal: invalid("can be turned on once all processes and datacenters run 0.5 or later")
   },
+  importantPosts: {
+    feature: "importantPosts",
+    refusal: invalid("Posts can be marked as important once all processes and datacenters run version 0.6 or later")
+  },
   joinLinks: {
     feature: "joinLinks",
     refusal: unavailable("Join links need version 0.5 on all processes and datacenters", retrySeconds)

@@ -12,7 +12,7 @@ const replicated = {
   rarelyByMembers: `announcement_reactions appeals attributions invitation_uses invitations report_evidence report_files
     reports sign_ups`,
   ofGroups: `deleted_private_groups groups group_events group_invitations group_reports group_roles invitation_groups
-    thread_locks`,
+    important_posts thread_locks`,
   ofApps: "app_accounts app_keys app_placements apps",
   forRevocationsAndEarlierVersions: "post_links quotes"
 }

@@ -17,6 +17,7 @@ const expected = {
   appPush: [422, 200, 200],
   feeds: [422, 422, 200],
   formatting: [422, 422, 200],
+  importantPosts: [422, 422, 200],
   joinLinks: [503, 503, 200],
   ownersMailServer: [422, 422, 200],
   postCustomMerge: [503, 200, 200],
@@ -33,6 +34,7 @@ const prepare = Effect.fnUntraced(function*(client, sql) {
   const device = { token: yield* Apps.sign(yield* app.key("signing", { scopes: "push" }), "ann") }
   const post = yield* client.post(ann, "Soup")
   const { body: group } = yield* send(owner, "POST", "/api/x/groups", { username: "cooks", visibility: "private" })
+  const inGroup = yield* client.post(owner, "@cooks Dinner is at six")
   yield* send(owner, "PATCH", "/api/x/admin/settings", { formatting: false })
   const keys = {
     p256dh: createECDH("prime256v1").generateKeys("base64url"),
@@ -47,6 +49,7 @@ const prepare = Effect.fnUntraced(function*(client, sql) {
     appPush: send(device, "POST", "/api/v1/push/subscription", { subscription }),
     feeds: send(ann, "POST", "/api/x/feeds/soup/follow"),
     formatting: send(owner, "PATCH", "/api/x/admin/settings", { formatting: true }),
+    importantPosts: send(owner, "PUT", `/api/x/groups/${group.id}/important/${inGroup.id}`),
     joinLinks: send(owner, "POST", `/api/x/groups/${group.id}/link`),
     ownersMailServer: send(owner, "PUT", "/api/x/admin/mail", {
       host: "127.0.0.1",

@@ -102,6 +102,7 @@ import sweepPositions from "./migrations/0125_sweep_positions.ts"
 import problems from "./migrations/0126_problems.ts"
 import scheduledBackups from "./migrations/0127_scheduled_backups.ts"
 import clock from "./migrations/0128_clock.ts"
+import importantPosts from "./migrations/0129_important_posts.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -205,7 +206,8 @@ const migrations = {
   "0125_sweep_positions": sweepPositions,
   "0126_problems": problems,
   "0127_scheduled_backups": scheduledBackups,
-  "0128_clock": clock
+  "0128_clock": clock,
+  "0129_important_posts": importantPosts
 }
 
 const table = "rookery_migrations"

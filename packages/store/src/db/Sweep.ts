@@ -12,6 +12,7 @@ import { sweepEngagements } from "../forYou/EngagementStore.ts"
 import { sweepLists } from "../forYou/ForYouStore.ts"
 import * as GroupEvents from "../groups/GroupEvents.ts"
 import { sweepGroups } from "../groups/GroupSweep.ts"
+import * as ImportantPosts from "../groups/ImportantPosts.ts"
 import { sweepActiveDays } from "../insights/ActiveDays.ts"
 import { countActivity } from "../instance/Activity.ts"
 import { sweepLinks } from "../links/LinkStore.ts"
@@ -216,6 +217,7 @@ export const sweep = (
   yield* drain(operation("sweep.surplusDeliveries", WebhookSweep.sweepSurplus(sql, 10 * rowsPerStep)))
   yield* operation("sweep.webhookTriggers", WebhookSweep.dropUnusedTriggers(sql))
   yield* drainOld(operation("sweep.groupEvents", GroupEvents.sweepOld(sql, notificationDays, rowsPerStep)))
+  yield* drainOld(operation("sweep.importantPosts", ImportantPosts.sweepEnded(sql, rowsPerStep)))
   const mutes = yield* drainOld(sweepMutes(sql))
   const notifications = yield* drainOld(sweepNotifications(sql, notificationDays))
   yield* drainOld(operation("sweep.appMessages", AppMessageRows.sweepOld(sql, notificationDays, rowsPerStep)))

@@ -135,6 +135,15 @@ CREATE TABLE accounts_gone (
 );
 ALTER TABLE accounts_gone ADD CONSTRAINT accounts_gone_pkey PRIMARY KEY (id);
 
+CREATE TABLE acknowledgements (
+  account bigint NOT NULL,
+  marking bigint NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE acknowledgements ADD CONSTRAINT acknowledgements_account_fkey FOREIGN KEY (account) REFERENCES accounts(id) ON DELETE CASCADE;
+ALTER TABLE acknowledgements ADD CONSTRAINT acknowledgements_pkey PRIMARY KEY (account, marking);
+CREATE INDEX acknowledgements_of_marking ON acknowledgements USING btree (marking);
+
 CREATE TABLE active_days (
   account bigint NOT NULL,
   month date NOT NULL,
@@ -849,8 +858,27 @@ CREATE TABLE groups (
 ALTER TABLE groups ADD CONSTRAINT groups_pkey PRIMARY KEY (account);
 CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON groups DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('account');
 CREATE TRIGGER group_changed AFTER INSERT ON groups FOR EACH ROW EXECUTE FUNCTION group_changed();
+CREATE TRIGGER group_unpinned AFTER UPDATE OF pins ON groups FOR EACH ROW WHEN (NOT new.pins @> old.pins) EXECUTE FUNCTION group_unpinned();
 CREATE TRIGGER private_group_arrived AFTER INSERT ON groups FOR EACH ROW WHEN (new.private) EXECUTE FUNCTION private_group_arrived();
 CREATE TRIGGER webhook_group_changed AFTER UPDATE ON groups FOR EACH ROW WHEN (old.joining IS DISTINCT FROM new.joining OR old.rules IS DISTINCT FROM new.rules OR old.posting <> new.posting) EXECUTE FUNCTION webhook_group_changed();
+
+CREATE TABLE important_posts (
+  id bigint DEFAULT global_id() NOT NULL,
+  group_id bigint NOT NULL,
+  post_id bigint NOT NULL,
+  author bigint NOT NULL,
+  marked_by bigint NOT NULL,
+  ended boolean DEFAULT false NOT NULL,
+  created_at timestamp with time zone DEFAULT now() NOT NULL
+);
+ALTER TABLE important_posts ADD CONSTRAINT important_posts_pkey PRIMARY KEY (id);
+CREATE INDEX important_posts_ended ON important_posts USING btree (created_at) WHERE ended;
+CREATE INDEX important_posts_of_group ON important_posts USING btree (group_id);
+CREATE INDEX important_posts_of_post ON important_posts USING btree (post_id);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON important_posts DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('id');
+CREATE TRIGGER marking_deleted AFTER DELETE ON important_posts FOR EACH ROW EXECUTE FUNCTION marking_ended();
+CREATE TRIGGER marking_ended AFTER UPDATE OF ended ON important_posts FOR EACH ROW WHEN (new.ended) EXECUTE FUNCTION marking_ended();
+CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();
 
 CREATE TABLE imports (
   file_hash text NOT NULL,

@@ -24,6 +24,7 @@ import * as GroupEvents from "./GroupEvents.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupNames from "./GroupNames.ts"
 import * as GroupReports from "./GroupReports.ts"
+import * as ImportantPosts from "./ImportantPosts.ts"
 
 export type { GroupJoin } from "./GroupJoins.ts"
 export type { NamedGroup } from "./GroupNames.ts"
@@ -192,6 +193,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   return operations("GroupStore", {
     ...GroupReports.make(sql),
     ...GroupJoins.make(sql),
+    ...ImportantPosts.make(sql, (group, post) => Effect.map(pin(group, post), isAny)),
     /** The groups that notifications with these subjects are about. */
     ofEvents: (events: ReadonlyArray<bigint>) => GroupEvents.groupsOf(sql, events),
     /** Whether the server has, or had, any group. */

@@ -45,6 +45,8 @@ const sweepAmong = Effect.fnUntraced(function*(sql: SqlClient.SqlClient, slice: 
       DELETE FROM group_invitations WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), unlocked AS (
       DELETE FROM thread_locks WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
+    ), unmarked AS (
+      DELETE FROM important_posts WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     ), forgotten AS (
       DELETE FROM group_events WHERE group_id = ANY(ARRAY(TABLE deleted)) AND NOT is_remote(group_id)
     )

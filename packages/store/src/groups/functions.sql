@@ -354,3 +354,37 @@ BEGIN
 END $function$;
 CREATE TRIGGER group_deleted AFTER DELETE ON accounts FOR EACH ROW EXECUTE FUNCTION group_ended();
 CREATE TRIGGER group_gone AFTER UPDATE OF gone ON accounts FOR EACH ROW WHEN (new.gone AND NOT old.gone) EXECUTE FUNCTION group_ended();
+
+-- The id of the marking that makes a post important, or null.
+CREATE FUNCTION marking_of(post bigint)
+ RETURNS bigint
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN (SELECT max(id) FROM important_posts WHERE post_id = post AND NOT ended);
+END $function$;
+
+-- Ends the markings of posts that have lost their pins, in the group's datacenter.
+CREATE FUNCTION group_unpinned()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF is_remote(NEW.account) THEN RETURN NULL; END IF;
+  UPDATE important_posts SET ended = true WHERE group_id = NEW.account AND NOT ended AND post_id <> ALL (NEW.pins);
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER group_unpinned AFTER UPDATE OF pins ON groups FOR EACH ROW WHEN (NOT new.pins @> old.pins) EXECUTE FUNCTION group_unpinned();
+
+-- Forgets who has acknowledged a post that is no longer important.
+CREATE FUNCTION marking_ended()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  DELETE FROM acknowledgements WHERE marking = OLD.id;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER marking_deleted AFTER DELETE ON important_posts FOR EACH ROW EXECUTE FUNCTION marking_ended();
+CREATE TRIGGER marking_ended AFTER UPDATE OF ended ON important_posts FOR EACH ROW WHEN (new.ended) EXECUTE FUNCTION marking_ended();

@@ -10,7 +10,7 @@ import { Context, Effect } from "effect"
 import { SqlClient, type Statement } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
 import { int8s, operations, type Sql } from "../db/Statement.ts"
-import { kindNumbers } from "../notifications/NotificationRows.ts"
+import { isNoOrdinaryPost, kindNumbers } from "../notifications/NotificationRows.ts"
 import { newestBefore, pauseInterval, recipients, unreadInterval } from "./MailRecipients.ts"
 
 export interface Recipient extends Choices {
@@ -46,6 +46,7 @@ export interface DueMember {
   readonly attempts: number
 }
 
+/** @public */
 export const mailedKinds: ReadonlyArray<NotificationKind> = [
   "mention",
   "quote",
@@ -54,6 +55,9 @@ export const mailedKinds: ReadonlyArray<NotificationKind> = [
   "report.decision"
 ]
 
+/** With important posts, which have the kind `status`. */
+export const mailed = { kinds: [...mailedKinds, "status"], withoutOrdinaryPosts: true } as const
+
 /** How long a front has for one step of the search, in milliseconds. */
 const stepMillis = 60_000
 
@@ -61,6 +65,8 @@ const stepMillis = 60_000
 const spanInterval = "interval '2 minutes'"
 
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
+  const isMailed = sql`n.kind = ANY(${kindNumbers(mailed.kinds)}) AND ${sql.literal(isNoOrdinaryPost)}`
+
   /** Queues those of the members for whom a mail may be due. The others skip their likes and reposts for good. */
   const queueAmong = (defaults: Defaults, members: Statement.Fragment) => sql<{ last: bigint | null; count: number }>`
       WITH batch AS MATERIALIZED (${members}),
@@ -71,7 +77,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       ), found AS MATERIALIZED (
         SELECT w.*, w."isDigestDue" OR EXISTS (
           SELECT FROM notifications n WHERE n.account = w.id AND n.id > w."notifiedUpTo" AND n.id <= w.overdue
-            AND n.kind = ANY(${kindNumbers(mailedKinds)})
+            AND ${isMailed}
         ) AS due
         FROM wanting w WHERE w."isDigestDue" OR w.overdue > w."notifiedUpTo"
       ), saved AS (
@@ -97,10 +103,10 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         sql.literal(interval)
       }`
     return sql`
-      SELECT account AS id FROM (SELECT account, kind FROM notifications WHERE created_at ${
+      SELECT account AS id FROM (SELECT account, kind, object FROM notifications WHERE created_at ${
         wasBefore(unreadInterval)
       } OFFSET 0) n
-      WHERE kind = ANY(${kindNumbers(mailedKinds)})
+      WHERE ${isMailed}
       UNION SELECT account FROM mail_progress WHERE notified_at ${wasBefore(pauseInterval)}`
   }
 

@@ -13,6 +13,7 @@ import * as MergedKinds from "./MergedKinds.ts"
 import {
   columnsAbout,
   emojiColumn,
+  importantColumn,
   kindNumbers,
   matchesFilter,
   notificationOf,
@@ -37,11 +38,13 @@ interface GroupRow {
   readonly pageMaxId: bigint
   readonly pageNewestAt: Date
   readonly emoji: string | null
+  readonly isImportant: boolean
 }
 
-const groupOf = ({ emoji, ...row }: GroupRow): NotificationGroup => ({
+const groupOf = ({ emoji, isImportant, ...row }: GroupRow): NotificationGroup => ({
   ...row,
   ...emoji && { emoji },
+  ...isImportant && { isImportant },
   kind: Notification.kinds[row.kind]!,
   object: objectOf(row.object),
   ...subjectOf(row.object),
@@ -84,7 +87,7 @@ const described = (
     SELECT reps.key AS "groupKey", reps.kind, reps.object, whole."newestId", newest.sample,
       greatest(whole.count - newest.hidden, 1) AS count,
       whole."pageMinId", reps.id AS "pageMaxId", reps.created_at AS "pageNewestAt",
-      ${sql.literal(emojiColumn("reps", "newest.sample[1]"))}
+      ${sql.literal(emojiColumn("reps", "newest.sample[1]"))}, ${sql.literal(importantColumn("reps"))}
     FROM reps
     CROSS JOIN LATERAL (
       SELECT coalesce(max(n.id) FILTER (WHERE ${isIncluded}), reps.id) AS "newestId",

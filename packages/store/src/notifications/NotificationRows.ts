@@ -5,6 +5,7 @@ import type { SqlClient, Statement } from "effect/sql"
 import { hasRow } from "../db/Lookups.ts"
 import { int2s } from "../db/Statement.ts"
 import { hearsGroupOf } from "../groups/GroupSql.ts"
+import { awaits } from "../groups/ImportantPosts.ts"
 import { postWith } from "../posts/RecentPosts.ts"
 import type { ShownTo } from "../posts/ShownTo.ts"
 import { onlyVisible } from "../posts/ShownToSql.ts"
@@ -22,6 +23,7 @@ export interface StoredNotification {
   readonly groupKey: string | null
   readonly createdAt: Date
   readonly emoji?: string | null
+  readonly isImportant?: boolean
 }
 
 /** The emoji of the like that a notification is about, as it is now. */
@@ -30,11 +32,18 @@ export const emojiColumn = (about: string, from: string): string =>
     ReactionSql.emojiOf(from, `${about}.object`)
   } END AS emoji`
 
+const status = Notification.numberOf("status")
+const ofNewPosts = (["mention", "quote", "status"] as const).map(Notification.numberOf).join(", ")
+
+/** Whether a notification tells of a post that is important now. */
+export const importantColumn = (about: string): string =>
+  `${about}.kind IN (${ofNewPosts}) AND marking_of(${about}.object) IS NOT NULL AS "isImportant"`
+
 /** Columns of `notifications n`, with the kind and the object of the row `about`. */
 export const columnsAbout = (about: string): string => `
   n.id, n.account, ${about}.kind, ${about}.object, n.from_account AS "from", n.group_key AS "groupKey",
   (SELECT w.no FROM authors w WHERE w.account = n.from_account) AS "fromNo", n.created_at AS "createdAt",
-  ${emojiColumn(about, "n.from_account")}`
+  ${emojiColumn(about, "n.from_account")}, ${importantColumn(about)}`
 
 export const notificationColumns = columnsAbout("n")
 
@@ -52,6 +61,7 @@ export const notificationOf = (row: StoredNotification): NotificationRow => ({
   object: objectOf(row.object),
   ...subjectOf(row.object),
   ...row.emoji && { emoji: row.emoji },
+  ...row.isImportant && { isImportant: true },
   groupKey: row.groupKey ?? `ungrouped-${row.id}`,
   createdAt: row.createdAt.getTime()
 })
@@ -127,6 +137,9 @@ export const senderAllowedForOwner = allowedWith(knownOwner, "true")
 export const hasVisiblePost = (sql: SqlClient.SqlClient, to: ShownTo): Statement.Fragment =>
   sql`(n.object <= 0 OR (true ${onlyVisible(sql, to, "n.object")}))`
 
+/** `n` has another kind than `status`, or tells of an important post that its owner has not acknowledged. */
+export const isNoOrdinaryPost = `(n.kind <> ${status} OR ${awaits("n.object", "n.account")})`
+
 /** `n` belongs to the account and matches the filter. */
 export const matchesFilter = (
   sql: SqlClient.SqlClient,
@@ -135,4 +148,5 @@ export const matchesFilter = (
   isVisible: string = visibleCondition
 ): Statement.Fragment => sql`n.account = ${account} AND ${MergedKinds.matches(sql, filter)}
     AND (${filter.from ?? null}::bigint IS NULL OR n.from_account = ${filter.from ?? null}::bigint)
-    AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(isVisible)}`
+    AND (${filter.includeFiltered} OR NOT n.filtered) AND ${sql.literal(isVisible)}
+    ${sql.literal(filter.withoutOrdinaryPosts === true ? `AND ${isNoOrdinaryPost}` : "")}`

@@ -15,6 +15,8 @@ export interface NotificationRow {
   readonly subject?: bigint
   /** The emoji of a like. */
   readonly emoji?: string
+  /** It tells of a post that is important in its group. */
+  readonly isImportant?: true
   readonly groupKey: string
   readonly createdAt: number
 }
@@ -29,6 +31,8 @@ export interface NotificationFilter {
   readonly from: AccountId | undefined
   /** Whether to include notifications that the policy held back. */
   readonly includeFiltered: boolean
+  /** Of the kind `status`, selects only important posts that the person has not acknowledged. */
+  readonly withoutOrdinaryPosts?: boolean
 }
 
 /** Several notifications shown as one. The fields describe those on the page, unless they say otherwise. */
@@ -39,6 +43,7 @@ export interface NotificationGroup {
   readonly subject?: bigint
   /** The emoji of the like by the first of `sample`. */
   readonly emoji?: string
+  readonly isImportant?: true
   /** Of the whole group, not only of the page. */
   readonly newestId: bigint
   readonly count: number

@@ -202,3 +202,35 @@ BEGIN
       AND (e.kind <> 14 OR EXISTS (SELECT FROM group_roles r WHERE r.group_id = e.group_id AND r.account = hearer)
         AND EXISTS (SELECT FROM follows WHERE follower = hearer AND followee = e.group_id AND active)));
 END $function$;
+
+-- Notifies this datacenter's members of an important post. A notification that somebody has of it already comes again
+-- as a new one, and keeps its kind. An author whose account has not arrived yet is judged when it is read.
+CREATE FUNCTION notify_of_important_post()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  people bigint[] := ARRAY(
+    SELECT follower FROM follows
+    WHERE followee = NEW.group_id AND active AND follower <> NEW.marked_by AND NOT is_remote(follower)
+      AND NOT silences_group(follower, NEW.group_id)
+      AND (hears(follower, NEW.author) OR NOT EXISTS (SELECT FROM authors WHERE account = NEW.author)));
+BEGIN
+  WITH renewed AS (
+    UPDATE notifications n SET id = DEFAULT, created_at = now(), arrived = pg_current_xact_id(), dismissed = false,
+      merged = CASE WHEN n.kind = 6 OR 6 = ANY (n.merged) THEN n.merged ELSE n.merged || 6::smallint END
+    WHERE n.account = ANY (people) AND n.kind IN (4, 6, 11) AND n.object = NEW.post_id AND n.from_account = NEW.author
+      AND NOT n.withdrawn AND NOT n.filtered
+    RETURNING n.id, n.account
+  ), made AS (
+    INSERT INTO notifications (account, kind, object, from_account)
+    SELECT person, 6, NEW.post_id, NEW.author FROM unnest(people) person
+    WHERE person NOT IN (SELECT account FROM renewed) ORDER BY person
+    ON CONFLICT DO NOTHING RETURNING id, account
+  )
+  INSERT INTO outbox (owner, kind, payload, claimed_until)
+  SELECT a.id, 5, jsonb_build_object('no', a.no, 'shard', a.shard, 'ids', jsonb_build_array(n.id::text)), clock_timestamp()
+  FROM (TABLE renewed UNION ALL TABLE made) n JOIN accounts a ON a.id = n.account;
+  RETURN NULL;
+END $function$;
+CREATE TRIGGER notify_of_important_post AFTER INSERT ON important_posts FOR EACH ROW WHEN (NOT new.ended AND new.created_at > (now() - '7 days'::interval)) EXECUTE FUNCTION notify_of_important_post();

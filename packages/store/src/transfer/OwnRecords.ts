@@ -8,6 +8,7 @@ export type RecordKind =
   | "reports"
   | "follow_requests"
   | "groups"
+  | "acknowledged_posts"
   | "muted_conversations"
   | "dismissed_suggestions"
   | "notification_senders"

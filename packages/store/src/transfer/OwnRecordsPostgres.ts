@@ -43,6 +43,9 @@ const selections: Readonly<Record<RecordKind, string>> = {
     LEFT JOIN group_roles r ON r.group_id = g.account AND r.account = $1
     LEFT JOIN group_markers m ON m.group_id = g.account AND m.account = $1
     WHERE f.follower = $1 AND f.active`,
+  acknowledged_posts: `
+    SELECT k.marking AS cursor, m.post_id::text, ${iso("k.created_at")} AS created_at
+    FROM acknowledgements k JOIN important_posts m ON m.id = k.marking WHERE k.account = $1`,
   muted_conversations: `
     SELECT thread AS cursor, thread::text AS post_id, ${iso("created_at")} AS created_at
     FROM conversation_mutes WHERE account = $1`,

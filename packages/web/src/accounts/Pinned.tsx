@@ -7,14 +7,21 @@ import { pinnedQuery } from "../api/Queries.ts"
 import { PostView } from "../posts/PostView.tsx"
 import { useWords } from "../words/Words.ts"
 
-export const Pinned = ({ account }: { readonly account: Account }): ReactNode => {
+interface PinnedProps {
+  readonly account: Account
+  /** The ids of posts that the page shows elsewhere. */
+  readonly except?: ReadonlyArray<string>
+}
+
+export const Pinned = ({ account, except = [] }: PinnedProps): ReactNode => {
   const words = useWords()
   const { data = [] } = useQuery(pinnedQuery(useApi(), account.id))
-  if (data.length === 0) return null
+  const posts = data.filter(({ id }) => !except.includes(id))
+  if (posts.length === 0) return null
   return (
     <section className="pinned">
       <h2 className="section-title">{words.pinned}</h2>
-      {data.map((post) => <PostView key={post.id} post={post} />)}
+      {posts.map((post) => <PostView key={post.id} post={post} />)}
     </section>
   )
 }

@@ -15,6 +15,7 @@ import { useWords } from "../words/Words.ts"
 import { type Group, isMember, mayRead, moderates, pathOfGroup } from "./Group.ts"
 import { GroupCard } from "./GroupCard.tsx"
 import { GroupPosts } from "./GroupPosts.tsx"
+import { ImportantPosts } from "./important/ImportantPosts.tsx"
 import { Members } from "./Members.tsx"
 import { useGroupTexts } from "./Texts.ts"
 import { WithGroup } from "./WithGroup.tsx"
@@ -55,6 +56,7 @@ const Content = ({ group, query }: { readonly group: Group; readonly query: URLS
           </Suspense>
         </Guard>
       )}
+      {tab === "posts" && <ImportantPosts group={group} />}
       <nav className="tabs" aria-label={nameOf(group)}>
         {tabsOf(group).map((one) => (
           <a

@@ -1,7 +1,6 @@
 /** The posts of a group that the viewer may read, with a box to write in for its members. */
 import { useQueryClient } from "@tanstack/react-query"
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent } from "react"
-import { Pinned } from "../accounts/Pinned.tsx"
 import { useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -18,6 +17,7 @@ import { Timeline, useTimeline } from "../timelines/Timeline.tsx"
 import { addWaiting } from "../timelines/Waiting.ts"
 import { useWords } from "../words/Words.ts"
 import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from "./Group.ts"
+import { OrdinaryPins } from "./important/OrdinaryPins.tsx"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
 import { groupsRoute } from "./useChange.ts"
@@ -80,7 +80,7 @@ export const GroupPosts = ({ group }: { readonly group: Group }): ReactNode => {
         </div>
       )}
       <KindContext value="group">
-        <Pinned account={group} />
+        <OrdinaryPins group={group} />
       </KindContext>
       <Timeline name={name} empty={empty} />
     </>

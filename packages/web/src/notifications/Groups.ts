@@ -41,6 +41,8 @@ export interface Group<K = NotificationKind> {
   /** The group of people that it is about. */
   readonly place?: Account
   readonly appMessage?: AppMessage
+  /** Its post is important in its group. */
+  readonly important?: boolean
   /** The emoji of the newest like, and its picture if it is a custom one. */
   readonly emoji?: string
   readonly emojiUrl?: string
@@ -56,8 +58,8 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
   return notificationGroups.flatMap((group) => {
     const kind = kinds.find((one) => one === group.type)
     if (kind === undefined) return []
-    const { appMessage, emoji, emojiUrl, group: place, report } = group as
-      Pick<Group, "appMessage" | "emoji" | "emojiUrl" | "report"> &
+    const { appMessage, emoji, emojiUrl, group: place, important, report } = group as
+      Pick<Group, "appMessage" | "emoji" | "emojiUrl" | "important" | "report"> &
       {
         readonly group?: Account
       }
@@ -73,6 +75,7 @@ export const groupsOf = ({ accounts, notificationGroups }: mastodon.v1.GroupedNo
       ...(emoji && { emoji }),
       ...(emojiUrl && { emojiUrl }),
       ...(appMessage && { appMessage }),
+      ...(important && { important }),
       newestId: group.pageMaxId!,
       at: group.latestPageNotificationAt!
     }]

@@ -22,6 +22,7 @@ import { useWords } from "../words/Words.ts"
 import { AppMessageRow } from "./AppMessageRow.tsx"
 import { type GroupEvent, GroupEventRow } from "./GroupEventRow.tsx"
 import { type Group, type Kind, staffKinds } from "./Groups.ts"
+import { ImportantRow } from "./ImportantRow.tsx"
 import { StaffRow } from "./StaffRow.tsx"
 
 const icons: Readonly<Record<Kind, IconName>> = {
@@ -111,6 +112,7 @@ const WithPost = ({ group }: { readonly group: Group<Kind> }): ReactNode => {
   const words = useWords()
   const post = usePost(group)
   if (post === undefined) return null
+  if (group.important === true) return <ImportantRow post={post} />
   return (
     <>
       {group.kind !== "mention" && (

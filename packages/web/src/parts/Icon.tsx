@@ -31,6 +31,7 @@ import link from "@phosphor-icons/core/assets/regular/link.svg?raw"
 import list from "@phosphor-icons/core/assets/regular/list-bullets.svg?raw"
 import lock from "@phosphor-icons/core/assets/regular/lock-simple.svg?raw"
 import search from "@phosphor-icons/core/assets/regular/magnifying-glass.svg?raw"
+import megaphone from "@phosphor-icons/core/assets/regular/megaphone.svg?raw"
 import minus from "@phosphor-icons/core/assets/regular/minus-circle.svg?raw"
 import note from "@phosphor-icons/core/assets/regular/note-pencil.svg?raw"
 import pencil from "@phosphor-icons/core/assets/regular/pencil-simple.svg?raw"
@@ -78,6 +79,7 @@ const icons = {
   link,
   list,
   lock,
+  megaphone,
   minus,
   more,
   note,

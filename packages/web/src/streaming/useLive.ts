@@ -65,6 +65,7 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
     if (payload.type === "admin.report") void queries.invalidateQueries({ queryKey: ["admin"] })
     if (payload.type.startsWith("group.")) void queries.invalidateQueries({ queryKey: ["groups"] })
+    if ("important" in payload) void queries.invalidateQueries({ queryKey: ["posts", "important"] })
     reloadNotifications(queries)
   } else if (event.event?.startsWith("announcement")) {
     receiveAnnouncement(queries, event)

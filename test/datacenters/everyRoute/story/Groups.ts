@@ -3,7 +3,7 @@ import type { Json } from "../Answers.ts"
 import { refused } from "../Stage.ts"
 import { type Cast, idOf, post, upload } from "./Cast.ts"
 
-export const publicGroup = async ({ ann, bob, cat, dan, eve, members, servers, staff, visitors }: Cast) => {
+export const publicGroup = async ({ ann, bob, cat, dan, eve, members, servers, settle, staff, visitors }: Cast) => {
   await bob("GET x/groups/permission")
   const { id } = await bob("POST x/groups", { username: "birders", visibility: "public", discoverable: true })
   const path = `x/groups/${id}`
@@ -30,6 +30,14 @@ export const publicGroup = async ({ ann, bob, cat, dan, eve, members, servers, s
   await visitors(`GET ${path}/timeline`)
   await bob(`GET ${path}/reports`)
   const [report] = await cat(`GET ${path}/reports`)
+  const important = `${path}/important/${first.id}`
+  await cat(`PUT ${important}`)
+  await settle()
+  await ann(`POST ${important}/acknowledge`)
+  await ann(`GET ${path}/important`)
+  await ann("GET v1/notifications?limit=1")
+  await cat(`GET ${important}/waiting`)
+  await cat(`DELETE ${important}`)
   await cat(`DELETE ${path}/pins/${first.id}`)
   await cat(`DELETE ${path}/statuses/${second.id}?reason=Spam`)
   await cat(`GET ${path}/timeline`)

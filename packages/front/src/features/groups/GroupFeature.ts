@@ -6,7 +6,7 @@ import { SavedPostStore } from "@rookery/store/internal/posts/SavedPostStore"
 import { RelationStore } from "@rookery/store/internal/relations/RelationStore"
 import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { PublicTimelineStore } from "@rookery/store/internal/timelines/PublicTimelineStore"
-import { Effect } from "effect"
+import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
 import type { Feature } from "../Feature.ts"
@@ -15,6 +15,7 @@ import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
 import * as GroupJson from "./GroupJson.ts"
 import * as GroupPostRoutes from "./GroupPostRoutes.ts"
 import * as GroupRoutes from "./GroupRoutes.ts"
+import * as ImportantPostRoutes from "./ImportantPostRoutes.ts"
 import * as JoinLinkRoutes from "./JoinLinkRoutes.ts"
 import * as MemberRoutes from "./MemberRoutes.ts"
 
@@ -22,7 +23,7 @@ type Stores = FeatureLevelStore | IdSource | ModerationStore | PublicTimelineSto
 
 export const make = (
   deps: Deps & AuthFeature.Shared & MediaFeature.Shared & TimelineFeature.Shared
-): Effect.Effect<Feature, never, Stores> =>
+): Effect.Effect<Feature, never, Stores | Scope.Scope> =>
   Effect.gen(function*() {
     const needs = {
       ...deps,
@@ -34,7 +35,6 @@ export const make = (
       savedPosts: yield* SavedPostStore
     }
     for (const kind of groupKinds) deps.notificationSubjects.provide(kind, (ids) => GroupJson.ofEvents(deps, ids))
-    return {
-      routes: [GroupRoutes, MemberRoutes, JoinLinkRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs))
-    }
+    const usual = [GroupRoutes, MemberRoutes, JoinLinkRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs))
+    return { routes: [...usual, ...yield* ImportantPostRoutes.routes(needs)] }
   })

@@ -1,8 +1,8 @@
 /** Carries out commands in the datacenter that owns a group. The group's actors write its follows and blocks. */
 import type { Change, Command } from "@rookery/domain/internal/groups/Commands"
 import type { GroupRole } from "@rookery/domain/internal/groups/Groups"
+import * as ImportantPosts from "@rookery/domain/internal/groups/ImportantPosts"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
-import * as Limits from "@rookery/domain/internal/Limits"
 import type { GroupStore, RoleRefusal } from "@rookery/store/internal/groups/GroupStore"
 import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import type { RelationStore } from "@rookery/store/internal/relations/RelationStore"
@@ -94,8 +94,12 @@ const write = Effect.fnUntraced(function*(deps: Needs, group: AccountId, command
     yield* setRole(deps, group, command.account, command.role)
   } else if (command._tag === "Pin") {
     const isDone = yield* deps.store.setPinned(group, command.post, command.isPinned)
-    if (!isDone) return yield* refuse(`A group can pin at most ${Limits.pinsMax} posts`)
-  } else if (command._tag === "Change") yield* change(deps, group, command.change)
+    if (!isDone) return yield* refuse(ImportantPosts.refusals.TooManyPins)
+  } else if (command._tag === "MarkImportant") {
+    const refusal = yield* deps.store.markImportant(group, command)
+    if (refusal !== undefined) return yield* refuse(ImportantPosts.refusals[refusal])
+  } else if (command._tag === "UnmarkImportant") yield* deps.store.unmarkImportant(group, command.post)
+  else if (command._tag === "Change") yield* change(deps, group, command.change)
   else if (command._tag === "Delete") yield* remove(deps, group, command.by ?? null)
 })
 

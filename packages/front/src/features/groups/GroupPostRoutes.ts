@@ -1,6 +1,6 @@
 /** The timeline of a group, and what its moderators do with posts and with reports about them. */
 import * as Groups from "@rookery/domain/internal/groups/Groups"
-import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import type { ModerationStore } from "@rookery/store/internal/moderation/ModerationStore"
 import { Effect, Schema } from "effect"
 import type { Deps } from "../../Deps.ts"
@@ -72,6 +72,14 @@ const removePost = (deps: Needs) =>
       return Answer.json({})
     }))
 
+/** If the group has no pin left, unpins a post that nobody sees. */
+export const makeRoomForPin = Effect.fnUntraced(
+  function*(deps: Pick<Deps, "groups" | "hydration" | "reader">, me: Account, group: GroupAccess.Found, post: PostId) {
+    const hidden = yield* HiddenPins.givingWay(deps, reviewing(me, group.id), group.pins, post)
+    if (hidden !== undefined) yield* deps.groups.run(group.id, { _tag: "Pin", post: hidden, isPinned: false })
+  }
+)
+
 const pin = (deps: Needs, isPinned: boolean) =>
   documented(
     personal(
@@ -84,10 +92,7 @@ const pin = (deps: Needs, isPinned: boolean) =>
           const { group } = yield* isPinned
             ? moderatedPost(deps, request, me, "pin")
             : GroupAccess.actorIn(deps, request, "moderator", `unpin ${post}`)
-          const hidden = isPinned
-            ? yield* HiddenPins.givingWay(deps, reviewing(me, group.id), group.pins, post)
-            : undefined
-          if (hidden !== undefined) yield* deps.groups.run(group.id, { _tag: "Pin", post: hidden, isPinned: false })
+          if (isPinned) yield* makeRoomForPin(deps, me, group, post)
           yield* deps.groups.run(group.id, { _tag: "Pin", post, isPinned })
           return Answer.json({})
         })

@@ -34,6 +34,21 @@ export const GroupMember = entity("GroupMember", "A member of a group", () => ({
   group_role: oneOf(Groups.roles)
 }))
 
+export const ImportantPosts = entity("ImportantPosts", "The important posts of a group, the last marked first", () => ({
+  important: list(object({
+    status_id: Id,
+    marked_at: Time,
+    acknowledged: about(Flag, "By the caller. Always true for those who wrote or marked the post")
+  })),
+  statuses: list(PostSchemas.Status)
+}))
+
+export const WaitingMembers = entity("WaitingMembers", "Who has not acknowledged an important post", () => ({
+  asked_count: about(Count, "The present members, without suspended ones and those who wrote or marked the post"),
+  waiting_count: about(Count, "Those of them who have not acknowledged it"),
+  accounts: about(list(AccountSchemas.Account), "One page of the latter, the newest account first")
+}))
+
 export const GroupReport = entity(
   "GroupReport",
   "A report about posts of a group. It does not name its sender",

@@ -9,7 +9,10 @@ export interface About {
   readonly type: NotificationKind
   readonly account: PlainText.Person
   readonly emoji?: string
-  readonly status?: { readonly id: string; readonly account: PlainText.Person } | null
+  readonly important?: boolean
+  readonly status?:
+    | { readonly id: string; readonly account: PlainText.Person; readonly group?: { readonly acct: string } }
+    | null
   readonly report?: { readonly id: string }
   readonly group?: PlainText.Person
   readonly app_message?: { readonly app_name: string; readonly text: string; readonly url: string | null }
@@ -21,8 +24,9 @@ const isDirectionMark = (character: string): boolean =>
 
 /** The sentence, with the place for the sender's name left open. */
 export const titleOf =
-  (words: Words, { emoji, group, type }: Pick<About, "emoji" | "group" | "type">) => (name: string): string => {
+  (words: Words, { emoji, group, important, type }: Omit<About, "account">) => (name: string): string => {
     if (emoji !== undefined) return words.push.reaction(name, Reactions.textOf(emoji))
+    if (important === true) return words.push.important(name)
     const title = words.push[type]
     const groupName = Array.from(group ? PlainText.nameOf(group) : "").filter((one) => !isDirectionMark(one)).join("")
     return typeof title === "string" ? title : title(name, groupName)
@@ -31,8 +35,9 @@ export const titleOf =
 export const textOf = (words: Words, about: About): string =>
   titleOf(words, about)(about.app_message?.app_name ?? PlainText.nameOf(about.account))
 
-/** The path in the web app. */
-export const pathOf = ({ account, group, report, status, type }: About): string => {
+/** The path in the web app. An important post is acknowledged on its group's page. */
+export const pathOf = ({ account, group, important, report, status, type }: About): string => {
+  if (important === true && status?.group) return `/groups/@${status.group.acct}`
   if (status) return `/@${status.account.acct}/${status.id}`
   if (group) return `/groups/@${group.acct}${type === "group.request" ? "/manage?show=requests" : ""}`
   if (report && type === "admin.report") return `/moderation/reports/${report.id}`

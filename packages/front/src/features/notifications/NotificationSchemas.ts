@@ -40,6 +40,7 @@ const shared = () => ({
   report: optional(ReportSchemas.Report),
   moderation_warning: optional(ModerationSchemas.AccountWarning),
   group: about(optional(AccountSchemas.Account), "For the types that begin with `group.`"),
+  important: about(optional(Flag), "True if the post of a `status`, `mention` or `quote` is important in its group"),
   app_message: about(optional(AppMessage), "For the type `app.message`, whose account is the caller's own"),
   fallback: about(
     optional(object({ title: Text, summary: orNull(Text), details: orNull(Text) })),

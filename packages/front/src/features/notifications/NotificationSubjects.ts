@@ -41,6 +41,7 @@ interface About {
   readonly kind: NotificationKind
   readonly subject?: bigint
   readonly emoji?: string
+  readonly isImportant?: true
 }
 
 /** The fields that the subject adds to a notification. Undefined if it is missing, so that nothing can be shown. */
@@ -58,7 +59,8 @@ export const load = (
       const ids = rows.flatMap((row) => row.kind === kind ? row.subject ?? [] : [])
       if (ids.length > 0) found.set(kind, yield* loader(ids))
     }
-    return ({ emoji, kind, subject = 0n }: About) => {
+    return ({ emoji, isImportant, kind, subject = 0n }: About) => {
+      if (isImportant) return { important: true }
       if (!hasEntity(kind)) {
         return subjects.addresses === undefined ? {} : ReactionJson.ofLike(emoji, subjects.addresses)
       }

@@ -37,6 +37,7 @@ const entriesOf = (sources: Sources, pictures: DownloadDocuments.Pictures): Read
     ["following_accounts.csv", "people you follow", DownloadTables.following(sources)],
     records("follow_requests", "people you asked to follow"),
     records("groups", "your groups, with your role and your choices in each"),
+    records("acknowledged_posts", "important posts of groups that you have acknowledged"),
     [
       "followers.csv",
       "people who follow you",

@@ -351,3 +351,26 @@ scenario(
     for (const { html } of mails) assert.notMatch(html, /secret|<7b>/)
   })
 )
+
+scenario(
+  "an important post is mailed to the members who want mail of groups and have not acknowledged it",
+  Effect.fnUntraced(function*({ as, client, during, sql }) {
+    const [teacher, ann, ben, cat] = yield* Effect.forEach(["teacher", "ann", "ben", "cat"], client.signUp)
+    yield* sql`UPDATE accounts SET email = username || '@school.example'`
+    const group = yield* Groups.make(client, teacher, "class", { display_name: "7b" })
+    yield* group.add(ann, ben, cat)
+    for (const one of [ann, ben, cat]) yield* as(one, "PATCH", preferences, { ...all, groups: one !== cat })
+    yield* group.ok(ann, "PATCH", "/membership", { notify: true })
+    const post = yield* client.post(teacher, "@class The trip is on Monday")
+    assert.isEmpty(yield* during("11 minutes"))
+
+    yield* client.post(teacher, "@class Good morning")
+    yield* group.ok(teacher, "PUT", `/important/${post.id}`)
+    yield* group.ok(ben, "POST", `/important/${post.id}/acknowledge`)
+    const mails = yield* during("11 minutes")
+    assert.deepStrictEqual(mails.map(({ subject, to }) => [to[0].address, subject]), [
+      ["ann@school.example", "[7b] Important post from teacher"]
+    ])
+    assert.match(mails[0].text, /The trip is on Monday\n.*\/groups\/@class\n/)
+  })
+)

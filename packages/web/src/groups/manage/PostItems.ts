@@ -10,6 +10,8 @@ import type { MenuItem } from "../../parts/MenuItem.ts"
 import { say } from "../../parts/Messages.tsx"
 import { useWords } from "../../words/Words.ts"
 import { groupOf, moderates } from "../Group.ts"
+import { importantKey } from "../important/Queries.ts"
+import { useImportantItem } from "../important/useImportantItem.tsx"
 import { myGroupsQuery } from "../Queries.ts"
 import { useGroupTexts } from "../Texts.ts"
 import { useChange } from "../useChange.ts"
@@ -41,15 +43,22 @@ export const useGroupItems = (post: Post): ReadonlyArray<MenuItem> => {
   const isPinned = useQuery({ ...pins, enabled: isModerator }).data?.some((one) => one.id === post.id) === true
   const change = useChange({ id })
   const remove = useRemovePost(post)
+  const importantItem = useImportantItem(id, post, isModerator)
   if (!isModerator) return []
   const pin = async (): Promise<void> => {
     if (!await change(isPinned ? "DELETE" : "PUT", `/pins/${post.id}`)) return
-    void queries.invalidateQueries({ queryKey: pins.queryKey })
+    for (const queryKey of [pins.queryKey, importantKey(id)]) void queries.invalidateQueries({ queryKey })
     say(isPinned ? words.write.unpinned : texts.pinned)
   }
   const label = isPinned ? texts.unpin : texts.pin
   const pinItem: MenuItem = { id: "group-pin", icon: "pin", label, startsGroup: true, run: () => void pin() }
   return post.account.id === me?.id
-    ? [pinItem]
-    : [pinItem, { id: "group-remove", icon: "trash", label: texts.removePost, isDangerous: true, run: remove }]
+    ? [pinItem, importantItem]
+    : [pinItem, importantItem, {
+      id: "group-remove",
+      icon: "trash",
+      label: texts.removePost,
+      isDangerous: true,
+      run: remove
+    }]
 }

@@ -18,7 +18,7 @@ export const push = {
     likes: "Gefällt mir",
     reposts: "Geteilte Beiträge",
     follows: "Neue Follower und Anfragen",
-    posts: "Neue Beiträge, die du abonniert hast",
+    posts: "Wichtige Beiträge und neue, die du abonniert hast",
     polls: "Beendete Umfragen",
     edits: "Änderungen an Beiträgen, die du geteilt oder zitiert hast",
     groups: "Gruppen und deine Meldungen",

@@ -18,7 +18,7 @@ export const push = {
     likes: "Likes",
     reposts: "Reposts",
     follows: "New followers and follow requests",
-    posts: "New posts that you asked to be notified of",
+    posts: "Important posts, and new ones that you asked to be notified of",
     polls: "Polls that have ended",
     edits: "Edits of posts you reposted or quoted",
     groups: "Groups and your reports",

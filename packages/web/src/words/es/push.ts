@@ -18,7 +18,7 @@ export const push = {
     likes: "Me gusta",
     reposts: "Republicaciones",
     follows: "Nuevos seguidores y solicitudes",
-    posts: "Publicaciones nuevas de las que pediste aviso",
+    posts: "Publicaciones importantes, y nuevas de las que pediste aviso",
     polls: "Encuestas terminadas",
     edits: "Ediciones de publicaciones que republicaste o citaste",
     groups: "Grupos y tus denuncias",

@@ -17,7 +17,7 @@ export const push = {
     likes: "赞",
     reposts: "转发",
     follows: "新的粉丝和关注请求",
-    posts: "你订阅的新帖子",
+    posts: "重要帖子和你订阅的新帖子",
     polls: "已结束的投票",
     edits: "你转发或引用的帖子被编辑",
     groups: "群组和你的举报",

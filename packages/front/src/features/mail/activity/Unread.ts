@@ -1,9 +1,9 @@
-/** The mail that collects unread mentions, messages, follow requests, and news of groups and reports. */
+/** The mail that collects unread mentions, messages, follow requests, important posts, and news of groups and reports. */
 import type { Topic } from "@rookery/domain/internal/mail/MailChoices"
 import * as Audience from "@rookery/domain/internal/posts/Audience"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
 import type { ConversationStore } from "@rookery/store/internal/conversations/ConversationStore"
-import { type ActivityMailStore, mailedKinds, type Recipient } from "@rookery/store/internal/mail/ActivityMailStore"
+import { type ActivityMailStore, mailed, type Recipient } from "@rookery/store/internal/mail/ActivityMailStore"
 import type { NotificationStore } from "@rookery/store/internal/notifications/NotificationStore"
 import { Clock, Effect } from "effect"
 import type { Deps } from "../../../Deps.ts"
@@ -56,7 +56,12 @@ const itemOf = (reading: Entries.Reading, to: Recipient, shown: Shown): Item | u
     )
     return { id, topic: kind === "follow_request" ? "follow_requests" : "groups", entry }
   }
-  const cause = causeOf(to, shown, status)
+  if (shown.row.isImportant && to.groups === true && !status.muted) {
+    const link = settings.publicUrl + Headline.pathOf({ type: kind, account: status.account, status, important: true })
+    const entry = { ...Entries.ofPost(reading, status, words.push.important), link }
+    return { id, topic: "groups", entry, post: BigInt(status.id) }
+  }
+  const cause = kind === "status" ? undefined : causeOf(to, shown, status)
   if (status.muted || cause === undefined) return undefined
   const isMessage = Audience.meansMessage(status.visibility)
   const title = isMessage ? words.activityMail.message : words.push[cause]
@@ -69,7 +74,7 @@ const itemsOf = Effect.fnUntraced(function*(needs: Needs, to: Recipient) {
   const oldest = (yield* Clock.currentTimeMillis) - ageMillisMax
   const rows = (yield* needs.notifications.page(
     to.id,
-    { kinds: mailedKinds, from: undefined, includeFiltered: false },
+    { ...mailed, from: undefined, includeFiltered: false },
     { after: to.notifiedUpTo, before: to.settledUpTo + 1n, limit: readMax }
   )).filter(({ createdAt }) => createdAt > oldest).toReversed()
   const visible = (yield* Notifications.show(needs, to, rows)).map((shown): Shown => ({

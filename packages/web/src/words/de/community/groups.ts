@@ -154,6 +154,29 @@ export const groups: AreaTexts["groups"] = {
   pin: "In der Gruppe anheften",
   unpin: "In der Gruppe lösen",
   pinned: "In der Gruppe angeheftet",
+  important: {
+    title: "Wichtiger Beitrag",
+    list: (count) => `Wichtige Beiträge (${count})`,
+    gotIt: "Verstanden",
+    gotItHint: "Die Moderatoren sehen deine Bestätigung",
+    confirmed: "Bestätigt",
+    mark: "Als wichtig markieren",
+    question:
+      "Alle Mitglieder werden benachrichtigt, je nach ihren Einstellungen auch per Push und E-Mail. Der Beitrag wird angeheftet und bleibt für jedes Mitglied oben, bis es „Verstanden“ drückt. Du siehst, wer das noch nicht getan hat.",
+    notify: "Alle benachrichtigen",
+    marked: "Als wichtig markiert",
+    unmark: "Nicht mehr als wichtig markieren",
+    unmarked: "Nicht mehr wichtig. Der Beitrag bleibt angeheftet.",
+    waiting: "Noch nicht bestätigt",
+    waitingCount: (waiting, asked) => `Noch nicht bestätigt: ${waiting} von ${asked}`,
+    everyone: "Alle haben bestätigt",
+    more: "Mehr anzeigen",
+    refusals: {
+      TooLarge: (most) => `Wichtige Beiträge gibt es nur in Gruppen mit bis zu ${most} Mitgliedern.`,
+      TooOften: (most) => `Eine Gruppe kann in 24 Stunden ${most} Beiträge als wichtig markieren.`,
+      TooManyPins: (most) => `Eine Gruppe kann ${most} Beiträge anheften, wichtige eingeschlossen. Löse zuerst einen.`
+    }
+  },
   removePost: "Aus der Gruppe löschen",
   reportAbout: (name) => `Meldung über ${name}`,
   reportsHint: "Die Moderatoren des Servers erhalten diese Meldungen auch. Du siehst nicht, von wem sie kommen.",

@@ -152,6 +152,29 @@ export const groups = {
   pin: "Pin in group",
   unpin: "Unpin from group",
   pinned: "Pinned in the group",
+  important: {
+    title: "Important post",
+    list: (count: number) => `Important posts (${count})`,
+    gotIt: "Got it",
+    gotItHint: "The moderators see that you confirmed",
+    confirmed: "Confirmed",
+    mark: "Mark as important",
+    question:
+      "All members are notified, also by push and email if their settings allow. The post is pinned, and stays at the top for each member until they press “Got it”. You see who hasn’t.",
+    notify: "Notify all members",
+    marked: "Marked as important",
+    unmark: "Unmark as important",
+    unmarked: "No longer important. It stays pinned.",
+    waiting: "Not confirmed yet",
+    waitingCount: (waiting: number, asked: number) => `Not confirmed yet: ${waiting} of ${asked}`,
+    everyone: "Everyone has confirmed",
+    more: "Show more",
+    refusals: {
+      TooLarge: (most: number) => `Only groups with up to ${most} members can have important posts.`,
+      TooOften: (most: number) => `A group can mark ${most} posts as important in 24 hours.`,
+      TooManyPins: (most: number) => `A group can pin ${most} posts, including important ones. Unpin one first.`
+    }
+  },
   removePost: "Delete from group",
   reportAbout: (name: string) => `Report about ${name}`,
   reportsHint: "The server’s moderators get these reports too. You don’t see who sent them.",

@@ -157,6 +157,30 @@ export const groups: AreaTexts["groups"] = {
   pin: "Fijar en el grupo",
   unpin: "Desfijar del grupo",
   pinned: "Fijada en el grupo",
+  important: {
+    title: "Publicación importante",
+    list: (count) => `Publicaciones importantes (${count})`,
+    gotIt: "Entendido",
+    gotItHint: "Los moderadores ven tu confirmación",
+    confirmed: "Confirmado",
+    mark: "Marcar como importante",
+    question:
+      "Se avisa a todos los miembros, también por push y correo si sus ajustes lo permiten. La publicación se fija y queda arriba para cada miembro hasta que pulse «Entendido». Verás quién no lo ha hecho.",
+    notify: "Avisar a todos",
+    marked: "Marcada como importante",
+    unmark: "Desmarcar como importante",
+    unmarked: "Ya no es importante. Sigue fijada.",
+    waiting: "Sin confirmar",
+    waitingCount: (waiting, asked) => `Sin confirmar: ${waiting} de ${asked}`,
+    everyone: "Todos han confirmado",
+    more: "Mostrar más",
+    refusals: {
+      TooLarge: (most) => `Solo los grupos de hasta ${most} miembros pueden tener publicaciones importantes.`,
+      TooOften: (most) => `Un grupo puede marcar ${most} publicaciones como importantes en 24 horas.`,
+      TooManyPins: (most) =>
+        `Un grupo puede fijar ${most} publicaciones, incluidas las importantes. Desfija una primero.`
+    }
+  },
   removePost: "Eliminar del grupo",
   reportAbout: (name) => `Denuncia sobre ${name}`,
   reportsHint: "Los moderadores del servidor también reciben estas denuncias. No ves quién las envió.",

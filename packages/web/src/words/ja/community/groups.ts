@@ -154,6 +154,29 @@ export const groups: AreaTexts["groups"] = {
   pin: "グループに固定",
   unpin: "グループの固定を解除",
   pinned: "グループに固定しました",
+  important: {
+    title: "重要な投稿",
+    list: (count) => `重要な投稿（${count}）`,
+    gotIt: "確認しました",
+    gotItHint: "確認したことはモデレーターに表示されます",
+    confirmed: "確認済みにしました",
+    mark: "重要な投稿にする",
+    question:
+      "すべてのメンバーに通知します。各自の設定に応じてプッシュ通知とメールも届きます。投稿は固定され、「確認しました」を押すまで各メンバーのページの上部に表示されます。未確認のメンバーは一覧で見られます。",
+    notify: "全員に通知",
+    marked: "重要な投稿にしました",
+    unmark: "重要な投稿から外す",
+    unmarked: "重要な投稿から外しました。固定はそのままです。",
+    waiting: "未確認のメンバー",
+    waitingCount: (waiting, asked) => `未確認：${asked}人中${waiting}人`,
+    everyone: "全員が確認しました",
+    more: "もっと見る",
+    refusals: {
+      TooLarge: (most) => `重要な投稿を使えるのは、メンバーが${most}人までのグループです。`,
+      TooOften: (most) => `重要な投稿にできるのは、グループごとに24時間で${most}件までです。`,
+      TooManyPins: (most) => `固定できる投稿は、重要な投稿を含めて${most}件までです。先に固定を1件解除してください。`
+    }
+  },
   removePost: "グループから削除",
   reportAbout: (name) => `${name}についての通報`,
   reportsHint: "これらの通報はサーバーのモデレーターにも届きます。通報者は表示されません。",

@@ -152,6 +152,29 @@ export const groups: AreaTexts["groups"] = {
   pin: "在群组中置顶",
   unpin: "取消群组置顶",
   pinned: "已在群组中置顶",
+  important: {
+    title: "重要帖子",
+    list: (count) => `重要帖子（${count}）`,
+    gotIt: "知道了",
+    gotItHint: "版主会看到你已确认",
+    confirmed: "已确认",
+    mark: "标为重要",
+    question:
+      "所有成员都会收到通知，并按各自的设置收到推送和邮件。帖子会被置顶，在每位成员点“知道了”之前一直显示在顶部。你可以看到谁还没有确认。",
+    notify: "通知所有成员",
+    marked: "已标为重要",
+    unmark: "取消重要标记",
+    unmarked: "已取消重要标记，帖子仍然置顶。",
+    waiting: "尚未确认",
+    waitingCount: (waiting, asked) => `尚未确认：${asked} 人中有 ${waiting} 人`,
+    everyone: "所有人都已确认",
+    more: "显示更多",
+    refusals: {
+      TooLarge: (most) => `只有成员不超过 ${most} 人的群组才能使用重要帖子。`,
+      TooOften: (most) => `每个群组在 24 小时内最多可将 ${most} 条帖子标为重要。`,
+      TooManyPins: (most) => `每个群组最多可置顶 ${most} 条帖子（含重要帖子）。请先取消一条置顶。`
+    }
+  },
   removePost: "从群组中删除",
   reportAbout: (name) => `关于${name}的举报`,
   reportsHint: "服务器的版主也会收到这些举报。你看不到举报人。",

@@ -1,0 +1,77 @@
+/** A group's important posts: in full until the member acknowledges them, and then as one line each. */
+import { lazy, type ReactNode, Suspense, useRef } from "react"
+import type { Post } from "../../api/Api.ts"
+import { Icon } from "../../parts/Icon.tsx"
+import { Guard } from "../../parts/Late.tsx"
+import { pathOfPost } from "../../posts/Addresses.ts"
+import { directionOf } from "../../posts/Direction.ts"
+import { excerpt } from "../../posts/PlainText.ts"
+import { PostView } from "../../posts/PostView.tsx"
+import { textlessLabel } from "../../posts/Textless.ts"
+import { KindContext } from "../../timelines/Kind.ts"
+import { useWords } from "../../words/Words.ts"
+import { type Group, isMember, moderates } from "../Group.ts"
+import { useGroupTexts } from "../Texts.ts"
+import { GotIt } from "./GotIt.tsx"
+import { useImportant } from "./Queries.ts"
+
+const WaitingMembers = lazy(() => import("./WaitingMembers.tsx"))
+
+/** Most characters of a post in its line. */
+const excerptMax = 120
+
+/** What a filter or a content warning covers stays covered. */
+const Line = ({ post }: { readonly post: Post }): ReactNode => {
+  const words = useWords()
+  const text = post.filtered?.[0]?.filter.title ??
+    (post.spoilerText || excerpt(post.content, excerptMax) || textlessLabel(post, words))
+  return <a href={pathOfPost(post)} dir={directionOf(text)}>{text}</a>
+}
+
+export const ImportantPosts = ({ group }: { readonly group: Group }): ReactNode => {
+  const texts = useGroupTexts().important
+  const all = useImportant(group.id, isMember(group))
+  const section = useRef<HTMLDivElement>(null)
+  if (all.length === 0) return null
+  const done = all.filter(({ isAcknowledged }) => isAcknowledged)
+  const waitingFor = ({ id }: Post): ReactNode =>
+    moderates(group) && (
+      <Guard failed={null}>
+        <Suspense>
+          <WaitingMembers group={group.id} post={id} />
+        </Suspense>
+      </Guard>
+    )
+  return (
+    <div className="important" ref={section} tabIndex={-1}>
+      {all.filter(({ isAcknowledged }) => !isAcknowledged).map(({ post }) => (
+        <div key={post.id} className="important-post">
+          <h2>
+            <Icon name="megaphone" />
+            {texts.title}
+          </h2>
+          <KindContext value="group">
+            <PostView post={post} />
+          </KindContext>
+          <div className="important-actions">
+            <GotIt group={group.id} post={post.id} onDone={() => section.current?.focus({ preventScroll: true })} />
+            {waitingFor(post)}
+          </div>
+        </div>
+      ))}
+      {done.length > 0 && (
+        <details className="important-done" open={moderates(group)}>
+          <summary>{texts.list(done.length)}</summary>
+          <ul>
+            {done.map(({ post }) => (
+              <li key={post.id}>
+                <Line post={post} />
+                {waitingFor(post)}
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </div>
+  )
+}

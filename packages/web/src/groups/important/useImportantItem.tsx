@@ -1,0 +1,62 @@
+/** The line in a post's menu with which a moderator marks it as important, or takes that back. */
+import { membersMax, perDayMax, type Refusal, refusals } from "@rookery/domain/internal/groups/ImportantPosts"
+import { pinsMax } from "@rookery/domain/internal/Limits"
+import { useQueryClient } from "@tanstack/react-query"
+import { useAdmin } from "../../api/Admin.ts"
+import type { Post } from "../../api/Api.ts"
+import { useApi } from "../../api/ApiContext.ts"
+import { pinnedQuery } from "../../api/Queries.ts"
+import { openDialog } from "../../parts/Dialogs.tsx"
+import type { MenuItem } from "../../parts/MenuItem.ts"
+import { say } from "../../parts/Messages.tsx"
+import { useWords } from "../../words/Words.ts"
+import { useGroupTexts } from "../Texts.ts"
+import { groupsRoute, refusalOf } from "../useChange.ts"
+import { importantKey, useImportant } from "./Queries.ts"
+
+const limits: ReadonlyArray<readonly [Refusal, number]> = [
+  ["TooLarge", membersMax],
+  ["TooOften", perDayMax],
+  ["TooManyPins", pinsMax]
+]
+
+export const useImportantItem = (group: string, post: Post, isModerator: boolean): MenuItem => {
+  const words = useWords()
+  const texts = useGroupTexts().important
+  const [api, call, queries] = [useApi(), useAdmin(), useQueryClient()]
+  const isImportant = useImportant(group, isModerator).some((one) => one.post.id === post.id)
+  const explain = (error: unknown): string => {
+    const reason = refusalOf(error)
+    const limit = limits.find(([name]) => reason === `${refusals[name]}.`)
+    return limit === undefined ? reason ?? words.notDone : texts.refusals[limit[0]](limit[1])
+  }
+  const send = async (method: "DELETE" | "PUT", done: string): Promise<void> => {
+    const result = await call(method, `${groupsRoute}/${group}/important/${post.id}`).then(() => done, explain)
+    const keys = [importantKey(group), pinnedQuery(api, group).queryKey, ["groups", "waiting", group]]
+    await Promise.all(keys.map((queryKey) => queries.invalidateQueries({ queryKey })))
+    say(result)
+  }
+  const ask = (): void =>
+    openDialog(texts.mark, (close) => (
+      <div className="dialog-body">
+        <p>{texts.question}</p>
+        <p className="quiet">{texts.refusals.TooOften(perDayMax)}</p>
+        <p className="form-actions">
+          <button
+            type="button"
+            className="button button-main"
+            onClick={() => (close(), void send("PUT", texts.marked))}
+          >
+            {texts.notify}
+          </button>
+          <button type="button" className="button" onClick={close}>{words.cancel}</button>
+        </p>
+      </div>
+    ))
+  return {
+    id: "group-important",
+    icon: "megaphone",
+    label: isImportant ? texts.unmark : texts.mark,
+    run: isImportant ? () => void send("DELETE", texts.unmarked) : ask
+  }
+}
