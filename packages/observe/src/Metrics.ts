@@ -59,7 +59,7 @@ export const postgresOperations = counters("rookery_postgres_operations_total", 
 ])
 export const postgresSeconds = counters(
   "rookery_postgres_seconds_total",
-  "Time of these operations, with waits for a connection",
+  "Time of operations on Postgres, with waits for a connection",
   ["operation"]
 )
 export const postgresActive = gauge(
@@ -84,7 +84,7 @@ export const replicaLagSeconds = gauges(
 )
 export const replicaLagBytes = gauges(
   "rookery_postgres_replica_lag_bytes",
-  "Log of the primary that a read replica has not replayed",
+  "WAL of the primary that a read replica has not replayed",
   ["replica"]
 )
 
@@ -111,7 +111,7 @@ export const fanoutModeChanges = counters("rookery_fanout_mode_changes_total", "
   "to"
 ])
 
-// Publishing
+// Publishing, queues and the follow graph
 export const searchIndexed = counter(
   "rookery_search_indexed_total",
   "Posts added to the search index, or updated in it"
@@ -148,13 +148,13 @@ export const followerCacheHits = counter(
   "Posts whose follower list was still cached after the author's actor had ended"
 )
 export const graphLists = gauge("rookery_graph_lists", "Lists of the follow graph in memory")
-export const graphMemory = gauge("rookery_graph_bytes", "Memory of these lists, in bytes")
+export const graphMemory = gauge("rookery_graph_bytes", "Memory of the follow graph's lists, in bytes")
 export const graphListsLoaded = counter(
   "rookery_graph_lists_loaded_total",
   "Lists of the follow graph loaded from Postgres"
 )
 export const engagements = gauge("rookery_engagements", "Recent likes, reposts and replies in memory")
-export const engagementMemory = gauge("rookery_engagement_bytes", "Memory of these engagements, in bytes")
+export const engagementMemory = gauge("rookery_engagement_bytes", "Memory of recent engagements, in bytes")
 export const forYouLists = counters("rookery_for_you_lists_total", "First pages of the For you timeline", ["kind"])
 export const idMintRefusals = counter(
   "rookery_id_mint_refusals_total",
@@ -193,7 +193,7 @@ export const snapshotFailures = counter(
 )
 export const pauses = counter("rookery_pauses_total", "Pauses of this process that were longer than its locks allow")
 
-// Live
+// Live events and streams
 export const sessions = gauge("rookery_sessions", "Connected people on the timeline shards of this process")
 export const liveEvents = counter("rookery_live_events_total", "Live events sent to fronts")
 export const notificationsDelivered = counter("rookery_notifications_total", "Notifications sent to timeline shards")

@@ -59,10 +59,10 @@ const columnOf = (lookup: Lookup, { cells, users }: (typeof sizes)[number]): Rec
     "sent to clients at the peak": inBytes(sent, "/s"),
     "dollars a month for cores, traffic and a year's data": plain(dollars),
     "remote rows per second in each cell": ofCell(plain(remoteRows)),
-    "links between cells that must work in parallel to store them": ofCell(
+    "links needed to receive these rows, at the measured rate of one link": ofCell(
       plain(Math.ceil(remoteRows / value("gossip", "rows")))
     ),
-    "their WAL, with Postgres' defaults": ofCell(inBytes(remoteRows * baseline("cells", "rowWal"), "/s")),
+    "WAL of these rows, with Postgres' defaults": ofCell(inBytes(remoteRows * baseline("cells", "rowWal"), "/s")),
     "with [other settings](postgres.md#wal-of-a-busy-server)": ofCell(
       inBytes(remoteRows * value("cells", "rowWal"), "/s")
     )

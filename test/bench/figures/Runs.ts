@@ -181,6 +181,6 @@ export const runs = {
   ),
   android: replayOf(
     "android-slow-events.txt.gz",
-    "the data set named Android, replayed 136 times as fast to resemble a small community"
+    "the data set called Android. Its clock is sped up 136 times, so that events come as often as in a small community"
   )
 }
