@@ -4,7 +4,7 @@ import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
 import { newestFirst } from "@rookery/store/internal/db/Paging"
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema, type Scope } from "effect"
-import * as Questions from "../../datacenters/Questions.ts"
+import * as ScatterGather from "../../datacenters/ScatterGather.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import * as Input from "../../http/input/Input.ts"
@@ -72,7 +72,7 @@ const list = (deps: Needs) =>
     }))
 
 const mark = Effect.fnUntraced(function*(deps: Needs) {
-  const keep = yield* Questions.everywhere(keepQuestion, (post) => Effect.as(deps.reader.owners.keep(post), {}))
+  const keep = yield* ScatterGather.everywhere(keepQuestion, (post) => Effect.as(deps.reader.owners.keep(post), {}))
   return personal("PUT", postPath, "write:statuses", (request, me) =>
     Effect.gen(function*() {
       const { group, post } = yield* moderatedPost(deps, request, me, "mark as important")
@@ -103,7 +103,7 @@ const acknowledge = (deps: Needs) =>
     }))
 
 const waiting = Effect.fnUntraced(function*(deps: Needs) {
-  const ask = yield* Questions.everywhere(
+  const ask = yield* ScatterGather.everywhere(
     waitingQuestion,
     ({ after, before, group, marking, ...page }) =>
       deps.groups.store.acknowledgements(group, marking, {
