@@ -37,9 +37,9 @@ import * as Instance from "./features/instance/Instance.ts"
 import * as OtherInstances from "./features/instance/OtherInstances.ts"
 import * as SetupLink from "./features/instance/SetupLink.ts"
 import * as CardStates from "./features/links/CardStates.ts"
-import * as StepPages from "./features/logIn/StepPages.ts"
 import * as RemoteMembers from "./features/moderation/RemoteMembers.ts"
 import * as NotificationSubjects from "./features/notifications/NotificationSubjects.ts"
+import * as Refusals from "./features/pages/Refusals.ts"
 import type { WebApp } from "./features/pages/WebApp.ts"
 import * as PostLength from "./features/posts/formatting/PostLength.ts"
 import * as ThreadsLive from "./features/replies/ThreadsLive.ts"
@@ -227,11 +227,13 @@ export const serve = (
       limits: PostLength.requestLimits(instance.settings),
       overload,
       compresses: settings.compressesApi,
-      errorPage: StepPages.forUnreachable(instance.settings),
+      errorPage: Refusals.pageFor(instance.settings),
       uploads: Upload.make({
         fileBytesMax: limits.uploadBytesMax,
         fieldBytesMax: limits.bodyBytesMax,
-        bufferedBytesMax: limits.uploadsBufferedMax
+        bufferedBytesMax: limits.uploadsBufferedMax,
+        addressBytesMax: limits.bodiesPerAddressBytesMax,
+        waitMillisMax: limits.uploadMillisMax
       })
     }, services)
     const live = yield* features.startStreams(Throttle.forStreams(throttle, peers.of), forwarder)

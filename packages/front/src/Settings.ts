@@ -144,7 +144,7 @@ export interface FrontLimits {
   readonly requestMillisMax: number
   /** The same, once Postgres has been down for a moment. */
   readonly requestMillisMaxInOutage: number
-  /** The same, for uploads. */
+  /** The same, for uploads. Before that, one may wait as long for its turn. */
   readonly uploadMillisMax: number
   /** Maximum bytes of one uploaded file, and of all uploads in memory. */
   readonly uploadBytesMax: number
@@ -262,7 +262,7 @@ export const defaultLimits: FrontLimits = {
   uploadsBufferedMax: 256 * 1024 * 1024,
   videoBytesMax: 99 * 1024 * 1024,
   picturesAtOnce: 2,
-  picturesWaiting: 16,
+  picturesWaiting: 128,
   picturesWaitingPerAccount: 5,
   picturePixelsMax: 250_000_000,
   pictureStreamsMax: 512,

@@ -6,6 +6,7 @@ import type { Answer } from "@rookery/front/internal/http/Answer"
 import { ApiError, unavailable } from "@rookery/front/internal/http/Errors"
 import * as Body from "@rookery/front/internal/http/input/Body"
 import * as Upload from "@rookery/front/internal/http/input/Upload"
+import { refundedHeader, withoutRefunded } from "@rookery/front/internal/http/RequestForwarder"
 import * as SecurityHeaders from "@rookery/front/internal/http/SecurityHeaders"
 import * as Vary from "@rookery/front/internal/http/Vary"
 import * as Writer from "@rookery/front/internal/http/Writer"
@@ -21,7 +22,7 @@ import * as Upstreams from "./Upstreams.ts"
 
 export interface ForwardOptions {
   readonly isStream: boolean
-  readonly done: (status: number) => void
+  readonly done: (status: number, isRefunded?: boolean) => void
   /** Called instead of sending an error if the other datacenter is unreachable. */
   readonly onUnreachable: (() => void) | undefined
   /** Default: as JSON. */
@@ -77,7 +78,7 @@ const endWhenSilent = (from: IncomingMessage, response: ServerResponse, millis: 
 /** Streams the answer to the client. If one side disconnects, the other connection closes. */
 const pipeResponse = (from: IncomingMessage, response: ServerResponse, silentMillisMax: number): void => {
   endWhenSilent(from, response, silentMillisMax)
-  response.writeHead(from.statusCode!, Vary.inOneLine(ForwardedHeaders.ofAnswer(from)))
+  response.writeHead(from.statusCode!, Vary.inOneLine([...withoutRefunded(ForwardedHeaders.ofAnswer(from))]))
   response.flushHeaders()
   from.on("error", () => response.destroy())
   from.on("close", () => from.complete || response.destroy())
@@ -136,9 +137,11 @@ const answerOf = (from: IncomingMessage, body: Buffer): Answer => {
 export const make = ({ addressOf, limits, run, topology }: RequestForwardingOptions): RequestForwarding => {
   const { own: ownNumber } = topology.datacenters
   const by = Topology.nameOf(topology, ownNumber)
+  // An upload may first wait for its turn there.
+  const uploadMillis = 2 * limits.uploadMillisMax
   const sender = UpstreamClient.make({
     connectMillis: limits.connectMillis,
-    bodyMillis: limits.uploadMillisMax,
+    bodyMillis: uploadMillis,
     connectionsMax: limits.requestsMax
   })
   const targets: Array<{ readonly upstreams: Upstreams.Upstreams; inFlight: number }> = []
@@ -168,7 +171,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
       target: request.url ?? "/",
       headers,
       isStream,
-      headMillis: Upload.isMultipart(request) ? limits.uploadMillisMax : limits.headMillis,
+      headMillis: Upload.isMultipart(request) ? uploadMillis : limits.headMillis,
       isRepeatable: !hasBody && (request.method === "GET" || request.method === "HEAD"),
       write: (to) => {
         if (body !== undefined || !hasBody) to.end(body)
@@ -203,7 +206,7 @@ export const make = ({ addressOf, limits, run, topology }: RequestForwardingOpti
         }
         if (response.destroyed) return void exit.value.destroy()
         pipeResponse(exit.value, response, isStream ? pingsMissed * limits.pingMillis : limits.headMillis)
-        done(exit.value.statusCode!)
+        done(exit.value.statusCode!, refundedHeader in exit.value.headers)
       }
     })
     response.once("close", () => {

@@ -43,6 +43,12 @@ export const defaults = {
 
 export type LimitName = keyof typeof defaults
 
+/**
+ * Whether nobody has set this limit, not even to the same numbers. Only then does it make room for many people at one
+ * address: an operator's limit counts every request.
+ */
+export const isDefault = (limits: RequestLimits, name: LimitName): boolean => limits[name] === defaults[name]
+
 /** Classes that are limited for each IP address, since nobody has logged in yet. */
 export const addressClasses = ["sign-up", "log-in", "new-app"] as const
 

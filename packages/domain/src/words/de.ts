@@ -81,6 +81,15 @@ export const de: Texts = {
     "Zu viele falsche Passwörter. Versuche es später, oder mit einem Gerät oder Netz, mit dem du schon angemeldet warst.",
   outdated: "Die Seite war zu lange offen. Versuche es noch einmal.",
   failed: () => "Das geht gerade nicht. Versuche es später noch einmal.",
+  refusals: {
+    tooMany: "Aus deinem Netz kamen zu viele Anfragen.",
+    busy: "Der Server ist gerade ausgelastet oder nicht erreichbar.",
+    retry: (when) => `Du kannst es ${when} noch einmal versuchen.`,
+    reload: "Lade dann diese Seite neu, um das Formular noch einmal zu senden.",
+    tooLarge: "Das Formular war zu groß. Geh zurück und kürze deine Eingaben.",
+    damaged: "Das Formular ist nicht vollständig angekommen. Geh zurück und sende es noch einmal.",
+    noAccess: "Dein Netz hat keinen Zugang zu diesem Server. Nimm ein anderes, oder frag die Leute, die ihn betreiben."
+  },
   unreachable: {
     other:
       "Ein Teil dieses Servers, der dafür nötig ist, ist gerade nicht erreichbar. Versuche es in ein paar Minuten noch einmal.",

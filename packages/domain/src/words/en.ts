@@ -88,6 +88,16 @@ export const en = {
   outdated: "This page has expired. Try again.",
   /** The server gives its reason in English, so other languages have a general sentence. */
   failed: (reason: string) => `${reason}.`,
+  refusals: {
+    tooMany: "There have been too many requests from your network.",
+    busy: "The server is busy or unavailable right now.",
+    /** `when` is like "in 5 minutes". */
+    retry: (when: string) => `You can try again ${when}.`,
+    reload: "Reload this page then to send the form again.",
+    tooLarge: "The form was too large. Go back, and shorten what you entered.",
+    damaged: "The form didn’t arrive completely. Go back, and send it again.",
+    noAccess: "Your network has no access to this server. Use another one, or ask the people who run it."
+  },
   unreachable: {
     other: "A part of this server that is needed for this is unavailable right now. Try again in a few minutes.",
     noAccount:

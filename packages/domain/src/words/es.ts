@@ -81,6 +81,15 @@ export const es: Texts = {
     "Demasiadas contraseñas incorrectas. Inténtalo más tarde, o desde un dispositivo o una red donde ya hayas iniciado sesión.",
   outdated: "La página llevaba demasiado tiempo abierta. Inténtalo de nuevo.",
   failed: () => "Ahora no es posible. Inténtalo más tarde.",
+  refusals: {
+    tooMany: "Han llegado demasiadas solicitudes desde tu red.",
+    busy: "El servidor está ocupado o no está disponible en este momento.",
+    retry: (when) => `Puedes volver a intentarlo ${when}.`,
+    reload: "Recarga entonces esta página para enviar el formulario de nuevo.",
+    tooLarge: "El formulario era demasiado grande. Vuelve atrás y acorta lo que has escrito.",
+    damaged: "El formulario no ha llegado completo. Vuelve atrás y envíalo de nuevo.",
+    noAccess: "Tu red no tiene acceso a este servidor. Usa otra, o pregunta a quienes lo administran."
+  },
   unreachable: {
     other:
       "Una parte de este servidor necesaria para esto no está disponible ahora. Inténtalo de nuevo en unos minutos.",

@@ -106,6 +106,7 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
   const release = ({ account, peer }: Entry): void => {
     peers.end(peer)
     if (account === 0) return
+    peer.ofAccounts!--
     const others = accounts.get(account)! - 1
     if (others === 0) accounts.delete(account)
     else accounts.set(account, others)
@@ -176,6 +177,7 @@ export const make = (limits: FrontLimits, peers: Peers): ActiveRequests => {
       if (others >= limits.requestsPerAccountMax && entry.peer.isLimited) return false
       accounts.set(account, others + 1)
       entry.account = account
+      entry.peer.ofAccounts = (entry.peer.ofAccounts ?? 0) + 1
       return true
     },
     close: (entry, response, streamed) => {

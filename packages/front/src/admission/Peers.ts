@@ -12,6 +12,8 @@ export interface Peer extends Client {
   connections: number
   /** Active requests: from the arrival of the headers until the client has the whole answer. */
   requests: number
+  /** Those of them that count for an account. */
+  ofAccounts?: number
   /** Bytes of request bodies in memory. */
   bodyBytes: number
   /** Bytes of answers that the client has not read. */
@@ -49,6 +51,9 @@ export interface PeersOptions {
   readonly onRefused?: (address: string) => void
 }
 
+/** Requests of accounts have a limit for each account, so with them an address may have this many times more. */
+const withAccounts = 4
+
 /** Maximum number of addresses whose new connections are counted at the same time. */
 const addressesMax = 50_000
 
@@ -75,7 +80,7 @@ export const make = ({ addressOf, isExempt, isProxy, limits, onRefused }: PeersO
   const peerAt = (full: string): Peer => {
     const address = networkOf(full)
     return peers.get(address) ??
-      { address, isLimited: !isExempt(full), connections: 0, requests: 0, bodyBytes: 0, unreadBytes: 0 }
+      { address, isLimited: !isExempt(full), connections: 0, requests: 0, ofAccounts: 0, bodyBytes: 0, unreadBytes: 0 }
   }
   const remember = (peer: Peer): void => {
     if (peer.connections === 0 && peer.requests === 0) peers.set(peer.address, peer)
@@ -128,7 +133,9 @@ export const make = ({ addressOf, isExempt, isProxy, limits, onRefused }: PeersO
     isDirect: ({ socket }) => peerKey in socket,
     isOverLimit: (peer) =>
       peer.isLimited &&
-      (peer.requests > limits.requestsPerAddressMax || peer.unreadBytes > limits.unreadPerAddressBytesMax),
+      (peer.requests - (peer.ofAccounts ?? 0) > limits.requestsPerAddressMax ||
+        peer.requests > withAccounts * limits.requestsPerAddressMax ||
+        peer.unreadBytes > limits.unreadPerAddressBytesMax),
     size: () => peers.size
   }
 }

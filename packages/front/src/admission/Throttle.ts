@@ -7,6 +7,7 @@ import {
   accountClasses,
   addressClasses,
   type Allowance,
+  isDefault,
   type LimitName,
   type RequestLimits,
   type RouteClass
@@ -25,6 +26,9 @@ import { type Client, mayBeUntrustedProxy } from "../http/ClientAddress.ts"
 import { type ApiError, tooMany } from "../http/Errors.ts"
 import { empty, type Fields } from "../http/input/Fields.ts"
 import type { Access } from "../http/Route.ts"
+import * as Crowds from "./Crowds.ts"
+import * as Pacing from "./Pacing.ts"
+import * as Proofs from "./Proofs.ts"
 import { rateLimitHeaders } from "./RateLimitHeaders.ts"
 
 /** A request and what the limits know about it. */
@@ -35,13 +39,21 @@ export interface CountedRequest {
   isAnonymous: boolean
   /** Whether it was counted for the key of an app. */
   isCountedForKey?: boolean
+  readonly isEntrance?: boolean
+  /** Whether its address has got it back. */
+  isRefunded?: boolean
   /** State of the limit with the fewest requests left, among all that count this request. */
   usage: Usage | undefined
 }
 
 export interface Throttle {
   /** Returns an error if this process already knows that the sender is over a limit. Counts nothing. */
-  readonly refusalOf: (client: Client, rateClass: RouteClass, request: IncomingMessage) => ApiError | undefined
+  readonly refusalOf: (
+    client: Client,
+    rateClass: RouteClass,
+    request: IncomingMessage,
+    isEntrance?: boolean
+  ) => ApiError | undefined
   /**
    * Counts a request for its address as soon as it is called, before the body is parsed. `hasToken`: in the headers or
    * the query. Fails with 429.
@@ -61,11 +73,22 @@ export interface Throttle {
     headers: IncomingHttpHeaders,
     fields: Fields
   ) => Effect.Effect<Identity | undefined, ApiError | StoreError>
+  /** Delays a request that may be refunded, if its address has others. `work` includes `enter`. */
+  readonly pace: <A, E>(
+    counted: CountedRequest,
+    wasForwarded: boolean,
+    work: Effect.Effect<A, E>
+  ) => Effect.Effect<A, E>
+  /** Counts a request for the proof instead of its address, as long as the proof's own limit allows. */
+  readonly prove: (counted: CountedRequest, proof: Proofs.Proof) => Effect.Effect<void, ApiError>
+  /** Gives the address a request back that another datacenter has counted for a proof. */
+  readonly refund: (counted: CountedRequest) => Effect.Effect<void>
 }
 
 interface Rule {
   readonly name: LimitName
   readonly limiter: Limiter
+  readonly extra?: Crowds.Extra | undefined
   /** Milliseconds since 1970. After this time no key is over the limit, so there is no need to check. */
   refusesUntil: number
 }
@@ -79,9 +102,11 @@ interface ClassRules {
 
 type Rules = Readonly<Record<LimitName, Rule | undefined>>
 
-export const makeCounted = (client: Client, rateClass: RouteClass): CountedRequest => ({
+export const makeCounted = (client: Client, rateClass: RouteClass, isEntrance = false): CountedRequest => ({
   client,
   rateClass,
+  isEntrance,
+  isRefunded: false,
   isAnonymous: false,
   isCountedForKey: false,
   usage: undefined
@@ -96,11 +121,12 @@ export const forgetUsage = (counted: CountedRequest): void => {
 export const headersOf = ({ usage }: CountedRequest): ReadonlyArray<string> | undefined =>
   usage === undefined ? undefined : rateLimitHeaders(usage.limit, usage.remaining, usage.resetAt)
 
-const rulesOf = (limits: RequestLimits, rateLimits: RateLimits["Service"]): Rules => {
+const rulesOf = (limits: RequestLimits, rateLimits: RateLimits["Service"], crowds: Crowds.Crowds): Rules => {
   const rules: Partial<Record<LimitName, Rule>> = {}
   for (const [name, allowance] of Object.entries(limits) as ReadonlyArray<[LimitName, Allowance | undefined]>) {
     if (allowance === undefined) continue
-    rules[name] = { name, limiter: rateLimits.limiter({ name, ...allowance }), refusesUntil: 0 }
+    const extra = isDefault(limits, name) ? crowds.extraFor(name, allowance) : undefined
+    rules[name] = { name, limiter: rateLimits.limiter({ name, ...allowance }), extra, refusesUntil: 0 }
   }
   return rules as Rules
 }
@@ -132,7 +158,10 @@ const andThen = <E, E2>(
 const count = (counted: CountedRequest, rule: Rule | undefined, key: string): Effect.Effect<void, ApiError> => {
   if (rule === undefined) return Effect.void
   const applyUsage = (usage: Usage): Effect.Effect<void, ApiError> => {
-    if (!usage.isAllowed) return Effect.fail(refuse(counted.rateClass, rule, usage))
+    if (!usage.isAllowed) {
+      const isExtra = rule.extra?.take(key, counted.isEntrance === true) === true
+      return isExtra ? Effect.void : Effect.fail(refuse(counted.rateClass, rule, usage))
+    }
     if (counted.usage === undefined || usage.remaining < counted.usage.remaining) counted.usage = usage
     return Effect.void
   }
@@ -140,10 +169,18 @@ const count = (counted: CountedRequest, rule: Rule | undefined, key: string): Ef
   return usage === undefined ? Effect.flatMap(rule.limiter.take(key), applyUsage) : applyUsage(usage)
 }
 
-const refusalAt = (rateClass: RouteClass, rule: Rule | undefined, key: string, now: number): ApiError | undefined => {
+const refusalAt = (
+  rateClass: RouteClass,
+  rule: Rule | undefined,
+  key: string,
+  now: number,
+  isEntrance = false
+): ApiError | undefined => {
   if (rule === undefined || rule.refusesUntil <= now) return undefined
   const usage = rule.limiter.exceeded(key)
-  return usage === undefined ? undefined : refuse(rateClass, rule, usage)
+  return usage === undefined || rule.extra?.isLeft(key, isEntrance) === true
+    ? undefined
+    : refuse(rateClass, rule, usage)
 }
 
 /** The owner chooses a key's limit, so it applies to exempt addresses too. */
@@ -170,6 +207,48 @@ const makeKeyLimits = (rateLimits: RateLimits["Service"], tokens: Tokens) => {
   }
 }
 
+/** Requests of one address that begin together, well below what its limits leave for a class that mistypes. */
+const refundableAtOnce: Readonly<Partial<Record<RouteClass, number>>> = { "log-in": 4, "sign-up": 1 }
+
+const makeRefunds = (
+  limits: RequestLimits,
+  rules: Rules,
+  rateLimits: RateLimits["Service"],
+  crowds: Crowds.Crowds
+): Pick<Throttle, "pace" | "prove" | "refund"> => {
+  const pacing = Pacing.make()
+  let countProof: ReturnType<typeof Proofs.makeCount> | undefined
+  const refundable = ({ client, rateClass }: CountedRequest): Rule | undefined =>
+    (rateClass === "log-in" || rateClass === "sign-up") && client.isLimited && isDefault(limits, rateClass)
+      ? rules[rateClass]
+      : undefined
+  const refund = (counted: CountedRequest, steps = 1): Effect.Effect<void> => {
+    const rule = refundable(counted)
+    if (rule === undefined || counted.isRefunded === true) return Effect.void
+    counted.isRefunded = true
+    return Effect.replicateEffect(rule.limiter.refund(counted.client.address), steps, { discard: true })
+  }
+  return {
+    refund,
+    pace: (counted, wasForwarded, work) => {
+      if (refundable(counted) === undefined) return work
+      // Two datacenters that forward to each other must not wait for each other's places.
+      const key = `${counted.rateClass} ${counted.client.address} ${wasForwarded}`
+      return pacing(key, refundableAtOnce[counted.rateClass]!, work)
+    },
+    prove: Effect.fnUntraced(function*(counted, proof) {
+      const { client: { address, isLimited }, rateClass } = counted
+      if (!isLimited) return
+      if (proof.people !== undefined) crowds.see(address, `${proof.kind} ${proof.id}`, proof.people)
+      if (refundable(counted) === undefined) return
+      countProof ??= Proofs.makeCount(rateLimits)
+      if (yield* countProof(proof, address)) return yield* refund(counted, proof.steps)
+      // Beyond its rate, an invitation leaves the limit that strangers have.
+      if (proof.kind === "invitation" && rateClass !== "sign-up") yield* count(counted, rules["sign-up"], address)
+    })
+  }
+}
+
 /** `onUntrustedProxy` runs once, when an address over a limit may be a proxy that is missing in `TRUSTED_PROXIES`. */
 export const make = (
   limits: RequestLimits,
@@ -177,7 +256,8 @@ export const make = (
   tokens: Tokens,
   onUntrustedProxy: (address: string) => void = () => {}
 ): Throttle => {
-  const rules = rulesOf(limits, rateLimits)
+  const crowds = Crowds.make()
+  const rules = rulesOf(limits, rateLimits, crowds)
   const classes = classRulesOf(rules)
   const { countKey, serverKeyIn } = makeKeyLimits(rateLimits, tokens)
   let wasReported = false
@@ -186,14 +266,15 @@ export const make = (
     client: Client,
     rateClass: RouteClass,
     request: IncomingMessage,
-    now: number
+    now: number,
+    isEntrance: boolean
   ): ApiError | undefined => {
     const { anonymous, byAddress } = classes[rateClass]
     const { address } = client
     const hasToken = request.headers.authorization !== undefined || request.url?.includes("access_token") === true
     const refusal = refusalAt(rateClass, rules.address, address, now) ??
       refusalAt(rateClass, byAddress, address, now) ??
-      (hasToken ? undefined : refusalAt(rateClass, anonymous, address, now))
+      (hasToken ? undefined : refusalAt(rateClass, anonymous, address, now, isEntrance))
     if (refusal !== undefined && serverKeyIn(request.headers) !== undefined) return undefined
     if (refusal !== undefined && !wasReported && mayBeUntrustedProxy(request, client)) {
       wasReported = true
@@ -221,6 +302,7 @@ export const make = (
     const account = identity?.account
     if (account === undefined) return identity?.key === undefined ? countAnonymous(counted) : Effect.void
     if (!counted.client.isLimited || !identity!.isLimited) return Effect.void
+    if (identity!.key?.kind !== "server") crowds.see(counted.client.address, account.no)
     return andThen(
       count(counted, identity!.key?.kind === "server" ? undefined : rules.app, identity!.tokenHash),
       () => count(counted, classes[counted.rateClass].byAccount, String(account.no))
@@ -246,10 +328,12 @@ export const make = (
     }
 
   return {
-    refusalOf: (client, rateClass, request) => {
+    ...makeRefunds(limits, rules, rateLimits, crowds),
+    refusalOf: (client, rateClass, request, isEntrance = false) => {
       if (!client.isLimited || rateClass === "probe") return undefined
       const now = Date.now()
-      return refusalOfAddress(client, rateClass, request, now) ?? refusalOfPerson(rateClass, request.headers, now)
+      return refusalOfAddress(client, rateClass, request, now, isEntrance) ??
+        refusalOfPerson(rateClass, request.headers, now)
     },
     enter: (counted, hasToken, headers) => {
       const { client: { address, isLimited }, rateClass } = counted

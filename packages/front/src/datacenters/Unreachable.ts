@@ -13,7 +13,3 @@ export class Unreachable extends ApiError {
     this.outcome = outcome
   }
 }
-
-/** Says on a page why a request has failed, for any error. */
-export const explain = (words: Words, error: ApiError): string =>
-  error instanceof Unreachable ? words.unreachable[error.outcome] : words.failed(error.error)

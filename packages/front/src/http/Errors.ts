@@ -97,3 +97,9 @@ export const noAccess = forbidden("Your network has no access to this server. Us
 
 /** Mastodon's words, which apps compare. */
 export const loginDisabled = forbidden("Your login is currently disabled")
+
+export const tooManyAtOnce = new ApiError({
+  status: 429,
+  error: "Too many concurrent requests, try again shortly",
+  retryAfter: 1
+})

@@ -8,6 +8,13 @@ import type { ApiError } from "./Errors.ts"
 import type { Fields } from "./input/Fields.ts"
 import type { Route } from "./Route.ts"
 
+/** In the answer to a forwarded request: it has counted for a proof, so the first datacenter refunds it too. */
+export const refundedHeader = "x-rookery-refunded"
+
+/** Removes that header from names and values, since it is not for clients. */
+export const withoutRefunded = (headers: ReadonlyArray<string>): ReadonlyArray<string> =>
+  headers.includes(refundedHeader) ? headers.filter((_, at) => headers[at - at % 2] !== refundedHeader) : headers
+
 export interface Matched {
   readonly route: Route
   readonly params: ReadonlyArray<string>
@@ -39,7 +46,7 @@ export interface RequestForwarder {
     request: IncomingMessage,
     response: ServerResponse,
     ends: {
-      readonly done: (status: number) => void
+      readonly done: (status: number, isRefunded?: boolean) => void
       readonly answerAnonymously: () => void
       readonly writeError?: (failure: ApiError) => void
     }

@@ -16,12 +16,12 @@ import type { Answer } from "./Answer.ts"
 import { hasToken } from "./Authorize.ts"
 import type { Client, ClientAddress } from "./ClientAddress.ts"
 import * as Compression from "./Compression.ts"
-import { ApiError, notFound, overloaded, requestTooSlow, timedOut, unavailable } from "./Errors.ts"
+import { ApiError, notFound, overloaded, requestTooSlow, timedOut, tooManyAtOnce, unavailable } from "./Errors.ts"
 import * as Failures from "./Failures.ts"
 import * as Body from "./input/Body.ts"
 import * as Fields from "./input/Fields.ts"
 import * as Upload from "./input/Upload.ts"
-import type { RequestForwarder } from "./RequestForwarder.ts"
+import { refundedHeader, type RequestForwarder, withoutRefunded } from "./RequestForwarder.ts"
 import type { Route } from "./Route.ts"
 import type { Router } from "./Router.ts"
 import * as RequestLog from "./telemetry/RequestLog.ts"
@@ -41,7 +41,7 @@ export interface RequestHandlerOptions {
   /** Whether answers of the API are compressed for clients that accept it. They are unless it is false. */
   readonly compresses?: boolean | undefined
   /** Returns the page that a browser gets instead of this error, if there is one. */
-  readonly errorPage?: (request: IncomingMessage, failure: ApiError) => Answer | undefined
+  readonly errorPage?: (request: IncomingMessage, failure: ApiError, route?: Route) => Answer | undefined
 }
 
 export interface RequestHandler {
@@ -50,6 +50,8 @@ export interface RequestHandler {
    * Ends requests that take too long. It answers at once, even if the handler cannot be interrupted. Called by a timer.
    */
   readonly sweep: () => void
+  /** Returns the page for a request that must not reach its route, if it comes from a browser. */
+  readonly errorPage?: (request: IncomingMessage, failure: ApiError) => Answer | undefined
   /** Number of requests that are being answered. */
   readonly inFlight: () => number
 }
@@ -65,12 +67,6 @@ const isRead = ({ rateClass }: Route): boolean => rateClass === "read" || rateCl
 const makeQueues = () => ClientQueues.make(({ body }: Answer) => body.length)
 
 const withoutSlash = (path: string): string => path.length > 1 && path.endsWith("/") ? path.slice(0, -1) : path
-
-const tooManyAtOnce = new ApiError({
-  status: 429,
-  error: "Too many concurrent requests, try again shortly",
-  retryAfter: 1
-})
 
 /**
  * Delay of a 429 in milliseconds. A client in a flood sends its next request as soon as it has an answer, and each
@@ -106,6 +102,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const encode = Compression.forApi(options.compresses !== false, overload.isSaving)
   /** Queued reads do not count as load. Otherwise one client could make the front refuse others. */
   const running = (): number => active.slotsUsed() - ClientQueues.waiting()
+  const wasForwarded = (request: IncomingMessage): boolean => forwarder.directing?.wasForwarded(request) === true
 
   /** Runs the route's handler. `body` is undefined if there is none, or if it contains files. */
   const answer = (
@@ -131,7 +128,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         fileNames,
         spooled,
         identity,
-        isExempt
+        isExempt,
+        prove: (proof) => throttle.prove(counted, proof)
       })
       if (isExempt || !isRead(route)) return call()
       return queues[route.priority](
@@ -151,6 +149,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       Effect.flatMap(identify(query), (identity) => {
         const sender: Upload.Sender = {
           account: identity?.account?.id,
+          address: entry.peer.isLimited ? entry.peer.address : undefined,
           takeBytes: (bytes) => active.takeBytes(entry, bytes),
           addMillis: (millis) => void (entry.millisMax += millis)
         }
@@ -160,14 +159,14 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
           sender,
           (uploaded) =>
             active.takeSlot(entry, route.priority)
-              ? handleAs(identity, merge(query, uploaded.fields), uploaded)
+              ? handleAs(identity, Fields.merge(query, uploaded.fields), uploaded)
               : Effect.fail(unavailable()),
           route.spool,
           route.kindLimit
         )
       })
     const parse = (bytes: Buffer) =>
-      Effect.map(Body.parse(bytes, request.headers["content-type"] ?? ""), (sent) => merge(query, sent))
+      Effect.map(Body.parse(bytes, request.headers["content-type"] ?? ""), (sent) => Fields.merge(query, sent))
     /** Checks the token before it parses the body, so that wrong tokens and accounts over a limit cost little. */
     const handleBodyOfCaller = (bytes: Buffer) =>
       Effect.flatMap(
@@ -181,7 +180,8 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         return Effect.flatMap(forwarded, (answered) => {
           if (answered === undefined) return handle(fields)
           Throttle.forgetUsage(counted)
-          return Effect.succeed(answered)
+          if (answered.headers?.includes(refundedHeader) !== true) return Effect.succeed(answered)
+          return Effect.as(throttle.refund(counted), { ...answered, headers: withoutRefunded(answered.headers) })
         })
       })
     const names = fileNamesOf(route, request)
@@ -197,10 +197,11 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const writeError = (
     response: ServerResponse,
     failure: ApiError,
-    head: boolean,
+    route: Route | undefined,
     own?: ReadonlyArray<string>
   ): void => {
-    const page = options.errorPage?.(response.req, failure)
+    const head = response.req.method === "HEAD"
+    const page = options.errorPage?.(response.req, failure, route)
     if (page === undefined) Writer.error(response, failure, head, own)
     else Writer.answer(response, page, head, own)
   }
@@ -211,13 +212,15 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     exit: Exit.Exit<Answer, ApiError | StoreError>
   ): number => {
     const head = request.method === "HEAD"
+    const usage = Throttle.headersOf(counted)
+    const own = counted.isRefunded === true && wasForwarded(request) ? [...usage ?? [], refundedHeader, "true"] : usage
     if (Exit.isSuccess(exit)) {
-      Writer.answer(response, encode(route, request, exit.value), head, Throttle.headersOf(counted))
+      Writer.answer(response, encode(route, request, exit.value), head, own)
       return exit.value.status
     }
     const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
     // A 429 already has the headers of the limit that refused the request.
-    writeError(response, failure, head, failure.status === 429 ? undefined : Throttle.headersOf(counted))
+    writeError(response, failure, route, failure.status === 429 ? undefined : own)
     return failure.status
   }
 
@@ -226,7 +229,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const { request, response, route } = routed
     const hasFiles = fileNamesOf(route, request) !== undefined
     const entry = active.open(peer, hasFiles ? limits.uploadMillisMax : limits.requestMillisMax)
-    const counted = Throttle.makeCounted(peer, rateClassOf(route, request))
+    const counted = Throttle.makeCounted(peer, rateClassOf(route, request), route.isEntrance)
     const end = (exit: Exit.Exit<Answer, ApiError | StoreError>) => {
       const isFirst = active.isOpen(entry)
       Body.discard(request)
@@ -242,7 +245,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     const begin = (body: Buffer | undefined): void => {
       const attempt = (onExit: typeof end) => {
         if (WithoutDatabase.isActive() && !response.headersSent) response.setHeader(degradedHeader, "database")
-        const interrupt = run(RequestLog.within(request, answer(routed, entry, counted, body)), { onExit })
+        const answering = Effect.suspend(() => answer(routed, entry, counted, body))
+        const paced = throttle.pace(counted, wasForwarded(request), answering)
+        const interrupt = run(RequestLog.within(request, paced), { onExit })
         if (active.isOpen(entry)) entry.interrupt = interrupt
       }
       if (request.method === "GET" && isRead(route)) RestartedReads.run(entry, attempt, end)
@@ -275,12 +280,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     let isLocal = false
     response.once("close", () => isLocal || peers.end(peer))
     forwarder.forward(owner, route, request, response, {
-      done: (status) => {
+      done: (status, isRefunded) => {
         metrics.record(route.pattern, status, performance.now() - since)
         // The other datacenter counts it for the account. We count it for the address.
-        countForAddress(peer, rateClassOf(route, request))
+        countForAddress(peer, isRefunded === true ? "file" : rateClassOf(route, request))
       },
-      writeError: (failure) => writeError(response, failure, request.method === "HEAD"),
+      writeError: (failure) => writeError(response, failure, route),
       answerAnonymously: () => {
         isLocal = true
         delete request.headers.authorization
@@ -300,13 +305,13 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const refusalOf = (peer: Peer, route: Route, request: IncomingMessage): ApiError | undefined => {
     const rateClass = rateClassOf(route, request)
     if (rateClass === "probe") return undefined
-    return peers.isOverLimit(peer) ? tooManyAtOnce : throttle.refusalOf(peer, rateClass, request)
+    return peers.isOverLimit(peer) ? tooManyAtOnce : throttle.refusalOf(peer, rateClass, request, route.isEntrance)
   }
 
-  const refuse = (response: ServerResponse, request: IncomingMessage, failure: ApiError, label: string): void => {
+  const refuse = (response: ServerResponse, request: IncomingMessage, failure: ApiError, route?: Route): void => {
     Body.discard(request)
-    Writer.error(response, failure, request.method === "HEAD")
-    metrics.record(label, failure.status, 0)
+    writeError(response, failure, route)
+    metrics.record(route?.pattern ?? "none", failure.status, 0)
   }
 
   /** Whether an overloaded front takes the request. */
@@ -318,12 +323,12 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
 
   /**
    * Refuses a request because the front is overloaded. It counts for its address, so that a flood still reaches the
-   * rate limits.
+   * rate limits, but not as a log-in or a sign-up, since nothing was tried.
    */
   const refuseByLoad = (response: ServerResponse, request: IncomingMessage, peer: Peer, route: Route): void => {
-    countForAddress(peer, rateClassOf(route, request))
+    countForAddress(peer, "file")
     Metrics.overloadRefused.at(route.priority).value++
-    refuse(response, request, overloaded(), route.pattern)
+    refuse(response, request, overloaded(), route)
   }
 
   /** Refuses a request over a limit. */
@@ -331,9 +336,9 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     response: ServerResponse,
     request: IncomingMessage,
     refusal: ApiError,
-    label: string
+    route?: Route
   ): void => {
-    const answer = () => refuse(response, request, refusal, label)
+    const answer = () => refuse(response, request, refusal, route)
     if (peers.isDirect(request)) setTimeout(answer, refusalMillis())
     else answer()
   }
@@ -342,7 +347,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   const answerWithoutRoute = (response: ServerResponse, request: IncomingMessage, answer: () => void): void => {
     const client = peers.of(request)
     const refusal = throttle.refusalOf(client, "file", request)
-    if (refusal !== undefined) return refuseByLimit(response, request, refusal, "none")
+    if (refusal !== undefined) return refuseByLimit(response, request, refusal)
     countForAddress(client, "file")
     answer()
   }
@@ -350,6 +355,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   return {
     inFlight: active.slotsUsed,
     sweep: active.sweep,
+    errorPage: (request, failure) => {
+      const match = router.find(request.method!, withoutSlash((request.url ?? "/").split("?", 1)[0]!))
+      return match._tag === "Found" ? options.errorPage?.(request, failure, match.route) : undefined
+    },
     onRequest: (request, response) => {
       const url = request.url ?? "/"
       const mark = url.indexOf("?")
@@ -360,7 +369,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         const failure = match._tag === "Missing"
           ? notFound("Not found")
           : new ApiError({ status: 405, error: "Method not allowed", allow: match.allow })
-        return answerWithoutRoute(response, request, () => refuse(response, request, failure, "none"))
+        return answerWithoutRoute(response, request, () => refuse(response, request, failure))
       }
       const routed: RoutedRequest = {
         ...match,
@@ -373,7 +382,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
       const refusal = refusalOf(peer, match.route, request)
       if (refusal !== undefined) {
         peers.end(peer)
-        return refuseByLimit(response, request, refusal, match.route.pattern)
+        return refuseByLimit(response, request, refusal, match.route)
       }
       if (!admits(peer, match.route, request)) {
         peers.end(peer)
@@ -389,6 +398,3 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     }
   }
 }
-
-const merge = (query: Fields.Fields, body: Fields.Fields): Fields.Fields =>
-  query === Fields.empty ? body : Object.assign(Object.create(null), query, body)

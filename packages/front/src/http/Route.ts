@@ -6,6 +6,7 @@ import type { Effect } from "effect"
 import type { IncomingHttpHeaders } from "node:http"
 import type { Socket } from "node:net"
 import type { Priority } from "../admission/Admission.ts"
+import type { Provable } from "../admission/Proofs.ts"
 import type { Account, Identity } from "../features/auth/Identity.ts"
 import type { Answer } from "./Answer.ts"
 import type { ApiError } from "./Errors.ts"
@@ -15,7 +16,7 @@ import type { Spool, SpooledFile } from "./input/Spool.ts"
 import type { FileNames, KindLimit } from "./input/Upload.ts"
 import type { Answers, Shape } from "./Output.ts"
 
-export interface Request {
+export interface Request extends Provable {
   readonly method: string
   /** The path without the query and without a slash at the end. */
   readonly path: string
@@ -75,6 +76,8 @@ export interface Route {
   readonly rateClass: RouteClass
   /** Another class for requests to exactly this URL. The handler must check that they deserve it. */
   readonly rateException?: { readonly url: string; readonly rateClass: RouteClass }
+  /** Whether it is a cheap page that people need to log in or sign up. Strangers may open it more often. */
+  readonly isEntrance?: true
   /** Decides which requests an overloaded front refuses first. */
   readonly priority: Priority
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE"
@@ -137,6 +140,8 @@ export const core = (route: Route): Route => ({ ...route, priority: "core" })
  * results.
  */
 export const extra = (route: Route): Route => ({ ...route, priority: "extra" })
+
+export const entrance = (route: Route): Route => ({ ...route, isEntrance: true })
 
 /** Returns the route with files that it accepts. */
 export const withFiles = (files: FileNames, route: Route): Route => ({ ...route, files })

@@ -97,7 +97,7 @@ const admitConnections = (server: Server, connectionsMax: number, { connect, ref
  * are excepted.
  */
 export const make = (
-  handle: Pick<RequestHandler, "onRequest">,
+  handle: Pick<RequestHandler, "errorPage" | "onRequest">,
   limits: FrontLimits,
   peers: Peers,
   takes: (request: IncomingMessage, response: ServerResponse) => boolean,
@@ -108,8 +108,13 @@ export const make = (
   const answer: OnRequest = (request, response) => {
     if (!takes(request, response)) handle.onRequest(request, response)
   }
+  const deny: OnRequest = (request, response) => {
+    const page = handle.errorPage?.(request, noAccess)
+    if (page === undefined) refuse(response, 403, noAccess.error)
+    else Writer.answer(response, page, request.method === "HEAD", ["connection", "close"])
+  }
   const answerIfExcepted = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    if (!(await isExcepted(request))) refuse(response, 403, noAccess.error)
+    if (!(await isExcepted(request))) deny(request, response)
     else if (!request.socket.destroyed) answer(request, response)
   }
   const server = createServer(
@@ -119,8 +124,8 @@ export const make = (
       keepAliveTimeout: limits.keepAliveMillis,
       maxHeaderSize: limits.headerBytesMax,
       headersTimeout: limits.requestMillisMax,
-      // This is the limit for the largest videos. RequestHandler has shorter ones for other requests.
-      requestTimeout: Math.max(limits.requestMillisMax, limits.uploadMillisMax) +
+      // This is the limit for the largest videos, after a wait for their turn. RequestHandler has shorter ones.
+      requestTimeout: 2 * Math.max(limits.requestMillisMax, limits.uploadMillisMax) +
         Math.ceil(limits.videoBytesMax / bytesPerMilli),
       connectionsCheckingInterval: 5_000,
       // Some clients offer HTTP/2 with every request (`Upgrade: h2c`) but accept an ordinary answer.

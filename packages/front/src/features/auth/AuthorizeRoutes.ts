@@ -6,13 +6,14 @@ import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import type { Answer } from "../../http/Answer.ts"
 import { type ApiError, oauthError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
-import { core, documented, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { core, documented, entrance, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import * as SecondFactor from "../logIn/factors/SecondFactor.ts"
 import * as OtherWays from "../logIn/OtherWays.ts"
@@ -20,6 +21,7 @@ import { logIn } from "../logIn/passwords/LogIn.ts"
 import type { LoginThrottle } from "../logIn/passwords/LoginThrottle.ts"
 import * as Steps from "../logIn/Steps.ts"
 import { wantsPage } from "../pages/Html.ts"
+import { explain, withWait } from "../pages/Refusals.ts"
 import { activeAccount } from "../RouteSteps.ts"
 import type { Joining } from "../signUp/Joining.ts"
 import * as AuthorizePages from "./AuthorizePages.ts"
@@ -86,10 +88,9 @@ const show = (
     )
 }
 
-/** Returns a field of a form as text. */
 /** Explains a failed log-in to people. */
-export const problemOf = (words: Words, { error, status }: ApiError): string =>
-  status === 429 ? words.tooManyGuesses : words.failed(error)
+export const problemOf = (words: Words, error: ApiError): string =>
+  error.status === 429 ? withWait(words, words.tooManyGuesses, error) : explain(words, error)
 
 /** Returns the headers of a page that shows the error. An error with status 303 leads on to a page of its own. */
 export const headersOf = ({ headers = [], retryAfter, status }: ApiError): ReadonlyArray<string> => {
@@ -116,7 +117,8 @@ const enter = (
     name,
     password,
     device: browser.device,
-    isGone: request.isGone
+    isGone: request.isGone,
+    prove: request.prove
   }).pipe(
     Effect.flatMap((account) =>
       account === undefined
@@ -182,19 +184,19 @@ const act = (
   if (step === "deny") return Effect.succeed(deny(deps, words, authRequest))
   // The login may have expired while the page was open.
   if (step !== "allow" || browser.account === undefined) return show(deps, request, authRequest, browser)
-  return allow(deps, words, authRequest, browser.account)
+  return Effect.andThen(Proofs.ofAccount(request, browser.account), allow(deps, words, authRequest, browser.account))
 }
 
 export const routes = (deps: Needs): ReadonlyArray<Route> => [
   documented(
-    core(
+    core(entrance(
       route(
         "GET",
         AuthorizePages.path,
         open,
         (request) => withAuthRequest(deps, request, (authRequest, browser) => show(deps, request, authRequest, browser))
       )
-    ),
+    )),
     {
       summary: "The page on which a person logs in, and allows or denies a client",
       input: AuthorizeRequest.decode,

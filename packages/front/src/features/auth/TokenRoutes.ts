@@ -8,6 +8,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect, Schema } from "effect"
 import { createHash } from "node:crypto"
 import type { FairQueue } from "../../admission/FairQueue.ts"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
@@ -94,7 +95,7 @@ const invalidCode = oauthError(
     "authorization request, or was issued to another client."
 )
 
-const byCode = (deps: Needs, app: OAuthApp, input: TokenInput): Granted =>
+const byCode = (deps: Needs, app: OAuthApp, input: TokenInput, request: Request): Granted =>
   Effect.gen(function*() {
     const { code, code_verifier: verifier, redirect_uri: redirectUri } = input
     if (!code) return yield* Effect.fail(oauthError(400, "invalid_request", "Missing required parameter: code."))
@@ -108,7 +109,10 @@ const byCode = (deps: Needs, app: OAuthApp, input: TokenInput): Granted =>
       tokenHash: Secrets.digest(token),
       createdAt
     })
-    if (redeemed._tag === "Granted") return tokenEntity(token, redeemed.scopes, createdAt)
+    if (redeemed._tag === "Granted") {
+      yield* Proofs.ofAccount(request, redeemed.account)
+      return tokenEntity(token, redeemed.scopes, createdAt)
+    }
     const revoked = redeemed._tag === "Reused" ? redeemed.revoked : []
     for (const tokenHash of revoked) yield* AuthChanges.tokenRevoked(deps, tokenHash)
     return yield* Effect.fail(invalidCode)
@@ -124,7 +128,12 @@ const wrongPassword = oauthError(
 )
 
 /** The password grant. The app, which has proved its identity, and the network together count as a known device. */
-const byPassword = (deps: Needs, app: OAuthApp, input: TokenInput, { address: addressOf, isGone }: Request): Granted =>
+const byPassword = (
+  deps: Needs,
+  app: OAuthApp,
+  input: TokenInput,
+  { address: addressOf, isGone, prove }: Request
+): Granted =>
   Effect.gen(function*() {
     const address = addressOf()
     const scopes = yield* grantedScopes(app, input.scope)
@@ -135,13 +144,14 @@ const byPassword = (deps: Needs, app: OAuthApp, input: TokenInput, { address: ad
       password: input.password ?? "",
       otp: input.otp,
       device: `${app.clientId} ${networkOf(address)}`,
-      isGone
+      isGone,
+      prove
     })
     return account === undefined ? yield* Effect.fail(wrongPassword) : yield* giveToken(deps, app.id, account, scopes)
   })
 
 const grant = (deps: Needs, request: Request, app: OAuthApp, input: TokenInput): Granted => {
-  if (input.grant_type === "authorization_code") return byCode(deps, app, input)
+  if (input.grant_type === "authorization_code") return byCode(deps, app, input, request)
   return input.grant_type === "password" ? byPassword(deps, app, input, request) : byProgram(deps, app, input)
 }
 

@@ -21,6 +21,9 @@ import * as Steps from "./Steps.ts"
 
 export const readDestination = Input.texts("to")
 
+/** Requests of a log-in with the provider or a passkey: one that begins it, and one that can only follow that. */
+export const roundTrip = 2
+
 export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> {
   readonly joining: Joining
   readonly oauth: OAuthStore["Service"]

@@ -1,12 +1,11 @@
 /** The pages of a log-in that follow the password, or replace it. Only passkeys need a script. */
-import { type Words, wordsIn } from "@rookery/domain/internal/words/Words"
-import type { IncomingMessage } from "node:http"
-import { explain, Unreachable } from "../../datacenters/Unreachable.ts"
+import type { Words } from "@rookery/domain/internal/words/Words"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { problemLine } from "../auth/AuthorizePages.ts"
-import { acceptsPage, html, type Markup, type Page, page } from "../pages/Html.ts"
+import { html, type Markup, type Page, page } from "../pages/Html.ts"
+import { explain } from "../pages/Refusals.ts"
 import { conditionsOf } from "../signUp/SignUpPageRoutes.ts"
 import { checkbox, field, type Problems } from "./AccountPages.ts"
 import * as Paths from "./Paths.ts"
@@ -159,11 +158,5 @@ export const failed = (server: Server, words: Words, error: ApiError): Answer =>
     { title: words.steps.stopped, body: html`` }
   )
 }
-
-/** Tells a browser that the datacenter of its account, link or app is unavailable. */
-export const forUnreachable = (server: Server) => ({ headers }: IncomingMessage, error: ApiError): Answer | undefined =>
-  error instanceof Unreachable && acceptsPage(headers.accept)
-    ? failed(server, wordsIn(headers["accept-language"]), error)
-    : undefined
 
 export const expired = (server: Server, words: Words): Answer => stopped(server, words, 410, words.steps.expired)

@@ -1,12 +1,14 @@
 /** The page that asks for the second factor, and the one that logs in with a passkey alone. */
 import { isSecondFactor } from "@rookery/store/internal/logIn/LogInStore"
 import { Effect } from "effect"
+import * as Proofs from "../../admission/Proofs.ts"
 import { notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, type Route } from "../../http/Route.ts"
 import { goTo, headersOf } from "../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../auth/Secrets.ts"
+import { withWait } from "../pages/Refusals.ts"
 import * as Codes from "./factors/Codes.ts"
 import * as Passkeys from "./factors/Passkeys.ts"
 import * as Finish from "./Finish.ts"
@@ -26,7 +28,10 @@ type SecondStep = Steps.Step<"second factor">
 const ask = (deps: Needs, visit: Finish.Visit, step: SecondStep, refusal?: StepPages.Refusal): Finish.Answering =>
   Effect.gen(function*() {
     const methods = yield* deps.oauth.methods(step.account!)
-    if (!methods.some(isSecondFactor)) return yield* Finish.logIn(deps, visit, step, step.account!, step.data.way)
+    if (!methods.some(isSecondFactor)) {
+      yield* Proofs.ofAccount(visit.request, step.account!)
+      return yield* Finish.logIn(deps, visit, step, step.account!, step.data.way)
+    }
     const party = Passkeys.partyOf(deps.settings)
     return StepPages.secondFactor(deps.settings, visit.words, {
       key: step.key,
@@ -52,7 +57,11 @@ const answer = (deps: Needs, visit: Finish.Visit, step: SecondStep): Finish.Answ
     if (result === true) return Finish.logIn(deps, visit, step, account, way)
     return result === false
       ? again("wrong second factor", { status: 422, problem: assertion ? texts.wrongPasskey : texts.wrongCode })
-      : again("too many wrong codes", { status: 429, problem: texts.tooManyCodes, headers: headersOf(result) })
+      : again("too many wrong codes", {
+        status: 429,
+        problem: withWait(words, texts.tooManyCodes, result),
+        headers: headersOf(result)
+      })
   })
 }
 
@@ -89,6 +98,7 @@ const byPasskey = (deps: Needs, visit: Finish.Visit): Finish.Answering =>
     if (
       owner !== undefined && (yield* Passkeys.verify(deps, owner.account, step.data.challenge, "alone", assertion!))
     ) {
+      yield* Proofs.ofAccount(request, owner.account, Finish.roundTrip)
       return yield* Finish.logIn(deps, visit, step, owner.account, "passkey")
     }
     yield* Finish.logFailure(request, "passkey", "wrong passkey", owner?.account)

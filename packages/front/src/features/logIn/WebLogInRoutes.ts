@@ -7,6 +7,7 @@ import type { IdSource } from "@rookery/store/internal/ids/IdSource"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../admission/FairQueue.ts"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { type ApiError, forbidden, unauthorized } from "../../http/Errors.ts"
@@ -17,6 +18,7 @@ import {
   alsoFor,
   core,
   documented,
+  entrance,
   open,
   personal,
   type Request,
@@ -91,7 +93,7 @@ const logInForm = (deps: Needs, request: Request) => {
 
 const logInPages = (deps: Needs): ReadonlyArray<Route> => [
   documented(
-    route(
+    entrance(route(
       "GET",
       AccountPages.logInPath,
       open,
@@ -100,7 +102,7 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
           BrowserSession.read(deps, request),
           (browser) => AccountPages.logIn(deps.settings, wordsFor(request), browser, logInForm(deps, request))
         )
-    ),
+    )),
     {
       summary: "The log-in page of the web app",
       input: readForm,
@@ -132,7 +134,8 @@ const logInPages = (deps: Needs): ReadonlyArray<Route> => [
             name,
             password,
             device: browser.device,
-            isGone: request.isGone
+            isGone: request.isGone,
+            prove: request.prove
           }).pipe(
             Effect.flatMap((account) =>
               account === undefined
@@ -179,6 +182,7 @@ const exchange = (deps: Needs) =>
         const { account } = browser
         const app = yield* deps.oauth.appByClientId(webAppClientId)
         if (account === undefined || app === undefined) return yield* Effect.fail(unauthorized("Log in first"))
+        yield* Proofs.ofAccount(request, account)
         // A new member's first page may be their group.
         if (deps.joining) yield* InvitedGroups.joined(deps.joining.store.invitations, account)
         return Answer.json(

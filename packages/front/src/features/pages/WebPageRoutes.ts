@@ -8,7 +8,7 @@ import { networkOf } from "../../http/ClientAddress.ts"
 import * as Compression from "../../http/Compression.ts"
 import * as EdgeCaching from "../../http/EdgeCaching.ts"
 import { ApiError, notFound } from "../../http/Errors.ts"
-import { core, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import { core, entrance, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
 import * as SecurityHeaders from "../../http/SecurityHeaders.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import * as Theme from "../community/Theme.ts"
@@ -155,6 +155,9 @@ export const routes = (
       return Effect.succeed(fileAnswer(isManifest ? manifestOf(file, settings) : file, policy))
     })
   const pageRoute = (pattern: string) => route("GET", pattern, open, pageAt)
-  const pages = [...corePaths.map(pageRoute).map(core), ...patterns.map(pageRoute)]
+  const pages = [
+    ...corePaths.map((path) => core(path === "/" ? pageRoute(path) : entrance(pageRoute(path)))),
+    ...patterns.map(pageRoute)
+  ]
   return [...pages, ...web.files.map((path) => core(withRateClass("file", route("GET", path, open, fileAt))))]
 }

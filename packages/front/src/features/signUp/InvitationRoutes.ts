@@ -3,12 +3,13 @@ import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, Schema } from "effect"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { forbidden, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, open, personal, type Request, type Route, route } from "../../http/Route.ts"
+import { documented, entrance, open, personal, type Request, type Route, route } from "../../http/Route.ts"
 import { optionsOf } from "../../Settings.ts"
 import { goTo } from "../auth/AuthorizeRoutes.ts"
 import type { Account } from "../auth/Identity.ts"
@@ -118,10 +119,13 @@ const link = (deps: Needs, hasWebApp: boolean) =>
       const { invitations } = deps.joining.store
       const inviteCode = request.params[0]!
       if (hasWebApp && wantsPage(request)) {
-        const hasGroups = ((yield* invitations.byCode(inviteCode))?.groups.length ?? 0) > 0
+        const found = yield* invitations.byCode(inviteCode)
+        yield* Proofs.ofInvitation(request, found)
+        const hasGroups = (found?.groups.length ?? 0) > 0
         return goTo(hasGroups ? InvitationLink.joinPage(inviteCode) : InvitationLink.signUpPage(inviteCode))
       }
       const { invitation } = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
+      yield* Proofs.ofInvitation(request, invitation)
       const inviter = yield* Joining.inviterOf(deps, invitation)
       const groups = yield* Joining.groupsOf(deps, invitation)
       return Answer.json({
@@ -133,7 +137,7 @@ const link = (deps: Needs, hasWebApp: boolean) =>
     }))
 
 export const routes = (deps: Needs, hasWebApp: boolean): ReadonlyArray<Route> => [
-  documented(link(deps, hasWebApp), {
+  documented(entrance(link(deps, hasWebApp)), {
     summary: "An invitation link. Browsers go on to the sign-up page, or to the page that joins its groups",
     answer: [
       Output.object({

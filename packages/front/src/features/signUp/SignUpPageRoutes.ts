@@ -1,16 +1,26 @@
 /** The sign-up page, in each mode. */
+import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { Words } from "@rookery/domain/internal/words/Words"
 import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
-import { explain } from "../../datacenters/Unreachable.ts"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
-import { documented, type Handler, open, type Request, type Route, route, withRateClass } from "../../http/Route.ts"
+import {
+  documented,
+  entrance,
+  type Handler,
+  open,
+  type Request,
+  type Route,
+  route,
+  withRateClass
+} from "../../http/Route.ts"
 import type { FrontSettings } from "../../Settings.ts"
 import { hidden } from "../auth/AuthorizePages.ts"
 import { goTo, headersOf } from "../auth/AuthorizeRoutes.ts"
@@ -18,6 +28,7 @@ import * as Rules from "../community/Rules.ts"
 import * as AccountPages from "../logIn/AccountPages.ts"
 import * as BrowserSession from "../logIn/BrowserSession.ts"
 import { html, inSentence, type Markup } from "../pages/Html.ts"
+import { explain } from "../pages/Refusals.ts"
 import * as Cells from "./Cells.ts"
 import { problemsOf } from "./FieldProblems.ts"
 import * as InvitationLink from "./InvitationLink.ts"
@@ -95,14 +106,17 @@ const refuse = Effect.fnUntraced(function*(deps: Needs, request: Request, error:
 })
 
 /**
- * A class scans its join link on one network, so the limit of sign-ups would stop the sixth pupil. With a link of the
- * staff, the form goes to this URL and counts as a log-in. Any member can make a group and a link, so theirs do not.
+ * With an invitation of the staff, the form goes to this URL and counts as a log-in until it has shown the invitation.
+ * So a class gets in even if strangers on its network have used up their sign-ups.
  */
 const crowdQuery = "together"
 const crowdUrl = `${AccountPages.signUpPath}?${crowdQuery}`
 
-const isForCrowd = ({ invitation }: Joining.Terms): boolean =>
-  invitation !== undefined && invitation.group !== null && invitation.makerRole !== "none"
+/** Where the operator has set one of the two limits, only a group's join link changes the class. */
+const isForCrowd = ({ rateLimits = RequestLimits.defaults }: FrontSettings, { invitation }: Joining.Terms): boolean =>
+  Proofs.isOfStaff(invitation) &&
+  (invitation.group !== null ||
+    (RequestLimits.isDefault(rateLimits, "sign-up") && RequestLimits.isDefault(rateLimits, "log-in")))
 
 type Refusal = Pick<AccountPages.SignUpPage, "headers" | "problem" | "problems" | "status">
 
@@ -130,9 +144,10 @@ const visit =
       const texts = words.joining
       const { agreement, email, inviteCode, password, reason, username } = inputOf(request)
       const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode })
-      if (request.method === "POST" && request.rawQuery === crowdQuery && !isForCrowd(terms)) {
+      if (request.method === "POST" && request.rawQuery === crowdQuery && !isForCrowd(deps.settings, terms)) {
         return yield* Effect.fail(Joining.refusals.BadInvitation)
       }
+      if (request.method !== "POST") yield* Proofs.ofInvitation(request, terms.invitation)
       const browser = yield* BrowserSession.read(deps, request)
       const inviter = yield* Joining.inviterOf(deps, terms.invitation)
       const groups = yield* Joining.groupsOf(deps, terms.invitation)
@@ -147,7 +162,7 @@ const visit =
           ...request.method === "POST" && BrowserSession.hasCsrfToken(browser, request)
             ? { password, hasAgreed: agreement }
             : {},
-          action: isForCrowd(terms) ? crowdUrl : undefined,
+          action: isForCrowd(deps.settings, terms) ? crowdUrl : undefined,
           ways: waysFor(request, inviteCode, next),
           next,
           intro: html`${terms.invitation && InviterFields.intro(words, inviter, groups)}${
@@ -180,9 +195,10 @@ export const routes = (deps: Needs, onward: Onward): ReadonlyArray<Route> => {
           )
       )
     )
+  const showing = route("GET", AccountPages.signUpPath, open, visit(deps, onward, ({ form }) => Effect.succeed(form())))
   const submitting = withRateClass("sign-up", route("POST", AccountPages.signUpPath, open, visit(deps, onward, submit)))
   return [
-    documented(route("GET", AccountPages.signUpPath, open, visit(deps, onward, ({ form }) => Effect.succeed(form()))), {
+    documented(entrance(showing), {
       summary: "The sign-up page",
       input: readForm,
       ignored: ["username", "email", "password", "agreement"],

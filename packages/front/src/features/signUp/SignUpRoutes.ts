@@ -11,6 +11,7 @@ import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Clock, Effect, Schema } from "effect"
 import { isIP } from "node:net"
 import type { FairQueue } from "../../admission/FairQueue.ts"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
 import { networkOf } from "../../http/ClientAddress.ts"
@@ -152,6 +153,8 @@ const check = (deps: Needs, isReserved: IsReserved, request: Request, input: Sig
   Effect.gen(function*() {
     const { email, inviteCode, isVouchedFor, username } = input
     const terms = yield* Joining.termsFor(deps, { address: request.address(), inviteCode, isVouchedFor })
+    // Before the fields, since people who are invited also choose names that are taken.
+    yield* Proofs.ofInvitation(request, terms.invitation)
     const details = problems(input, isReserved, PasswordRules.wordsOf(deps.settings))
     const verdict = deps.joining === undefined || email === "" || details["email"] !== undefined
       ? "Admitted"

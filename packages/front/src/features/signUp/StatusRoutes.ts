@@ -6,6 +6,7 @@ import { isSecondFactor } from "@rookery/store/internal/logIn/LogInStore"
 import type { AddressState } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import * as Proofs from "../../admission/Proofs.ts"
 import type { Answer } from "../../http/Answer.ts"
 import type { ApiError } from "../../http/Errors.ts"
 import { wordsFor } from "../../http/input/AcceptLanguage.ts"
@@ -87,6 +88,7 @@ const confirm = (deps: Needs): Step => (opened) =>
     )
     if (after === "Invalid") return StatusPages.expired(view)
     if (after === "Taken") return StatusPages.taken(view)
+    yield* Proofs.ofAccount(request, after.id)
     yield* AccountChanges.access(deps, after)
     deps.joining.proceed()
     if (state.waitsFor === null) return StatusPages.changed(view, after)

@@ -62,7 +62,7 @@ const formatIn = async ({ head, path }: SpooledFile): Promise<Format> => {
 
 export const make = (needs: Needs, bytesMax: number): ClipUpload => {
   const { attachments, conversions, converter, mediaUpload, objects, video } = needs
-  const queue = FairQueue.make({ atOnce: 2, atOncePerKey: 1, waitingMax: 32, waitingPerKey: 5 })
+  const queue = FairQueue.make({ atOnce: 2, atOncePerKey: 1, waitingMax: 128, waitingPerKey: 5 })
 
   const admit = Effect.fnUntraced(function*(account: AccountId) {
     const { all, own } = yield* conversions.waiting(account)

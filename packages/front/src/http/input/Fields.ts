@@ -77,3 +77,7 @@ export const startingWith = (
     const value = fields[name]
     return typeof value === "string" && value.startsWith(prefix) ? [[name, value] as const] : []
   })
+
+/** If both have a field, the body's value counts. */
+export const merge = (query: Fields, body: Fields): Fields =>
+  query === empty ? body : Object.assign(Object.create(null), query, body)

@@ -1,13 +1,14 @@
 /**
  * Parses multipart bodies with files while they arrive. Keeps only the files that the route takes. Memory is limited
- * for each file and for all uploads together. A route may have large files written to disk instead (Spool.ts).
+ * for each file and for all uploads together, and an upload waits until there is room for it. A route may have large files written to disk instead (Spool.ts).
  */
 import { Busboy, type BusboyInstance } from "@fastify/busboy"
 import { Effect } from "effect"
 import { rm } from "node:fs/promises"
 import type { IncomingMessage } from "node:http"
 import type { Readable } from "node:stream"
-import { ApiError, badRequest } from "../Errors.ts"
+import * as UploadTurns from "../../admission/UploadTurns.ts"
+import { ApiError, badRequest, requestTooSlow } from "../Errors.ts"
 import { costOf, refusalOf, unbounded } from "./Body.ts"
 import type * as Fields from "./Fields.ts"
 import * as Spool from "./Spool.ts"
@@ -30,6 +31,10 @@ export interface UploadLimits {
   readonly fieldBytesMax: number
   /** Maximum bytes of files in memory, for all requests together. */
   readonly bufferedBytesMax: number
+  /** Maximum bytes of all bodies of one address, which `Sender.takeBytes` enforces. */
+  readonly addressBytesMax?: number
+  /** How long an upload waits for memory, in milliseconds. */
+  readonly waitMillisMax?: number
 }
 
 /** A limit that a route has for some kinds of files, and checks itself. Refusals of much larger files name it. */
@@ -42,9 +47,11 @@ export interface KindLimit {
 
 export interface Sender {
   readonly account: bigint | undefined
+  /** Undefined if it is exempt from limits. */
+  readonly address?: string | undefined
   /** Counts bytes for the client's address. Returns false if it may not send more. */
   readonly takeBytes: (bytes: number) => boolean
-  /** Gives the request more time. */
+  /** Gives the request more time, or takes some back. */
   readonly addMillis?: (millis: number) => void
 }
 
@@ -66,6 +73,12 @@ const perSenderMax = 6
 /** Seconds after which the client may try again. */
 const retryAfter = 5
 
+/** The part of a limit that can be reserved. The rest is for other bodies, and for thumbnails of clips. */
+const reservable = 0.9
+/** An upload that others wait for must send 16 kB a second, measured over this part of the longest wait. */
+const slowestBytesPerMilli = 16
+const checksPerWait = 12
+
 const megabytes = (bytes: number): string => `${Number((bytes / 1024 / 1024).toFixed(2))} MB`
 export const exceeds = (what: string, bytesMax: number): ApiError =>
   new ApiError({ status: 413, error: `${what} too large (maximum is ${megabytes(bytesMax)})`, close: true })
@@ -77,6 +90,7 @@ const full = new ApiError({
 })
 const repeated = (name: string): ApiError =>
   new ApiError({ status: 422, error: `Validation failed: ${name} takes only one file in a request`, close: true })
+const cutShort = badRequest("The body was cut short")
 const malformed = badRequest("The multipart body is malformed")
 
 export const isMultipart = (request: IncomingMessage): boolean =>
@@ -87,6 +101,7 @@ interface Share {
   readonly sender: Sender
   readonly spool: Spool.Spool | undefined
   readonly kindLimit: KindLimit | undefined
+  readonly reservation: UploadTurns.Reservation
   bytes: number
   diskBytes: number
   writing?: Spool.Writing
@@ -103,7 +118,7 @@ interface Parts {
 type Fail = (error: Error) => void
 
 /** Names the limit for a file that begins with `head`. Before that has arrived, it names both limits. */
-const fileTooLarge = ({ kindLimit }: Share, bytesMax: number, head?: Buffer): ApiError => {
+const fileTooLarge = ({ kindLimit }: Pick<Share, "kindLimit">, bytesMax: number, head?: Buffer): ApiError => {
   const lower = kindLimit?.bytesMax() ?? bytesMax
   if (kindLimit === undefined || lower >= bytesMax) return exceeds("The file is", bytesMax)
   if (head !== undefined) return exceeds("The file is", kindLimit.appliesTo(head) ? lower : bytesMax)
@@ -134,6 +149,12 @@ export const make = (limits: UploadLimits): Uploads => {
   let onDisk = 0
   const sending = new Map<bigint, number>()
   const bodyBytesMax = (names: FileNames) => names.length * limits.fileBytesMax + limits.fieldBytesMax
+  const { addressBytesMax = Infinity, waitMillisMax = 120_000 } = limits
+  const checkMillis = Math.max(1_000, waitMillisMax / checksPerWait)
+  const reserve = UploadTurns.make({
+    bytes: reservable * limits.bufferedBytesMax,
+    bytesPerAddress: reservable * addressBytesMax
+  })
 
   /** Counts a piece of a file in memory. Returns the limit that it exceeds. */
   const hold = (share: Share, piece: Buffer, size: number, head: Buffer): ApiError | undefined => {
@@ -169,6 +190,7 @@ export const make = (limits: UploadLimits): Uploads => {
       size += piece.length
       if (completesHead && spool?.takes(Buffer.concat([...pieces, piece], Spool.headBytes)) === true) {
         taker = spool
+        share.reservation.release()
         share.writing = Spool.write(spool.newPath(), Buffer.concat([...pieces.splice(0), piece]), stream, spool.reserve)
         void share.writing.ended.then((error) => error && fail(error))
       }
@@ -205,14 +227,22 @@ export const make = (limits: UploadLimits): Uploads => {
   const receive = (request: IncomingMessage, names: FileNames, share: Share): Effect.Effect<Uploaded, ApiError> =>
     Effect.callback((resume) => {
       const spoolBytesMax = share.spool?.bytesMax ?? 0
-      if (Number(request.headers["content-length"] ?? 0) > bodyBytesMax(names) + spoolBytesMax) {
-        return resume(Effect.fail(fileTooLarge(share, Math.max(limits.fileBytesMax, spoolBytesMax))))
-      }
+      if (request.destroyed) return resume(Effect.fail(cutShort))
       const parser = parserOf(request, limits)
       if (parser === undefined) return resume(Effect.fail(malformed))
       const parts: Parts = { entries: [], files: new Map(), fileNames: new Map() }
       let size = 0
-      const stop = () => void request.unpipe(parser)
+      let checkedSize = 0
+      // Announcing a size costs nothing, so a reservation must be used.
+      const check = setInterval(() => {
+        const isSlow = size - checkedSize < checkMillis * slowestBytesPerMilli
+        checkedSize = size
+        if (isSlow && share.reservation.isInTheWay()) fail(requestTooSlow)
+      }, checkMillis)
+      const stop = (): void => {
+        clearInterval(check)
+        request.unpipe(parser)
+      }
       const fail = (error: Error): void => {
         stop()
         resume(error instanceof ApiError ? Effect.fail(error) : Effect.die(error))
@@ -227,6 +257,7 @@ export const make = (limits: UploadLimits): Uploads => {
       parser.on("fieldsLimit", () => fail(unbounded)).on("partsLimit", () => fail(unbounded))
       parser.on("error", () => fail(malformed))
       parser.on("finish", () => {
+        clearInterval(check)
         const { writing } = share
         const { entries, fileNames, files } = parts
         const uploaded = { fields: StructuredParts.fieldsOf(entries), files, fileNames, spooled: writing?.file }
@@ -234,18 +265,35 @@ export const make = (limits: UploadLimits): Uploads => {
         else void writing.ended.then((error) => error ?? resume(Effect.succeed(uploaded)))
       })
       request.on("data", count)
-      request.on("error", () => fail(badRequest("The body was cut short")))
+      request.on("error", () => fail(cutShort))
       request.pipe(parser)
       return Effect.sync(stop)
     })
 
-  const begin = (sender: Sender, spool: Spool.Spool | undefined, kindLimit: KindLimit | undefined) =>
+  /** The body stays unread meanwhile, and the time does not count for the request's deadline. */
+  const awaitTurn = (request: IncomingMessage, { reservation, sender }: Share): Effect.Effect<void, ApiError> =>
+    Effect.suspend(() => {
+      const since = performance.now()
+      const gone = Effect.callback<never, ApiError>((resume) => {
+        const onClose = () => resume(Effect.fail(cutShort))
+        request.once("close", onClose)
+        return Effect.sync(() => void request.off("close", onClose))
+      })
+      sender.addMillis?.(waitMillisMax)
+      return Effect.raceFirst(reservation.granted, gone).pipe(
+        Effect.timeoutOrElse({ duration: waitMillisMax, orElse: () => Effect.fail(full) }),
+        Effect.map(() => sender.addMillis?.(performance.now() - since - waitMillisMax))
+      )
+    })
+
+  const begin = (sender: Sender, bytes: number, spool: Spool.Spool | undefined, kindLimit: KindLimit | undefined) =>
     Effect.suspend(() => {
       const { account = 0n } = sender
       const others = sending.get(account) ?? 0
       if (others >= perSenderMax) return Effect.fail(full)
       sending.set(account, others + 1)
-      return Effect.succeed<Share>({ sender, spool, kindLimit, bytes: 0, diskBytes: 0, isOver: false })
+      const reservation = reserve({ account: sender.account, address: sender.address, bytes })
+      return Effect.succeed<Share>({ sender, spool, kindLimit, reservation, bytes: 0, diskBytes: 0, isOver: false })
     })
 
   const end = (share: Share) =>
@@ -257,6 +305,8 @@ export const make = (limits: UploadLimits): Uploads => {
       if (others === 0) sending.delete(account)
       else sending.set(account, others)
       onDisk -= share.diskBytes
+      // The address gets its bytes back when the request has ended, which is after this.
+      setImmediate(share.reservation.release)
       writing?.stop()
       return writing === undefined
         ? Effect.void
@@ -267,9 +317,15 @@ export const make = (limits: UploadLimits): Uploads => {
     read: (request, names, sender, use, spool, kindLimit) => {
       const refusal = refusalOf(request)
       if (refusal !== undefined) return Effect.fail(refusal)
+      const length = Number(request.headers["content-length"] ?? limits.fileBytesMax)
+      if (length > bodyBytesMax(names) + (spool?.bytesMax ?? 0)) {
+        return Effect.fail(fileTooLarge({ kindLimit }, Math.max(limits.fileBytesMax, spool?.bytesMax ?? 0)))
+      }
+      // A longer body is a clip, which goes to disk.
+      const bytes = spool === undefined ? length : Math.min(length, limits.fileBytesMax + limits.fieldBytesMax)
       return Effect.acquireUseRelease(
-        begin(sender, spool, kindLimit),
-        (share) => Effect.flatMap(receive(request, names, share), use),
+        begin(sender, bytes, spool, kindLimit),
+        (share) => awaitTurn(request, share).pipe(Effect.andThen(receive(request, names, share)), Effect.flatMap(use)),
         end
       )
     }

@@ -8,6 +8,7 @@ import type { OAuthStore } from "@rookery/store/internal/auth/OAuthStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
 import type { FairQueue } from "../../../admission/FairQueue.ts"
+import * as Proofs from "../../../admission/Proofs.ts"
 import type { Deps } from "../../../Deps.ts"
 import { networkOf } from "../../../http/ClientAddress.ts"
 import { type ApiError, noAccess, oauthError } from "../../../http/Errors.ts"
@@ -29,7 +30,7 @@ interface Needs extends Pick<Deps, "accounts"> {
 const loginMax = 320
 const passwordMax = 1_024
 
-export interface Login {
+export interface Login extends Proofs.Provable {
   /**
    * For the log: our log-in page, an app that asked for the password itself, or a person who confirms a change of their
    * account.
@@ -120,6 +121,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     if (found === undefined) return yield* refuse("no such account")
     if (!isRight) return yield* refuse("wrong password")
     if (found.waitsFor) {
+      yield* Proofs.ofAccount(login, found.id)
       yield* Effect.andThen(counted.giveBack, refuse(`waits for ${found.waitsFor}`))
       return yield* StatusLink.refuseLogIn(deps, found.id, found.waitsFor, login.way === "page")
     }
@@ -129,6 +131,8 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     if (isLockedOut && login.way === "password grant") {
       return yield* Effect.andThen(refuse("suspended"), Effect.fail(lockedOut(400)))
     }
+    // A page asks for the second factor in a request of its own, which counts for the address.
+    if (login.way === "page") yield* Proofs.ofAccount(login, found.id)
     // Whoever confirms a change has a token, and gets no other.
     if (login.way !== "confirmation") {
       yield* Effect.tapError(
@@ -136,6 +140,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
         () => refuse(login.otp ? "wrong second factor" : "second factor needed")
       )
     }
+    if (login.way === "password grant") yield* Proofs.ofAccount(login, found.id)
     yield* oauth.rememberPlaces(found.id, Object.values(places))
     yield* record(login, found.id)
     return found.id

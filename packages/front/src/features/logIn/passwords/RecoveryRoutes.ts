@@ -23,6 +23,7 @@ import { headersOf } from "../../auth/AuthorizeRoutes.ts"
 import * as Secrets from "../../auth/Secrets.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
 import type { MailSender } from "../../mail/MailSender.ts"
+import { explain } from "../../pages/Refusals.ts"
 import { anyAccount } from "../../RouteSteps.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as BrowserSession from "../BrowserSession.ts"
@@ -157,7 +158,7 @@ const resetRoutes = (deps: Needs, logInPath: string | undefined): ReadonlyArray<
         chosen,
         status: hash.status,
         headers: headersOf(hash),
-        problem: problemsOf(words, hash)["password"] ?? words.failed(hash.error)
+        problem: problemsOf(words, hash)["password"] ?? explain(words, hash)
       })
     }
     if ((yield* deps.oauth.resetPassword(Secrets.digest(keyOf(request)), hash, chosen)) === undefined) {

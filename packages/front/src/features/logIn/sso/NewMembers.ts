@@ -5,14 +5,15 @@ import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
 import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Effect } from "effect"
+import * as Proofs from "../../../admission/Proofs.ts"
 import type { Watched } from "../../../cache/WatchedTables.ts"
-import { explain } from "../../../datacenters/Unreachable.ts"
 import type { ApiError } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
 import * as Output from "../../../http/Output.ts"
 import { documented, type Route } from "../../../http/Route.ts"
 import { goTo, headersOf } from "../../auth/AuthorizeRoutes.ts"
 import { contactOf } from "../../instance/InstanceJson.ts"
+import { explain } from "../../pages/Refusals.ts"
 import * as Cells from "../../signUp/Cells.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as InviterFields from "../../signUp/InviterFields.ts"
@@ -72,7 +73,7 @@ const inviterFields = (deps: Needs, { request, words }: Finish.Visit, invitation
 /** Opens the page on which the person confirms a username. */
 export const begin = (
   deps: Needs,
-  { browser }: Finish.Visit,
+  { browser, request }: Finish.Visit,
   { issuer, subject }: Identity,
   profile: Profile,
   { invitation = "", to }: Steps.Step<"provider">["data"]
@@ -90,6 +91,7 @@ export const begin = (
     isEmailVerified: String(isEmailVerified)
   }
   return Effect.gen(function*() {
+    yield* Proofs.ofInvitation(request, yield* invitationOf(deps, data), Finish.roundTrip)
     const step = Steps.make("username", browser, null, data)
     // The step's key leads the browser to the cell that stores it, and that cell creates the account.
     const placed = deps.registry.site &&
@@ -189,7 +191,9 @@ const show = (deps: Needs): Take =>
     const { email, username } = data
     const isTaken = email !== "" &&
       ((yield* deps.accounts.credentials(email)) !== undefined || (yield* Cells.hasAddressElsewhere(deps, email)))
-    const invited = yield* inviterFields(deps, visit, yield* invitationOf(deps, data))
+    const invitation = yield* invitationOf(deps, data)
+    yield* Proofs.ofInvitation(visit.request, invitation)
+    const invited = yield* inviterFields(deps, visit, invitation)
     const refusal = isTaken ? { problem: words.steps.addressTaken(email, name) } : {}
     return StepPages.username(deps.settings, words, { key, provider: name, username, ...invited }, refusal)
   })

@@ -2,6 +2,7 @@
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
 import type { Provider } from "@rookery/store/internal/logIn/LogInStore"
 import { Effect } from "effect"
+import * as Proofs from "../../../admission/Proofs.ts"
 import * as Answer from "../../../http/Answer.ts"
 import { ApiError, notFound } from "../../../http/Errors.ts"
 import * as Input from "../../../http/input/Input.ts"
@@ -97,6 +98,7 @@ const logIn = (deps: Needs, visit: Finish.Visit, { data }: AtProvider, person: O
     if (owner === undefined) {
       return yield* NewMembers.begin(deps, visit, person, yield* orRefuse(visit.request, person.profile), data)
     }
+    yield* Proofs.ofAccount(visit.request, owner.account, Finish.roundTrip)
     const key = yield* Owners.saveStep(deps, owner, Steps.secondFactor(visit.browser, owner.account, way, data.to))
     return goTo(Paths.withQuery(Paths.proceed, { key }))
   })

@@ -17,6 +17,7 @@ import { goTo } from "../../auth/AuthorizeRoutes.ts"
 import { logInPath } from "../../logIn/AccountPages.ts"
 import * as BrowserSession from "../../logIn/BrowserSession.ts"
 import { html, type Markup, page } from "../../pages/Html.ts"
+import { explain } from "../../pages/Refusals.ts"
 import { anyAccount } from "../../RouteSteps.ts"
 import * as DownloadRoutes from "../../transfer/DownloadRoutes.ts"
 import * as AppealRoutes from "./AppealRoutes.ts"
@@ -144,7 +145,7 @@ const act =
         Effect.map(({ path }) => goTo(path)),
         Effect.catchTag(
           "ApiError",
-          ({ error, status }) => again(status, status === 429 ? words.leaving.tooManyLinks : words.failed(error))
+          (error) => again(error.status, error.status === 429 ? words.leaving.tooManyLinks : explain(words, error))
         )
       )
     }
@@ -157,7 +158,7 @@ const act =
     const text = readForm(request.fields).text.replaceAll("\r\n", "\n")
     return AppealRoutes.appeal(deps, account, readForm(request.fields).sanction, text).pipe(
       Effect.as(goTo(statusPath)),
-      Effect.catchTag("ApiError", ({ error, status }) => again(status, words.failed(error)))
+      Effect.catchTag("ApiError", (error) => again(error.status, explain(words, error)))
     )
   }
 

@@ -1,0 +1,62 @@
+/**
+ * What shows that a request is not a stranger's: a right password, a valid key, or an invitation of the staff. The
+ * request then counts for the account or the invitation, and its address gets it back (docs/operations/rate-limits.md).
+ */
+import type { Allowance } from "@rookery/domain/internal/admission/RequestLimits"
+import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { RateLimits } from "@rookery/store/internal/admission/RateLimits"
+import type { Invitation } from "@rookery/store/internal/signUp/SignUpStore"
+import { Effect } from "effect"
+import type { ApiError } from "../http/Errors.ts"
+
+export interface Proof {
+  readonly kind: "account" | "invitation"
+  readonly id: bigint
+  /** Requests that it covers: this one, and earlier ones that were needed to get here. */
+  readonly steps: number
+  /** How many people may come with an invitation. */
+  readonly people?: number
+}
+
+/** A request. Those that are made inside the process have no limits. */
+export interface Provable {
+  readonly prove?: ((proof: Proof) => Effect.Effect<void, ApiError>) | undefined
+}
+
+export const ofAccount = (request: Provable, id: AccountId, steps = 1): Effect.Effect<void, ApiError> =>
+  request.prove?.({ kind: "account", id, steps }) ?? Effect.void
+
+/** Any member may be able to make invitations, so theirs prove nothing. */
+export const isOfStaff = (invitation: Invitation | undefined): invitation is Invitation =>
+  invitation?.state === "valid" && invitation.makerRole !== "none"
+
+const expectedMax = 100
+
+/** Fails with 429 for a sign-up that is over the limits of both the invitation and the address. */
+export const ofInvitation = (
+  request: Provable,
+  invitation: Invitation | undefined,
+  steps = 1
+): Effect.Effect<void, ApiError> => {
+  if (request.prove === undefined || !isOfStaff(invitation)) return Effect.void
+  const people = Math.min(expectedMax, (invitation.maxUses ?? Infinity) - invitation.uses)
+  return request.prove({ kind: "invitation", id: invitation.id, steps, people })
+}
+
+const allowances = {
+  account: { limit: 75, windowSeconds: 300 },
+  // Links leak.
+  invitation: { limit: 300, windowSeconds: 1_800 },
+  // Bounds the hashes of somebody who has many accounts.
+  address: { limit: 3_000, windowSeconds: 300 }
+} satisfies Record<string, Allowance>
+
+/** Returns a function that counts a proof, and says whether it is within its limits. */
+export const makeCount = (rateLimits: RateLimits["Service"]) => {
+  const limiterOf = (name: keyof typeof allowances) =>
+    rateLimits.limiter({ name: `proofs of an ${name}`, ...allowances[name] })
+  const limiters = { account: limiterOf("account"), invitation: limiterOf("invitation"), address: limiterOf("address") }
+  return Effect.fnUntraced(function*({ id, kind }: Proof, address: string) {
+    return (yield* limiters[kind].take(String(id))).isAllowed && (yield* limiters.address.take(address)).isAllowed
+  })
+}
