@@ -1,7 +1,6 @@
 /** Important posts: moderators mark them, members acknowledge them, and moderators see who has not. */
 import { membersMax, perDayMax } from "@rookery/domain/internal/groups/ImportantPosts"
 import { AccountId, PostId } from "@rookery/domain/internal/ids/Ids"
-import { newestFirst } from "@rookery/store/internal/db/Paging"
 import type { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, Schema, type Scope } from "effect"
 import * as ScatterGather from "../../datacenters/ScatterGather.ts"
@@ -119,8 +118,8 @@ const waiting = Effect.fnUntraced(function*(deps: Needs) {
       const { group } = yield* GroupAccess.actorIn(deps, request, "moderator")
       const { author, by, id } = yield* markingIn(deps, request, group.id, me)
       const answers = yield* ask({ group: group.id, marking: { id, author, by }, after, before, limit, upwards })
-      const merged = answers.flatMap((one) => one.ids).toSorted((a, b) => a < b === upwards ? -1 : 1)
-      const ids = newestFirst(query, merged.slice(0, limit))
+      const merged = answers.flatMap((one) => one.ids).toSorted((a, b) => a < b ? 1 : -1)
+      const ids = upwards ? merged.slice(-limit) : merged.slice(0, limit)
       const body = {
         asked_count: answers.reduce((sum, one) => sum + one.asked, 0),
         waiting_count: answers.reduce((sum, one) => sum + one.waiting, 0),

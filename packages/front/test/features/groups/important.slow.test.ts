@@ -3,6 +3,7 @@ import { assert, it } from "@effect/vitest"
 import { membersMax, perDayMax, refusals } from "@rookery/domain/internal/groups/ImportantPosts"
 import { sweep } from "@rookery/store/internal/db/Sweep"
 import { sweepGroups } from "@rookery/store/internal/groups/GroupSweep"
+import { ownRecords } from "@rookery/store/internal/transfer/OwnRecordsPostgres"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"
@@ -130,6 +131,8 @@ it.live("ends with its pin or its group, and has limits", () =>
     yield* mark(bens)
     assert.deepStrictEqual([yield* waiting(bens), yield* told(ben)], ["1/1 ann", []])
     yield* group.ok(ann, "POST", `/important/${bens.id}/acknowledge`)
+    const exported = yield* ownRecords(sql, BigInt(ann.id), { kind: "acknowledged_posts", after: 0n, limit: 10 })
+    assert.deepStrictEqual(exported.map(({ values }) => values.post_id), [bens.id])
     yield* group.ok(teacher, "POST", "/bans", { account_id: ben.id })
     assert.deepStrictEqual([yield* told(ann), yield* count("acknowledgements")], [["status"], 0])
 
