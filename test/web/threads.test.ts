@@ -10,6 +10,7 @@ import { sendFile } from "../cluster/Pictures.ts"
 import { makeClips } from "../video/MakeClips.ts"
 import { seriousProblems } from "./Accessibility.ts"
 import { describeFiles } from "./Files.ts"
+import { listsThreads } from "./replies/ListsThreads.ts"
 import { limitsReplies, locksThread } from "./replies/ReplySteps.ts"
 import { callAs, postWith, runSql, soon, until, useSite, visit, visitAs } from "./Site.ts"
 
@@ -230,6 +231,12 @@ describe("the rules of a thread", () => {
 
   it("are set by a group's moderators too", async () => {
     assert.deepStrictEqual(await locksThread(site()), [])
+  }, 180_000)
+})
+
+describe("a thread with many replies", () => {
+  it("is one entry on its group's page and in Home, where one's own posts appear at once", async () => {
+    assert.deepStrictEqual(await listsThreads(site()), [])
   }, 180_000)
 })
 

@@ -4,6 +4,7 @@ import type { Post } from "../src/api/Api.ts"
 import { directionOf, directionOfField, directionOfHtml, withDirections } from "../src/posts/Direction.ts"
 import { type Column, columnsOf } from "../src/posts/Thread.ts"
 import { missedDuringBreak } from "../src/timelines/Away.ts"
+import { fold } from "../src/timelines/Folds.ts"
 import { rowsOf } from "../src/timelines/Rows.ts"
 
 /** `ada3>1` is Ada's post 3, which answers post 1. */
@@ -91,6 +92,24 @@ describe("a timeline", () => {
 
   it("does not change its rows when a later page has a post that they answer", () => {
     assert.strictEqual(outline([posts("bob9>3 di8"), posts("ada3")]), "9 8 3")
+  })
+
+  const folded = (pages: ReadonlyArray<string>, opened = "") =>
+    fold(rowsOf(pages.map((page) => posts(page)), posts("ada1")), "me", new Set(opened.split(" ")))
+      .map((row) => `${row.post.id}${row.folded ? `(${row.folded.length})` : ""}`).join(" ")
+
+  it("folds all but the latest two of many replies, except the author's own thread and the reader's", () => {
+    assert.strictEqual(folded(["bob5>1 cy4>1 di3>1"]), "1 3 4 5")
+    const page = "bob9>4 cy8>1 di7>1 me6>1 bob4>1 ada3>2 ada2>1"
+    assert.strictEqual(folded([page]), "1 2 3(2) 9 6 8")
+    assert.strictEqual(folded([page], "4 7"), "1 2 3 4 9 6 7 8")
+  })
+
+  it("folds the replies of a later page into their conversation", () => {
+    const pages = ["bob9>1 cy8>1 di7>1 bob6>1", "cy5>1 di4 di3>1"]
+    assert.strictEqual(folded(pages), "1(4) 8 9 4")
+    assert.strictEqual(folded(pages, "6 7"), "1(2) 6 7 8 9 4")
+    assert.strictEqual(folded(["bob9>1 cy8>1", "cy5>1 di4 di3>1"]), "1(1) 8 9 5 4")
   })
 
   it("does not count messages among the posts of a break", () => {

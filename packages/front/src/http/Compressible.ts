@@ -19,6 +19,7 @@ const withoutSecrets: ReadonlySet<unknown> = new Set([
   "Group",
   "GroupedNotifications",
   "GroupMember",
+  "GroupThread",
   "Instance",
   "MutedAccount",
   "Notification",

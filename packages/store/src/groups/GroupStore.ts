@@ -23,6 +23,7 @@ import * as GroupCreation from "./GroupCreation.ts"
 import * as GroupEvents from "./GroupEvents.ts"
 import * as GroupJoins from "./GroupJoins.ts"
 import * as GroupNames from "./GroupNames.ts"
+import * as GroupReplies from "./GroupReplies.ts"
 import * as GroupReports from "./GroupReports.ts"
 import * as ImportantPosts from "./ImportantPosts.ts"
 
@@ -229,6 +230,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
         (groups) => groups.length
       ),
     unread,
+    replies: (query: GroupReplies.RepliesQuery) => GroupReplies.read(sql, query),
     /** A marker only moves forwards. */
     markRead: (account: AccountId, group: AccountId, id: bigint) =>
       Effect.asVoid(sql`

@@ -33,6 +33,15 @@ interface Paged<T> {
   }
 }
 
+/** A first post in a group, and what is below it. */
+export interface GroupThread {
+  readonly id: string
+  readonly status: Post
+  readonly replyIds: ReadonlyArray<string>
+  readonly latestReplies: ReadonlyArray<Post>
+  readonly truncated: boolean
+}
+
 interface GroupSearch {
   readonly fetch: (
     params: { readonly q: string; readonly offset: string; readonly limit: number }
@@ -45,6 +54,7 @@ interface GroupRoutes extends GroupSearch {
   readonly $select: (id: string) => {
     readonly fetch: () => Promise<Group>
     readonly timeline: Paged<Post>
+    readonly threads: Paged<GroupThread>
     readonly members: Paged<Member>
   }
 }

@@ -153,6 +153,24 @@ export const addNewest = (queries: QueryClient, name: TimelineName, post: Post):
       }
   )
 
+/**
+ * Puts a reply into a timeline that shows its parent, behind an entry of that conversation, which so keeps its place. The parent may stand there only above another reply. Returns whether it was added.
+ */
+export const addBelowParent = (queries: QueryClient, name: TimelineName, reply: Post): boolean => {
+  const leadsToParent = (post: Post | undefined): boolean =>
+    post !== undefined && (post.id === reply.inReplyToId ||
+      (Boolean(post.inReplyToId) && leadsToParent(findPost(queries, post.inReplyToId!))))
+  const posts = loadedPosts(queries, name) ?? []
+  const entry = posts.find((post) => (post.reblog ?? post).id === reply.inReplyToId) ?? posts.find(leadsToParent)
+  if (entry === undefined || posts.some(({ id }) => id === reply.id)) return false
+  const add = (page: Page<Post>) => ({
+    ...page,
+    items: page.items.flatMap((one) => one === entry ? [one, reply] : one)
+  })
+  queries.setQueryData<Timeline>(["posts", name], (timeline) => ({ ...timeline!, pages: timeline!.pages.map(add) }))
+  return true
+}
+
 /** Adds a reply to all loaded threads that show the post which it answers. */
 export const addReply = (queries: QueryClient, reply: Post): void => {
   if (!reply.inReplyToId) return

@@ -2,8 +2,9 @@
  * What the app reads from the API, as queries of TanStack Query. The server's renderer uses the same ones, so the
  * browser starts with their results. Keys of timelines begin with `posts`, so that `Cache.ts` finds the posts in them.
  */
-import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query"
+import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
+import { keepThreads, listsThreads, threadsOf } from "../timelines/Threads.ts"
 import type { Api, Post, Thread } from "./Api.ts"
 import { type Cursor, type MayBePartial, nextOf, type Page, readObject, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
@@ -14,7 +15,9 @@ type Source =
   | { readonly kind: "search"; readonly text: string; readonly below: string; readonly groupId?: string }
   | { readonly kind: "tag"; readonly tag: string }
   | { readonly kind: "link"; readonly url: string }
-  | { readonly kind: "group" | "list"; readonly id: string }
+  | { readonly kind: "list"; readonly id: string }
+  /** Only first posts, unless `withReplies`. */
+  | { readonly kind: "group"; readonly id: string; readonly withReplies?: true }
   | { readonly kind: "account"; readonly id: string; readonly show: "posts" | "replies" | "media" }
 
 /** A timeline that the app can show. `navigation/Visit.ts` explains `visit`. */
@@ -68,11 +71,26 @@ export const readTimeline = (api: Api, name: TimelineName, cursor: Cursor | unde
   }
 }
 
+/** Reads one page for the cache. The replies of a group's threads go beside it. `isOnScreen`: it was read before. */
+export const loadPage = async (
+  api: Api,
+  queries: QueryClient,
+  name: TimelineName,
+  cursor: Cursor | undefined,
+  isOnScreen = false
+): Promise<Page<Post>> => {
+  if (name.kind !== "group" || !listsThreads(name)) return readTimeline(api, name, cursor)
+  const before = threadsOf(queries, name)
+  const page = await readPage(api.x.groups.$select(name.id).threads.list.$raw, cursor)
+  keepThreads(queries, name, page.items, before, isOnScreen)
+  return { ...page, items: page.items.map(({ status }) => status) }
+}
+
 /** A timeline never loads itself again: new posts wait until the reader asks for them. */
 export const timelineQuery = (api: Api, name: TimelineName) =>
   infiniteQueryOptions({
     queryKey: ["posts", name],
-    queryFn: ({ pageParam }) => readTimeline(api, name, pageParam),
+    queryFn: ({ client, pageParam }) => loadPage(api, client, name, pageParam),
     initialPageParam: undefined as Cursor | undefined,
     getNextPageParam: (page) => page.next,
     staleTime: Infinity,

@@ -9,6 +9,8 @@ export interface Membership {
   readonly notify: boolean
   readonly unreadCount: number
   readonly lastReadId: string | null
+  /** The newest post or reply. */
+  readonly lastStatusId?: string | null
 }
 
 export interface Group extends mastodon.v1.Account {

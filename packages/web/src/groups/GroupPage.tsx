@@ -23,8 +23,8 @@ import { WithGroup } from "./WithGroup.tsx"
 const Waiting = lazy(() => import("./manage/Waiting.tsx"))
 
 /** Only people who are logged in can search posts. */
-const tabsOf = ({ membership }: Group): ReadonlyArray<"members" | "posts" | "search"> =>
-  membership === null ? ["posts", "members"] : ["posts", "members", "search"]
+const tabsOf = ({ membership }: Group): ReadonlyArray<"members" | "posts" | "replies" | "search"> =>
+  membership === null ? ["posts", "replies", "members"] : ["posts", "replies", "members", "search"]
 
 const tabOf = (group: Group, query: URLSearchParams) =>
   tabsOf(group).find((one) => one === query.get("show")) ?? "posts"
@@ -46,7 +46,7 @@ const Content = ({ group, query }: { readonly group: Group; readonly query: URLS
     )
   }
   const tab = tabOf(group, query)
-  const labels = { posts: words.posts, members: texts.members, search: words.search }
+  const labels = { posts: words.posts, replies: words.postsAndReplies, members: texts.members, search: words.search }
   return (
     <>
       {moderates(group) && (
@@ -68,7 +68,7 @@ const Content = ({ group, query }: { readonly group: Group; readonly query: URLS
           </a>
         ))}
       </nav>
-      {tab === "posts" && <GroupPosts group={group} />}
+      {(tab === "posts" || tab === "replies") && <GroupPosts key={tab} group={group} withReplies={tab === "replies"} />}
       {tab === "members" && <Members group={group} rank={group.membership?.role ?? "member"} />}
       {tab === "search" && <GroupSearch group={group} text={(query.get("q") ?? "").trim()} />}
     </>

@@ -1,6 +1,6 @@
 /** The posts of a group that the viewer may read, with a box to write in for its members. */
 import { useQueryClient } from "@tanstack/react-query"
-import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent } from "react"
+import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useRef } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
@@ -13,13 +13,15 @@ import { watchGroup } from "../streaming/Stream.ts"
 import { catchUp } from "../timelines/CatchUp.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useShowWaiting } from "../timelines/NewPosts.tsx"
+import { addToThreads, listsThreads, type Threads } from "../timelines/Threads.ts"
 import { Timeline, useTimeline } from "../timelines/Timeline.tsx"
-import { addWaiting } from "../timelines/Waiting.ts"
+import { addWaiting, useWaiting } from "../timelines/Waiting.ts"
 import { useWords } from "../words/Words.ts"
 import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from "./Group.ts"
 import { OrdinaryPins } from "./important/OrdinaryPins.tsx"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
+import { ThreadView, useThreads } from "./ThreadView.tsx"
 import { groupsRoute } from "./useChange.ts"
 
 const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
@@ -27,7 +29,9 @@ const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
 const useLivePosts = (id: string, name: TimelineName): void => {
   const api = useApi()
   const queries = useQueryClient()
-  const onPost = useEffectEvent((post: Post) => addWaiting(queries, name, [post]))
+  const onPost = useEffectEvent((post: Post) =>
+    listsThreads(name) && post.inReplyToId ? addToThreads(queries, post) : addWaiting(queries, name, [post])
+  )
   const onOpen = useEffectEvent(() => void catchUp(api, queries, name))
   const onRefused = useEffectEvent(() => void queries.invalidateQueries({ queryKey: groupQuery(api, id).queryKey }))
   useEffect(
@@ -36,30 +40,48 @@ const useLivePosts = (id: string, name: TimelineName): void => {
   )
 }
 
-/** Marks the posts up to the newest one in the timeline as read. Those that wait above it stay unread. */
-const useMarkRead = (group: Group, newest: string | undefined): void => {
+const newestOf = (ids: ReadonlyArray<string>): string => ids.reduce((a, b) => isNewer(b, a) ? b : a, "0")
+
+/**
+ * Marks the group as read, also the replies that the page only counts. The posts that wait above the timeline stay
+ * unread. Replies that arrive meanwhile are marked with the group's next reload, or on leaving, to save requests.
+ */
+const useMarkRead = (group: Group, name: TimelineName, top: string | undefined, threads: Threads): void => {
   const call = useAdmin()
   const api = useApi()
   const queries = useQueryClient()
-  const isUnread = isMember(group) && newest !== undefined && isNewer(newest, group.membership?.lastReadId ?? "0")
-  const mark = useEffectEvent(async (lastReadId: string) => {
+  const waiting = useWaiting(name).items.at(-1)?.id
+  const { lastReadId: known, lastStatusId } = group.membership ?? {}
+  const marked = useRef("0")
+  const mark = useEffectEvent(async () => {
+    if (!isMember(group) || top === undefined) return
+    const ids = [top, lastStatusId ?? top, ...Object.values(threads.summaries).map((one) => newestOf(one.ids))]
+    const lastReadId = newestOf(ids.filter((id) => waiting === undefined || isNewer(waiting, id)))
+    if (!isNewer(lastReadId, newestOf([known ?? "0", marked.current]))) return
+    marked.current = lastReadId
     await call("POST", `${groupsRoute}/${group.id}/read`, { lastReadId })
     await queries.invalidateQueries({ queryKey: myGroupsQuery(api).queryKey })
   })
-  useEffect(() => {
-    // After a failure the posts count as unread until the next visit.
-    if (isUnread) mark(newest).catch(() => {})
-  }, [isUnread, newest])
+  // After a failure the posts count as unread until the next visit.
+  useEffect(() => void mark().catch(() => {}), [top, lastStatusId])
+  useEffect(() => () => void mark().catch(() => {}), [])
 }
 
-export const GroupPosts = ({ group }: { readonly group: Group }): ReactNode => {
+interface GroupPostsProps {
+  readonly group: Group
+  /** Lists all posts in the order of time, instead of threads. */
+  readonly withReplies: boolean
+}
+
+export const GroupPosts = ({ group, withReplies }: GroupPostsProps): ReactNode => {
   const texts = useGroupTexts()
   const me = useMe()
   const { onlyModerators } = useWords().replyRules
-  const { name, posts } = useTimeline({ kind: "group", id: group.id })
+  const { name, posts } = useTimeline({ kind: "group", id: group.id, ...withReplies && { withReplies } })
+  const threads = useThreads(name)
   const show = useShowWaiting(name)
   useLivePosts(group.id, name)
-  useMarkRead(group, posts[0]?.id)
+  useMarkRead(group, name, posts[0]?.id, threads)
   const empty = (
     <Empty title={texts.noPosts}>
       {moderates(group) && (
@@ -82,7 +104,11 @@ export const GroupPosts = ({ group }: { readonly group: Group }): ReactNode => {
       <KindContext value="group">
         <OrdinaryPins group={group} />
       </KindContext>
-      <Timeline name={name} empty={empty} />
+      <Timeline
+        name={name}
+        empty={empty}
+        render={withReplies ? undefined : (post) => <ThreadView post={post} threads={threads} />}
+      />
     </>
   )
 }

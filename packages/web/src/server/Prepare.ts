@@ -129,7 +129,9 @@ const prepareGroup = async ({ api, params, query, queries, server }: Context): P
   const isOpen = mayRead(await queries.fetchQuery(groupQuery(api, id)))
   if (isOpen) {
     await (query.get("show") === "members" ? queries.prefetchInfiniteQuery(membersQuery(api, id)) : Promise.all([
-      queries.prefetchInfiniteQuery(timelineQuery(api, { kind: "group", id })),
+      queries.prefetchInfiniteQuery(
+        timelineQuery(api, { kind: "group", id, ...query.get("show") === "replies" && { withReplies: true } })
+      ),
       queries.prefetchQuery(pinnedQuery(api, id))
     ]))
   }

@@ -3,10 +3,11 @@ import type { QueryClient } from "@tanstack/react-query"
 import type { Api, Post } from "../api/Api.ts"
 import { loadedPosts } from "../api/Cache.ts"
 import type { Cursor } from "../api/Pages.ts"
-import { home, pageSizeOf, readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
+import { home, loadPage, pageSizeOf, type TimelineName, timelineQuery } from "../api/Queries.ts"
 import { groupOf } from "../groups/Group.ts"
 import { openingKey } from "./Opening.ts"
 import { isForHome } from "./Rows.ts"
+import { addToThreads, listsThreads, pagesWithThreads, threadsOf } from "./Threads.ts"
 import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
 
 const whenOpened = (queries: QueryClient) =>
@@ -14,7 +15,7 @@ const whenOpened = (queries: QueryClient) =>
 
 const readNewest = async (api: Api, queries: QueryClient, name: TimelineName, cursor?: Cursor): Promise<boolean> => {
   if (loadedPosts(queries, name) === undefined) return true
-  const page = await readTimeline(api, name, cursor).catch(() => undefined)
+  const page = await loadPage(api, queries, name, cursor, true).catch(() => undefined)
   if (page !== undefined) addNewestPage(queries, name, page.items)
   return page !== undefined
 }
@@ -57,9 +58,24 @@ const isPublicIn = (name: TimelineName, { tags, visibility }: Post): boolean =>
 const belongsIn = (name: TimelineName, post: Post): boolean =>
   name.kind === "group" ? name.id === groupOf(post)?.id : isPublicIn(name, post)
 
+/** Reads a thread again on the pages of its group, after a change of its first post. Its author may have hidden a reply. */
+export const catchUpWithThread = (api: Api, queries: QueryClient, first: Post): void => {
+  const cursor = { max_id: String(BigInt(first.id) + 1n), limit: "1" }
+  for (const name of pagesWithThreads(queries)) {
+    // After a failure, the page catches up when its stream begins again.
+    if (first.id in threadsOf(queries, name).summaries) loadPage(api, queries, name, cursor, true).catch(() => {})
+  }
+}
+
+/** Shows the waiting posts, and so the reader's own, at the top of the timeline on the screen. */
+const showOwn = (queries: QueryClient, name: TimelineName): void => {
+  window.scrollTo({ top: 0 })
+  showWaiting(queries, name)
+}
+
 /**
- * Brings the reader's new post into home, and into the other timeline on the screen. It waits like any other, unless
- * they are at the top of home and it is no answer.
+ * Shows the reader's new post at once. `NewPosts` puts an answer under its parent, so that they keep their place.
+ * For any other post, the timeline on the screen goes to its top if the post belongs there.
  */
 export const addOwnPost = async (
   queries: QueryClient,
@@ -67,12 +83,15 @@ export const addOwnPost = async (
   isAnswer = Boolean(post.inReplyToId)
 ): Promise<void> => {
   if (!isForHome(post)) return
+  addToThreads(queries, post, true)
   for (const { queryKey } of queries.getQueryCache().findAll({ queryKey: ["posts"], type: "active" })) {
     const name = queryKey[1] as TimelineName
-    if (queryKey.length === 2 && !isAnswer && belongsIn(name, post)) addWaiting(queries, name, [post])
+    if (queryKey.length !== 2 || !belongsIn(name, post) || (listsThreads(name) && post.inReplyToId)) continue
+    if (isAnswer && name.kind !== "group") continue
+    addWaiting(queries, name, [post])
+    if (!isAnswer) showOwn(queries, name)
   }
-  const isAtTop = window.scrollY === 0 && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true
   await whenOpened(queries)
   addWaiting(queries, home, [post])
-  if (isAtTop && !isAnswer) showWaiting(queries, home)
+  if (!isAnswer && queries.getQueryCache().find({ queryKey: openingKey })?.isActive() === true) showOwn(queries, home)
 }

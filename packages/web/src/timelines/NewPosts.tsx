@@ -1,11 +1,12 @@
 /**
  * Offers the posts that wait above a timeline. The button lies in the page's header, so it moves no post. A short
- * timeline has no place to lose, and takes new posts at once.
+ * timeline has no place to lose, and takes new posts at once. So does any, at its top, if all are the reader's own.
  */
 import { skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
+import { addBelowParent } from "../api/Cache.ts"
 import { isNewer } from "../api/Ids.ts"
 import type { TimelineName } from "../api/Queries.ts"
 import { useMe } from "../auth/Accounts.ts"
@@ -15,7 +16,7 @@ import { awayKey } from "./Away.ts"
 import { catchUp } from "./CatchUp.ts"
 import { useParentsOfWaiting } from "./Parents.ts"
 import { isForHome } from "./Rows.ts"
-import { showWaiting, useWaiting } from "./Waiting.ts"
+import { addWaiting, showWaiting, useWaiting } from "./Waiting.ts"
 
 /** Returns a function that puts the waiting posts into the timeline. */
 const usePutIn = (name: TimelineName): () => void => {
@@ -73,6 +74,7 @@ interface NewPostsProps {
 export const NewPosts = ({ hasButton, length, name, newestRead = "0" }: NewPostsProps): ReactNode => {
   const words = useWords()
   const me = useMe()
+  const queries = useQueryClient()
   const putIn = usePutIn(name)
   const show = useShowWaiting(name)
   const { hasGap, items } = useWaiting(name)
@@ -82,7 +84,8 @@ export const NewPosts = ({ hasButton, length, name, newestRead = "0" }: NewPosts
   const offered = items.filter(isOffer)
   // The summary of a break is about the waiting posts, and would go with them.
   const hasSummary = Boolean(useQuery({ queryKey: awayKey, queryFn: skipToken }).data) && name.kind === "home"
-  const mayFill = length === "short" && !hasSummary
+  const areOwn = !hasGap && offered.length > 0 && offered.every(({ account }) => account.id === me?.id)
+  const mayFill = (length === "short" || areOwn) && !hasSummary
   const start = useRef<HTMLDivElement>(null)
   const [isReading, setReading] = useState(false)
   const fill = useEffectEvent((waiting: ReadonlyArray<Post>) => {
@@ -92,8 +95,15 @@ export const NewPosts = ({ hasButton, length, name, newestRead = "0" }: NewPosts
     setReading(isBelowStart)
     if (hasNew && !isBelowStart) putIn()
   })
+  /** The reader's own answers go under their parents at once. Returns whether any has stopped waiting. */
+  const placeOwnAnswers = useEffectEvent((waiting: ReadonlyArray<Post>): boolean => {
+    const own = waiting.filter((post) => isForHome(post) && post.inReplyToId && post.account.id === me?.id)
+    const placed = own.toReversed().filter((post) => addBelowParent(queries, name, post))
+    if (placed.length > 0) addWaiting(queries, name, [])
+    return placed.length > 0
+  })
   useEffect(() => {
-    if (mayFill) fill(items)
+    if (!placeOwnAnswers(items) && mayFill) fill(items)
   }, [items, mayFill])
   const count = offered.filter(({ account, id }) => account.id !== me?.id && isNewer(id, newestRead)).length
   const label = count === 0 ? words.newerPosts : hasGap ? words.showNew : words.newPosts(count)

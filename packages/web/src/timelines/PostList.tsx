@@ -6,7 +6,7 @@ import { isNewer } from "../api/Ids.ts"
 import { LongList } from "../parts/LongList.tsx"
 import { PostView } from "../posts/PostView.tsx"
 import * as Times from "../words/Times.ts"
-import { useLocale } from "../words/Words.ts"
+import { useLocale, useWords } from "../words/Words.ts"
 import type { Row } from "./Rows.ts"
 
 interface PostListProps {
@@ -17,6 +17,9 @@ interface PostListProps {
   readonly onTopPost: ((id: string) => void) | undefined
   /** A line above this post says that the unread posts end here. */
   readonly newestRead: string | undefined
+  readonly onUnfold: (ids: ReadonlyArray<string>) => void
+  /** Shows a post in another way. */
+  readonly render: ((post: Post) => ReactNode) | undefined
 }
 
 /** The page's title covers 56 pixels. A post that shows only its buttons below that has been read. */
@@ -44,7 +47,8 @@ const useChangedAbove = (rows: ReadonlyArray<Row>, top: number): boolean => {
   return last.isAbove
 }
 
-export const PostList = ({ newestRead, onTopPost, rows }: PostListProps): ReactNode => {
+export const PostList = ({ newestRead, onTopPost, onUnfold, render, rows }: PostListProps): ReactNode => {
+  const words = useWords()
   const list = useRef<WindowVirtualizerHandle>(null)
   const [top, setTop] = useState(0)
   const findTop = (): number =>
@@ -68,10 +72,29 @@ export const PostList = ({ newestRead, onTopPost, rows }: PostListProps): ReactN
       onScroll={() => setTop(findTop())}
       onScrollEnd={noteTop}
     >
-      {({ isAnswer, place, post }, index) => (
+      {({ folded, isAnswer, place, post }, index) => (
         <div key={post.id}>
           {index === firstRead && index > 0 && <CaughtUp post={rows.find((row) => row.post.id === place)!.post} />}
-          <PostView post={post} isAnswer={isAnswer} isJoined={rows[index + 1]?.isAnswer === true} />
+          {render?.(post) ?? (
+            <PostView
+              post={post}
+              isAnswer={isAnswer}
+              isJoined={folded !== undefined || rows[index + 1]?.isAnswer === true}
+            />
+          )}
+          {folded && (
+            <button
+              type="button"
+              className="more-replies"
+              onClick={({ currentTarget }) => {
+                // The button disappears, and would take the focus with it.
+                currentTarget.parentElement?.querySelector("article")?.focus({ preventScroll: true })
+                onUnfold(folded)
+              }}
+            >
+              {words.moreReplies(folded.length)}
+            </button>
+          )}
         </div>
       )}
     </LongList>

@@ -7,6 +7,8 @@ export interface Row {
   readonly place: string
   /** Whether it answers the post in the row above. */
   readonly isAnswer: boolean
+  /** The ids of the replies that are folded below it. */
+  readonly folded?: ReadonlyArray<string>
 }
 
 /** Messages have their own pages. The API has them in home too, as other apps expect. */

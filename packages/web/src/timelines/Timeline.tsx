@@ -1,18 +1,21 @@
 /** A timeline that loads older posts as one scrolls, and keeps new ones waiting until the reader wants them. */
 import { useInfiniteQuery } from "@tanstack/react-query"
-import { type ReactNode, useContext, useEffect, useEffectEvent, useMemo, useRef } from "react"
+import { type ReactNode, useContext, useEffect, useEffectEvent, useMemo, useRef, useState } from "react"
 import type { Post } from "../api/Api.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { readTimeline, type TimelineName, timelineQuery } from "../api/Queries.ts"
+import { loadPage, type TimelineName, timelineQuery } from "../api/Queries.ts"
+import { useMe } from "../auth/Accounts.ts"
 import { VisitContext } from "../navigation/Visit.ts"
 import { isOnline } from "../offline/Network.ts"
 import { ListEnd } from "../parts/LongList.tsx"
 import { Failed, Loading, PartialNote } from "../parts/States.tsx"
+import { fold } from "./Folds.ts"
 import { KindContext } from "./Kind.ts"
 import { NewPosts } from "./NewPosts.tsx"
 import { loadParents, useParents } from "./Parents.ts"
 import { PostList } from "./PostList.tsx"
 import { isForHome, rowsAsTheyAre, rowsOf } from "./Rows.ts"
+import { shortMax } from "./Threads.ts"
 
 /** Reads a timeline for this visit of the page. There is only one home timeline. */
 export const useTimeline = (wanted: TimelineName, enabled = true) => {
@@ -22,7 +25,7 @@ export const useTimeline = (wanted: TimelineName, enabled = true) => {
   const query = useInfiniteQuery({
     ...timelineQuery(api, name),
     queryFn: async ({ client, pageParam }) => {
-      const page = await readTimeline(api, name, pageParam)
+      const page = await loadPage(api, client, name, pageParam)
       // Before the page shows, so that nothing moves.
       if (name.kind === "home") await loadParents(api, client, page.items)
       return page
@@ -51,9 +54,6 @@ const withConversations: ReadonlySet<TimelineName["kind"]> = new Set([
   "group"
 ])
 
-/** Most posts of a timeline that counts as short. */
-const shortMax = 5
-
 /**
  * Reads a short timeline again when the reader comes back to it. They may have left to do what fills it, such as
  * bookmarking a post.
@@ -80,19 +80,25 @@ interface TimelineProps {
   readonly onTopPost?: (id: string) => void
   /** The newest post that the reader saw at an earlier visit. */
   readonly newestRead?: string | undefined
+  /** Shows a post in another way. */
+  readonly render?: ((post: Post) => ReactNode) | undefined
 }
 
 export const Timeline = (
-  { empty, filter, hasPartialNote = true, isSection = false, name: wanted, newestRead, onTopPost }: TimelineProps
+  { empty, filter, hasPartialNote = true, isSection = false, name: wanted, newestRead, onTopPost, render }:
+    TimelineProps
 ): ReactNode => {
   const { name, pages, posts, query } = useTimeline(wanted)
   const parents = useParents()
+  const me = useMe()?.id
+  const [opened, setOpened] = useState<ReadonlySet<string>>(new Set())
   const rows = useMemo(() => {
     const passing = (some: ReadonlyArray<Post>): ReadonlyArray<Post> =>
       filter === undefined ? some : some.filter(filter)
     if (!withConversations.has(name.kind)) return rowsAsTheyAre(passing(posts))
-    return rowsOf(pages.map(passing), name.kind === "home" ? parents : [])
-  }, [filter, name.kind, pages, parents, posts])
+    if (name.kind !== "home") return rowsOf(pages.map(passing), [])
+    return fold(rowsOf(pages.map(passing), parents), me, opened)
+  }, [filter, me, name.kind, opened, pages, parents, posts])
   const isFew = query.data !== undefined && posts.length <= shortMax
   const isShort = isFew && !query.hasNextPage
   const isStuck = query.isFetchNextPageError || query.isPaused
@@ -107,7 +113,15 @@ export const Timeline = (
         newestRead={newestRead}
       />
       {hasPartialNote && <PartialNote of={query.data.pages} />}
-      {rows.length > 0 && <PostList rows={rows} onTopPost={onTopPost} newestRead={newestRead} />}
+      {rows.length > 0 && (
+        <PostList
+          rows={rows}
+          onTopPost={onTopPost}
+          newestRead={newestRead}
+          render={render}
+          onUnfold={(ids) => setOpened(new Set([...opened, ...ids]))}
+        />
+      )}
       {rows.length > 0 || query.hasNextPage ? <ListEnd query={query} /> : empty}
     </KindContext>
   )

@@ -200,6 +200,13 @@ export const ar: Required<Words> = {
     isHidden: "أخفاه صاحب المحادثة",
     showHidden: "عرض الردود المخفية"
   },
+  moreReplies: counted("ar", {
+    one: "عرض رد آخر",
+    two: "عرض ردّين آخرين",
+    few: "عرض # ردود أخرى",
+    many: "عرض # ردًا آخر",
+    other: "عرض # رد آخر"
+  }),
   replyCount: counted("ar", { one: "رد واحد", two: "ردّان", few: "# ردود", many: "# ردًا", other: "# رد" }),
 
   // Polls

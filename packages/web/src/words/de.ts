@@ -145,6 +145,7 @@ export const de: Required<Words> = {
     isHidden: "Von der Person ausgeblendet, die den Thread begonnen hat",
     showHidden: "Ausgeblendete Antworten anzeigen"
   },
+  moreReplies: counted("de", { one: "# weitere Antwort anzeigen", other: "# weitere Antworten anzeigen" }),
   replyCount: counted("de", { one: "# Antwort", other: "# Antworten" }),
 
   // Polls

@@ -132,6 +132,7 @@ export const en = {
     isHidden: "Hidden by the author of the thread",
     showHidden: "Show hidden replies"
   },
+  moreReplies: counted("en", { one: "Show # more reply", other: "Show # more replies" }),
   replyCount: counted("en", { one: "# reply", other: "# replies" }),
 
   // Polls

@@ -145,6 +145,7 @@ export const es: Required<Words> = {
     isHidden: "Ocultada por quien inició el hilo",
     showHidden: "Mostrar respuestas ocultas"
   },
+  moreReplies: counted("es", { one: "Mostrar # respuesta más", other: "Mostrar # respuestas más" }),
   replyCount: counted("es", { one: "# respuesta", other: "# respuestas" }),
 
   // Polls

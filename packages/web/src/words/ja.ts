@@ -138,6 +138,7 @@ export const ja: Required<Words> = {
     isHidden: "スレッドの投稿者が非表示にしました",
     showHidden: "非表示の返信を表示"
   },
+  moreReplies: counted("ja", { other: "他#件の返信を表示" }),
   replyCount: counted("ja", { other: "#件の返信" }),
 
   // Polls

@@ -133,6 +133,7 @@ export const zh: Required<Words> = {
     isHidden: "已被对话发起人隐藏",
     showHidden: "显示隐藏的回复"
   },
+  moreReplies: counted("zh", { other: "显示另外 # 条回复" }),
   replyCount: counted("zh", { other: "# 条回复" }),
 
   // Polls

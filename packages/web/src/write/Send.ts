@@ -15,6 +15,7 @@ import { isInPrivateGroup } from "../groups/Group.ts"
 import { isOnline } from "../offline/Network.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
+import { removeFromThreads } from "../timelines/Threads.ts"
 import type { Words } from "../words/Words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
@@ -126,6 +127,7 @@ export const remove = async (
   const deleted = await api.v1.statuses.$select(post.id).remove(params as undefined)
   changePost(queries, post.id, () => undefined)
   countReply(queries, post, -1)
+  removeFromThreads(queries, post.id)
   showQuoted(queries, deleted)
 }
 

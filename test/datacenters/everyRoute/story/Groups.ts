@@ -28,6 +28,7 @@ export const publicGroup = async ({ ann, bob, cat, dan, eve, members, servers, s
   await cat(`PUT ${path}/pins/${first.id}`)
   await cat(`GET ${path}/timeline?pinned=true`)
   await visitors(`GET ${path}/timeline`)
+  await visitors(`GET ${path}/threads`)
   await bob(`GET ${path}/reports`)
   const [report] = await cat(`GET ${path}/reports`)
   const important = `${path}/important/${first.id}`
@@ -90,7 +91,7 @@ export const privateGroup = async ({ ann, bob, cat, dan, eve, fay, members, serv
   await eve(`POST ${path}/join`)
   await eve(`GET ${path}/timeline`)
   await post(eve, "@cat I will be there at midnight", { in_reply_to_id: secret.id })
-  for (const read of [`${path}/timeline`, `${path}/members`, `v1/statuses/${secret.id}/context`]) {
+  for (const read of [`${path}/timeline`, `${path}/threads`, `${path}/members`, `v1/statuses/${secret.id}/context`]) {
     await ann(`GET ${read}`)
   }
   await bob(`GET ${path}/timeline`, undefined, refused)

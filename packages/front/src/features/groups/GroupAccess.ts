@@ -16,7 +16,7 @@ import type { Request } from "../../http/Route.ts"
 import type { Account } from "../auth/Identity.ts"
 import * as Scopes from "../auth/Scopes.ts"
 import { checkSecondFactor } from "../moderation/AdminAccess.ts"
-import { anyAccount, found } from "../RouteSteps.ts"
+import { anyAccount, found, viewerOf } from "../RouteSteps.ts"
 
 export type Needs = Pick<Deps, "accounts" | "groups">
 
@@ -41,6 +41,16 @@ export const inPath = (deps: Needs, request: Request): Result<Found> =>
     Effect.flatMap((id) => anyGroup(deps, id)),
     Effect.filterOrFail(({ row }) => row.disabledAt === null, () => notFound())
   )
+
+/** `inPath` for a read of the group's posts; 403 if it is private and the caller is no member. */
+export const toRead = (deps: Needs, request: Request): Result<Found> =>
+  Effect.gen(function*() {
+    const group = yield* inPath(deps, request)
+    const viewer = viewerOf(request)
+    const mayRead = group.visibility === "public" ||
+      (viewer !== undefined && (yield* deps.groups.isMember(group.id, viewer.id)))
+    return mayRead ? group : yield* Effect.fail(membersOnly)
+  })
 
 export const membershipOf = (
   deps: Pick<Deps, "groups">,

@@ -15,6 +15,7 @@ import type * as TimelineFeature from "../timelines/TimelineFeature.ts"
 import * as GroupJson from "./GroupJson.ts"
 import * as GroupPostRoutes from "./GroupPostRoutes.ts"
 import * as GroupRoutes from "./GroupRoutes.ts"
+import * as GroupThreadRoutes from "./GroupThreadRoutes.ts"
 import * as ImportantPostRoutes from "./ImportantPostRoutes.ts"
 import * as JoinLinkRoutes from "./JoinLinkRoutes.ts"
 import * as MemberRoutes from "./MemberRoutes.ts"
@@ -35,6 +36,8 @@ export const make = (
       savedPosts: yield* SavedPostStore
     }
     for (const kind of groupKinds) deps.notificationSubjects.provide(kind, (ids) => GroupJson.ofEvents(deps, ids))
-    const usual = [GroupRoutes, MemberRoutes, JoinLinkRoutes, GroupPostRoutes].flatMap(({ routes }) => routes(needs))
+    const usual = [GroupRoutes, MemberRoutes, JoinLinkRoutes, GroupPostRoutes, GroupThreadRoutes].flatMap((
+      { routes }
+    ) => routes(needs))
     return { routes: [...usual, ...yield* ImportantPostRoutes.routes(needs)] }
   })

@@ -33,15 +33,16 @@ const decodeReason = Input.decoder(Schema.Struct({ reason: Input.maybe(Input.Tex
 const reviewing = (me: Account, group: AccountId): Account => ({ ...me, reviews: group })
 
 const timeline = (deps: Needs) =>
-  route("GET", `${path}/:id/timeline`, optional("read:statuses"), (request) =>
-    Effect.gen(function*() {
-      const { id, visibility } = yield* GroupAccess.inPath(deps, request)
-      const viewer = viewerOf(request)
-      const mayRead = visibility === "public" || (viewer !== undefined && (yield* deps.groups.isMember(id, viewer.id)))
-      return yield* mayRead
-        ? AccountTimelineRoutes.answer(deps, request, id, viewer)
-        : Effect.fail(GroupAccess.membersOnly)
-    }))
+  route(
+    "GET",
+    `${path}/:id/timeline`,
+    optional("read:statuses"),
+    (request) =>
+      Effect.flatMap(
+        GroupAccess.toRead(deps, request),
+        ({ id }) => AccountTimelineRoutes.answer(deps, request, id, viewerOf(request))
+      )
+  )
 
 const review = Effect.fnUntraced(function*(deps: Needs, request: Request, me: Account) {
   const { id } = yield* GroupAccess.anyGroup(deps, yield* Input.accountId(request.params[0]!))

@@ -13,6 +13,7 @@ import * as Input from "../../http/input/Input.ts"
 import * as LinkHeader from "../../http/LinkHeader.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, optional, type Request, type Route, route } from "../../http/Route.ts"
+import type { Hydrated } from "../../read/Hydration.ts"
 import type { Page, TimelineQuery } from "../../read/Reader.ts"
 import { visiting } from "../../read/Relationships.ts"
 import * as FeaturedProfiles from "../accounts/FeaturedProfiles.ts"
@@ -60,7 +61,14 @@ const pinned = (deps: Needs, author: AccountId, viewer: Account | undefined, { a
       }))
   )
 
-const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, input: StatusesInput, filter: Filter) => {
+const pageOf = (
+  deps: Needs,
+  author: AccountId,
+  viewer: Account | undefined,
+  input: StatusesInput,
+  filter: Filter,
+  belongs?: (item: Hydrated) => boolean
+) => {
   const bounds = ActivityFilter.queryOf(input)
   if (input.pinned === true) {
     return input.max_id ? Effect.succeed(emptyPage) : pinned(deps, author, viewer, bounds)
@@ -69,6 +77,7 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
   return deps.reader.readPage({
     viewer,
     context: "profile",
+    belongs,
     source: { _tag: "Profile", author, tag, filter },
     skeleton: (query) => {
       // The database knows nothing of reviews, and would leave out what they show.
@@ -76,6 +85,25 @@ const pageOf = (deps: Needs, author: AccountId, viewer: Account | undefined, inp
       return tag === "" ? deps.authorPages.page(author, full) : deps.publicTimelines.authorTagPage(author, tag, full)
     }
   }, bounds)
+}
+
+/** Returns a page of the posts that begin a thread. */
+export const firstPosts = (
+  deps: Needs,
+  author: AccountId,
+  viewer: Account | undefined,
+  paging: Pick<StatusesInput, keyof typeof Input.Paging>
+) => {
+  const filter = { excludeReplies: true, excludeReposts: true, includePrivate: viewer !== undefined }
+  // The filter leaves the replies to oneself.
+  return pageOf(
+    deps,
+    author,
+    visiting(viewer, author),
+    paging,
+    filter,
+    ({ rendered }) => rendered.replyToAuthor === null
+  )
 }
 
 /** Answers with a page of the posts of a person or a group. */

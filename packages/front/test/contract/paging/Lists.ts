@@ -41,7 +41,15 @@ const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
     const { id } = yield* client.post(person, "@club who is in?")
     yield* client.ok("POST", "/api/v1/reports", { token, json: { account_id: person.id, status_ids: [id] } })
   }
-  const lists = { members: club, timeline: club, reports: club, requests: queue, invitations: party, bans: closed }
+  const lists = {
+    members: club,
+    timeline: club,
+    threads: club,
+    reports: club,
+    requests: queue,
+    invitations: party,
+    bans: closed
+  }
   return Object.fromEntries([
     ...Object.entries(lists).map(([name, { id }]) => [
       `GET /api/x/groups/:id/${name}`,

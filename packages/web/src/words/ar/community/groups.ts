@@ -74,6 +74,13 @@ export const groups: AreaTexts["groups"] = {
     moderator: "مشرف",
     owner: "مالك المجموعة"
   },
+  repliesAtLeast: counted("ar", {
+    one: "رد واحد على الأقل",
+    two: "ردّان على الأقل",
+    few: "# ردود على الأقل",
+    many: "# ردًا على الأقل",
+    other: "# رد على الأقل"
+  }),
   noPosts: "لا توجد منشورات بعد",
   closed: "هذه المجموعة خاصة",
   closedHint: "لا يرى منشوراتها وأعضاءها إلا الأعضاء.",

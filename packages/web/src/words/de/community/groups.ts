@@ -60,6 +60,7 @@ export const groups: AreaTexts["groups"] = {
     moderator: "Moderator",
     owner: "Gruppeninhaber"
   },
+  repliesAtLeast: counted("de", { one: "Mindestens # Antwort", other: "Mindestens # Antworten" }),
   noPosts: "Noch keine Beiträge",
   closed: "Diese Gruppe ist privat",
   closedHint: "Nur Mitglieder sehen ihre Beiträge und wer dabei ist.",

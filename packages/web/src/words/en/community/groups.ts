@@ -59,6 +59,7 @@ export const groups = {
     moderator: "Moderator",
     owner: "Group owner"
   },
+  repliesAtLeast: counted("en", { one: "At least # reply", other: "At least # replies" }),
   noPosts: "No posts yet",
   closed: "This group is private",
   closedHint: "Only members can see its posts and who is in it.",

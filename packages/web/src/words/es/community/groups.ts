@@ -60,6 +60,7 @@ export const groups: AreaTexts["groups"] = {
     moderator: "Moderador",
     owner: "Propietario del grupo"
   },
+  repliesAtLeast: counted("es", { one: "Al menos # respuesta", other: "Al menos # respuestas" }),
   noPosts: "Aún no hay publicaciones",
   closed: "Este grupo es privado",
   closedHint: "Solo los miembros ven sus publicaciones y quién está en él.",

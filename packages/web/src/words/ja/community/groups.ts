@@ -60,6 +60,7 @@ export const groups: AreaTexts["groups"] = {
     moderator: "モデレーター",
     owner: "グループオーナー"
   },
+  repliesAtLeast: counted("ja", { other: "#件以上の返信" }),
   noPosts: "まだ投稿がありません",
   closed: "このグループは非公開です",
   closedHint: "投稿とメンバーは、メンバーだけが見られます。",

@@ -60,6 +60,7 @@ export const groups: AreaTexts["groups"] = {
     moderator: "版主",
     owner: "群主"
   },
+  repliesAtLeast: counted("zh", { other: "至少 # 条回复" }),
   noPosts: "还没有帖子",
   closed: "这是私密群组",
   closedHint: "只有成员能看到帖子和成员名单。",

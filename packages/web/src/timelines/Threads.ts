@@ -1,0 +1,109 @@
+/**
+ * The replies under the first posts of a group's page. They are kept beside the timeline, which so has only first
+ * posts, and pages and waits like any other.
+ */
+import type { QueryClient } from "@tanstack/react-query"
+import type { GroupThread, Post } from "../api/Api.ts"
+import { findPost, loadedPosts, wasDeleted } from "../api/Cache.ts"
+import type { TimelineName } from "../api/Queries.ts"
+import { groupOf } from "../groups/Group.ts"
+
+export interface Summary {
+  /** All replies that the reader may see. */
+  readonly ids: ReadonlyArray<string>
+  /** There may be more. */
+  readonly isCut: boolean
+}
+
+export interface Threads {
+  /** The replies that the page shows. Those of one thread have the oldest first. */
+  readonly items: Array<Post>
+  /** By the id of the first post. */
+  readonly summaries: Readonly<Record<string, Summary>>
+}
+
+export const noThreads: Threads = { items: [], summaries: {} }
+export const noReplies: Summary = { ids: [], isCut: false }
+
+/** As many as the server sends. */
+const latestMax = 2
+
+/** Most posts of a timeline that counts as short. */
+export const shortMax = 5
+
+export const listsThreads = (name: TimelineName): boolean => name.kind === "group" && name.withReplies !== true
+
+export const threadsKey = (name: TimelineName) => ["posts", name, "threads"]
+
+export const threadsOf = (queries: QueryClient, name: TimelineName): Threads =>
+  queries.getQueryData(threadsKey(name)) ?? noThreads
+
+/** The loaded pages of one group, or of all. */
+export const pagesWithThreads = (queries: QueryClient, id?: string): ReadonlyArray<TimelineName> =>
+  queries.getQueryCache().findAll({ queryKey: ["posts", { kind: "group", ...id && { id } }] })
+    .flatMap(({ queryKey }) => queryKey[2] === "threads" ? [queryKey[1] as TimelineName] : [])
+
+/** At the top of a short page, the reader has no place to lose. Elsewhere a new reply changes only its thread's number. */
+const mayMove = (queries: QueryClient, name: TimelineName): boolean =>
+  window.scrollY === 0 && (loadedPosts(queries, name)?.length ?? 0) <= shortMax
+
+/**
+ * Takes the threads of a response. `before` is what was known when its request began, so that replies which came
+ * meanwhile stay. With `isOnScreen`, the replies that are shown give way only if one of them is gone.
+ */
+export const keepThreads = (
+  queries: QueryClient,
+  name: TimelineName,
+  read: ReadonlyArray<GroupThread>,
+  before: Threads,
+  isOnScreen: boolean
+): void => {
+  const known = threadsOf(queries, name)
+  const summaries = { ...known.summaries }
+  const holdsStill = isOnScreen && !mayMove(queries, name)
+  let { items } = known
+  for (const { id, latestReplies, replyIds, truncated } of read) {
+    const [had, asked] = [new Set(summaries[id]?.ids), new Set(before.summaries[id]?.ids)]
+    const late = [...had].filter((one) => !asked.has(one) && !replyIds.includes(one))
+    const ids = [...replyIds, ...late].filter((one) => !wasDeleted({ id: one }))
+    const shown = items.filter((post) => had.has(post.id))
+    if (!holdsStill || !(id in summaries) || shown.some((post) => !ids.includes(post.id))) {
+      const others = items.filter((post) => !had.has(post.id))
+      items = [...others, ...latestReplies, ...shown.filter((post) => late.includes(post.id))]
+    }
+    summaries[id] = { ids, isCut: truncated }
+  }
+  queries.setQueryData<Threads>(threadsKey(name), { items, summaries })
+}
+
+/** Counts a new reply in its thread. One below a hidden reply finds no thread. The reader's own always shows. */
+export const addToThreads = (queries: QueryClient, reply: Post, isOwn = false): void => {
+  const [group, parent] = [groupOf(reply)?.id, reply.inReplyToId]
+  if (group === undefined || !parent || wasDeleted(reply)) return
+  for (const name of pagesWithThreads(queries, group)) {
+    const { items, summaries } = threadsOf(queries, name)
+    const first = parent in summaries || findPost(queries, parent)?.inReplyToId === null
+      ? parent
+      : Object.keys(summaries).find((id) => summaries[id]!.ids.includes(parent))
+    if (first === undefined || items.some(({ id }) => id === reply.id)) continue
+    const { ids, isCut } = summaries[first] ?? noReplies
+    const older = isOwn ? [] : items.filter(({ id }) => ids.includes(id)).slice(0, 1 - latestMax)
+    const shows = isOwn || (!ids.includes(reply.id) && mayMove(queries, name))
+    queries.setQueryData<Threads>(threadsKey(name), {
+      items: shows ? [...items.filter((post) => !older.includes(post)), reply] : items,
+      summaries: { ...summaries, [first]: { ids: [...new Set([...ids, reply.id])], isCut } }
+    })
+  }
+}
+
+/** Stops counting a deleted reply. */
+export const removeFromThreads = (queries: QueryClient, reply: string): void => {
+  for (const name of pagesWithThreads(queries)) {
+    const { items, summaries } = threadsOf(queries, name)
+    for (const [first, { ids, isCut }] of Object.entries(summaries)) {
+      if (!ids.includes(reply)) continue
+      const left = { ids: ids.filter((id) => id !== reply), isCut }
+      queries.setQueryData<Threads>(threadsKey(name), { items, summaries: { ...summaries, [first]: left } })
+    }
+  }
+}
