@@ -61,6 +61,13 @@ const rateLimits: Setting<RequestLimits.RequestLimits> = {
 
 const limiting = {
   rateLimits,
+  sharedAddresses: optional(
+    boolean("SHARED_ADDRESSES", {
+      fallback: true,
+      doc: "Whether the default rate limits make room for many people at one address, such as a school"
+    }),
+    "true, but false on a server that began before 0.6"
+  ),
   concurrencyLimits: boolean("CONCURRENCY_LIMITS", {
     fallback: true,
     doc: "Whether a client's connections and concurrent requests are limited"

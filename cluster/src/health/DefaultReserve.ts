@@ -1,10 +1,9 @@
-/** Whether the disks have a reserve without a setting. The migration `0126_problems` marks servers that had none. */
+/** Whether the disks have a reserve without a setting. */
 import * as Disk from "@rookery/observe/internal/Disk"
+import { beganBefore06 } from "@rookery/store/internal/db/ServerAge"
 import { Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 
 export const load: Effect.Effect<void, SqlError.SqlError, SqlClient.SqlClient> = Effect.gen(function*() {
-  const sql = yield* SqlClient.SqlClient
-  const marks = yield* sql`SELECT FROM cluster_settings WHERE name = 'predatesDiskReserve'`
-  Disk.setHasDefaultReserve(marks.length === 0)
+  Disk.setHasDefaultReserve(!(yield* beganBefore06(yield* SqlClient.SqlClient)))
 })

@@ -225,6 +225,7 @@ export const front = (configuration: Configuration, frontId: string): FrontSetti
   exemptAddresses: configuration.rateLimitExempt.filter(isAddress),
   exemptAccounts: configuration.rateLimitExempt.filter((item) => !isAddress(item)),
   rateLimits: configuration.rateLimits,
+  sharedAddresses: configuration.sharedAddresses,
   forYou: forYou(configuration),
   outgoing: { proxy: configuration.outgoingProxy, allowedNetworks: configuration.outgoingAllowedNetworks },
   webhookNetworks: configuration.webhookAllowedNetworks,

@@ -1,6 +1,6 @@
 /** The front: serves the API over HTTP and WebSocket until its scope closes. It can lose all its state without harm. */
 import { Bus } from "@rookery/bus/internal/Bus"
-import { defaults as defaultRateLimits } from "@rookery/domain/internal/admission/RequestLimits"
+import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import * as Logs from "@rookery/observe/internal/Logs"
 import * as LikeEnvelopes from "@rookery/protocol/internal/likes/LikeEnvelopes"
 import * as PostBatches from "@rookery/protocol/internal/PostBatches"
@@ -178,11 +178,14 @@ export const serve = (
 ) =>
   Effect.gen(function*() {
     const draining = { value: false }
+    const given = settings.rateLimits ?? RequestLimits.defaults
+    const isShared = settings.sharedAddresses ?? !(yield* (yield* InstanceStore).beganBefore06())
+    const rateLimits = isShared ? given : RequestLimits.asSet(given)
     const overload = yield* Overload.make(settings.limits.requestWaitMillisMax, levelsByHand)
     const tables = yield* WatchedTables.start(yield* InstanceStore)
     const community = yield* Community.load(tables, settings.publicUrl)
     const instance = yield* Instance.start(
-      { ...settings, ...others.settings, ...community.settings },
+      { ...settings, rateLimits, ...others.settings, ...community.settings },
       yield* InstanceStore,
       others.instances ?? OtherInstances.none,
       tables
@@ -208,7 +211,7 @@ export const serve = (
       onRefused: warnOf("connections of an address are refused: it has too many, or opens them too fast")
     })
     const throttle = Throttle.make(
-      settings.rateLimits ?? defaultRateLimits,
+      rateLimits,
       yield* RateLimits,
       deps.tokens,
       warnOf(Logs.names.proxyNotTrusted)

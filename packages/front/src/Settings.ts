@@ -87,6 +87,8 @@ export interface FrontSettings extends Addresses {
   readonly exemptAccounts?: ReadonlyArray<string>
   /** How often clients may call the API. The defaults apply unless set. */
   readonly rateLimits?: RequestLimits
+  /** Whether the default limits make room for many people at one address. Unless set, they do on servers since 0.6. */
+  readonly sharedAddresses?: boolean | undefined
   /** Maximum number of characters in a post, content warning included. */
   readonly postCharactersMax: number
   /** Whether the environment sets it. Otherwise the owner can. */

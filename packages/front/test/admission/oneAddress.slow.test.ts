@@ -7,10 +7,20 @@ import { filledIn, makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomUUID } from "node:crypto"
+import * as Front from "../../src/Front.ts"
 import * as Output from "../../src/http/Output.ts"
+import * as OtherDatacenters from "../../src/OtherDatacenters.ts"
 import { routedWithPages } from "../fixtures/ContractPaths.ts"
 import { withDatacenters } from "../fixtures/DatacentersFixture.ts"
-import { type Client, eventually, noPages, withFront, withFronts } from "../fixtures/FrontFixture.ts"
+import {
+  type Client,
+  eventually,
+  makeClient,
+  noPages,
+  settingsOf,
+  withFront,
+  withFronts
+} from "../fixtures/FrontFixture.ts"
 import { makeApply, makeOwner, password } from "../fixtures/SignUps.ts"
 
 const school = "203.0.113.7"
@@ -110,6 +120,25 @@ it.live(
       web: noPages,
       settings: behindProxy(RequestLimits.parse("sign-up=5/1800,log-in=4/300,anonymous=20/300")!)
     }),
+  60_000
+)
+
+it.live(
+  "a server that began before 0.6 counts every request, unless its operator says otherwise",
+  () =>
+    withFront((first) =>
+      Effect.gen(function*() {
+        const code = yield* invitationOf(first)
+        yield* (yield* SqlClient.SqlClient)`INSERT INTO cluster_settings VALUES ('predatesDiskReserve', 'true')`
+        const joins = Effect.fnUntraced(function*(frontId, sharedAddresses) {
+          const settings = settingsOf({ settings: { ...behindProxy(RequestLimits.defaults), sharedAddresses } })
+          const others = yield* OtherDatacenters.none
+          const { host, port } = yield* Front.serve({ ...settings, frontId }, others, undefined, noPages)
+          return yield* tally(6, (n) => signUp(makeClient(`http://${host}:${port}`), `${frontId}${n}`, code))
+        })
+        assert.deepStrictEqual(yield* joins("opened", true), { 303: 6 })
+        assert.deepStrictEqual(yield* joins("unchanged", undefined), { 303: 5, 429: 1 })
+      }), { web: noPages }),
   60_000
 )
 

@@ -5,6 +5,7 @@ import type { Options } from "@rookery/domain/internal/instance/Options"
 import { Context, Effect } from "effect"
 import { SqlClient, type SqlError } from "effect/sql"
 import * as LastBackup from "../backup/LastBackup.ts"
+import { beganBefore06 } from "../db/ServerAge.ts"
 import { operation, operations, type Sql, type Stored } from "../db/Statement.ts"
 import { isPerson } from "../groups/GroupSql.ts"
 import * as MailServerRows from "../mail/MailServerRows.ts"
@@ -165,6 +166,7 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
       adoptSettings,
       hasOwner,
       isSetupLink,
+      beganBefore06: () => beganBefore06(sql),
       /** What the owner's checklist needs from the database. Other people show that they have been told. */
       progress: (owner: AccountId) =>
         Effect.map(
