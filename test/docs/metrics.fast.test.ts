@@ -10,7 +10,7 @@ const introduction =
 # Metrics
 
 Every front and runner serves its metrics at \`/metrics\` on \`OPS_PORT\`, in the text format of Prometheus. [Monitoring](monitoring.md#metrics) says which to
-watch first. Renamed metrics also appear under [their old names](../development/compatibility.md#old-names).
+watch first. Labels are in braces. Renamed metrics also appear under [their old names](../development/compatibility.md#old-names).
 
 - A **counter** rises from 0 at each start of the process. Use its rate: \`sum(rate(rookery_published_total[5m]))\` is posts per second.
 - A **gauge** is a current value.
@@ -25,11 +25,10 @@ const sections = ["Metrics", "DatacenterMetrics"]
     metrics: [...registered()].filter(({ name }) => source.includes(`"${name}"`))
   }))
 
-const rowOf = ({ help, kind, labels, name }) =>
-  `| \`${name}\` | ${kind} | ${labels.map((label) => `\`${label}\``).join(", ")} | ${help} |\n`
+const itemOf = ({ help, kind, labels, name }) =>
+  `- \`${name}${labels.length > 0 ? `{${labels.join()}}` : ""}\` (${kind}): ${help}.\n`
 
-const sectionOf = ({ heading, metrics }) =>
-  `## ${heading}\n\n| metric | type | labels | description |\n|---|---|---|---|\n${metrics.map(rowOf).join("")}`
+const sectionOf = ({ heading, metrics }) => `## ${heading}\n\n${metrics.map(itemOf).join("")}`
 
 it("docs/operations/metrics.md describes every metric once", async () => {
   assert.sameMembers(
