@@ -41,7 +41,9 @@ export const features = {
   /** Takes the keys and creates the accounts of an app that spreads them over cells. */
   appCells: 2,
   /** Marks important posts of groups, mails them, and says who has not acknowledged them. */
-  importantPosts: 3
+  importantPosts: 3,
+  /** Mails personal invitations, and keeps their links out of the lists of invitations. */
+  personalInvitations: 3
 } as const
 
 export type Feature = keyof typeof features

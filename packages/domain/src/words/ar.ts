@@ -214,6 +214,7 @@ export const ar: Texts = {
     invited: "لقد تلقيت دعوة.",
     invitedBy: (name) => `تلقيت دعوة من ${isolated(name)}.`,
     willJoin: (groups) => `ستنضم إلى ${groups}.`,
+    yourName: (name) => `سيظهر في ملفك الشخصي الاسم ${isolated(name)}. يمكنك تغييره لاحقًا.`,
     logInToJoin: "سجّل الدخول للانضمام",
     noAccountsByLink: "هذا الرابط لا ينشئ حسابات. إن لم يكن لديك حساب، فاسأل القائمين على هذا الخادم.",
     followInviter: (name) => `متابعة ${isolated(name)}`,
@@ -394,6 +395,16 @@ export const ar: Texts = {
       "أزال من يديرون الخادم تطبيق المصادقة ومفاتيح المرور ورموز الاسترداد. وسُجّل الخروج من كل التطبيقات والمتصفحات."
   },
 
+  invitationMail: {
+    subject: ({ server }) => `دعوتك إلى ${isolated(server)}`,
+    body: ({ link, server, username }, until) => `${username === "" ? "مرحبًا" : `مرحبًا ${isolated(username)}`}،
+
+أنت مدعو للانضمام إلى ${isolated(server)}. أنشئ حسابك بهذا الرابط:
+
+${link}
+
+الرابط لك وحدك، ويعمل مرة واحدة حتى ${isolated(until)}. إن لم ترغب في الانضمام فتجاهل هذه الرسالة.`
+  },
   accessMail: {
     subject: ({ server }) => `تغيّرت طريقة دخولك إلى ${server}`,
     body: ({ link, server, username }, change) => `مرحبًا ${username}،
@@ -431,6 +442,16 @@ ${link}`
 ${link}
 
 يعمل الرابط مرة واحدة خلال الساعة القادمة. إن لم تكن صاحب الطلب، فلا داعي لفعل شيء: ستبقى كلمة مرورك كما هي.`
+    },
+    "staff-recovery": {
+      subject: ({ server }) => `اختر كلمة مرور جديدة في ${isolated(server)}`,
+      body: ({ link, server, username }) => `مرحبًا ${isolated(username)}،
+
+طلب أحد مديري ${isolated(server)} إرسال هذا الرابط إليك لتختار كلمة مرور جديدة:
+
+${link}
+
+يعمل مرة واحدة خلال الساعة القادمة. لا تعطه لأحد، ولا حتى لمدير، فهو يفتح حسابك. إن لم تحتج إليه فستبقى كلمة مرورك كما هي.`
     },
     "webhook-off": {
       subject: ({ server }) => `تم إيقاف خطاف ويب في ${server}`,

@@ -238,6 +238,7 @@ export const de: Texts = {
     invited: "Du wurdest eingeladen.",
     invitedBy: (name) => `${name} hat dich eingeladen.`,
     willJoin: (groups) => `Du wirst Mitglied von ${groups}.`,
+    yourName: (name) => `Dein Profil zeigt den Namen ${name}. Du kannst ihn später ändern.`,
     logInToJoin: "Melde dich an, um beizutreten",
     noAccountsByLink:
       "Mit diesem Link kann man kein Konto erstellen. Wenn du keines hast, frag die Leute, die diesen Server betreiben.",
@@ -422,6 +423,16 @@ export const de: Texts = {
       "Die Leute, die den Server betreiben, haben deine Authenticator-App, Passkeys und Wiederherstellungscodes entfernt. Alle Apps und Browser wurden abgemeldet."
   },
 
+  invitationMail: {
+    subject: ({ server }) => `Deine Einladung zu ${server}`,
+    body: ({ link, server, username }, until) => `${username === "" ? "Hallo" : `Hallo ${username}`},
+
+du bist zu ${server} eingeladen. Mit diesem Link erstellst du dein Konto:
+
+${link}
+
+Er ist nur für dich und gilt einmal, bis ${until}. Wenn du nicht mitmachen möchtest, ignoriere diese E-Mail.`
+  },
   accessMail: {
     subject: ({ server }) => `Deine Anmeldung bei ${server} wurde geändert`,
     body: ({ link, server, username }, change) => `Hallo ${username},
@@ -459,6 +470,16 @@ jemand möchte ein neues Passwort für dein Konto auf ${server}. Wenn du das war
 ${link}
 
 Er funktioniert einmal, innerhalb der nächsten Stunde. Wenn du es nicht warst, musst du nichts tun: Dein Passwort bleibt, wie es ist.`
+    },
+    "staff-recovery": {
+      subject: ({ server }) => `Wähle ein neues Passwort für ${server}`,
+      body: ({ link, server, username }) => `Hallo ${username},
+
+ein Admin von ${server} hat dir diesen Link schicken lassen, damit du ein neues Passwort wählen kannst:
+
+${link}
+
+Er gilt einmal, innerhalb der nächsten Stunde. Gib ihn nicht weiter, auch nicht an einen Admin: Er öffnet dein Konto. Wenn du ihn nicht brauchst, bleibt dein Passwort, wie es ist.`
     },
     "webhook-off": {
       subject: ({ server }) => `Ein Webhook von ${server} wurde ausgeschaltet`,

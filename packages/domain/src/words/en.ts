@@ -243,6 +243,7 @@ export const en = {
     invited: "You have been invited.",
     invitedBy: (name: string) => `${name} has invited you.`,
     willJoin: (groups: string) => `You will join ${groups}.`,
+    yourName: (name: string) => `Your profile will show the name ${name}. You can change it later.`,
     logInToJoin: "Log in to join",
     noAccountsByLink: "This link doesn’t create accounts. If you don’t have one, ask the people who run this server.",
     followInviter: (name: string) => `Follow ${name}`,
@@ -432,6 +433,16 @@ export const en = {
       "The people who run the server removed your authenticator app, passkeys and recovery codes. All apps and browsers were logged out."
   },
 
+  invitationMail: {
+    subject: ({ server }: MailFacts) => `Your invitation to ${server}`,
+    body: ({ link, server, username }: MailFacts, until: string) => `${username === "" ? "Hello" : `Hello ${username}`},
+
+You are invited to join ${server}. Create your account with this link:
+
+${link}
+
+It is only for you, and works once, until ${until}. If you do not want to join, ignore this mail.`
+  },
   accessMail: {
     subject: ({ server }: MailFacts) => `Your login for ${server} has changed`,
     body: ({ link, server, username }: MailFacts, change: string) => `Hello ${username},
@@ -470,6 +481,16 @@ somebody asked for a new password for your account on ${server}. If that was you
 ${link}
 
 It works once, within the next hour. If it was not you, you need not do anything: your password stays as it is.`
+    },
+    "staff-recovery": {
+      subject: ({ server }: MailFacts) => `Choose a new password for ${server}`,
+      body: ({ link, server, username }: MailFacts) => `Hello ${username},
+
+An admin of ${server} has had this link sent to you, so that you can choose a new password:
+
+${link}
+
+It works once, within the next hour. Do not pass it on, not even to an admin: it opens your account. If you do not need it, your password stays as it is.`
     },
     "webhook-off": {
       subject: ({ server }: MailFacts) => `A webhook of ${server} was turned off`,

@@ -237,6 +237,7 @@ export const es: Texts = {
     invited: "Has recibido una invitación.",
     invitedBy: (name) => `${name} te ha invitado.`,
     willJoin: (groups) => `Te unirás a ${groups}.`,
+    yourName: (name) => `Tu perfil mostrará el nombre ${name}. Puedes cambiarlo después.`,
     logInToJoin: "Inicia sesión para unirte",
     noAccountsByLink: "Este enlace no crea cuentas. Si no tienes una, pregunta a quienes administran este servidor.",
     followInviter: (name) => `Seguir a ${name}`,
@@ -418,6 +419,16 @@ export const es: Texts = {
       "Quienes administran el servidor quitaron tu aplicación de autenticación, tus llaves de acceso y tus códigos de recuperación. Se cerraron todas las sesiones."
   },
 
+  invitationMail: {
+    subject: ({ server }) => `Tu invitación a ${server}`,
+    body: ({ link, server, username }, until) => `${username === "" ? "Hola" : `Hola, ${username}`}:
+
+Te han invitado a unirte a ${server}. Crea tu cuenta con este enlace:
+
+${link}
+
+Es solo para ti y funciona una vez, hasta el ${until}. Si no quieres unirte, ignora este correo.`
+  },
   accessMail: {
     subject: ({ server }) => `Tu acceso a ${server} ha cambiado`,
     body: ({ link, server, username }, change) => `Hola, ${username}:
@@ -455,6 +466,16 @@ Alguien ha pedido una nueva contraseña para tu cuenta en ${server}. Si has sido
 ${link}
 
 Funciona una sola vez, durante la próxima hora. Si no has sido tú, no tienes que hacer nada: tu contraseña sigue siendo la misma.`
+    },
+    "staff-recovery": {
+      subject: ({ server }) => `Elige una contraseña nueva para ${server}`,
+      body: ({ link, server, username }) => `Hola, ${username}:
+
+Un administrador de ${server} ha pedido que te enviemos este enlace para que elijas una contraseña nueva:
+
+${link}
+
+Funciona una vez, durante la próxima hora. No se lo des a nadie, ni siquiera a un administrador: abre tu cuenta. Si no lo necesitas, tu contraseña no cambia.`
     },
     "webhook-off": {
       subject: ({ server }) => `Se desactivó un webhook de ${server}`,

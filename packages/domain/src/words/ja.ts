@@ -221,6 +221,7 @@ export const ja: Texts = {
     invited: "招待されています。",
     invitedBy: (name) => `${name}さんから招待されています。`,
     willJoin: (groups) => `${groups}に参加します。`,
+    yourName: (name) => `プロフィールには「${name}」という名前が表示されます。後で変更できます。`,
     logInToJoin: "ログインして参加",
     noAccountsByLink:
       "このリンクではアカウントを作成できません。アカウントがない場合は、サーバーの運営者にお問い合わせください。",
@@ -404,6 +405,16 @@ export const ja: Texts = {
       "サーバーの運営者が認証アプリ、パスキー、リカバリーコードを削除しました。すべてのアプリとブラウザーからログアウトしました。"
   },
 
+  invitationMail: {
+    subject: ({ server }) => `${server}への招待`,
+    body: ({ link, server, username }, until) => `${username === "" ? "こんにちは。" : `${username}さん`}
+
+${server}に招待されています。次のリンクからアカウントを作成してください。
+
+${link}
+
+このリンクはあなた専用で、${until}まで1回だけ使えます。参加しない場合は、このメールを無視してください。`
+  },
   accessMail: {
     subject: ({ server }) => `${server} のログイン方法が変更されました`,
     body: ({ link, server, username }, change) => `${username} さん
@@ -441,6 +452,16 @@ ${server} のアカウントで、パスワードの再設定がリクエスト�
 ${link}
 
 このリンクは1時間以内に1回だけ使えます。お心当たりがない場合は、何もする必要はありません。パスワードは変更されません。`
+    },
+    "staff-recovery": {
+      subject: ({ server }) => `${server}の新しいパスワードを設定してください`,
+      body: ({ link, server, username }) => `${username}さん
+
+${server}の管理者の依頼により、新しいパスワードを設定するためのリンクをお送りします。
+
+${link}
+
+このリンクは1時間以内に1回だけ使えます。アカウントに入れるリンクなので、管理者を含め誰にも渡さないでください。使わなければ、パスワードは変わりません。`
     },
     "webhook-off": {
       subject: ({ server }) => `${server}のWebhookがオフになりました`,

@@ -210,6 +210,7 @@ export const zh: Texts = {
     invited: "你已收到邀请。",
     invitedBy: (name) => `${name} 邀请你加入。`,
     willJoin: (groups) => `你将加入 ${groups}。`,
+    yourName: (name) => `你的个人资料将显示名字 ${name}，以后可以更改。`,
     logInToJoin: "登录后加入",
     noAccountsByLink: "此链接不能创建账号。如果你还没有账号，请联系本服务器的运营者。",
     followInviter: (name) => `关注 ${name}`,
@@ -386,6 +387,16 @@ export const zh: Texts = {
     "factors-reset": "服务器运营者移除了你的身份验证器应用、通行密钥和恢复码。所有应用和浏览器均已退出登录。"
   },
 
+  invitationMail: {
+    subject: ({ server }) => `邀请你加入 ${server}`,
+    body: ({ link, server, username }, until) => `${username === "" ? "你好" : `${username}，你好`}：
+
+你受邀加入 ${server}。请通过此链接创建账号：
+
+${link}
+
+此链接仅供你本人使用，在 ${until} 之前可使用一次。如果不想加入，请忽略这封邮件。`
+  },
   accessMail: {
     subject: ({ server }) => `你在 ${server} 的登录方式已更改`,
     body: ({ link, server, username }, change) => `${username}，你好：
@@ -423,6 +434,16 @@ ${link}`
 ${link}
 
 该链接在一小时内有效，且只能使用一次。如果不是你本人，请忽略此邮件，你的密码不会改变。`
+    },
+    "staff-recovery": {
+      subject: ({ server }) => `为 ${server} 设置新密码`,
+      body: ({ link, server, username }) => `${username}，你好：
+
+${server} 的管理员请我们向你发送此链接，以便你设置新密码：
+
+${link}
+
+此链接在一小时内有效，只能使用一次。它可以打开你的账号，请勿转交他人，包括管理员。如果不使用，你的密码将保持不变。`
     },
     "webhook-off": {
       subject: ({ server }) => `${server} 的一个 Webhook 已被关闭`,

@@ -52,6 +52,10 @@ export const gates = {
     feature: "ownersMailServer",
     refusal: invalid("Mail can be set up here once all processes and datacenters run 0.5 or later")
   },
+  personalInvitations: {
+    feature: "personalInvitations",
+    refusal: invalid("A list of people can be invited once all processes and datacenters run version 0.6 or later")
+  },
   postCustomMerge: { feature: "customFields", isLocal: true, refusal: noCustomFields },
   reactions: {
     feature: "reactions",

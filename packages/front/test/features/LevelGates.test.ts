@@ -20,6 +20,7 @@ const expected = {
   importantPosts: [422, 422, 200],
   joinLinks: [503, 503, 200],
   ownersMailServer: [422, 422, 200],
+  personalInvitations: [422, 422, 200],
   postCustomMerge: [503, 200, 200],
   reactions: [422, 422, 200],
   replyRules: [422, 422, 200]
@@ -56,6 +57,7 @@ const prepare = Effect.fnUntraced(function*(client, sql) {
       port: Number(new URL((yield* smtpSink).url).port),
       sender: "office@school.example"
     }),
+    personalInvitations: send(owner, "POST", "/api/x/admin/personal_invitations", { people: [] }),
     postCustomMerge: send(ann, "PATCH", `/api/x/statuses/${post.id}/custom`, { custom }),
     reactions: send(ann, "PUT", `/api/x/statuses/${post.id}/reaction`, { emoji: "🎉" }),
     replyRules: send(ann, "POST", "/api/v1/statuses", { status: "Stew", reply_policy: "mentioned" })

@@ -103,6 +103,7 @@ import problems from "./migrations/0126_problems.ts"
 import scheduledBackups from "./migrations/0127_scheduled_backups.ts"
 import clock from "./migrations/0128_clock.ts"
 import importantPosts from "./migrations/0129_important_posts.ts"
+import personalInvitations from "./migrations/0130_personal_invitations.ts"
 import * as OnlineChanges from "./online/OnlineChanges.ts"
 import { ensurePartitions } from "./Partitions.ts"
 
@@ -207,7 +208,8 @@ const migrations = {
   "0126_problems": problems,
   "0127_scheduled_backups": scheduledBackups,
   "0128_clock": clock,
-  "0129_important_posts": importantPosts
+  "0129_important_posts": importantPosts,
+  "0130_personal_invitations": personalInvitations
 }
 
 const table = "rookery_migrations"

@@ -1416,6 +1416,17 @@ ALTER TABLE pending_logins ADD CONSTRAINT pending_logins_pkey PRIMARY KEY (key_h
 CREATE INDEX pending_logins_account ON pending_logins USING btree (account);
 CREATE INDEX pending_logins_expiry ON pending_logins USING btree (expires_at);
 
+CREATE TABLE personal_invitations (
+  invitation bigint NOT NULL,
+  email text NOT NULL,
+  email_key text NOT NULL,
+  name text NOT NULL,
+  is_mailed boolean NOT NULL
+);
+ALTER TABLE personal_invitations ADD CONSTRAINT personal_invitations_pkey PRIMARY KEY (invitation);
+CREATE INDEX personal_invitations_email ON personal_invitations USING btree (email_key);
+CREATE CONSTRAINT TRIGGER replicated AFTER INSERT OR DELETE OR UPDATE ON personal_invitations DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION replicated_changed('invitation');
+
 CREATE TABLE pins (
   account bigint NOT NULL,
   post_id bigint NOT NULL,

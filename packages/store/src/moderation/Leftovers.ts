@@ -21,6 +21,7 @@ const conditions = {
   group_reports: reportIsDeleted,
   invitation_groups: isDeleted("invitations", "invitation"),
   invitations: accountIsDeleted,
+  personal_invitations: isDeleted("invitations", "invitation"),
   sanctions: accountIsDeleted,
   appeals: isDeleted("sanctions", "sanction"),
   report_assignments: reportIsDeleted,

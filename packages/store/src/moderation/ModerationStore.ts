@@ -29,6 +29,8 @@ export interface ModeratedAccount {
   readonly id: AccountId
   readonly email: string | null
   readonly openReports: number
+  /** A new account whose address is not confirmed yet. */
+  readonly isUnconfirmed?: boolean
 }
 
 export interface LogEntry {
@@ -52,8 +54,11 @@ interface AccountRow extends Omit<ModeratedAccount, "openReports"> {
   readonly openReports: bigint
 }
 
+const unconfirmed = "SELECT account FROM sign_ups WHERE pending AND NOT confirmed"
+
 const accountColumns = `
-  a.id, a.email, (SELECT count(*) FROM reports r WHERE r.target = a.id AND r.resolved_at IS NULL) AS "openReports"`
+  a.id, a.email, EXISTS (${unconfirmed} AND account = a.id) AS "isUnconfirmed",
+  (SELECT count(*) FROM reports r WHERE r.target = a.id AND r.resolved_at IS NULL) AS "openReports"`
 
 /** An account whose sign-up is pending has `disabled_at` too. */
 const isSuspended =
@@ -117,13 +122,14 @@ const hideDeleted = (
 export const make = Effect.map(SqlClient.SqlClient, (sql) => {
   const columns = sql.literal(accountColumns)
 
-  const accounts = (suspended: boolean | undefined, query: CursorQuery) => sql<AccountRow>`
+  const accounts = (suspended: boolean | undefined, query: CursorQuery, onlyUnconfirmed: boolean) => sql<AccountRow>`
     SELECT ${columns} FROM accounts a
     WHERE a.username <> '' AND NOT a.gone AND ${
       sql.literal(
         suspended === undefined ? "true" : suspended ? isSuspended : `NOT ${isSuspended}`
       )
     }
+      AND ${sql.literal(onlyUnconfirmed ? `a.id IN (${unconfirmed})` : "true")}
       AND ${sql.literal(suspended === true ? "true" : isPerson("a.id"))} AND ${pageBy(sql, "a.id", query)}`
 
   const log = (
@@ -158,8 +164,12 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => {
           sql`INSERT INTO post_removals VALUES (${post}, ${by}, ${storable(reason)}) ON CONFLICT DO NOTHING`
         ),
       /** Returns the newest account first. `suspended` selects suspended accounts, the others, or (undefined) all. */
-      accounts: (suspended: boolean | undefined, query: CursorQuery): Sql<ReadonlyArray<ModeratedAccount>> =>
-        Effect.map(accounts(suspended, query), (rows) => newestFirst(query, rows.map(accountOf))),
+      accounts: (
+        suspended: boolean | undefined,
+        query: CursorQuery,
+        onlyUnconfirmed = false
+      ): Sql<ReadonlyArray<ModeratedAccount>> =>
+        Effect.map(accounts(suspended, query, onlyUnconfirmed), (rows) => newestFirst(query, rows.map(accountOf))),
       account: (id: AccountId): Sql<ModeratedAccount | undefined> =>
         Effect.map(
           sql<AccountRow>`SELECT ${columns} FROM accounts a WHERE a.id = ${id}`,

@@ -5,7 +5,7 @@ import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import { Effect } from "effect"
 import type { SqlClient, Statement } from "effect/sql"
 import { newestFirst, pageBy } from "../db/Paging.ts"
-import { int8s, operation, storable, type Stored, texts } from "../db/Statement.ts"
+import { int8s, operation, type Sql, storable, type Stored, texts } from "../db/Statement.ts"
 import { admitsTo } from "../groups/GroupJoins.ts"
 import * as ModerationLog from "../moderation/ModerationLog.ts"
 import type { AuditInfo } from "../moderation/ModerationStore.ts"
@@ -34,6 +34,8 @@ export interface Invitation {
   readonly expiresAt: Date | null
   /** `suspended` is about its maker, who may also be frozen. So is a join link that its group does not honour. */
   readonly state: "valid" | "revoked" | "expired" | "used_up" | "suspended"
+  /** Only a personal invitation has one. If `isMailed`, nobody but that mailbox has been shown its code. */
+  readonly invitee?: { readonly email: string; readonly name: string; readonly isMailed: boolean } | null
 }
 
 export interface NewInvitation extends Pick<Invitation, "account" | "code" | "maxUses" | "note"> {
@@ -70,18 +72,31 @@ const invitations = `
       WHEN i.group_id IS NOT NULL AND NOT (EXISTS (SELECT FROM accounts WHERE id = i.group_id) AND ${
         admitsTo("i.group_id")
       })
-      THEN 'suspended' ELSE 'valid' END AS state
-  FROM invitations i LEFT JOIN accounts a ON a.id = i.account,
+      THEN 'suspended' ELSE 'valid' END AS state,
+    CASE WHEN p.invitation IS NOT NULL
+      THEN jsonb_build_object('email', p.email, 'name', p.name, 'isMailed', p.is_mailed) END AS invitee
+  FROM invitations i LEFT JOIN accounts a ON a.id = i.account LEFT JOIN personal_invitations p ON p.invitation = i.id,
     LATERAL (SELECT count(*)::int AS uses FROM invitation_uses WHERE invitation = i.id) c`
+
+const codes = Secrets.columns.invitation
+
+/** The condition may name the invitation `i`, its row `p` of `personal_invitations`, and `c.uses`. */
+export const select = (sql: SqlClient.SqlClient, condition: Statement.Fragment): Sql<ReadonlyArray<Invitation>> =>
+  Effect.flatMap(
+    sql<Invitation>`${sql.literal(invitations)} WHERE ${condition}`,
+    Effect.forEach((row) => Effect.map(Secrets.open(sql, codes, row.code), (code) => ({ ...row, code })))
+  )
+
+/**
+ * The rows of a personal invitation reach another datacenter one by one. Until all are there, its code must not be
+ * listed, so it has a note that nobody can type: spaces around a note are trimmed.
+ */
+export const personalNote = " "
 
 export const make = (sql: SqlClient.SqlClient) => {
   const all = sql.literal(invitations)
-  const codes = Secrets.columns.invitation
-  const where = (condition: Statement.Fragment) =>
-    Effect.flatMap(
-      sql<Invitation>`${all} WHERE ${condition}`,
-      Effect.forEach((row) => Effect.map(Secrets.open(sql, codes, row.code), (code) => ({ ...row, code })))
-    )
+  const isShared = sql`i.note <> ${personalNote}`
+  const where = (condition: Statement.Fragment) => select(sql, condition)
   const byId = (id: bigint) => Effect.map(where(sql`i.id = ${id}`), ([row]) => row)
   const groupsWhere = (condition: Statement.Fragment) => sql<InvitedGroup>`
     SELECT a.id, a.username, a.display_name AS "displayName"
@@ -97,7 +112,7 @@ export const make = (sql: SqlClient.SqlClient) => {
       SELECT ${code}, ${account}, ${group}::bigint, ${
         storable(note)
       }, ${maxUses}::int, now() + ${expirySeconds}::int * interval '1 second'
-      WHERE (SELECT count(*) FROM (${all} WHERE i.account = ${account} AND NOT i.revoked) own WHERE state = 'valid')
+      WHERE (SELECT count(*) FROM (${all} WHERE i.account = ${account} AND NOT i.revoked AND ${isShared}) own WHERE state = 'valid')
         < ${SignUp.invitationsMax}
       RETURNING id`
     if (made === undefined) return undefined
@@ -108,7 +123,7 @@ export const make = (sql: SqlClient.SqlClient) => {
 
   const revoke = Effect.fnUntraced(function*(id: bigint, audit: AuditInfo | undefined) {
     const [changed] = yield* sql<{ account: AccountId; subject: string }>`
-      UPDATE invitations SET revoked = true WHERE id = ${id} AND NOT revoked RETURNING account, note AS subject`
+      UPDATE invitations SET revoked = true WHERE id = ${id} AND NOT revoked RETURNING account, trim(note) AS subject`
     if (changed && audit) yield* ModerationLog.record(sql, audit, "revoke_invitation", changed)
   })
 
@@ -132,13 +147,13 @@ export const make = (sql: SqlClient.SqlClient) => {
         "SignUpStore.invitationByCode",
         Effect.map(where(sql`i.code = ANY (${texts(Secrets.formsOf(sql, codes, storable(code)))})`), ([row]) => row)
       ),
-    /** Returns those of one account or of all, newest first. */
+    /** Returns those of one account or of all, newest first, without personal ones. */
     list: (account: AccountId | undefined, query: CursorQuery): Stored<ReadonlyArray<Invitation>> =>
       operation(
         "SignUpStore.invitations",
         Effect.map(
           where(sql`${account === undefined ? sql`true` : sql`i.account = ${account}`}
-            AND ${pageBy(sql, "i.id", query)}`),
+            AND ${isShared} AND ${pageBy(sql, "i.id", query)}`),
           (rows) => newestFirst(query, rows)
         )
       ),

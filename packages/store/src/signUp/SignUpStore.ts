@@ -8,6 +8,8 @@ import * as EmailBlocks from "./EmailBlocks.ts"
 import * as Invitations from "./Invitations.ts"
 import * as InviterFollows from "./InviterFollows.ts"
 import * as IpBlocks from "./IpBlocks.ts"
+import * as MemberHelp from "./MemberHelp.ts"
+import * as PersonalInvitations from "./PersonalInvitations.ts"
 
 export type { AddressState } from "./Addresses.ts"
 export type { Application } from "./Applications.ts"
@@ -21,9 +23,11 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => ({
   addresses: Addresses.make(sql),
   applications: Applications.make(sql),
   emailBlocks: EmailBlocks.make(sql),
+  help: MemberHelp.make(sql),
   invitations: Invitations.make(sql),
   inviterFollows: InviterFollows.make(sql),
-  ipBlocks: IpBlocks.make(sql)
+  ipBlocks: IpBlocks.make(sql),
+  personal: PersonalInvitations.make(sql)
 }))
 
 /** Changes at most `rows` old rows of each table. Returns how many. */
@@ -47,6 +51,7 @@ export const sweepSignUps = (sql: SqlClient.SqlClient, rows: number): Effect.Eff
           SELECT ctid FROM email_domain_refusals WHERE day < current_date - ${EmailBlocks.historyDays}::int
           LIMIT ${rows} FOR UPDATE SKIP LOCKED
         )) RETURNING 1`,
+      PersonalInvitations.sweep(sql, rows),
       // A day later, so that a renewal in another datacenter has arrived.
       sql`
         DELETE FROM ip_blocks WHERE id = ANY(ARRAY(

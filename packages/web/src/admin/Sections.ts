@@ -94,6 +94,13 @@ export const sections: ReadonlyArray<Section> = [
     Content: lazy(() => import("../signUp/InvitationsSection.tsx"))
   },
   {
+    name: "invite-list",
+    group: "members",
+    may: isAdmin,
+    texts: (words) => signUpTexts(words).list,
+    Content: lazy(() => import("../signUp/list/InviteListSection.tsx"))
+  },
+  {
     name: "new-members",
     group: "members",
     may: isOwner,

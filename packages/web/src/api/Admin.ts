@@ -15,6 +15,8 @@ export interface ModeratedAccount {
   readonly id: string
   readonly username: string
   readonly email: string | null
+  /** A server of an earlier release sends none. */
+  readonly confirmed?: boolean
   readonly createdAt: string
   readonly role: mastodon.v1.Role
   readonly suspendedAt: string | null
@@ -117,7 +119,7 @@ export const reportsQuery = (call: CallAdmin, filter: ReportFilter) =>
 
 export const moderatedAccountsQuery = (
   call: CallAdmin,
-  filter: { readonly username?: string; readonly suspended?: boolean }
+  filter: { readonly username?: string; readonly suspended?: boolean; readonly unconfirmed?: boolean }
 ) => listQuery<ModeratedAccount>(call, "accounts", filter)
 
 export const logQuery = (call: CallAdmin, filter: { readonly accountId?: string } = {}) =>

@@ -12,6 +12,7 @@ import type { PageProps } from "../navigation/Page.ts"
 import { Loaded } from "../parts/Loaded.tsx"
 import { Empty } from "../parts/States.tsx"
 import { nameOf } from "../posts/Addresses.ts"
+import { MemberHelp } from "../signUp/MemberHelp.tsx"
 import * as Times from "../words/Times.ts"
 import { useLocale, useWords } from "../words/Words.ts"
 import { LogTable } from "./LogTable.tsx"
@@ -75,7 +76,8 @@ const Details = ({ found }: { readonly found: ModeratedAccount }): ReactNode => 
                   )
                 )}
               </dl>
-              <ResetFactors id={id} />
+              <MemberHelp id={id} />
+              {found.confirmed !== false && <ResetFactors id={id} />}
             </section>
             <AccountActions id={id} />
           </>

@@ -6,6 +6,7 @@ import { type ModeratedAccount, moderatedAccountsQuery, useAdmin } from "../api/
 import { Name } from "../community/CustomEmoji.tsx"
 import { Avatar } from "../parts/Avatar.tsx"
 import { Empty } from "../parts/States.tsx"
+import { useSignUpTexts } from "../signUp/Texts.ts"
 import { useTexts } from "../words/Areas.ts"
 import { admin } from "../words/en/admin.ts"
 import * as Times from "../words/Times.ts"
@@ -15,6 +16,7 @@ import { roleLabel } from "./Staff.ts"
 const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
   const { code, words } = useLocale()
   const texts = words.moderation
+  const { applications } = useSignUpTexts()
   const role = roleLabel(found, words)
   const href = `/admin/people/${found.id}`
   return (
@@ -32,6 +34,7 @@ const Person = ({ found }: { readonly found: ModeratedAccount }): ReactNode => {
       <td className="quiet table-short">{Times.date(Date.parse(found.createdAt), code)}</td>
       <td>
         {found.openReports > 0 && <span className="tag tag-accent">{texts.openReports(found.openReports)}</span>}
+        {found.confirmed === false && <span className="tag tag-accent">{applications.unconfirmed}</span>}
         {found.suspendedAt !== null && <span className="tag">{texts.suspended}</span>}
         {role !== undefined && <span className="tag">{role}</span>}
       </td>
@@ -44,8 +47,14 @@ export default function PeopleSection(): ReactNode {
   const { moderation: texts } = useWords()
   const [name, setName] = useState("")
   const [isSuspended, setSuspended] = useState(false)
+  const [isUnconfirmed, setUnconfirmed] = useState(false)
+  const { help } = useSignUpTexts()
   const username = useDeferredValue(name.trim())
-  const filter = { ...(username === "" ? {} : { username }), ...(isSuspended ? { suspended: true } : {}) }
+  const filter = {
+    ...(username === "" ? {} : { username }),
+    ...(isSuspended ? { suspended: true } : {}),
+    ...(isUnconfirmed ? { unconfirmed: true } : {})
+  }
   const query = useInfiniteQuery(moderatedAccountsQuery(useAdmin(), filter))
   return (
     <>
@@ -63,6 +72,10 @@ export default function PeopleSection(): ReactNode {
         <label className="choice">
           <input type="checkbox" checked={isSuspended} onChange={({ target }) => setSuspended(target.checked)} />
           <span>{texts.onlySuspended}</span>
+        </label>
+        <label className="choice">
+          <input type="checkbox" checked={isUnconfirmed} onChange={({ target }) => setUnconfirmed(target.checked)} />
+          <span>{help.onlyUnconfirmed}</span>
         </label>
       </search>
       <Paged query={query} empty={<Empty title={texts.noPeople} />}>

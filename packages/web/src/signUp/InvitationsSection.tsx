@@ -5,7 +5,7 @@ import type { ReactNode } from "react"
 import { Split } from "../admin/Panel.tsx"
 import { listQuery, useAdmin } from "../api/Admin.ts"
 import { useApi } from "../api/ApiContext.ts"
-import { isModerator } from "../auth/Roles.ts"
+import { isAdmin, isModerator } from "../auth/Roles.ts"
 import { InvitedGroups } from "../groups/manage/InvitedGroups.tsx"
 import { myGroupsQuery } from "../groups/Queries.ts"
 import { useGroupTexts } from "../groups/Texts.ts"
@@ -84,22 +84,30 @@ const List = ({ path }: { readonly path: string }): ReactNode => {
 }
 
 const Form = ({ permission: { allowed, signUp } }: { readonly permission: Permission }): ReactNode => {
-  const { invitations: texts } = useSignUpTexts()
+  const { invitations: texts, list } = useSignUpTexts()
+  const own = useOwnAccount().data
   if (!allowed) return <p className="setting">{signUp === "closed" ? texts.closed : texts.notAllowed}</p>
   return (
-    <AddForm path={ownPath} action={texts.create} hint={texts.intro}>
-      <TextField label={texts.note} name="note" maxLength={SignUp.noteMax} />
-      <TextField
-        label={texts.maxUses}
-        name="max_uses"
-        type="number"
-        min={1}
-        max={SignUp.invitationUsesMax}
-        defaultValue={1}
-      />
-      <ExpiryField days={7} />
-      <InvitedGroups />
-    </AddForm>
+    <>
+      <AddForm path={ownPath} action={texts.create} hint={texts.intro}>
+        <TextField label={texts.note} name="note" maxLength={SignUp.noteMax} />
+        <TextField
+          label={texts.maxUses}
+          name="max_uses"
+          type="number"
+          min={1}
+          max={SignUp.invitationUsesMax}
+          defaultValue={1}
+        />
+        <ExpiryField days={7} />
+        <InvitedGroups />
+      </AddForm>
+      {isAdmin(own) && (
+        <p className="setting">
+          <a href="/admin/invite-list">{list.title}</a>
+        </p>
+      )}
+    </>
   )
 }
 

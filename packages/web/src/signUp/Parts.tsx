@@ -71,15 +71,19 @@ export const TextField = ({ label, ...input }: ComponentProps<"input"> & { reado
 const daySeconds = 86_400
 
 /** `days` is chosen at first. Without it, "never" is. */
-export const ExpiryField = ({ days }: { readonly days?: number }): ReactNode => {
+export const ExpiryField = (
+  { days, daysMax = Infinity }: { readonly days?: number; readonly daysMax?: number }
+): ReactNode => {
   const texts = useSignUpTexts()
   const format = new Intl.NumberFormat(useLocale().code, { style: "unit", unit: "day", unitDisplay: "long" })
   return (
     <label className="setting-line">
       <span>{texts.expiresAfter}</span>
       <select className="input" name="expires_in" defaultValue={days === undefined ? "" : days * daySeconds}>
-        {[1, 7, 30, 365].map((one) => <option key={one} value={one * daySeconds}>{format.format(one)}</option>)}
-        <option value="">{texts.never}</option>
+        {[1, 7, 30, 365].filter((one) => one <= daysMax).map((one) => (
+          <option key={one} value={one * daySeconds}>{format.format(one)}</option>
+        ))}
+        {daysMax === Infinity && <option value="">{texts.never}</option>}
       </select>
     </label>
   )

@@ -5,6 +5,7 @@ import { useApi } from "../api/ApiContext.ts"
 import { instanceQuery } from "../api/Queries.ts"
 import "../styles/transfer.css"
 import { useLocale, useWords } from "../words/Words.ts"
+import { usualEncoding } from "./EncodingField.tsx"
 import { type Action, OtherJson, type Plan, Unusable } from "./Plan.ts"
 import { labelsOf, Names, Preview } from "./Preview.tsx"
 import { type Progress, runImport } from "./RunImport.ts"
@@ -14,9 +15,6 @@ type State =
   | { readonly step: "choose"; readonly problem?: string }
   | { readonly step: "confirm"; readonly file: File; readonly plan: Plan; readonly encoding: string | undefined }
   | { readonly step: "run"; readonly plan: Plan; readonly progress: Progress }
-
-/** The first choice for a file that is not Unicode, by the language of the app. */
-const usualEncodings: Readonly<Record<string, string>> = { ar: "windows-1256", ja: "shift_jis", zh: "gb18030" }
 
 const isRunning = ({ state }: Progress): boolean => state === "running" || state === "waiting"
 
@@ -112,7 +110,7 @@ export const Import = (): ReactNode => {
               if (file === undefined || isBusy) return
               // The choice that was made for another file must not carry over.
               setState({ step: "choose" })
-              void open(file, usualEncodings[code] ?? "windows-1252")
+              void open(file, usualEncoding(code))
             }}
           />
         </label>

@@ -1,24 +1,12 @@
 /** Says what a file contains and what its import will do, and asks before it starts. */
 import { type ReactNode, useEffect, useId, useRef, useState } from "react"
 import { useWords } from "../words/Words.ts"
+import { EncodingField } from "./EncodingField.tsx"
 import type { Action, Plan } from "./Plan.ts"
 
 const namesShown = 8
 const linesShown = 5
 const lineLengthMax = 80
-
-/** What Excel saves as "CSV" in the regions of the world. */
-const legacyEncodings = {
-  "windows-1252": "Western (Windows-1252)",
-  "windows-1250": "Central European (Windows-1250)",
-  "windows-1251": "Кириллица (Windows-1251)",
-  "windows-1256": "العربية (Windows-1256)",
-  macintosh: "Mac Roman",
-  gb18030: "简体中文 (GB 18030)",
-  big5: "繁體中文 (Big5)",
-  shift_jis: "日本語 (Shift JIS)",
-  "euc-kr": "한국어 (EUC-KR)"
-}
 
 export const Names = ({ names }: { readonly names: ReadonlyArray<string> }): ReactNode => {
   const { transfer } = useWords()
@@ -109,19 +97,7 @@ export const Preview = ({ encoding, fileName, onCancel, onEncoding, onStart, pla
           <Names names={[...new Set(entries.map(({ list }) => list!))]} />
         </div>
       )}
-      {action === "list" && encoding !== undefined && (
-        <div className="field">
-          <label htmlFor={`${id}-encoding`}>{transfer.encoding}</label>
-          <select
-            id={`${id}-encoding`}
-            className="input"
-            value={encoding}
-            onChange={({ target }) => onEncoding(target.value)}
-          >
-            {Object.entries(legacyEncodings).map(([value, name]) => <option key={value} value={value}>{name}</option>)}
-          </select>
-        </div>
-      )}
+      {action === "list" && encoding !== undefined && <EncodingField encoding={encoding} onChange={onEncoding} />}
       {(action === "block" || action === "like") && <p>{transfer.effects[action]}</p>}
       <div className="form-actions">
         {entries.length > 0 && action !== undefined && (

@@ -69,6 +69,17 @@ export const invitations = async ({ actor, bob, cat, join, max, servers, staff, 
   await cat("GET x/invitations")
   await cat.vary("x/invitations", paging)
   await max.vary("x/admin/invitations", paging)
+
+  const people = [
+    { email: emailOf("newcomer"), name: "A newcomer" },
+    { email: emailOf("bob") },
+    { email: emailOf("cat") }
+  ]
+  await max("POST x/admin/personal_invitations/preview", { people })
+  await max("POST x/admin/personal_invitations", { people, expires_in: 86_400, locale: "en" })
+  await max("POST x/admin/personal_invitations", { people })
+  await staff("GET x/admin/personal_invitations")
+  await max.vary("x/admin/personal_invitations", paging)
 }
 
 export const applications = async ({ actor, apply, mailedLink, mona, olga, servers, staff }: Cast) => {
@@ -98,6 +109,14 @@ export const applications = async ({ actor, apply, mailedLink, mona, olga, serve
   await mona("GET x/admin/overview")
   await ida("GET v1/accounts/verify_credentials")
   await staff("GET v2/admin/accounts?limit=3")
+
+  await apply(actor("lea"), 2, { reason: "My mail is slow" })
+  const [lea] = await staff("GET x/admin/accounts?unconfirmed=true")
+  await mona(`POST x/admin/accounts/${lea.id}/send_password_reset`, undefined, refused)
+  await mona(`POST x/admin/accounts/${lea.id}/confirm`, { email: emailOf("lea"), reason: "I know her" })
+  await mona(`GET x/admin/accounts/${lea.id}`)
+  await mona(`POST v1/admin/accounts/${lea.id}/approve`)
+  await mona(`POST x/admin/accounts/${lea.id}/send_password_reset`, { reason: "She has asked" })
   await olga("PATCH x/admin/settings", { sign_up: "open", confirm_emails: false })
 }
 

@@ -37,6 +37,7 @@ export const create = kind("cell-create", {
   passwordHash: Schema.NullOr(Schema.String),
   admin: Schema.Boolean,
   locked: Schema.optionalKey(Schema.Boolean),
+  displayName: Schema.optionalKey(Schema.String),
   signUp: Schema.optionalKey(SignUpFacts)
 }, {
   result: Schema.Union([

@@ -26,6 +26,8 @@ const mailsAtOnce = 4
 const connectionsMax = 32
 const pauseMillis = 5_000
 const retryMillis = 30_000
+/** Invitations come by the hundred, and mail servers then ask their client to slow down. */
+const invitationRetryMillis = 600_000
 /** Maximum age of a mail, in milliseconds. Later, the person has given up or asked again. */
 const ageMillisMax = 3_600_000
 
@@ -42,12 +44,14 @@ const deliver = (deps: Needs, server: Smtp.MailSettings, mail: DueMail) =>
 const process = (deps: Needs, server: Smtp.MailSettings, mail: DueMail): Effect.Effect<void, StoreError> =>
   Effect.catch(deliver(deps, server, mail), (error) =>
     Effect.flatMap(Clock.currentTimeMillis, (now) => {
-      // Nobody asks again for the mail about a problem. It is tried until the sweep deletes it.
-      const isTooOld = mail.kind as string !== "problems" && now - mail.createdAt > ageMillisMax
+      const kind: string = mail.kind
+      // Nobody asks again for an invitation, or the mail about a problem. They are tried until the sweep deletes them.
+      const isTooOld = kind !== "problems" && kind !== "invitation" && now - mail.createdAt > ageMillisMax
       const isLost = (error._tag === "MailFailed" && error.isFinal) || isTooOld
+      const pause = kind === "invitation" ? invitationRetryMillis : retryMillis
       return Effect.logWarning(isLost ? Logs.names.mailLost : Logs.names.mailFailed).pipe(
         Effect.annotateLogs({ kind: mail.kind, reason: "reason" in error ? error.reason : error.message }),
-        Effect.andThen(isLost ? deps.mails.complete(mail.id) : deps.mails.retry(mail.id, retryMillis))
+        Effect.andThen(isLost ? deps.mails.complete(mail.id) : deps.mails.retry(mail.id, pause))
       )
     }))
 

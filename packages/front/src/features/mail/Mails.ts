@@ -18,6 +18,7 @@ import { contactOf } from "../instance/InstanceJson.ts"
 import { logInPath } from "../logIn/AccountPages.ts"
 import * as ResetLink from "../logIn/passwords/ResetLink.ts"
 import * as SanctionTexts from "../moderation/sanctions/SanctionTexts.ts"
+import * as InvitationLink from "../signUp/InvitationLink.ts"
 import { confirmPath } from "../signUp/StatusLink.ts"
 import type { Mail } from "./Smtp.ts"
 
@@ -28,6 +29,8 @@ export interface Needs extends Pick<Deps, "accounts" | "registry" | "settings"> 
   readonly signUps: {
     readonly addresses: Pick<SignUpStore["Service"]["addresses"], "createLinkKey">
     readonly applications: Pick<SignUpStore["Service"]["applications"], "mailStaff">
+    /** Without it, personal invitations are dropped. */
+    readonly invitations?: Pick<SignUpStore["Service"]["invitations"], "byId">
   }
 }
 
@@ -103,8 +106,23 @@ const aboutProblems: Writer = ({ problems, settings }, { about, language, login,
     return { to: recipient ?? "", server: facts.server, subject: subject(facts), text: `${body(facts)}\n` }
   })
 
-const writers: Readonly<Record<MailKind | "problems" | "sanction" | "applied", Writer>> = {
-  recovery: toAccount(({ oauth, settings }, account) => ResetLink.make(oauth, settings, account)),
+const personalInvitation: Writer = ({ settings, signUps }, { about, language }) =>
+  Effect.map(signUps.invitations?.byId(about ?? 0n) ?? Effect.undefined, (found) => {
+    if (found?.state !== "valid" || !found.invitee) return undefined
+    const { invitationMail: { body, subject }, language: { code } } = wordsIn(language)
+    const link = InvitationLink.urlOf(settings, found.code)
+    const facts = { server: settings.title, username: found.invitee.name, link }
+    const until = found.expiresAt!.toLocaleString(code, { dateStyle: "long", timeStyle: "short", timeZone: "UTC" })
+    const text = `${body(facts, `${until} UTC`)}\n`
+    return { to: found.invitee.email, server: facts.server, subject: subject(facts), text }
+  })
+
+const withResetLink = toAccount(({ oauth, settings }, account) => ResetLink.make(oauth, settings, account))
+
+const writers: Readonly<Record<MailKind | "invitation" | "problems" | "sanction" | "applied", Writer>> = {
+  recovery: withResetLink,
+  "staff-recovery": withResetLink,
+  invitation: personalInvitation,
   "password-changed": toAccount(({ settings }) => settings.publicUrl + forgotPath),
   "provider-ended": toRecipient(({ settings }) => settings.publicUrl + forgotPath),
   "confirm-address": toRecipient(confirmationLink),

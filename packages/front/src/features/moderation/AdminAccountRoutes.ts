@@ -29,16 +29,18 @@ interface Needs
 
 const decodeFilter = Input.decoder(Schema.Struct({
   suspended: Schema.optionalKey(Input.Flag),
+  unconfirmed: Schema.optionalKey(Input.Flag),
   username: Schema.optionalKey(Input.Text),
   ...Input.Paging
 }))
 
-const entity = (deps: Needs, { email, openReports }: ModeratedAccount, row: AccountRow) => {
+const entity = (deps: Needs, { email, isUnconfirmed, openReports }: ModeratedAccount, row: AccountRow) => {
   const account = AccountJson.whole(row, deps.settings)
   return {
     id: account.id,
     username: account.username,
     email,
+    confirmed: isUnconfirmed !== true,
     created_at: account.created_at,
     admin: row.admin,
     role: AccountJson.roleOf(row),
@@ -88,14 +90,15 @@ const list = (deps: Needs) =>
     input: decodeFilter,
     fields: {
       suspended: "`true` for suspended accounts only, `false` for the others only",
+      unconfirmed: "`true` for new accounts whose address is not confirmed yet",
       username: "Only the account with this username"
     },
     answer: Output.paged(ModerationSchemas.ModeratedAccount)
   }, (request, me) =>
     Effect.gen(function*() {
-      const { suspended, username, ...paging } = yield* decodeFilter(request.fields)
+      const { suspended, unconfirmed, username, ...paging } = yield* decodeFilter(request.fields)
       const found = username === undefined
-        ? yield* deps.moderation.accounts(suspended, Input.cursorQuery(paging))
+        ? yield* deps.moderation.accounts(suspended, Input.cursorQuery(paging), unconfirmed)
         : yield* named(deps, username)
       return { ...Answer.json(yield* entities(deps, me.id, found)), link: linkOf(deps, request, found) }
     }))

@@ -39,6 +39,7 @@ export const ModeratedAccount = entity("ModeratedAccount", "An account, for mode
   id: Id,
   username: Text,
   email: orNull(Text),
+  confirmed: about(Flag, "False for a new account whose address is not confirmed yet"),
   created_at: Time,
   admin: Flag,
   role: AccountSchemas.Role,

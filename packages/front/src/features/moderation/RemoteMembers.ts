@@ -109,7 +109,7 @@ export const stores = Effect.fnUntraced(function*(deps: Needs) {
   const { store, withContacts } = yield* widenStaff
   return Context.make(StaffStore, store).pipe(Context.add(ModerationStore, {
     ...moderation,
-    accounts: (suspended, query) => Effect.flatMap(moderation.accounts(suspended, query), withContacts),
+    accounts: (...filter) => Effect.flatMap(moderation.accounts(...filter), withContacts),
     account: (id) =>
       Effect.flatMap(
         moderation.account(id),

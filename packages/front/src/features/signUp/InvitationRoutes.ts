@@ -6,7 +6,7 @@ import { Effect, Schema } from "effect"
 import * as Proofs from "../../admission/Proofs.ts"
 import type { Deps } from "../../Deps.ts"
 import * as Answer from "../../http/Answer.ts"
-import { forbidden, notFound } from "../../http/Errors.ts"
+import { type ApiError, forbidden, notFound } from "../../http/Errors.ts"
 import * as Input from "../../http/input/Input.ts"
 import * as Output from "../../http/Output.ts"
 import { documented, entrance, open, personal, type Request, type Route, route } from "../../http/Route.ts"
@@ -32,7 +32,7 @@ const entityOf = ({ settings }: Needs, invitation: Invitation) => ({
   id: String(invitation.id),
   code: invitation.code,
   url: InvitationLink.urlOf(settings, invitation.code),
-  note: invitation.note,
+  note: invitation.note.trim(),
   group_ids: invitation.groups.map(String),
   join_link: invitation.group !== null,
   state: invitation.state,
@@ -49,7 +49,7 @@ const roleOf = (deps: Needs, me: Account) => Effect.map(anyAccount(deps, me.id),
 /** Only the staff's actions go into the log. */
 const auditOf = (me: Account, role: Roles.Role) => role === "none" ? undefined : { by: me.id, reason: "" }
 
-const refusalFor = ({ settings }: Needs, role: Roles.Role) => {
+export const refusalFor = ({ settings }: Pick<Needs, "settings">, role: Roles.Role): ApiError | undefined => {
   if (Joining.modeOf(settings) === "closed") return forbidden("Sign-up is closed, also for invitations")
   const lowest = optionsOf(settings).invitations_by
   return SignUp.mayInvite(role, lowest) ? undefined : forbidden(`Invitations need at least the role ${lowest}`)

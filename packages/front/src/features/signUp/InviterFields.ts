@@ -30,11 +30,17 @@ export const groupNames = ({ language }: Words, groups: ReadonlyArray<InvitedGro
   }`
 }
 
-export const intro = (words: Words, inviter: AccountRow | undefined, groups: ReadonlyArray<InvitedGroup>): Markup => {
+/** `name` is the one that the new account gets. */
+export const intro = (
+  words: Words,
+  inviter: AccountRow | undefined,
+  groups: ReadonlyArray<InvitedGroup>,
+  name = ""
+): Markup => {
   const texts = words.joining
   return html`<p>${inviter === undefined ? texts.invited : inSentence(texts.invitedBy, nameOf(inviter))}${
     groups.length === 0 ? undefined : html`<br>${inSentence(texts.willJoin, groupNames(words, groups))}`
-  }</p>`
+  }${name === "" ? undefined : html`<br>${inSentence(texts.yourName, html`<bdi class="name">${name}</bdi>`)}`}</p>`
 }
 
 export const choice = (texts: Words["joining"], inviter: AccountRow | undefined, request: Request): Markup =>

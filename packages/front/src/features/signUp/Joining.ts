@@ -1,6 +1,9 @@
 /** Decides who may join, and on which terms. Every way of signing up goes through `makeJoin` (SignUpRoutes.ts). */
+import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import * as Limits from "@rookery/domain/internal/Limits"
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
+import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import { type Invitation, type InvitedGroup, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
@@ -105,6 +108,16 @@ export const inviterOf = (
   invitation: Invitation | undefined
 ): Effect.Effect<AccountRow | undefined, StoreError> =>
   invitation === undefined ? Effect.undefined : Effect.map(accounts.byIds([invitation.account]), ([row]) => row)
+
+/** Whether the invitation was mailed to this address, so that using it confirms the address. */
+export const provesAddress = (invitation: Invitation | undefined, email: string): boolean =>
+  invitation?.invitee?.isMailed === true && EmailSpellings.isSame(email, invitation.invitee.email)
+
+/** The name with which the account of a personal invitation begins. Empty for others. */
+export const displayNameOf = (invitation: Invitation | undefined): string => {
+  const name = TextLength.cut(invitation?.invitee?.name ?? "", Limits.displayNameMax).trim()
+  return TextLength.fits(name, Limits.displayNameMax) ? name : ""
+}
 
 export const groupsOf = (
   { joining }: { readonly joining: Joining | undefined },

@@ -1,6 +1,7 @@
 /** Approval, invitations, e-mail addresses and blocks. The sign-up itself is in SignUpRoutes.ts. */
 import { RateLimits } from "@rookery/store/internal/admission/RateLimits"
 import { StaffStore } from "@rookery/store/internal/moderation/sanctions/StaffStore"
+import { FeatureLevelStore } from "@rookery/store/internal/releases/FeatureLevelStore"
 import { Effect, type Scope } from "effect"
 import type { Deps } from "../../Deps.ts"
 import type * as AuthFeature from "../auth/AuthFeature.ts"
@@ -11,7 +12,10 @@ import * as ApprovalRoutes from "./ApprovalRoutes.ts"
 import * as BlockRoutes from "./BlockRoutes.ts"
 import * as Cells from "./Cells.ts"
 import * as InvitationRoutes from "./InvitationRoutes.ts"
+import * as InviteeChecks from "./InviteeChecks.ts"
+import * as MemberHelpRoutes from "./MemberHelpRoutes.ts"
 import * as NetworkAccess from "./NetworkAccess.ts"
+import * as PersonalInvitationRoutes from "./PersonalInvitationRoutes.ts"
 import * as RefusalHistory from "./RefusalHistory.ts"
 import * as StatusRoutes from "./StatusRoutes.ts"
 
@@ -21,10 +25,10 @@ export const make = (
 ): Effect.Effect<
   Feature & { readonly networkAccess: NetworkAccess.NetworkAccess },
   never,
-  RateLimits | Scope.Scope | StaffStore
+  FeatureLevelStore | RateLimits | Scope.Scope | StaffStore
 > =>
   Effect.gen(function*() {
-    const needs = { ...deps, rateLimits: yield* RateLimits, staff: yield* StaffStore }
+    const needs = { ...deps, levels: yield* FeatureLevelStore, rateLimits: yield* RateLimits, staff: yield* StaffStore }
     yield* Cells.serve(deps)
     const domainBlocks = yield* RefusalHistory.widen(deps.joining.store.emailBlocks.domains)
     const change = AddressChanges.make(needs)
@@ -33,6 +37,8 @@ export const make = (
         ...AddressRoutes.routes(needs, change),
         ...StatusRoutes.routes(needs, change, hasWebApp),
         ...InvitationRoutes.routes(needs, hasWebApp),
+        ...PersonalInvitationRoutes.routes(needs, yield* InviteeChecks.make(needs)),
+        ...yield* MemberHelpRoutes.make(needs),
         ...ApprovalRoutes.routes(needs),
         ...BlockRoutes.routes(needs, domainBlocks)
       ],

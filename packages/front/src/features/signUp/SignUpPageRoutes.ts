@@ -157,7 +157,7 @@ const visit =
       const form = (refusal: Refusal = {}) =>
         AccountPages.signUp(deps.settings, conditions ? { ...words, agreement: texts.agreement } : words, browser, {
           ...refusal,
-          ...request.method === "POST" ? { username, email } : {},
+          ...request.method === "POST" ? { username, email } : { email: terms.invitation?.invitee?.email ?? "" },
           // Another site must not tick the box, or choose the password.
           ...request.method === "POST" && BrowserSession.hasCsrfToken(browser, request)
             ? { password, hasAgreed: agreement }
@@ -165,9 +165,9 @@ const visit =
           action: isForCrowd(deps.settings, terms) ? crowdUrl : undefined,
           ways: waysFor(request, inviteCode, next),
           next,
-          intro: html`${terms.invitation && InviterFields.intro(words, inviter, groups)}${
-            terms.needsApproval ? html`<p class="note">${texts.byApproval}</p>` : undefined
-          }`,
+          intro: html`${
+            terms.invitation && InviterFields.intro(words, inviter, groups, Joining.displayNameOf(terms.invitation))
+          }${terms.needsApproval ? html`<p class="note">${texts.byApproval}</p>` : undefined}`,
           more: html`${inviteCode === "" ? html`` : hidden("invite_code", inviteCode)}${
             terms.needsApproval ? reasonField(texts, reason, refusal.problems?.["reason"]) : html``
           }${InviterFields.choice(texts, inviter, request)}${conditions}`

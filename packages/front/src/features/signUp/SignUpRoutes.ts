@@ -170,7 +170,7 @@ const factsOf = (deps: Needs, request: Request, input: SignUp, terms: Joining.Te
   return {
     isApproved: !terms.needsApproval,
     isConfirmed: input.isEmailVerified === true || input.email === "" || deps.joining === undefined ||
-      !Joining.needsConfirmation(deps.settings),
+      !Joining.needsConfirmation(deps.settings) || Joining.provesAddress(terms.invitation, input.email),
     reason: terms.needsApproval ? input.reason?.trim() ?? "" : "",
     invitedBy: terms.invitation?.account ?? null,
     invitation: terms.invitation?.id,
@@ -216,6 +216,7 @@ export const makeJoin = (deps: Needs, where: "here" | "site" = "here"): Create<J
         email: email || null,
         passwordHash,
         admin: false,
+        displayName: Joining.displayNameOf(terms.invitation),
         signUp
       })
       const created = yield* terms.invitation && joining

@@ -1,6 +1,7 @@
 /** Describes invitations, applications, addresses and blocks. */
+import { problems } from "@rookery/domain/internal/signUp/PersonalInvitations"
 import { severities } from "@rookery/domain/internal/signUp/SignUp"
-import { about, Count, entity, Flag, Id, list, oneOf, orNull, Text, Time, Url } from "../../http/Output.ts"
+import { about, Count, entity, Flag, Id, list, object, oneOf, orNull, Text, Time, Url } from "../../http/Output.ts"
 import * as HashtagSchemas from "../hashtags/HashtagSchemas.ts"
 
 export const Invitation = entity("Invitation", "A link with which people can sign up", () => ({
@@ -20,6 +21,37 @@ export const Invitation = entity("Invitation", "A link with which people can sig
   expires_at: orNull(Time),
   account_id: about(Id, "Of its maker"),
   username: Text
+}))
+
+export const PersonalInvitation = entity("PersonalInvitation", "An invitation for one person", () => ({
+  id: Id,
+  email: Text,
+  name: Text,
+  state: oneOf(["valid", "revoked", "expired", "used_up", "suspended"]),
+  url: about(orNull(Url), "Only while it is valid, and if it was made without a mail server"),
+  created_at: Time,
+  expires_at: Time
+}))
+
+export const InviteeReport = entity("InviteeReport", "What inviting a list of people does", () => ({
+  sends_mail: about(Flag, "If not, the links must be passed on"),
+  left_today: about(Count, "How many more people can be invited now"),
+  people: about(
+    list(object({
+      email: Text,
+      name: Text,
+      groups: list(object({
+        id: Id,
+        username: Text,
+        display_name: Text,
+        moderated: about(Flag, "If the caller does not moderate it, inviting to it is logged")
+      })),
+      problem: about(orNull(oneOf(problems)), "Why this row gets no new invitation"),
+      problem_group: about(orNull(Text), "The group that the problem is about"),
+      invitation: about(orNull(PersonalInvitation), "The new one, or with the problem `invited` the earlier one")
+    })),
+    "In the order of the request"
+  )
 }))
 
 export const Applicant = entity("Applicant", "An account that waits for approval", () => ({

@@ -62,9 +62,11 @@ moderator admin:write                        POST   v1/trends/tags/:id/reject
 moderator admin:read:accounts                GET    v2/accounts
 moderator admin:read:accounts                GET    x/accounts
 moderator admin:read:accounts                GET    x/accounts/:id
+admin     admin:write:accounts               POST   x/accounts/:id/confirm
 admin     admin:write:accounts               POST   x/accounts/:id/reset_second_factors
 admin     admin:write:accounts               PUT    x/accounts/:id/role
 moderator admin:read:accounts                GET    x/accounts/:id/sanctions
+admin     admin:write:accounts               POST   x/accounts/:id/send_password_reset
 moderator admin:write:accounts               POST   x/accounts/:id/suspend
 moderator admin:write:accounts               POST   x/accounts/:id/unsuspend
 admin     admin:read                         GET    x/announcements
@@ -108,6 +110,9 @@ owner     admin:read                         GET    x/mail
 owner     admin:write                        PUT    x/mail
 owner     admin:write                        DELETE x/mail
 owner     admin:write                        POST   x/mail/test
+admin     admin:read:accounts                GET    x/personal_invitations
+admin     admin:write:accounts               POST   x/personal_invitations
+admin     admin:write:accounts               POST   x/personal_invitations/preview
 moderator admin:write                        DELETE x/posts/:id
 moderator admin:read                         GET    x/overview
 admin     admin:read                         POST   x/preview

@@ -1,5 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
 import { signUpModes } from "@rookery/domain/internal/words/de"
+import { counted } from "../Grammar.ts"
 
 export const signUp = {
   expiresAfter: "Läuft ab nach",
@@ -40,6 +41,72 @@ export const signUp = {
     empty: "Noch keine Einladungen",
     closed: "Die Registrierung ist geschlossen, auch für Einladungen.",
     notAllowed: "Mit deiner Rolle kannst du auf diesem Server niemanden einladen."
+  },
+  list: {
+    title: "Aus einer Liste einladen",
+    hint: "Eine Klasse oder ein Team auf einmal, alle mit eigenem Link",
+    intro:
+      "Füge Zeilen aus einer Tabelle ein oder wähle eine CSV-Datei: E-Mail-Adresse, Name und Gruppen. Nur die Adresse ist nötig. Du siehst jede Zeile, bevor etwas gesendet wird.",
+    people: "Personen, eine pro Zeile",
+    example: "mia@example.org, Mia Birk, Schach-AG",
+    check: "Liste prüfen",
+    nobody: "In dieser Liste steht niemand.",
+    tooLong: "Diese Liste ist zu lang. Teile sie in Teile mit höchstens 1.000 Personen.",
+    openQuote: counted("de", { other: "Ein Anführungszeichen in Zeile # ist nicht geschlossen." }),
+    severalColumns: "Mehrere Spalten enthalten Adressen. Gib nur der richtigen die Überschrift „E-Mail“:",
+    toInvite: counted("de", { other: "Einzuladen: #" }),
+    wereInvited: counted("de", { other: "Eingeladen: #" }),
+    skipped: counted("de", {
+      other:
+        "Wegen eines Problems ausgelassen: #. Du kannst die Liste korrigieren und erneut prüfen. Niemand wird zweimal eingeladen."
+    }),
+    withMail: "Alle bekommen eine E-Mail mit einem Link, der einmal gilt.",
+    mailsOnTheWay: "Die E-Mails sind unterwegs.",
+    withoutMail:
+      "Dieser Server sendet keine E-Mails, deshalb bekommst du die Links zum Weitergeben. Jeder gilt einmal.",
+    ignored: "Nicht verwendete Spalten:",
+    foreignGroups: "Du moderierst diese Gruppen nicht. Im Protokoll wird stehen, dass du in sie eingeladen hast:",
+    leftToday: counted("de", {
+      other: "Das übersteigt das Tageslimit des Servers. Zurzeit noch mögliche Einladungen: #"
+    }),
+    send: counted("de", { one: "# Person einladen", other: "# Personen einladen" }),
+    download: "Links herunterladen (CSV)",
+    person: "Person",
+    place: "Zeile",
+    line: counted("de", { other: "Zeile #" }),
+    ready: "Bereit",
+    invited: "Eingeladen",
+    accepted: "Angenommen",
+    earlier: "Persönliche Einladungen",
+    unread: "Diese Zeile ist nicht lesbar. Prüfe ihre Spalten und Anführungszeichen",
+    problems: {
+      invalid_email: "Keine gültige E-Mail-Adresse",
+      duplicate: "Eine frühere Zeile hat diese Adresse",
+      member: "Hat ein Konto",
+      invited: "Schon eingeladen",
+      blocked_email: "Diese Adresse ist gesperrt",
+      invalid_name: "Der Name ist zu lang oder enthält beschädigte Zeichen",
+      unknown_group: "Diese Gruppe gibt es nicht:",
+      ambiguous_group: "Mehrere Gruppen heißen so. Schreibe stattdessen den @Benutzernamen:",
+      not_moderator: "Du moderierst diese Gruppe nicht:",
+      too_many_groups: "Zu viele Gruppen"
+    }
+  },
+  help: {
+    onlyUnconfirmed: "Nur unbestätigte",
+    waits: "Diese Person hat ihre E-Mail-Adresse nicht bestätigt und kann sich noch nicht anmelden.",
+    confirm: "Adresse bestätigen",
+    confirmMeaning: (email: string) =>
+      `Bestätige ${email} nur, wenn du weißt, dass die Adresse dieser Person gehört. Wer ihre E-Mails liest, kann ein neues Passwort für das Konto wählen.`,
+    confirmed: "Die Adresse ist bestätigt",
+    otherAddress: "Die Adresse hat sich inzwischen geändert. Prüfe sie noch einmal.",
+    sendLink: "Passwort-Link senden",
+    sendLinkMeaning:
+      "Diese Person bekommt eine E-Mail mit einem Link für ein neues Passwort. Du siehst den Link nicht, und das alte Passwort gilt, bis sie ihn benutzt.",
+    linkSent: "Der Link ist unterwegs",
+    noAddress: "Dieses Konto hat keine bestätigte E-Mail-Adresse.",
+    noMail: "Dieser Server kann keine E-Mails senden. Der Inhaber kann das unter E-Mail einrichten.",
+    tooOften: "Es wurden gerade mehrere Links gesendet. Versuche es in einer Stunde wieder."
   },
   applications: {
     title: "Beitrittsanfragen",

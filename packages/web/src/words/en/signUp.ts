@@ -1,5 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
 import { signUpModes } from "@rookery/domain/internal/words/en"
+import { counted } from "../Grammar.ts"
 
 export const signUp = {
   expiresAfter: "Expires after",
@@ -40,6 +41,68 @@ export const signUp = {
     empty: "No invitations yet",
     closed: "Sign-up is closed, also for invitations.",
     notAllowed: "On this server, your role can’t invite people."
+  },
+  list: {
+    title: "Invite from a list",
+    hint: "A class or a team at once, each with their own link",
+    intro:
+      "Paste rows from a spreadsheet or choose a CSV file: email address, name and groups. Only the address is needed. You’ll see each row before anything is sent.",
+    people: "People, one on each line",
+    example: "mia@example.org, Mia Birk, Chess club",
+    check: "Check list",
+    nobody: "This list has no people.",
+    tooLong: "This list is too long. Split it into parts of at most 1,000 people.",
+    openQuote: counted("en", { other: "A quotation mark in line # isn’t closed." }),
+    severalColumns: "Several columns have addresses. Give only the right one the heading “Email”:",
+    toInvite: counted("en", { other: "To invite: #" }),
+    wereInvited: counted("en", { other: "Invited: #" }),
+    skipped: counted("en", {
+      other: "Left out because of a problem: #. You can correct the list and check it again. Nobody is invited twice."
+    }),
+    withMail: "Each gets an email with a link that works once.",
+    mailsOnTheWay: "The emails are on their way.",
+    withoutMail: "This server sends no email, so you get the links to pass on. Each works once.",
+    ignored: "Columns that aren’t used:",
+    foreignGroups: "You don’t moderate these groups, so the log will show that you invited people to them:",
+    leftToday: counted("en", { other: "This is above the server’s daily limit. Invitations left for now: #" }),
+    send: counted("en", { one: "Invite # person", other: "Invite # people" }),
+    download: "Download links (CSV)",
+    person: "Person",
+    place: "Line",
+    line: counted("en", { other: "Line #" }),
+    ready: "Ready",
+    invited: "Invited",
+    accepted: "Accepted",
+    earlier: "Personal invitations",
+    unread: "This line can’t be read. Check its columns and quotation marks",
+    problems: {
+      invalid_email: "No valid email address",
+      duplicate: "An earlier line has this address",
+      member: "Has an account",
+      invited: "Already invited",
+      blocked_email: "This address is blocked",
+      invalid_name: "The name is too long, or has damaged characters",
+      unknown_group: "No such group:",
+      ambiguous_group: "Several groups have this name. Write its @username instead:",
+      not_moderator: "You don’t moderate this group:",
+      too_many_groups: "Too many groups"
+    }
+  },
+  help: {
+    onlyUnconfirmed: "Only unconfirmed",
+    waits: "This person hasn’t confirmed their email address, so they can’t log in yet.",
+    confirm: "Confirm address",
+    confirmMeaning: (email: string) =>
+      `Confirm ${email} only if you know that it is this person’s address. Whoever reads its mail can choose a new password for the account.`,
+    confirmed: "The address is confirmed",
+    otherAddress: "The address has changed meanwhile. Check it again.",
+    sendLink: "Send password link",
+    sendLinkMeaning:
+      "This person gets an email with a link to choose a new password. You don’t see the link, and the old password works until they use it.",
+    linkSent: "The link is on its way",
+    noAddress: "This account has no confirmed email address.",
+    noMail: "This server can’t send email. Its owner can set that up under Email.",
+    tooOften: "Several links were just sent. Try again in an hour."
   },
   applications: {
     title: "Applications",

@@ -1,5 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
 import { signUpModes } from "@rookery/domain/internal/words/es"
+import { counted } from "../Grammar.ts"
 
 export const signUp = {
   expiresAfter: "Caduca tras",
@@ -40,6 +41,69 @@ export const signUp = {
     empty: "Aún no hay invitaciones",
     closed: "El registro está cerrado, también con invitación.",
     notAllowed: "En este servidor, tu rol no permite invitar."
+  },
+  list: {
+    title: "Invitar desde una lista",
+    hint: "Una clase o un equipo a la vez, cada cual con su enlace",
+    intro:
+      "Pega filas de una hoja de cálculo o elige un archivo CSV: correo, nombre y grupos. Solo hace falta el correo. Verás cada fila antes de que se envíe nada.",
+    people: "Personas, una por línea",
+    example: "mia@example.org, Mia Ruiz, Club de ajedrez",
+    check: "Comprobar lista",
+    nobody: "Esta lista no tiene personas.",
+    tooLong: "Esta lista es demasiado larga. Divídela en partes de 1000 personas como máximo.",
+    openQuote: counted("es", { other: "Hay unas comillas sin cerrar en la línea #." }),
+    severalColumns: "Varias columnas tienen direcciones. Pon el título «Correo» solo a la correcta:",
+    toInvite: counted("es", { other: "Por invitar: #" }),
+    wereInvited: counted("es", { other: "Invitados: #" }),
+    skipped: counted("es", {
+      other:
+        "Omitidos por un problema: #. Puedes corregir la lista y comprobarla de nuevo. Nadie recibe dos invitaciones."
+    }),
+    withMail: "Cada persona recibe un correo con un enlace de un solo uso.",
+    mailsOnTheWay: "Los correos están en camino.",
+    withoutMail: "Este servidor no envía correo, así que recibes los enlaces para repartirlos. Cada uno sirve una vez.",
+    ignored: "Columnas que no se usan:",
+    foreignGroups: "No moderas estos grupos, así que el registro mostrará que invitaste a ellos:",
+    leftToday: counted("es", { other: "Supera el límite diario del servidor. Invitaciones disponibles por ahora: #" }),
+    send: counted("es", { one: "Invitar a # persona", other: "Invitar a # personas" }),
+    download: "Descargar enlaces (CSV)",
+    person: "Persona",
+    place: "Línea",
+    line: counted("es", { other: "Línea #" }),
+    ready: "Lista",
+    invited: "Invitada",
+    accepted: "Aceptada",
+    earlier: "Invitaciones personales",
+    unread: "No se puede leer esta línea. Revisa sus columnas y comillas",
+    problems: {
+      invalid_email: "El correo no es válido",
+      duplicate: "Una línea anterior tiene esta dirección",
+      member: "Ya tiene cuenta",
+      invited: "Ya invitada",
+      blocked_email: "Esta dirección está bloqueada",
+      invalid_name: "El nombre es demasiado largo o tiene caracteres dañados",
+      unknown_group: "No existe este grupo:",
+      ambiguous_group: "Varios grupos se llaman así. Escribe su @usuario:",
+      not_moderator: "No moderas este grupo:",
+      too_many_groups: "Demasiados grupos"
+    }
+  },
+  help: {
+    onlyUnconfirmed: "Solo sin confirmar",
+    waits: "Esta persona no ha confirmado su correo, así que aún no puede iniciar sesión.",
+    confirm: "Confirmar dirección",
+    confirmMeaning: (email: string) =>
+      `Confirma ${email} solo si sabes que es la dirección de esta persona. Quien lea ese correo puede elegir una contraseña nueva para la cuenta.`,
+    confirmed: "La dirección está confirmada",
+    otherAddress: "La dirección ha cambiado. Compruébala de nuevo.",
+    sendLink: "Enviar enlace de contraseña",
+    sendLinkMeaning:
+      "Esta persona recibirá un correo con un enlace para elegir una contraseña nueva. Tú no ves el enlace, y la contraseña anterior sirve hasta que lo use.",
+    linkSent: "El enlace está en camino",
+    noAddress: "Esta cuenta no tiene un correo confirmado.",
+    noMail: "Este servidor no puede enviar correo. Su propietario puede configurarlo en Correo.",
+    tooOften: "Se acaban de enviar varios enlaces. Inténtalo de nuevo en una hora."
   },
   applications: {
     title: "Solicitudes de registro",

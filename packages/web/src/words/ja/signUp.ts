@@ -1,5 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
 import { signUpModes } from "@rookery/domain/internal/words/ja"
+import { counted } from "../Grammar.ts"
 
 export const signUp = {
   expiresAfter: "有効期間",
@@ -40,6 +41,68 @@ export const signUp = {
     empty: "招待はまだありません",
     closed: "招待を含め、登録は停止中です。",
     notAllowed: "このサーバーでは、あなたの権限では招待できません。"
+  },
+  list: {
+    title: "リストから招待",
+    hint: "クラスやチームをまとめて、一人ずつ専用リンクで",
+    intro:
+      "表計算ソフトの行を貼り付けるか、CSVファイルを選んでください。列はメールアドレス、名前、グループで、必須はアドレスだけです。送信前に各行を確認できます。",
+    people: "招待する人（1行に1人）",
+    example: "hana@example.org, 山田 花, 将棋部",
+    check: "リストを確認",
+    nobody: "このリストには誰もいません。",
+    tooLong: "リストが長すぎます。1,000人以下に分けてください。",
+    openQuote: counted("ja", { other: "#行目の引用符が閉じられていません。" }),
+    severalColumns: "アドレスの列が複数あります。使う列だけ見出しを「メール」にしてください:",
+    toInvite: counted("ja", { other: "招待する人: #人" }),
+    wereInvited: counted("ja", { other: "招待した人: #人" }),
+    skipped: counted("ja", {
+      other: "問題があるため除外: #件。リストを直してもう一度確認できます。同じ人が二度招待されることはありません。"
+    }),
+    withMail: "一人ずつ、1回だけ使えるリンクをメールで送ります。",
+    mailsOnTheWay: "メールを送信しています。",
+    withoutMail: "このサーバーはメールを送らないため、リンクはあなたから渡してください。それぞれ1回だけ使えます。",
+    ignored: "使われない列:",
+    foreignGroups: "あなたがモデレーターではないグループです。招待したことがログに残ります:",
+    leftToday: counted("ja", { other: "サーバーの1日の上限を超えています。今招待できる人数: #" }),
+    send: counted("ja", { other: "#人を招待" }),
+    download: "リンクをダウンロード（CSV）",
+    person: "人",
+    place: "行",
+    line: counted("ja", { other: "#行目" }),
+    ready: "招待できます",
+    invited: "招待済み",
+    accepted: "承諾済み",
+    earlier: "個別の招待",
+    unread: "この行は読み取れません。列と引用符を確認してください",
+    problems: {
+      invalid_email: "有効なメールアドレスがありません",
+      duplicate: "同じアドレスが前の行にあります",
+      member: "アカウントあり",
+      invited: "すでに招待済み",
+      blocked_email: "このアドレスはブロックされています",
+      invalid_name: "名前が長すぎるか、文字化けしています",
+      unknown_group: "グループが見つかりません:",
+      ambiguous_group: "同じ名前のグループが複数あります。@ユーザー名で指定してください:",
+      not_moderator: "あなたはこのグループのモデレーターではありません:",
+      too_many_groups: "グループが多すぎます"
+    }
+  },
+  help: {
+    onlyUnconfirmed: "未確認のみ",
+    waits: "この人はメールアドレスを確認していないため、まだログインできません。",
+    confirm: "アドレスを確認済みにする",
+    confirmMeaning: (email: string) =>
+      `${email} が本人のアドレスだとわかっている場合にのみ確認済みにしてください。このアドレスのメールを読める人は、アカウントのパスワードを変更できます。`,
+    confirmed: "アドレスを確認済みにしました",
+    otherAddress: "アドレスが変更されています。もう一度確認してください。",
+    sendLink: "パスワード再設定リンクを送る",
+    sendLinkMeaning:
+      "新しいパスワードを設定するリンクをメールで本人に送ります。あなたにリンクは表示されず、使われるまでは今のパスワードが有効です。",
+    linkSent: "リンクを送信しています",
+    noAddress: "このアカウントには確認済みのメールアドレスがありません。",
+    noMail: "このサーバーはメールを送信できません。オーナーが「メール」で設定できます。",
+    tooOften: "すでに何度かリンクを送りました。1時間後にもう一度お試しください。"
   },
   applications: {
     title: "登録申請",

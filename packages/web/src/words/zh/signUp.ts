@@ -1,5 +1,6 @@
 /** Texts about who may join: invitations, approval, addresses and blocks. */
 import { signUpModes } from "@rookery/domain/internal/words/zh"
+import { counted } from "../Grammar.ts"
 
 export const signUp = {
   expiresAfter: "有效期",
@@ -40,6 +41,64 @@ export const signUp = {
     empty: "还没有邀请",
     closed: "注册已关闭，邀请也不可用。",
     notAllowed: "在此服务器上，你的角色不能邀请他人。"
+  },
+  list: {
+    title: "按名单邀请",
+    hint: "一次邀请整个班级或团队，每人一个链接",
+    intro: "粘贴表格中的行或选择 CSV 文件：邮箱地址、姓名和群组。只有地址是必填的。发送前你可以查看每一行。",
+    people: "人员，每行一人",
+    example: "lin@example.org, 林小雨, 象棋社",
+    check: "检查名单",
+    nobody: "名单中没有人。",
+    tooLong: "名单太长，请拆分为每份不超过 1,000 人。",
+    openQuote: counted("zh", { other: "第 # 行的引号没有闭合。" }),
+    severalColumns: "有多列包含地址。请只把要用的那一列命名为“邮箱”：",
+    toInvite: counted("zh", { other: "待邀请：# 人" }),
+    wereInvited: counted("zh", { other: "已邀请：# 人" }),
+    skipped: counted("zh", { other: "因有问题而跳过：# 项。你可以修改名单后重新检查，不会重复邀请任何人。" }),
+    withMail: "每人都会收到一封邮件，内含只能使用一次的链接。",
+    mailsOnTheWay: "邮件正在发送。",
+    withoutMail: "本服务器不发送邮件，因此链接由你转交。每个链接只能使用一次。",
+    ignored: "未使用的列：",
+    foreignGroups: "你不是这些群组的版主，因此日志会记录你向其中邀请了成员：",
+    leftToday: counted("zh", { other: "超出了服务器的每日上限。目前还可邀请：# 人" }),
+    send: counted("zh", { other: "邀请 # 人" }),
+    download: "下载链接（CSV）",
+    person: "人员",
+    place: "行",
+    line: counted("zh", { other: "第 # 行" }),
+    ready: "可邀请",
+    invited: "已邀请",
+    accepted: "已接受",
+    earlier: "个人邀请",
+    unread: "无法读取此行，请检查列和引号",
+    problems: {
+      invalid_email: "没有有效的邮箱地址",
+      duplicate: "前面的行已有此地址",
+      member: "已有账号",
+      invited: "此前已邀请",
+      blocked_email: "此地址已被屏蔽",
+      invalid_name: "姓名太长或含有乱码",
+      unknown_group: "没有此群组：",
+      ambiguous_group: "多个群组使用此名称，请改写其 @用户名：",
+      not_moderator: "你不是此群组的版主：",
+      too_many_groups: "群组太多"
+    }
+  },
+  help: {
+    onlyUnconfirmed: "仅未确认",
+    waits: "此人尚未确认邮箱地址，因此还不能登录。",
+    confirm: "确认地址",
+    confirmMeaning: (email: string) =>
+      `只有在确定 ${email} 是此人的地址时才确认。能读取该邮箱的人可以为此账号设置新密码。`,
+    confirmed: "地址已确认",
+    otherAddress: "地址已被更改，请重新核对。",
+    sendLink: "发送密码重置链接",
+    sendLinkMeaning: "此人将收到一封含有设置新密码链接的邮件。你看不到该链接，在链接被使用前旧密码仍然有效。",
+    linkSent: "链接正在发送",
+    noAddress: "此账号没有已确认的邮箱地址。",
+    noMail: "本服务器无法发送邮件。站长可以在邮件设置中配置。",
+    tooOften: "刚刚已发送多个链接，请一小时后再试。"
   },
   applications: {
     title: "注册申请",

@@ -17,7 +17,7 @@ import { explain } from "../../pages/Refusals.ts"
 import * as Cells from "../../signUp/Cells.ts"
 import { problemsOf } from "../../signUp/FieldProblems.ts"
 import * as InviterFields from "../../signUp/InviterFields.ts"
-import { groupsOf, inviterOf } from "../../signUp/Joining.ts"
+import { displayNameOf, groupsOf, inviterOf } from "../../signUp/Joining.ts"
 import { makeJoin, usernameMax } from "../../signUp/SignUpRoutes.ts"
 import * as Finish from "../Finish.ts"
 import * as Owners from "../Owners.ts"
@@ -66,7 +66,7 @@ export const invitationOf = (
 
 const inviterFields = (deps: Needs, { request, words }: Finish.Visit, invitation: Invitation | undefined) =>
   Effect.zipWith(inviterOf(deps, invitation), groupsOf(deps, invitation), (inviter, groups) => ({
-    intro: invitation && InviterFields.intro(words, inviter, groups),
+    intro: invitation && InviterFields.intro(words, inviter, groups, displayNameOf(invitation)),
     more: InviterFields.choice(words.joining, inviter, request)
   }))
 
