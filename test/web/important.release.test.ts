@@ -3,7 +3,7 @@ import { assert, it } from "@effect/vitest"
 import type { Page } from "playwright-core"
 import { choose, confirm, isAccessible, press, sees } from "./PageSteps.ts"
 import { makeCall } from "./Seed.ts"
-import { callAs, postWith, runSql, useSite, visitAs } from "./Site.ts"
+import { callAs, postWith, runSql, useSite, visit, visitAs } from "./Site.ts"
 
 const site = useSite({ isStory: true })
 
@@ -71,16 +71,10 @@ it("a teacher marks a post, pupils acknowledge it, and she sees who has not", as
   await press(page, "Close")
 
   const omar = await visitAs(site(), "omar", "/groups/@class5b", phone)
-  const arabic = await omar.page.context().browser()!.newContext({
-    ...phone,
-    locale: "ar",
-    colorScheme: "dark",
-    storageState: await omar.page.context().storageState()
-  })
-  const turned = await arabic.newPage()
-  await turned.goto(`${site().url}/groups/@class5b`)
-  await sees(turned, "فهمت")
-  await check(turned, "arabic")
+  const storageState = await omar.page.context().storageState()
+  const arabic = await visit(site(), "/groups/@class5b", { ...phone, locale: "ar", storageState })
+  await sees(arabic.page, "فهمت")
+  await check(arabic.page, "arabic")
   await arabic.close()
   for (const one of [teacher, sam, marta, omar]) assert.deepStrictEqual(one.problems, [])
 
