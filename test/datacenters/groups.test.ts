@@ -212,6 +212,18 @@ const story = Effect.gen(function*() {
     assert.deepStrictEqual([yield* inChess(one, "e4"), yield* inChess(one, "hello")], [[move.id], []])
   }
   yield* becomes("the public timeline", outsider.list("/timelines/public"), [own.id, move.id])
+  const answer = yield* teacher.post("e5", { in_reply_to_id: move.id })
+  const answerInSouth = rows(south, `SELECT 1 AS n FROM posts WHERE id = ${answer.id}`)
+  yield* becomes("the answer's row", answerInSouth, [{ n: 1 }])
+  yield* becomes("the answer's row after its time", Effect.andThen(expire(1), answerInSouth), [])
+  const threadsOf = (one: typeof ann) =>
+    Effect.map(
+      one.groups("GET", `/${chess.id}/threads`),
+      (all) => all.map((thread) => [thread.id, thread.replies_count, idsOf(thread.latest_replies)])
+    )
+  for (const one of [teacher, ann, outsider]) yield* becomes("the threads", threadsOf(one), [[move.id, 1, [answer.id]]])
+  yield* teacher.api(`/statuses/${answer.id}`, { method: "DELETE" })
+  for (const one of [teacher, ann, outsider]) yield* becomes("the threads", threadsOf(one), [[move.id, 0, []]])
   yield* expire(1)
   for (const one of [teacher, outsider]) {
     yield* becomes("the group", one.list(`/accounts/${chess.id}/statuses`), [move.id])

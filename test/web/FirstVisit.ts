@@ -19,7 +19,7 @@ export const asVisitor = async (site: Site): Promise<ReadonlyArray<string>> => {
   await page.locator(".post-main .action-like").waitFor()
   await page.waitForLoadState("networkidle")
   const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0)
-  console.log(`first visit: ${Math.round(bytes / 1_000)} kB of compressed JavaScript`)
+  console.log(`first visit: ${(bytes / 1_000).toFixed(1)} kB of compressed JavaScript`)
   assert.isAtMost(bytes, scriptBytesMax)
   assert.strictEqual(await page.getByText("Does anybody know what is nesting").count(), 1)
   await close()

@@ -343,7 +343,7 @@ describe("a group", () => {
     await sees(page, "You are banned from this group")
 
     // The second reply does not stand under its post, and mentions nobody.
-    await page.goto("/groups/@rowers")
+    await page.goto("/groups/@rowers?show=replies")
     await postWith(page, "Found them").getByRole("link", { name: "Reply to an earlier post" }).click()
     await audienceIs(page, "You’re banned from this group")
     await page.locator(".post-main:visible .poll-option", { hasText: "Fetch them" }).waitFor()

@@ -76,6 +76,7 @@ export const listsThreads = async (site: Site): Promise<ReadonlyArray<string>> =
   for (let i = 1; i <= 5; i++) guesses.push(await write("sam", `Guess ${i}`, { in_reply_to_id: quiz }))
   await arriveInHome(site, "marta", guesses)
   await page.goto("/")
+  await page.locator("main .post:visible").first().waitFor()
   await writesFromBelow(page, "Good morning")
   await beginsWith(page, "Good morning", "Quiz", "Show 3 more replies", "Guess 4", "Guess 5")
   await isAccessible(page)

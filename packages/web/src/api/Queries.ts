@@ -4,7 +4,6 @@
  */
 import { infiniteQueryOptions, type QueryClient, queryOptions } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
-import { keepThreads, listsThreads, threadsOf } from "../timelines/Threads.ts"
 import type { Api, Post, Thread } from "./Api.ts"
 import { type Cursor, type MayBePartial, nextOf, type Page, readObject, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
@@ -79,11 +78,9 @@ export const loadPage = async (
   cursor: Cursor | undefined,
   isOnScreen = false
 ): Promise<Page<Post>> => {
-  if (name.kind !== "group" || !listsThreads(name)) return readTimeline(api, name, cursor)
-  const before = threadsOf(queries, name)
-  const page = await readPage(api.x.groups.$select(name.id).threads.list.$raw, cursor)
-  keepThreads(queries, name, page.items, before, isOnScreen)
-  return { ...page, items: page.items.map(({ status }) => status) }
+  if (name.kind !== "group" || name.withReplies) return readTimeline(api, name, cursor)
+  // A first visit of another page does not need this code.
+  return (await import("../groups/Threads.ts")).loadThreads(api, queries, name, cursor, isOnScreen)
 }
 
 /** A timeline never loads itself again: new posts wait until the reader asks for them. */

@@ -1,5 +1,6 @@
 /** The posts of a group that the viewer may read, with a box to write in for its members. */
 import { useQueryClient } from "@tanstack/react-query"
+import type { mastodon } from "masto"
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useRef } from "react"
 import { useAdmin } from "../api/Admin.ts"
 import type { Post } from "../api/Api.ts"
@@ -13,7 +14,6 @@ import { watchGroup } from "../streaming/Stream.ts"
 import { catchUp } from "../timelines/CatchUp.ts"
 import { KindContext } from "../timelines/Kind.ts"
 import { useShowWaiting } from "../timelines/NewPosts.tsx"
-import { addToThreads, listsThreads, type Threads } from "../timelines/Threads.ts"
 import { Timeline, useTimeline } from "../timelines/Timeline.tsx"
 import { addWaiting, useWaiting } from "../timelines/Waiting.ts"
 import { useWords } from "../words/Words.ts"
@@ -21,21 +21,33 @@ import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from ".
 import { OrdinaryPins } from "./important/OrdinaryPins.tsx"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
+import { addToThreads, reloadThread, removeFromThreads, type Threads } from "./Threads.ts"
 import { ThreadView, useThreads } from "./ThreadView.tsx"
 import { groupsRoute } from "./useChange.ts"
 
 const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
 
-const useLivePosts = (id: string, name: TimelineName): void => {
+const useLivePosts = (id: string, name: TimelineName, withReplies: boolean): void => {
   const api = useApi()
   const queries = useQueryClient()
   const onPost = useEffectEvent((post: Post) =>
-    listsThreads(name) && post.inReplyToId ? addToThreads(queries, post) : addWaiting(queries, name, [post])
+    !withReplies && post.inReplyToId ? addToThreads(queries, post) : addWaiting(queries, name, [post])
   )
+  const onChange = useEffectEvent((event: mastodon.streaming.Event) => {
+    if (event.event === "delete") removeFromThreads(queries, event.payload)
+    else if (event.event === "status.update") reloadThread(api, queries, event.payload)
+  })
   const onOpen = useEffectEvent(() => void catchUp(api, queries, name))
   const onRefused = useEffectEvent(() => void queries.invalidateQueries({ queryKey: groupQuery(api, id).queryKey }))
   useEffect(
-    () => watchGroup({ id, onPost: (post) => onPost(post), onOpen: () => onOpen(), onRefused: () => onRefused() }),
+    () =>
+      watchGroup({
+        id,
+        onPost: (post) => onPost(post),
+        onChange: (event) => onChange(event),
+        onOpen: () => onOpen(),
+        onRefused: () => onRefused()
+      }),
     [id]
   )
 }
@@ -80,7 +92,7 @@ export const GroupPosts = ({ group, withReplies }: GroupPostsProps): ReactNode =
   const { name, posts } = useTimeline({ kind: "group", id: group.id, ...withReplies && { withReplies } })
   const threads = useThreads(name)
   const show = useShowWaiting(name)
-  useLivePosts(group.id, name)
+  useLivePosts(group.id, name, withReplies)
   useMarkRead(group, name, posts[0]?.id, threads)
   const empty = (
     <Empty title={texts.noPosts}>

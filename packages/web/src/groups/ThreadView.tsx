@@ -5,9 +5,9 @@ import type { Post } from "../api/Api.ts"
 import type { TimelineName } from "../api/Queries.ts"
 import { pathOfPost } from "../posts/Addresses.ts"
 import { PostView } from "../posts/PostView.tsx"
-import { noReplies, noThreads, type Threads, threadsKey } from "../timelines/Threads.ts"
 import { useWords } from "../words/Words.ts"
 import { useGroupTexts } from "./Texts.ts"
+import { noReplies, noThreads, type Threads, threadsKey } from "./Threads.ts"
 
 export const useThreads = (name: TimelineName): Threads =>
   useQuery<Threads>({ queryKey: threadsKey(name), queryFn: skipToken, structuralSharing: false }).data ?? noThreads

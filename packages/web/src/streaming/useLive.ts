@@ -5,7 +5,6 @@
 import { type QueryClient, type QueryFilters, skipToken, useQuery, useQueryClient } from "@tanstack/react-query"
 import type { mastodon } from "masto"
 import { useEffect } from "react"
-import type { Api } from "../api/Api.ts"
 import { makeApiWithoutCopies } from "../api/ApiContext.ts"
 import { addReply, changePost, removeIfHidden, removePost } from "../api/Cache.ts"
 import { renewAfter } from "../api/Freshness.ts"
@@ -16,9 +15,8 @@ import { isOnline, onNetworkChange } from "../offline/Network.ts"
 import { type Reaction, reactionsOf, withCounts } from "../reactions/Likes.ts"
 import { showRules } from "../replies/Changes.ts"
 import { breakMillis } from "../timelines/Away.ts"
-import { catchUp, catchUpWithOpening, catchUpWithThread } from "../timelines/CatchUp.ts"
+import { catchUp, catchUpWithOpening } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
-import { removeFromThreads } from "../timelines/Threads.ts"
 import { addWaiting } from "../timelines/Waiting.ts"
 import { listen } from "./Stream.ts"
 
@@ -37,7 +35,7 @@ interface ChangedReactions {
   readonly reactions: ReadonlyArray<Reaction>
 }
 
-const receive = (api: Api, queries: QueryClient, event: mastodon.streaming.Event): void => {
+const receive = (queries: QueryClient, event: mastodon.streaming.Event): void => {
   if (event.stream.includes("direct")) void reloadMessages(queries)
   if (event.event === "update") {
     addWaiting(queries, home, [event.payload])
@@ -54,13 +52,11 @@ const receive = (api: Api, queries: QueryClient, event: mastodon.streaming.Event
       bookmarked: before.bookmarked ?? null
     }))
     removeIfHidden(queries, post)
-    catchUpWithThread(api, queries, post)
   } else if (event.event as string === "status.reactions") {
     const { favouritesCount, reactions, statusId } = event.payload as unknown as ChangedReactions
     changePost(queries, statusId, (post) => withCounts({ ...post, favouritesCount }, reactions))
   } else if (event.event === "delete") {
     removePost(queries, event.payload)
-    removeFromThreads(queries, event.payload)
   } else if (event.event === "notification") {
     const { payload } = event
     renewAfter(queries, payload)
@@ -114,7 +110,7 @@ export const useLive = (token: string): void => {
       stop?.()
       stop = document.hidden || !isOnline()
         ? undefined
-        : listen(token, onOpen, (event) => receive(api, queries, event))
+        : listen(token, onOpen, (event) => receive(queries, event))
       // The reader may have used another device during a break.
       if (stop !== undefined && Date.now() - hiddenAt >= breakMillis) reopenHome(queries)
       hiddenAt = document.hidden ? Math.min(hiddenAt, Date.now()) : Infinity

@@ -7,7 +7,6 @@ import { home, loadPage, pageSizeOf, type TimelineName, timelineQuery } from "..
 import { groupOf } from "../groups/Group.ts"
 import { openingKey } from "./Opening.ts"
 import { isForHome } from "./Rows.ts"
-import { addToThreads, listsThreads, pagesWithThreads, threadsOf } from "./Threads.ts"
 import { addNewestPage, addWaiting, showWaiting } from "./Waiting.ts"
 
 const whenOpened = (queries: QueryClient) =>
@@ -58,15 +57,6 @@ const isPublicIn = (name: TimelineName, { tags, visibility }: Post): boolean =>
 const belongsIn = (name: TimelineName, post: Post): boolean =>
   name.kind === "group" ? name.id === groupOf(post)?.id : isPublicIn(name, post)
 
-/** Reads a thread again on the pages of its group, after a change of its first post. Its author may have hidden a reply. */
-export const catchUpWithThread = (api: Api, queries: QueryClient, first: Post): void => {
-  const cursor = { max_id: String(BigInt(first.id) + 1n), limit: "1" }
-  for (const name of pagesWithThreads(queries)) {
-    // After a failure, the page catches up when its stream begins again.
-    if (first.id in threadsOf(queries, name).summaries) loadPage(api, queries, name, cursor, true).catch(() => {})
-  }
-}
-
 /** Shows the waiting posts, and so the reader's own, at the top of the timeline on the screen. */
 const showOwn = (queries: QueryClient, name: TimelineName): void => {
   window.scrollTo({ top: 0 })
@@ -83,11 +73,10 @@ export const addOwnPost = async (
   isAnswer = Boolean(post.inReplyToId)
 ): Promise<void> => {
   if (!isForHome(post)) return
-  addToThreads(queries, post, true)
   for (const { queryKey } of queries.getQueryCache().findAll({ queryKey: ["posts"], type: "active" })) {
     const name = queryKey[1] as TimelineName
-    if (queryKey.length !== 2 || !belongsIn(name, post) || (listsThreads(name) && post.inReplyToId)) continue
-    if (isAnswer && name.kind !== "group") continue
+    if (queryKey.length !== 2 || !belongsIn(name, post)) continue
+    if (name.kind === "group" ? post.inReplyToId && !name.withReplies : isAnswer) continue
     addWaiting(queries, name, [post])
     if (!isAnswer) showOwn(queries, name)
   }

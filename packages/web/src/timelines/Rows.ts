@@ -11,6 +11,9 @@ export interface Row {
   readonly folded?: ReadonlyArray<string>
 }
 
+/** Most posts of a timeline that counts as short. */
+export const shortMax = 5
+
 /** Messages have their own pages. The API has them in home too, as other apps expect. */
 export const isForHome = (post: Post): boolean => post.visibility !== "direct"
 

@@ -14,8 +14,7 @@ import { KindContext } from "./Kind.ts"
 import { NewPosts } from "./NewPosts.tsx"
 import { loadParents, useParents } from "./Parents.ts"
 import { PostList } from "./PostList.tsx"
-import { isForHome, rowsAsTheyAre, rowsOf } from "./Rows.ts"
-import { shortMax } from "./Threads.ts"
+import { isForHome, rowsAsTheyAre, rowsOf, shortMax } from "./Rows.ts"
 
 /** Reads a timeline for this visit of the page. There is only one home timeline. */
 export const useTimeline = (wanted: TimelineName, enabled = true) => {

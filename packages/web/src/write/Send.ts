@@ -12,10 +12,10 @@ import type { Api, Post } from "../api/Api.ts"
 import { addNewest, addReply, changePost } from "../api/Cache.ts"
 import { showQuoted } from "../api/Freshness.ts"
 import { isInPrivateGroup } from "../groups/Group.ts"
+import { addToThreads, removeFromThreads } from "../groups/Threads.ts"
 import { isOnline } from "../offline/Network.ts"
 import { randomKey } from "../RandomKey.ts"
 import { addOwnPost } from "../timelines/CatchUp.ts"
-import { removeFromThreads } from "../timelines/Threads.ts"
 import type { Words } from "../words/Words.ts"
 import { type Draft, type DraftPicture, fieldsOf, focusText, formatSent } from "./drafts/Draft.ts"
 import type { Attempt } from "./drafts/StoredDrafts.ts"
@@ -111,6 +111,7 @@ export const showPublished = (queries: QueryClient, post: Post, isAnswer = Boole
   }
   void queries.invalidateQueries({ queryKey: ["admin", "checklist"] })
   addReply(queries, post)
+  addToThreads(queries, post, true)
   if (post.visibility === "direct") void queries.invalidateQueries({ queryKey: ["notifications", "conversations"] })
   countReply(queries, post, 1)
   showQuoted(queries, post)

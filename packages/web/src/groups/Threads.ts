@@ -3,12 +3,16 @@
  * posts, and pages and waits like any other.
  */
 import type { QueryClient } from "@tanstack/react-query"
-import type { GroupThread, Post } from "../api/Api.ts"
+import type { Api, GroupThread, Post } from "../api/Api.ts"
 import { findPost, loadedPosts, wasDeleted } from "../api/Cache.ts"
+import { type Cursor, type Page, readPage } from "../api/Pages.ts"
 import type { TimelineName } from "../api/Queries.ts"
-import { groupOf } from "../groups/Group.ts"
+import { shortMax } from "../timelines/Rows.ts"
+import { groupOf } from "./Group.ts"
 
-export interface Summary {
+type GroupTimeline = Extract<TimelineName, { readonly kind: "group" }>
+
+interface Summary {
   /** All replies that the reader may see. */
   readonly ids: ReadonlyArray<string>
   /** There may be more. */
@@ -28,20 +32,15 @@ export const noReplies: Summary = { ids: [], isCut: false }
 /** As many as the server sends. */
 const latestMax = 2
 
-/** Most posts of a timeline that counts as short. */
-export const shortMax = 5
-
-export const listsThreads = (name: TimelineName): boolean => name.kind === "group" && name.withReplies !== true
-
 export const threadsKey = (name: TimelineName) => ["posts", name, "threads"]
 
-export const threadsOf = (queries: QueryClient, name: TimelineName): Threads =>
+const threadsOf = (queries: QueryClient, name: TimelineName): Threads =>
   queries.getQueryData(threadsKey(name)) ?? noThreads
 
 /** The loaded pages of one group, or of all. */
-export const pagesWithThreads = (queries: QueryClient, id?: string): ReadonlyArray<TimelineName> =>
+const pagesWithThreads = (queries: QueryClient, id?: string): ReadonlyArray<GroupTimeline> =>
   queries.getQueryCache().findAll({ queryKey: ["posts", { kind: "group", ...id && { id } }] })
-    .flatMap(({ queryKey }) => queryKey[2] === "threads" ? [queryKey[1] as TimelineName] : [])
+    .flatMap(({ queryKey }) => queryKey[2] === "threads" ? [queryKey[1] as GroupTimeline] : [])
 
 /** At the top of a short page, the reader has no place to lose. Elsewhere a new reply changes only its thread's number. */
 const mayMove = (queries: QueryClient, name: TimelineName): boolean =>
@@ -51,7 +50,7 @@ const mayMove = (queries: QueryClient, name: TimelineName): boolean =>
  * Takes the threads of a response. `before` is what was known when its request began, so that replies which came
  * meanwhile stay. With `isOnScreen`, the replies that are shown give way only if one of them is gone.
  */
-export const keepThreads = (
+const keepThreads = (
   queries: QueryClient,
   name: TimelineName,
   read: ReadonlyArray<GroupThread>,
@@ -74,6 +73,29 @@ export const keepThreads = (
     summaries[id] = { ids, isCut: truncated }
   }
   queries.setQueryData<Threads>(threadsKey(name), { items, summaries })
+}
+
+/** Returns a page of first posts, and keeps their replies. */
+export const loadThreads = async (
+  api: Api,
+  queries: QueryClient,
+  name: GroupTimeline,
+  cursor: Cursor | undefined,
+  isOnScreen: boolean
+): Promise<Page<Post>> => {
+  const before = threadsOf(queries, name)
+  const page = await readPage(api.x.groups.$select(name.id).threads.list.$raw, cursor)
+  keepThreads(queries, name, page.items, before, isOnScreen)
+  return { ...page, items: page.items.map(({ status }) => status) }
+}
+
+/** Reads a thread again after a change of its first post. Its author may have hidden a reply. */
+export const reloadThread = (api: Api, queries: QueryClient, { id }: Post): void => {
+  const cursor = { max_id: String(BigInt(id) + 1n), limit: "1" }
+  for (const name of pagesWithThreads(queries)) {
+    // After a failure, the page catches up when its stream begins again.
+    if (id in threadsOf(queries, name).summaries) loadThreads(api, queries, name, cursor, true).catch(() => {})
+  }
 }
 
 /** Counts a new reply in its thread. One below a hidden reply finds no thread. The reader's own always shows. */
