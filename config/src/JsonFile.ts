@@ -42,7 +42,8 @@ const nearForms = (word: string): Array<string> => {
   return [plain, ...Array.from(plain, (_, at) => plain.slice(0, at) + plain.slice(at + 1))]
 }
 
-const similarKey = (key: string, keys: ReadonlyArray<string>): string | undefined =>
+/** Returns the known key that `key` is, or is probably meant to be. */
+export const similarKey = (key: string, keys: ReadonlyArray<string>): string | undefined =>
   keys.includes(key) ? key : keys.find((known) => nearForms(known).some((form) => nearForms(key).includes(form)))
 
 /** Programs read their configuration more than once. */

@@ -4,7 +4,7 @@ import * as TestCluster from "@rookery/testkit/internal/TestCluster"
 import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { execFileSync } from "node:child_process"
-import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs"
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { commandOn, startOne } from "../cluster/One.ts"
 import * as Program from "../cluster/Program.ts"
@@ -37,6 +37,9 @@ it.live(
 
       yield* rookery(["backups", "now", "--if-due"], 0, /no backup is due/, env)
       yield* rookery(["backups", "now"], 1, /too full.*must stay free/, { ...env, DISK_RESERVE_MEGABYTES: "1000000" })
+      const full = { ...env, DISK_RESERVE_MEGABYTES: "1000000" }
+      yield* rookery(["backup", join(place, "by-hand.backup")], 1, /too full/, full)
+      yield* rookery(["backups", "now"], 1, /did you mean BACKUP_PUBLIC_KEY/, { ...env, BACKUP_PUBLICKEY: "age1" })
       requireOnly(first!)
 
       // A backup with a wrong clock was killed.
@@ -48,6 +51,14 @@ it.live(
       requireOnly(readdirSync(place).find((name) => /000008.*backup$/.test(name))!)
       assert.lengthOf(yield* query("SELECT FROM scheduled_backups"), 1)
       yield* rookery(["restore", "--check", place], 1, /several servers[^]*000008/)
+
+      // Its disk is no longer mounted.
+      rmSync(place, { recursive: true })
+      yield* rookery(["backups", "now"], 1, /000009[^]*all earlier ones are gone/, env)
+      // The key has dropped out of the settings.
+      yield* query("UPDATE scheduled_backups SET name = name || '.age' WHERE name LIKE '%.000009.%'")
+      yield* rookery(["backups", "now"], 1, /the last backup is encrypted/, env)
+      yield* rookery(["backups", "now", "--unencrypted"], 0, /wrote and checked/, { ...env, BACKUP_TO: `${place}2` })
     }),
   300_000
 )

@@ -2,13 +2,14 @@
 import * as NodeStream from "@effect/platform-node/NodeStream"
 import * as Paths from "@rookery/config/internal/Paths"
 import * as Media from "@rookery/domain/internal/media/Media"
+import * as Disk from "@rookery/observe/internal/Disk"
 import { reasonOf } from "@rookery/observe/internal/ReasonOf"
 import * as dump from "@rookery/store/internal/backup/Dump"
 import * as LastBackup from "@rookery/store/internal/backup/LastBackup"
 import { MediaStore } from "@rookery/store/internal/media/MediaStore"
 import { Clock, Effect, Stream } from "effect"
 import { open, rename, rm, stat } from "node:fs/promises"
-import { sep } from "node:path"
+import { dirname, sep } from "node:path"
 import type { Readable } from "node:stream"
 import { buffer } from "node:stream/consumers"
 import { AdminError } from "../admin/AdminError.ts"
@@ -108,15 +109,27 @@ export const entriesOf = (
   return Stream.succeed(header).pipe(Stream.concat(rows), Stream.concat(hasPictures ? pictures : Stream.empty))
 }
 
+interface Options {
+  readonly withPictures: boolean
+  readonly onStep: OnStep
+  /** With these settings, it stops at the reserve of the file's disk. */
+  readonly reserve?: Disk.Settings
+}
+
 /**
  * Writes a temporary file, and reads it again. Only then the file gets its name, so a failure leaves an earlier backup
  * as it was. If pictures are missing, the file gets another name. It is kept, since the pictures may be lost for good.
  */
 export const backup = Effect.fnUntraced(
-  function*(path: string, options: { readonly withPictures: boolean; readonly onStep: OnStep }) {
+  function*(path: string, options: Options) {
     const cannotWrite = (reason: string) => new AdminError({ message: `${path} cannot be written: ${reason}` })
     const attempt = <A>(run: () => Promise<A>) =>
       Effect.tryPromise({ try: run, catch: (cause) => cannotWrite(Paths.failureOf(path, cause)) })
+    const requireRoom = (bytes: number) =>
+      options.reserve === undefined ? Effect.void : Effect.mapError(
+        Disk.requireRoom(dirname(path), bytes, options.reserve),
+        ({ message }) => new AdminError({ message })
+      )
     const existing = yield* Effect.promise(() => stat(path).catch(() => undefined))
     if (existing?.isFile() === false || path.endsWith(sep)) {
       return yield* cannotWrite("name a file, not a folder or a device")
@@ -133,7 +146,7 @@ export const backup = Effect.fnUntraced(
       const counted = noCounts()
       yield* Stream.runForEach(
         BackupFile.encode(entriesOf(source, options.withPictures, counted, options.onStep)),
-        (bytes) => attempt(() => file.appendFile(bytes))
+        (bytes) => Effect.andThen(requireRoom(bytes.length), attempt(() => file.appendFile(bytes)))
       )
       return counted
     }))

@@ -34,6 +34,8 @@ export const parse = (name: string): Name | undefined => {
   return found === null ? undefined : { name, cell: found[1]!, server: found[2]!, number: Number(found[3]) }
 }
 
+export const isEncrypted = ({ name }: Name): boolean => name.endsWith(".age")
+
 export const hashFileOf = (name: string, state: Exclude<State, "unchecked">): string =>
   `${name}${state === "incomplete" ? ".incomplete" : ""}.sha256`
 

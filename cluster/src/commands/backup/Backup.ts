@@ -19,6 +19,7 @@ import * as Restore from "../../backup/Restore.ts"
 import * as Find from "../../backup/scheduled/Find.ts"
 import * as Manifest from "../../backup/site/Manifest.ts"
 import * as SiteFiles from "../../backup/site/SiteFiles.ts"
+import * as DefaultReserve from "../../health/DefaultReserve.ts"
 import * as Keys from "../../secrets/Keys.ts"
 
 const file = pathArgument("file", "the file of the backup")
@@ -54,7 +55,9 @@ export const backup = Command.make(
     withoutPictures: toggle("without-pictures", "only the database, if you copy the pictures in another way")
   },
   Effect.fnUntraced(function*({ file, withoutPictures }) {
-    const written = yield* withSteps((onStep) => Backup.backup(file, { withPictures: !withoutPictures, onStep })).pipe(
+    const options = { withPictures: !withoutPictures, reserve: yield* load }
+    const written = yield* DefaultReserve.load.pipe(
+      Effect.andThen(withSteps((onStep) => Backup.backup(file, { ...options, onStep }))),
       withReplicas,
       adminLayer.withMedia,
       adminLayer.withAnySchema({ mustExist: true })

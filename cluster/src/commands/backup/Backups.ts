@@ -9,7 +9,7 @@ import { AdminError } from "../../admin/AdminError.ts"
 import * as AdminLayer from "../../admin/AdminLayer.ts"
 import { bytes, count } from "../../admin/Figures.ts"
 import { pathArgument } from "../../admin/PathArgument.ts"
-import { withSteps } from "../../admin/ProgressBar.ts"
+import { type OnStep, withSteps } from "../../admin/ProgressBar.ts"
 import { withReplicas } from "../../admin/ReadReplicas.ts"
 import * as Age from "../../backup/Age.ts"
 import * as Due from "../../backup/scheduled/Due.ts"
@@ -17,21 +17,27 @@ import * as Find from "../../backup/scheduled/Find.ts"
 import * as Names from "../../backup/scheduled/Names.ts"
 import * as Places from "../../backup/scheduled/Places.ts"
 import * as Run from "../../backup/scheduled/Run.ts"
+import * as Safeguards from "../../backup/scheduled/Safeguards.ts"
 import { lacksMedia, toggle } from "./Backup.ts"
 
 const now = Command.make(
   "now",
-  { ifDue: toggle("if-due", "only if the schedule asks for one") },
-  Effect.fnUntraced(function*({ ifDue }) {
+  {
+    ifDue: toggle("if-due", "only if the schedule asks for one"),
+    unencrypted: toggle("unencrypted", "go on without BACKUP_PUBLIC_KEY, although the last backup is encrypted")
+  },
+  Effect.fnUntraced(function*({ ifDue, unencrypted }) {
     const configuration = yield* load
     const place = yield* Places.ofSettings(configuration)
     const written = yield* Effect.gen(function*() {
       yield* requireSchema
       yield* ScheduledBackups.takeLock
-      if (!ifDue) return yield* withSteps((onStep) => Run.run(place, configuration, onStep))
-      if (!(yield* Due.isDueOrMissing(place, configuration))) return undefined
-      // Without progress bars: the output goes into a log, where they would bury an error.
-      return yield* Run.run(place, configuration, () => {})
+      if (ifDue && !(yield* Due.isDueOrMissing(place, configuration))) return undefined
+      if (!unencrypted) yield* Safeguards.requireIntendedKey(configuration)
+      const areEarlierGone = yield* Safeguards.areEarlierGone(place, configuration)
+      const run = (onStep: OnStep) => Run.run(place, configuration, onStep)
+      // The server logs this output, where progress bars would bury an error.
+      return { ...yield* ifDue ? run(() => {}) : withSteps(run), areEarlierGone }
     }).pipe(Effect.scoped, withReplicas, AdminLayer.withMedia, AdminLayer.withAnySchema({ mustExist: true }))
     if (written === undefined) return yield* Console.log("no backup is due")
     const { address, pictures, problems, rows, size } = written
@@ -39,6 +45,11 @@ const now = Command.make(
       `wrote and checked ${address}: ${count(rows)} rows, ${count(pictures)} files of pictures, ${bytes(size)}`
     )
     if (written.missing > 0) return yield* lacksMedia(written)
+    if (written.areEarlierGone) {
+      return yield* new AdminError({
+        message: `the backup is stored, but all earlier ones are gone from ${place.address}: is its disk mounted?`
+      })
+    }
     if (problems.length === 0) return
     return yield* new AdminError({ message: `the backup is stored, but older ones were not removed: ${problems[0]}` })
   })

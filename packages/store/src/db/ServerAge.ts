@@ -3,6 +3,9 @@ import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import type { Sql } from "./Statement.ts"
 
-/** Whether the server had accounts before 0.6. The migration `0126_problems` marks those. */
+/** Whether the server had accounts before 0.6. The migration `0126_problems` marks those, if it has run. */
 export const beganBefore06 = (sql: SqlClient.SqlClient): Sql<boolean> =>
-  Effect.map(sql`SELECT FROM cluster_settings WHERE name = 'predatesDiskReserve'`, (marks) => marks.length > 0)
+  Effect.gen(function*() {
+    if ((yield* sql`SELECT WHERE to_regclass('problems') IS NULL`).length > 0) return true
+    return (yield* sql`SELECT FROM cluster_settings WHERE name = 'predatesDiskReserve'`).length > 0
+  })

@@ -4,7 +4,7 @@ export const storage = {
   hint: "Free space, who uses it, and a quota for members",
   space: "Space",
   free: (free: string, total: string): string => `${free} of ${total} free`,
-  reserve: (reserve: string): string => `Uploads stop when ${reserve} are left, so that posting and deleting go on.`,
+  reserve: (reserve: string): string => `Uploads stop at ${reserve} of free space, so that posting and deleting go on.`,
   used: (media: string, database: string): string => `Uploads take ${media}, and the database ${database}.`,
   unmeasured: (count: string): string => `Uploads that are still being measured: ${count}`,
   partial: "A part of the server did not respond, so its accounts are missing.",
