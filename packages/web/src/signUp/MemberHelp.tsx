@@ -27,7 +27,7 @@ export const MemberHelp = ({ id }: { readonly id: string }): ReactNode => {
     void call("POST", `accounts/${id}/${verb}`, params).then(() => say(done), (error: unknown) => {
       const status = error instanceof MastoHttpError ? error.statusCode : 0
       say(status === 403 ? setup.notForRole : refusals[status] ?? notDone)
-    }).finally(() => queries.invalidateQueries({ queryKey: ["admin"] }))
+    }).finally(() => void queries.invalidateQueries({ queryKey: ["admin"] }))
   const confirm = run("confirm", { email }, texts.confirmed, { 409: texts.otherAddress })
   const reset = run("send_password_reset", {}, texts.linkSent, {
     409: texts.noAddress,

@@ -54,7 +54,7 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
       const problemsOf = ({ body }) => body.people.map(({ problem }) => problem)
       const logged = Effect.map(
         sql`SELECT action, subject FROM moderation_log WHERE action IN ('invite_people', 'change_group') ORDER BY id`,
-        (found) => found.map(({ action, subject }) => `${action} ${subject}`)
+        (found) => found.map(({ action, subject }) => [action, subject].join(" "))
       )
 
       const preview = yield* owner.as("POST", `${path}/preview`, { people })

@@ -120,7 +120,7 @@ export default function InviteListSection(): ReactNode {
         {problem !== undefined && <p role="alert" className="field-error">{problem}</p>}
       </section>
       {outcome !== undefined && (
-        <ReportView {...outcome}>
+        <ReportView key={String(outcome.isSent)} {...outcome}>
           {(count) => (
             <form className="form" onSubmit={send}>
               <ExpiryField days={Personal.defaultDays} daysMax={Personal.daysMax} />

@@ -56,7 +56,7 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
   const { columns } = useTexts("admin", admin)
   const id = useId()
   const heading = useRef<HTMLHeadingElement>(null)
-  useEffect(() => heading.current?.focus(), [report])
+  useEffect(() => heading.current?.focus(), [])
   const rows = report.people.map((row, at) => ({ row, at, line: list.people[at]!.line }))
   const ready = report.people.filter(({ problem }) => problem === null)
   const wrong = report.people.filter(needsCorrection).length + list.unread.length
@@ -97,8 +97,7 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
               <bdi>{text.slice(0, lineLengthMax)}</bdi>
             </td>
             <td className="quiet table-short">{texts.line(line)}</td>
-            <td />
-            <td className="field-error">{texts.unread}</td>
+            <td colSpan={2} className="field-error">{texts.unread}</td>
           </tr>
         ))}
         {rows.toSorted((a, b) => Number(needsCorrection(b.row)) - Number(needsCorrection(a.row)))
