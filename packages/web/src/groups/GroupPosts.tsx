@@ -65,9 +65,9 @@ const useMarkRead = (group: Group, name: TimelineName, top: string | undefined, 
   const waiting = useWaiting(name).items.at(-1)?.id
   const { lastReadId: known, lastStatusId } = group.membership ?? {}
   const marked = useRef("0")
-  const mark = useEffectEvent(async () => {
+  const mark = useEffectEvent(async (seen: ReadonlyArray<string>) => {
     if (!isMember(group) || top === undefined) return
-    const ids = [top, lastStatusId ?? top, ...Object.values(threads.summaries).map((one) => newestOf(one.ids))]
+    const ids = [top, ...seen, ...Object.values(threads.summaries).map((one) => newestOf(one.ids))]
     const lastReadId = newestOf(ids.filter((id) => waiting === undefined || isNewer(waiting, id)))
     if (!isNewer(lastReadId, newestOf([known ?? "0", marked.current]))) return
     marked.current = lastReadId
@@ -75,8 +75,8 @@ const useMarkRead = (group: Group, name: TimelineName, top: string | undefined, 
     await queries.invalidateQueries({ queryKey: myGroupsQuery(api).queryKey })
   })
   // After a failure the posts count as unread until the next visit.
-  useEffect(() => void mark().catch(() => {}), [top, lastStatusId])
-  useEffect(() => () => void mark().catch(() => {}), [])
+  useEffect(() => void mark([top ?? "0", lastStatusId ?? "0"]).catch(() => {}), [top, lastStatusId])
+  useEffect(() => () => void mark([]).catch(() => {}), [])
 }
 
 interface GroupPostsProps {
