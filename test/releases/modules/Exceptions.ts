@@ -15,6 +15,7 @@ export const madeByRookery: ReadonlyArray<string> = [
   "entities/timelines/PublicTimelineDelivery PublicTimelineDelivery",
   "entities/userTimeline/WindowLoader WindowLoader",
   "front/ActorCalls ActorCalls",
+  "front/admission/Throttle Throttle",
   "front/features/forYou/CommonLists CommonLists",
   "front/features/lists/ListCache ListCache",
   "front/features/media/MediaUpload MediaUpload",
@@ -79,7 +80,7 @@ const harmless: ReadonlyArray<Exception> = [
     why: "0.2 gave errors the type `unknown`. They are passed on or logged as before"
   },
   {
-    lines: /^front\/features\/signUp\/StatusLink \w+\(argument 1\)\.joining\.store[.\w]*: required /,
+    lines: /^front\/features\/signUp\/StatusLink \w+\((?:argument 1|given)\)\.joining\.store[.\w]*: required /,
     why: "It is the store of `SignUpStore`"
   },
   {
@@ -127,6 +128,11 @@ const harmless: ReadonlyArray<Exception> = [
   {
     lines: /^\S+ (?:kinds|staffKinds|topics|sources|gossipKinds|actions|events|daily|serverNames): changed readonly \[/,
     why: "The lists of these open sets have grown"
+  },
+  { lines: /^domain\/groups\/Commands Command<0>: changed readonly \[/, why: "There are further commands for groups" },
+  {
+    lines: /\.quote: removed head$/,
+    why: "No offered function has made a state with `quote`. A `head` that a program puts there is still used"
   },
   {
     lines: /^(?:protocol\/(?:BusMessages|Relationships)|datacenters\/messages\/\S+Requests) \S+<0>\S*: changed /,

@@ -8,8 +8,8 @@ import * as Snowflake from "@rookery/domain/internal/ids/Snowflake"
 import type { Post, Visibility } from "@rookery/domain/internal/posts/Post"
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import * as StatusJson from "../features/posts/StatusJson.ts"
+import * as Slots from "./json/Slots.ts"
 import * as PostBytes from "./PostBytes.ts"
-import * as Slots from "./Slots.ts"
 
 const lengthBytes = 2
 const prefixAtMax = 0xffff

@@ -5,7 +5,7 @@ import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as QuoteJson from "../features/quotes/QuoteJson.ts"
 import * as BufferPool from "../http/BufferPool.ts"
 import type { Hydrated } from "./Hydration.ts"
-import * as Slots from "./Slots.ts"
+import * as Slots from "./json/Slots.ts"
 import type { ViewerState, ViewerStateByPost } from "./ViewerState.ts"
 
 const open = 0x5b

@@ -11,7 +11,7 @@ import * as SideLoads from "../cache/SideLoads.ts"
 import * as AccountJson from "../features/accounts/AccountJson.ts"
 import type { Addresses } from "../http/Addresses.ts"
 import type { FrontSettings } from "../Settings.ts"
-import * as JsonBytes from "./JsonBytes.ts"
+import * as JsonBytes from "./json/JsonBytes.ts"
 
 export interface RenderedAccount {
   readonly row: AccountRow

@@ -1,5 +1,5 @@
 /** What a viewer did with a post. */
-import type { Fills } from "./Slots.ts"
+import type { Fills } from "./json/Slots.ts"
 
 export interface ViewerState {
   readonly liked: boolean

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as JsonBytes from "../../src/read/JsonBytes.ts"
+import * as JsonBytes from "../../src/read/json/JsonBytes.ts"
 
 const written = (text: string): string => {
   JsonBytes.begin()

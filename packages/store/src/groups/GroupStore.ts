@@ -29,6 +29,7 @@ import * as ImportantPosts from "./ImportantPosts.ts"
 
 export type { GroupJoin } from "./GroupJoins.ts"
 export type { NamedGroup } from "./GroupNames.ts"
+export type { GroupReply } from "./GroupReplies.ts"
 
 export interface Group {
   readonly id: AccountId

@@ -5,6 +5,7 @@
 import * as EmailSpellings from "@rookery/domain/internal/accounts/EmailSpellings"
 import * as Roles from "@rookery/domain/internal/accounts/Roles"
 import type { AccountId } from "@rookery/domain/internal/ids/Ids"
+import type { HelpResult } from "@rookery/domain/internal/signUp/MemberHelp"
 import { Effect } from "effect"
 import type { SqlClient } from "effect/sql"
 import { operations, type Sql } from "../db/Statement.ts"
@@ -18,18 +19,6 @@ export interface Help {
   readonly role: Roles.Role
   readonly reason: string
 }
-
-export const helpResults = [
-  "Done",
-  "NotFound",
-  "NotAllowed",
-  "Confirmed",
-  "OtherAddress",
-  "NoAddress",
-  "Pending",
-  "QueueFull"
-] as const
-export type HelpResult = (typeof helpResults)[number]
 
 interface Member extends Roles.Stored {
   readonly email: string | null

@@ -5,7 +5,7 @@ import { groupOf } from "../groups/Group.ts"
 import { quotedIn } from "../quotes/Quoted.ts"
 import type { Post, SearchResults, Thread } from "./Api.ts"
 import type { Page } from "./Pages.ts"
-import type { TimelineName } from "./Queries.ts"
+import type { TimelineName } from "./TimelineName.ts"
 
 /** Returns the changed post, or undefined to remove it. */
 export type Change = (post: Post) => Post | undefined
@@ -154,7 +154,8 @@ export const addNewest = (queries: QueryClient, name: TimelineName, post: Post):
   )
 
 /**
- * Puts a reply into a timeline that shows its parent, behind an entry of that conversation, which so keeps its place. The parent may stand there only above another reply. Returns whether it was added.
+ * Puts a reply into a timeline that shows its parent, behind an entry of that conversation, which so keeps its place.
+ * The parent may stand there only above another reply. Returns whether it was added.
  */
 export const addBelowParent = (queries: QueryClient, name: TimelineName, reply: Post): boolean => {
   const leadsToParent = (post: Post | undefined): boolean =>

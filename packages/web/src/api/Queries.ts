@@ -7,20 +7,9 @@ import { MastoHttpError } from "masto"
 import type { Api, Post, Thread } from "./Api.ts"
 import { type Cursor, type MayBePartial, nextOf, type Page, readObject, readPage } from "./Pages.ts"
 import { readRelationship } from "./Relationships.ts"
+import type { TimelineName } from "./TimelineName.ts"
 
-type Source =
-  | { readonly kind: "home" | "public" | "favourites" | "bookmarks" | "popular" | "community" }
-  /** An empty `below` begins with the newest post. */
-  | { readonly kind: "search"; readonly text: string; readonly below: string; readonly groupId?: string }
-  | { readonly kind: "tag"; readonly tag: string }
-  | { readonly kind: "link"; readonly url: string }
-  | { readonly kind: "list"; readonly id: string }
-  /** Only first posts, unless `withReplies`. */
-  | { readonly kind: "group"; readonly id: string; readonly withReplies?: true }
-  | { readonly kind: "account"; readonly id: string; readonly show: "posts" | "replies" | "media" }
-
-/** A timeline that the app can show. `navigation/Visit.ts` explains `visit`. */
-export type TimelineName = Source & { readonly visit?: string | undefined }
+export type { TimelineName }
 
 export const home = { kind: "home" } as const
 
@@ -78,9 +67,9 @@ export const loadPage = async (
   cursor: Cursor | undefined,
   isOnScreen = false
 ): Promise<Page<Post>> => {
-  if (name.kind !== "group" || name.withReplies) return readTimeline(api, name, cursor)
+  if (name.kind !== "group" || !name.asThreads) return readTimeline(api, name, cursor)
   // A first visit of another page does not need this code.
-  return (await import("../groups/Threads.ts")).loadThreads(api, queries, name, cursor, isOnScreen)
+  return (await import("../groups/threads/Threads.ts")).loadThreads(api, queries, name, cursor, isOnScreen)
 }
 
 /** A timeline never loads itself again: new posts wait until the reader asks for them. */

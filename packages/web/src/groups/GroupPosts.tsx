@@ -21,8 +21,8 @@ import { type Group, isMember, mayStartThreads, moderates, pathOfGroup } from ".
 import { OrdinaryPins } from "./important/OrdinaryPins.tsx"
 import { groupQuery, myGroupsQuery } from "./Queries.ts"
 import { useGroupTexts } from "./Texts.ts"
-import { addToThreads, reloadThread, removeFromThreads, type Threads } from "./Threads.ts"
-import { ThreadView, useThreads } from "./ThreadView.tsx"
+import { addToThreads, reloadThread, removeFromThreads, type Threads } from "./threads/Threads.ts"
+import { ThreadView, useThreads } from "./threads/ThreadView.tsx"
 import { groupsRoute } from "./useChange.ts"
 
 const WriteBox = lazy(() => import("../write/WriteBox.tsx"))
@@ -89,7 +89,7 @@ export const GroupPosts = ({ group, withReplies }: GroupPostsProps): ReactNode =
   const texts = useGroupTexts()
   const me = useMe()
   const { onlyModerators } = useWords().replyRules
-  const { name, posts } = useTimeline({ kind: "group", id: group.id, ...withReplies && { withReplies } })
+  const { name, posts } = useTimeline({ kind: "group", id: group.id, ...!withReplies && { asThreads: true } })
   const threads = useThreads(name)
   const show = useShowWaiting(name)
   useLivePosts(group.id, name, withReplies)

@@ -130,7 +130,7 @@ const prepareGroup = async ({ api, params, query, queries, server }: Context): P
   if (isOpen) {
     await (query.get("show") === "members" ? queries.prefetchInfiniteQuery(membersQuery(api, id)) : Promise.all([
       queries.prefetchInfiniteQuery(
-        timelineQuery(api, { kind: "group", id, ...query.get("show") === "replies" && { withReplies: true } })
+        timelineQuery(api, { kind: "group", id, ...query.get("show") !== "replies" && { asThreads: true } })
       ),
       queries.prefetchQuery(pinnedQuery(api, id))
     ]))

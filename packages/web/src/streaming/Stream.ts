@@ -33,7 +33,7 @@ interface Watcher {
   readonly id: string
   readonly onPost: (post: mastodon.v1.Status) => void
   /** Gets every event of its stream, after the rest of the app. */
-  readonly onChange: (event: mastodon.streaming.Event) => void
+  readonly onChange?: (event: mastodon.streaming.Event) => void
   /** Runs whenever its stream begins, to load what was missed. */
   readonly onOpen: () => void
   /** Runs if the server refuses or ends the stream, as for somebody who was removed. */
@@ -94,7 +94,7 @@ export const listen = (
     if (event.event === undefined) watcher?.onRefused()
     else if (event.event !== "update" || !event.stream.includes("group")) onEvent(event)
     else if (groupOf(event.payload)?.id === watcher?.id) watcher?.onPost(event.payload)
-    if (event.stream.includes("group")) watcher?.onChange(event)
+    if (event.stream.includes("group")) watcher?.onChange?.(event)
   }
   const connect = (): void => {
     const socket = current = new WebSocket(

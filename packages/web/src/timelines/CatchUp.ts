@@ -76,7 +76,7 @@ export const addOwnPost = async (
   for (const { queryKey } of queries.getQueryCache().findAll({ queryKey: ["posts"], type: "active" })) {
     const name = queryKey[1] as TimelineName
     if (queryKey.length !== 2 || !belongsIn(name, post)) continue
-    if (name.kind === "group" ? post.inReplyToId && !name.withReplies : isAnswer) continue
+    if (name.kind === "group" ? post.inReplyToId && name.asThreads : isAnswer) continue
     addWaiting(queries, name, [post])
     if (!isAnswer) showOwn(queries, name)
   }

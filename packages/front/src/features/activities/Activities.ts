@@ -1,7 +1,7 @@
 /** Chooses posts by their activity type. */
 import type { Hydrated } from "../../read/Hydration.ts"
-import * as JsonBytes from "../../read/JsonBytes.ts"
-import * as Slots from "../../read/Slots.ts"
+import * as JsonBytes from "../../read/json/JsonBytes.ts"
+import * as Slots from "../../read/json/Slots.ts"
 
 /** A repost has the type of its original. Reading the slot saves unpacking cached posts. */
 export const hasTypeIn = (types: ReadonlyArray<string>, item: Hydrated): boolean => {

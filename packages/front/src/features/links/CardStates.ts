@@ -9,7 +9,7 @@ import type { AccountRow, AccountStore } from "@rookery/store/internal/accounts/
 import { Effect } from "effect"
 import * as LoadingCache from "../../cache/LoadingCache.ts"
 import type { Hydrated, Hydration } from "../../read/Hydration.ts"
-import * as JsonBytes from "../../read/JsonBytes.ts"
+import * as JsonBytes from "../../read/json/JsonBytes.ts"
 import * as Rules from "../../read/Rules.ts"
 import { extend } from "../../read/ViewerState.ts"
 import type { ViewerStates } from "../../read/ViewerStates.ts"

@@ -18,7 +18,7 @@ import { contactOf } from "../instance/InstanceJson.ts"
 import { logInPath } from "../logIn/AccountPages.ts"
 import * as ResetLink from "../logIn/passwords/ResetLink.ts"
 import * as SanctionTexts from "../moderation/sanctions/SanctionTexts.ts"
-import * as InvitationLink from "../signUp/InvitationLink.ts"
+import * as InvitationLink from "../signUp/invitations/InvitationLink.ts"
 import { confirmPath } from "../signUp/StatusLink.ts"
 import type { Mail } from "./Smtp.ts"
 

@@ -1,7 +1,7 @@
 /** The keys `quote_approval` and `quote` of a status. They depend on the viewer, and end its tail (StatusJson.ts). */
 import type { QuotePolicy } from "@rookery/domain/internal/quotes/QuotePolicy"
 import type { QuoteState } from "@rookery/domain/internal/quotes/Quotes"
-import * as Slots from "../../read/Slots.ts"
+import * as Slots from "../../read/json/Slots.ts"
 
 /** Both have the same length, so one can overwrite the other. JSON allows the spaces. */
 export const allowed = Buffer.from('"automatic"')

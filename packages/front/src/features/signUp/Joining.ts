@@ -19,7 +19,7 @@ import * as Secrets from "../auth/Secrets.ts"
 import * as InvitedGroups from "../groups/InvitedGroups.ts"
 import * as BlockedNetworks from "./BlockedNetworks.ts"
 import * as EmailForms from "./EmailForms.ts"
-import * as InviterFollows from "./InviterFollows.ts"
+import * as InviterFollows from "./invitations/InviterFollows.ts"
 
 export interface Joining {
   readonly store: SignUpStore["Service"]

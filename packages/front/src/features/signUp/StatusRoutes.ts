@@ -20,7 +20,7 @@ import * as BrowserSession from "../logIn/BrowserSession.ts"
 import { enter, firstSteps } from "../logIn/WebLogInRoutes.ts"
 import type * as AddressChanges from "./AddressChanges.ts"
 import * as Cells from "./Cells.ts"
-import * as InvitationLink from "./InvitationLink.ts"
+import * as InvitationLink from "./invitations/InvitationLink.ts"
 import * as StatusLink from "./StatusLink.ts"
 import * as StatusPages from "./StatusPages.ts"
 

@@ -41,6 +41,9 @@ const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
     const { id } = yield* client.post(person, "@club who is in?")
     yield* client.ok("POST", "/api/v1/reports", { token, json: { account_id: person.id, status_ids: [id] } })
   }
+  const news = yield* client.post({ token }, "@club please read this")
+  const important = `/api/x/groups/${club.id}/important/${news.id}`
+  yield* client.ok("PUT", important, { token })
   const lists = {
     members: club,
     timeline: club,
@@ -55,6 +58,10 @@ const ofGroups = Effect.fnUntraced(function*(client, { token }, staff, people) {
       `GET /api/x/groups/:id/${name}`,
       { path: `/api/x/groups/${id}/${name}`, token }
     ]),
+    [
+      "GET /api/x/groups/:id/important/:status/waiting",
+      { path: `${important}/waiting`, token, itemsOf: (body) => body["accounts"] }
+    ],
     ["GET /api/x/admin/groups/:id/timeline", { path: `/api/x/admin/groups/${club.id}/timeline`, token: staff.token }]
   ])
 })

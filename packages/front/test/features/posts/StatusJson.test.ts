@@ -7,7 +7,7 @@ import { type Post, visibilities } from "@rookery/domain/internal/posts/Post"
 import * as TextTokens from "@rookery/domain/internal/text/TextTokens"
 import * as Seeded from "@rookery/testkit/internal/Seeded"
 import * as StatusJson from "../../../src/features/posts/StatusJson.ts"
-import * as JsonBytes from "../../../src/read/JsonBytes.ts"
+import * as JsonBytes from "../../../src/read/json/JsonBytes.ts"
 import * as PlainStatus from "./PlainStatus.ts"
 
 const runs = 3_000

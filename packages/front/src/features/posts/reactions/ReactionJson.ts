@@ -2,7 +2,7 @@
 import { isShortcode } from "@rookery/domain/internal/community/CustomEmoji"
 import * as Reactions from "@rookery/domain/internal/reactions/Reactions"
 import type { Addresses } from "../../../http/Addresses.ts"
-import * as JsonBytes from "../../../read/JsonBytes.ts"
+import * as JsonBytes from "../../../read/json/JsonBytes.ts"
 import * as Emoji from "../../community/Emoji.ts"
 
 type Picture = Partial<Pick<Emoji.Entity, "static_url" | "url">>

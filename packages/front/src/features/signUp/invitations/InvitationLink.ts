@@ -2,10 +2,10 @@
 import * as SignUp from "@rookery/domain/internal/signUp/SignUp"
 import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import { randomBytes } from "node:crypto"
-import { invalid } from "../../http/Errors.ts"
-import type { FrontSettings } from "../../Settings.ts"
-import { signUpPath } from "../logIn/AccountPages.ts"
-import { withQuery } from "../logIn/Paths.ts"
+import { invalid } from "../../../http/Errors.ts"
+import type { FrontSettings } from "../../../Settings.ts"
+import { signUpPath } from "../../logIn/AccountPages.ts"
+import { withQuery } from "../../logIn/Paths.ts"
 
 export const path = "/invite"
 

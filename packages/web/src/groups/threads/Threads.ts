@@ -3,14 +3,14 @@
  * posts, and pages and waits like any other.
  */
 import type { QueryClient } from "@tanstack/react-query"
-import type { Api, GroupThread, Post } from "../api/Api.ts"
-import { findPost, loadedPosts, wasDeleted } from "../api/Cache.ts"
-import { type Cursor, type Page, readPage } from "../api/Pages.ts"
-import type { TimelineName } from "../api/Queries.ts"
-import { shortMax } from "../timelines/Rows.ts"
-import { groupOf } from "./Group.ts"
+import type { Api, GroupThread, Post } from "../../api/Api.ts"
+import { findPost, loadedPosts, wasDeleted } from "../../api/Cache.ts"
+import { type Cursor, type Page, readPage } from "../../api/Pages.ts"
+import type { TimelineName } from "../../api/TimelineName.ts"
+import { shortMax } from "../../timelines/Rows.ts"
+import { groupOf } from "../Group.ts"
 
-type GroupTimeline = Extract<TimelineName, { readonly kind: "group" }>
+type GroupTimeline = Extract<TimelineName, { readonly kind: "group" | "list" }>
 
 interface Summary {
   /** All replies that the reader may see. */

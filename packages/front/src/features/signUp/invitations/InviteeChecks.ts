@@ -8,12 +8,12 @@ import * as TextLength from "@rookery/domain/internal/text/TextLength"
 import type { Invitation, InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
 import type { StoreError } from "@rookery/store/internal/StoreError"
 import { Array as Arrays, Effect, Schema, type Scope } from "effect"
-import { ScatterGather } from "../../datacenters/ScatterGather.ts"
-import type { Deps } from "../../Deps.ts"
-import type { ApiError } from "../../http/Errors.ts"
-import * as Cells from "./Cells.ts"
-import * as EmailForms from "./EmailForms.ts"
-import type { Joining } from "./Joining.ts"
+import { ScatterGather } from "../../../datacenters/ScatterGather.ts"
+import type { Deps } from "../../../Deps.ts"
+import type { ApiError } from "../../../http/Errors.ts"
+import * as Cells from "../Cells.ts"
+import * as EmailForms from "../EmailForms.ts"
+import type { Joining } from "../Joining.ts"
 
 interface Needs extends Pick<Deps, "groups"> {
   readonly joining: Joining

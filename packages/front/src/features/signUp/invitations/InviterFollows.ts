@@ -3,8 +3,8 @@ import * as QueueWorker from "@rookery/observe/internal/QueueWorker"
 import * as PendingWork from "@rookery/store/internal/PendingWork"
 import type { InviterFollow, SignUpStore } from "@rookery/store/internal/signUp/SignUpStore"
 import { Effect, type Scope } from "effect"
-import type { Deps } from "../../Deps.ts"
-import * as RelationChanges from "../relations/RelationChanges.ts"
+import type { Deps } from "../../../Deps.ts"
+import * as RelationChanges from "../../relations/RelationChanges.ts"
 
 export type Needs = Pick<Deps, "accounts" | "blocksAndMutes" | "calls" | "hydration">
 

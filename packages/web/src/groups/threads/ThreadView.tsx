@@ -1,12 +1,12 @@
 /** A thread on a group's page: its first post, the number of its replies, and the latest of them. */
 import { skipToken, useQuery } from "@tanstack/react-query"
 import { type ReactNode, useMemo } from "react"
-import type { Post } from "../api/Api.ts"
-import type { TimelineName } from "../api/Queries.ts"
-import { pathOfPost } from "../posts/Addresses.ts"
-import { PostView } from "../posts/PostView.tsx"
-import { useWords } from "../words/Words.ts"
-import { useGroupTexts } from "./Texts.ts"
+import type { Post } from "../../api/Api.ts"
+import type { TimelineName } from "../../api/Queries.ts"
+import { pathOfPost } from "../../posts/Addresses.ts"
+import { PostView } from "../../posts/PostView.tsx"
+import { useWords } from "../../words/Words.ts"
+import { useGroupTexts } from "../Texts.ts"
 import { noReplies, noThreads, type Threads, threadsKey } from "./Threads.ts"
 
 export const useThreads = (name: TimelineName): Threads =>

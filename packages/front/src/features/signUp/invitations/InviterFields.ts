@@ -2,10 +2,10 @@
 import type { Words } from "@rookery/domain/internal/words/Words"
 import type { AccountRow } from "@rookery/store/internal/accounts/AccountStore"
 import type { InvitedGroup } from "@rookery/store/internal/signUp/SignUpStore"
-import * as Input from "../../http/input/Input.ts"
-import type { Request } from "../../http/Route.ts"
-import { checkbox } from "../logIn/AccountPages.ts"
-import { html, inSentence, type Markup } from "../pages/Html.ts"
+import * as Input from "../../../http/input/Input.ts"
+import type { Request } from "../../../http/Route.ts"
+import { checkbox } from "../../logIn/AccountPages.ts"
+import { html, inSentence, type Markup } from "../../pages/Html.ts"
 
 export const readForm = Input.texts("follow_inviter")
 
