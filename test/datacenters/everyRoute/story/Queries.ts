@@ -73,6 +73,7 @@ export const groups = async ({ ann, bob, cat, dan, eve, fay, max, members, olga,
   await bob(`PUT ${path}/pins/${first.id}`)
   await bob(`PUT ${path}/important/${first.id}`)
   await bob.vary(`${path}/important/${first.id}/waiting`, paging)
+  await bob.vary(`${path}/threads`, paging)
   await bob(`DELETE ${path}/statuses/${spam.id}`)
   await bob(`DELETE ${path}/members/${idOf(dan)}`)
   await bob(`POST ${path}/bans`, { account_id: idOf(eve) })

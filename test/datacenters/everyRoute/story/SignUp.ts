@@ -110,13 +110,13 @@ export const applications = async ({ actor, apply, mailedLink, mona, olga, serve
   await ida("GET v1/accounts/verify_credentials")
   await staff("GET v2/admin/accounts?limit=3")
 
-  await apply(actor("lea"), 2, { reason: "My mail is slow" })
-  const [lea] = await staff("GET x/admin/accounts?unconfirmed=true")
-  await mona(`POST x/admin/accounts/${lea.id}/send_password_reset`, undefined, refused)
-  await mona(`POST x/admin/accounts/${lea.id}/confirm`, { email: emailOf("lea"), reason: "I know her" })
-  await mona(`GET x/admin/accounts/${lea.id}`)
-  await mona(`POST v1/admin/accounts/${lea.id}/approve`)
-  await mona(`POST x/admin/accounts/${lea.id}/send_password_reset`, { reason: "She has asked" })
+  await apply(actor("uma"), 2, { reason: "My mail is slow" })
+  const [uma] = await staff("GET x/admin/accounts?unconfirmed=true")
+  await mona(`POST x/admin/accounts/${uma.id}/send_password_reset`, undefined, refused)
+  await mona(`POST x/admin/accounts/${uma.id}/confirm`, { email: emailOf("uma"), reason: "I know her" })
+  await mona(`GET x/admin/accounts/${uma.id}`)
+  await mona(`POST v1/admin/accounts/${uma.id}/approve`)
+  await mona(`POST x/admin/accounts/${uma.id}/send_password_reset`, { reason: "She has asked" })
   await olga("PATCH x/admin/settings", { sign_up: "open", confirm_emails: false })
 }
 
