@@ -195,13 +195,14 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
   }
 
   const writeError = (
+    request: IncomingMessage,
     response: ServerResponse,
     failure: ApiError,
     route: Route | undefined,
     own?: ReadonlyArray<string>
   ): void => {
-    const head = response.req.method === "HEAD"
-    const page = options.errorPage?.(response.req, failure, route)
+    const head = request.method === "HEAD"
+    const page = options.errorPage?.(request, failure, route)
     if (page === undefined) Writer.error(response, failure, head, own)
     else Writer.answer(response, page, head, own)
   }
@@ -220,7 +221,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     }
     const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
     // A 429 already has the headers of the limit that refused the request.
-    writeError(response, failure, route, failure.status === 429 ? undefined : own)
+    writeError(request, response, failure, route, failure.status === 429 ? undefined : own)
     return failure.status
   }
 
@@ -285,7 +286,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
         // The other datacenter counts it for the account. We count it for the address.
         countForAddress(peer, isRefunded === true ? "file" : rateClassOf(route, request))
       },
-      writeError: (failure) => writeError(response, failure, route),
+      writeError: (failure) => writeError(request, response, failure, route),
       answerAnonymously: () => {
         isLocal = true
         delete request.headers.authorization
@@ -310,7 +311,7 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
 
   const refuse = (response: ServerResponse, request: IncomingMessage, failure: ApiError, route?: Route): void => {
     Body.discard(request)
-    writeError(response, failure, route)
+    writeError(request, response, failure, route)
     metrics.record(route?.pattern ?? "none", failure.status, 0)
   }
 

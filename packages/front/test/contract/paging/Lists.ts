@@ -91,8 +91,16 @@ const ofOwner = Effect.fnUntraced(function*(client) {
     const json = { username: `new${n}`, email: `new${n}@example.org`, password: "a long password", agreement: true }
     yield* client.ok("POST", "/api/v1/accounts", { token: app, json: { ...json, locale: "en", reason: "to walk" } })
   }
+  const people = five.map((n) => ({ email: `invited${n}@example.org` }))
+  yield* client.ok("POST", "/api/x/admin/personal_invitations", { token, json: { people } })
   const own = Object.fromEntries(
-    ["invitations", "admin/invitations", "admin/applications", "admin/webhooks/:id/deliveries"].map((
+    [
+      "invitations",
+      "admin/invitations",
+      "admin/personal_invitations",
+      "admin/applications",
+      "admin/webhooks/:id/deliveries"
+    ].map((
       path
     ) => [`GET /api/x/${path}`, { path: `/api/x/${path.replace(":id", hook.id)}`, token }])
   )
