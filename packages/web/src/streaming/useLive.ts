@@ -18,6 +18,7 @@ import { breakMillis } from "../timelines/Away.ts"
 import { catchUp, catchUpWithOpening } from "../timelines/CatchUp.ts"
 import { reopenHome } from "../timelines/Opening.ts"
 import { addWaiting } from "../timelines/Waiting.ts"
+import { makePace } from "./Pace.ts"
 import { listen } from "./Stream.ts"
 
 /** A first load that is under way would not start again, and may miss the notification. So it is cancelled first. */
@@ -28,6 +29,8 @@ const reloadNotifications = (queries: QueryClient): void => {
   }
   void queries.cancelQueries(filter).then(() => queries.invalidateQueries(filter))
 }
+
+const [paceNotifications, paceGroups] = [makePace(), makePace()]
 
 interface ChangedReactions {
   readonly statusId: string
@@ -64,9 +67,9 @@ const receive = (queries: QueryClient, event: mastodon.streaming.Event): void =>
     // The event for the conversation comes by another way, on which it can be lost.
     if (payload.type === "mention" && payload.status.visibility === "direct") void reloadMessages(queries)
     if (payload.type === "admin.report") void queries.invalidateQueries({ queryKey: ["admin"] })
-    if (payload.type.startsWith("group.")) void queries.invalidateQueries({ queryKey: ["groups"] })
+    if (payload.type.startsWith("group.")) paceGroups(() => void queries.invalidateQueries({ queryKey: ["groups"] }))
     if ("important" in payload) void queries.invalidateQueries({ queryKey: ["posts", "important"] })
-    reloadNotifications(queries)
+    paceNotifications(() => reloadNotifications(queries))
   } else if (event.event?.startsWith("announcement")) {
     receiveAnnouncement(queries, event)
   } else if (event.event === "filters_changed") {
