@@ -124,7 +124,7 @@ it.live("an owner of release 0.4 is asked for no more than it allows, and its re
         slots: "",
         tail: ""
       },
-      author: { json: "" }
+      author: { json: "", row: {} }
     })
     const deps = {
       posts: {
