@@ -212,11 +212,10 @@ export const make = (options: RequestHandlerOptions, services: Context.Context<n
     { request, response, route }: RoutedRequest,
     exit: Exit.Exit<Answer, ApiError | StoreError>
   ): number => {
-    const head = request.method === "HEAD"
     const usage = Throttle.headersOf(counted)
     const own = counted.isRefunded === true && wasForwarded(request) ? [...usage ?? [], refundedHeader, "true"] : usage
     if (Exit.isSuccess(exit)) {
-      Writer.answer(response, encode(route, request, exit.value), head, own)
+      Writer.answer(response, encode(route, request, exit.value), request.method === "HEAD", own)
       return exit.value.status
     }
     const failure = Failures.toApiError(exit, (cause) => log(cause, response.req))
