@@ -93,10 +93,14 @@ const runSteps = Effect.fnUntraced(function*(folder: string) {
 })
 
 /** Prints failed steps first. The last line contains only the counts. */
-const conclude = (results: ReadonlyArray<StepResult>, { failed, passed, reruns, skipped }: TestCount): void => {
+const conclude = (
+  results: ReadonlyArray<StepResult>,
+  { failed, failures, passed, reruns, skipped }: TestCount
+): void => {
   const bad = results.filter(({ isGood }) => !isGood)
   for (const { name, output } of bad) if (output !== undefined) console.error(`\n✗ ${name}\n${output}`)
   if (bad.length > 0) console.error(`\nFailed: ${bad.map(({ name }) => name).join(", ")}`)
+  for (const line of failures) console.log(`Failed file: ${line}`)
   const cpu = Math.round(CpuTimes.cpuSeconds())
   console.log(`${reruns} ${reruns === 1 ? "rerun" : "reruns"}, ${Math.round(process.uptime())} s, ${cpu} s of CPU time`)
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`)

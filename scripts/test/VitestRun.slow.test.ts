@@ -39,5 +39,11 @@ it.each([
   writeFileSync(join(project.path, "one.test.mjs"), [prelude, ...tests].join("\n"))
   const args = ["--input-type=module", "--eval", runner]
   const { stderr, stdout } = await promisify(execFile)(process.execPath, args, { cwd: project.path })
-  assert.include(JSON.parse(stdout.slice(stdout.lastIndexOf("{"))), expected, stdout + stderr)
+  const result = JSON.parse(stdout.trim().split("\n").at(-1))
+  assert.include(result, expected, stdout + stderr)
+  assert.match(stdout, /Failed test: one\.test\.mjs > .*\n.*(?:timed out|be true)[^]*Test Files/)
+  assert.lengthOf(result.failures, result.isGood ? 0 : 1)
+  for (const line of result.failures) {
+    assert.match(line, /^one\.test\.mjs \(ROOKERY_SEED=\d+\): .*(?:timed out|be true)/)
+  }
 })

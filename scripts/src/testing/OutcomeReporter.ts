@@ -1,6 +1,9 @@
-/** A reporter for vitest that writes what `VitestRun.ts` decides by. The JSON reporter omits errors outside of tests. */
+/**
+ * A reporter for vitest that writes what `VitestRun.ts` decides by. The JSON reporter omits errors outside of tests.
+ * It also prints each failure at once: the default reporter waits for the end of the run, up to half an hour.
+ */
 import { writeFileSync } from "node:fs"
-import type { Reporter, SerializedError, TestModule } from "vitest/node"
+import type { Reporter, SerializedError, TestCase, TestModule } from "vitest/node"
 
 /** Environment variable with the file to write. */
 export const OUTCOME_VARIABLE = "ROOKERY_TEST_OUTCOME_FILE"
@@ -13,6 +16,8 @@ export interface FileOutcome {
   readonly skipped: number
   /** It has errors, and each is a timeout. */
   readonly hasTimedOut: boolean
+  /** The beginning of its first error, on one line. */
+  readonly reason: string | undefined
 }
 
 export interface Outcome {
@@ -23,6 +28,9 @@ export interface Outcome {
 
 /** The time limits of vitest, Playwright and Effect. `eventually` and `soon` give up with other errors. */
 const TIMEOUTS: ReadonlySet<unknown> = new Set(["TestTimeoutError", "HookTimeoutError", "TimeoutError"])
+
+const REASON_LENGTH_MAX = 400
+const STACK_LENGTH_MAX = 3_000
 
 const outcomeOf = (file: TestModule): FileOutcome => {
   const results = Array.from(file.children.allTests(), (test) => test.result())
@@ -36,12 +44,23 @@ const outcomeOf = (file: TestModule): FileOutcome => {
     passed: count("passed"),
     failed: Math.max(count("failed"), file.state() === "failed" ? 1 : 0),
     skipped: results.length - count("passed") - count("failed"),
-    hasTimedOut: errors.length > 0 && errors.every(({ name }) => TIMEOUTS.has(name))
+    hasTimedOut: errors.length > 0 && errors.every(({ name }) => TIMEOUTS.has(name)),
+    reason: errors[0]?.message.slice(0, REASON_LENGTH_MAX).replaceAll("\n", " ")
   }
 }
 
 /** @public vitest loads it by its path. */
 export default class OutcomeReporter implements Reporter {
+  onTestCaseResult(test: TestCase): void {
+    const { errors, state } = test.result()
+    if (state !== "failed" || errors[0] === undefined) return
+    const { message, stack = "" } = errors[0]
+    const details = stack.includes(message) ? stack : `${message}\n${stack}`
+    console.log(
+      `Failed test: ${test.module.relativeModuleId} > ${test.fullName}\n${details.slice(0, STACK_LENGTH_MAX)}`
+    )
+  }
+
   onTestRunEnd(files: ReadonlyArray<TestModule>, strayErrors: ReadonlyArray<SerializedError>): void {
     const outcome: Outcome = { files: files.map(outcomeOf), strayErrors: strayErrors.length }
     writeFileSync(process.env[OUTCOME_VARIABLE]!, JSON.stringify(outcome))

@@ -18,6 +18,8 @@ export interface TestCount {
   readonly skipped: number
   /** Files that timed out and ran a second time. */
   readonly reruns: number
+  /** A line for each file that failed, with its seed and its first error. */
+  readonly failures: ReadonlyArray<string>
 }
 
 const REPORTER = join(import.meta.dirname, "OutcomeReporter.ts")
@@ -50,11 +52,11 @@ export const runVitest = Effect.fnUntraced(function*(
   const first = yield* runOnce("vitest", args)
   const failed = first.files.filter((file) => file.failed > 0)
   const onlyTimeouts = first.strayErrors === 0 && failed.length > 0 && failed.every((file) => file.hasTimedOut)
-  if (!onlyTimeouts || failed.length > REPEATED_MAX || args.length > 0) return resultOf(first.code, first)
+  if (!onlyTimeouts || failed.length > REPEATED_MAX || args.length > 0) return resultOf(first.code, first, seed)
   const paths = failed.map(({ path }) => path)
   const again = yield* runOnce("again", [...paths, "--maxWorkers=1", "--isolate"])
   const files = first.files.map((file) => again.files.find(({ path }) => path === file.path) ?? file)
-  const both = resultOf(again.code, { ...again, files })
+  const both = resultOf(again.code, { ...again, files }, seed)
   if (both.isGood) {
     console.error(`\nFlaky: these files timed out, and passed alone with the same seed (${seed}). Find out why:`)
     for (const path of paths) console.error(`  ${path}`)
@@ -63,10 +65,16 @@ export const runVitest = Effect.fnUntraced(function*(
 })
 
 /** Only the exit code tells of an error in the global teardown. */
-const resultOf = (code: number, { files, strayErrors }: Outcome): TestCount & { readonly isGood: boolean } => {
+const resultOf = (
+  code: number,
+  { files, strayErrors }: Outcome,
+  seed: string
+): TestCount & { readonly isGood: boolean } => {
   const sum = (key: "failed" | "passed" | "skipped"): number => files.reduce((total, file) => total + file[key], 0)
   const [passed, failed] = [sum("passed"), Math.max(sum("failed") + strayErrors, code === 0 ? 0 : 1)]
-  return { passed, failed, skipped: sum("skipped"), reruns: 0, isGood: failed === 0 && passed > 0 }
+  const failures = files.filter((file) => file.failed > 0)
+    .map(({ path, reason = "no error was reported" }) => `${path} (ROOKERY_SEED=${seed}): ${reason}`)
+  return { passed, failed, skipped: sum("skipped"), reruns: 0, failures, isGood: failed === 0 && passed > 0 }
 }
 
 const readOutcome = async (file: string): Promise<Outcome> => {
