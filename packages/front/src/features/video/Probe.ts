@@ -70,12 +70,13 @@ export const ratioOf = (text = ""): number => {
 
 /**
  * The time at which a stream ends by its header, or 0. In fragmented MP4, which has no count of frames, ffprobe may give
- * that time as the duration: then it lies after `reached`, a time that the stream is known to reach.
+ * that time as the duration: then it lies after `reached`, a time that the stream is known to reach. Otherwise the
+ * duration counts from `start`.
  */
-export const endOf = (stream: Stream | undefined, reached = Number(stream?.start_time)): number => {
+export const endOf = (stream: Stream | undefined, start = Number(stream?.start_time), reached = start): number => {
   const duration = Number(stream?.duration)
-  const isEnd = stream?.nb_frames === undefined && duration > reached
-  return positive(isEnd ? duration : duration + (Number(stream?.start_time) || 0))
+  const isEnd = stream?.nb_frames === undefined && start >= 0 && duration > reached
+  return positive(isEnd ? duration : duration + (start || 0))
 }
 
 /** The same for Matroska, by a tag such as `00:01:02.500` that most writers add. */
@@ -97,6 +98,9 @@ export const of = (json: string, container: Format): Probe => {
   const start = hasTimes || video !== undefined ? Number(format["start_time"]) || 0 : 0
   const end = positive(Number(format["duration"]))
   const usedEnd = Math.max(endOf(video), endOf(audio)) || end
+  // Matroska states only its end. The start is that of the first packet, which a file that is cut off may lack.
+  const lacksStart = container === "matroska" && format["start_time"] === undefined
+  const seconds = hasTimes && start > 0 && usedEnd > start ? usedEnd - start : usedEnd
   const rate = ratioOf(video?.avg_frame_rate)
   return {
     video,
@@ -104,7 +108,7 @@ export const of = (json: string, container: Format): Probe => {
     cover: streams.find(isCover),
     start,
     end,
-    seconds: hasTimes && start > 0 && usedEnd > start ? usedEnd - start : usedEnd,
+    seconds: lacksStart ? 0 : seconds,
     // Only an index counts the frames. Recorders state the 1,000 steps per second of their clock.
     rate: video?.nb_frames !== undefined || rate <= framesPerSecondMax ? rate : 0,
     bitrate: Math.round(positive(Number(format["bit_rate"])))

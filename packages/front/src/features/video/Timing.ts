@@ -77,6 +77,10 @@ const slackSeconds = 0.1
 const endOf = (track: Track, declared = 0): number =>
   declared > track.last + 0.001 ? declared : track.last + (track.lastSeconds || usualFrameSeconds)
 
+/** When the last frame of an MP4 track ends by its header. Fragments state how long decoding takes, which begins earlier. */
+const inMp4 = (stream: Probe.Stream | undefined, { decoded, firstDecoded, last }: Track): number =>
+  stream?.nb_frames === undefined ? last + Probe.endOf(stream, firstDecoded, decoded) - decoded : Probe.endOf(stream)
+
 /** The time at which the last packet of any stream ends. */
 export const lastEnd = (tracks: Tracks): number => Math.max(...[...tracks.values()].map((track) => endOf(track)))
 
@@ -90,8 +94,8 @@ export const of = (probe: Probe.Probe, tracks: Tracks, format: Format): Timed =>
   // If no packet lasts as long as a Matroska file says, players show the last frame until then.
   const heldUntil = probe.end > lastEnd(tracks) + slackSeconds ? probe.end : 0
   const inMatroska = heldUntil || Math.min(Probe.taggedEndOf(probe.video), probe.end)
-  const declared = (stream: Probe.Stream | undefined, { last }: Track): number =>
-    format === "mov" ? Probe.endOf(stream, last) : format === "matroska" && stream === probe.video ? inMatroska : 0
+  const declared = (stream: Probe.Stream | undefined, track: Track): number =>
+    format === "mov" ? inMp4(stream, track) : format === "matroska" && stream === probe.video ? inMatroska : 0
   const framesEnd = frames === undefined ? probe.start : endOf(frames, declared(probe.video, frames))
   const soundEnd = sound === undefined ? probe.start : endOf(sound, declared(probe.audio, sound))
   const rate = frames === undefined ? 0 : frames.packets / (framesEnd - frames.first)

@@ -75,8 +75,15 @@ const cutOff = /partial file|ended prematurely|Packet corrupt|moov atom not foun
 
 const count = Number(process.env["ROOKERY_CLIPS"] ?? containers.length)
 
-/** A fragmented MP4 in which a reordered frame seems to last past the end. */
-const OVERLAPPING_FRAME = 3_058_511_025
+/** Clips that chance makes too rarely. */
+const rareSeeds = [
+  // A fragmented MP4 in which a reordered frame seems to last past the end.
+  3_058_511_025,
+  // One whose first frame is decoded a second before it is shown.
+  1_011,
+  // A Matroska file that starts after 8 hours, and is cut off before its first frame.
+  421_538_834
+]
 
 it.live(
   "accepts each whole clip with its length and sound, and refuses each that is cut off",
@@ -86,7 +93,7 @@ it.live(
       writeFileSync(join(clips.folder, "text.srt"), "1\n00:00:00,000 --> 00:00:12,000\nHello\n")
       const seeds = Array.from({ length: count }, (_, n) => inject("oracleSeed") + n)
       let refused = 0
-      for (const seed of [OVERLAPPING_FRAME, ...seeds]) {
+      for (const seed of [...rareSeeds, ...seeds]) {
         const random = Seeded.make(seed)
         const { heard, needsNoEncoding, recipe, seconds } = clipOf(random, containers[seed % containers.length]!)
         const converters = needsNoEncoding ? ["ffmpeg", "remux"] as const : ["ffmpeg"] as const
@@ -111,7 +118,7 @@ it.live(
             })
             assert.include(answer, "incomplete", `${by}: ${size} of ${whole.length} bytes`)
           }
-          refused++
+          if (seeds.includes(seed)) refused++
         })
         yield* Replay.nameSeedOnFailure(Replay.fromSeed(seed), check, () => `ffmpeg ${recipe}`)
       }
