@@ -22,10 +22,7 @@ it("only UserTimeline changes home timelines", () => {
   assert.deepStrictEqual(having(calls("TimelineWindow", changes).map((call) => `${call}resident.`)), [
     "userTimeline/UserTimelineState.ts"
   ])
-  assert.deepStrictEqual(having(calls("shard.byNo", ["set", "delete", "clear"])), [
-    "userTimeline/Residency.ts",
-    "userTimeline/ShardWindows.ts"
-  ])
+  assert.deepStrictEqual(having(calls("shard.byNo", ["set", "delete", "clear"])), ["userTimeline/ShardWindows.ts"])
 })
 
 it("only an Author and a PostOwner change their queues", () => {

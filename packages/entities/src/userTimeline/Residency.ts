@@ -161,8 +161,7 @@ const register = (
   pauseMillis?: number
 ): ResidentWindow => {
   const resident = UserTimelineState.make(readerNo, reader, runner.settings.windowEntriesMax, runner.now(), shard.slab)
-  shard.byNo.set(readerNo, resident)
-  residentTimelines.value++
+  ShardWindows.add(shard, resident)
   startLoad(runner, shard, resident, pauseMillis)
   // Evict only after the load has started, which protects this window. Otherwise, if all others are protected, it would
   // be evicted again and again.

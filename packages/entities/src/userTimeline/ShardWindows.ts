@@ -45,6 +45,12 @@ export const make = (shard: number, pulled: PulledAuthors.PulledAuthors, slab?: 
   slab
 })
 
+/** Hosts the window of a reader who has none here. It counts as resident until `forget` drops it. */
+export const add = (shard: ShardWindows, resident: ResidentWindow): void => {
+  shard.byNo.set(resident.readerNo, resident)
+  residentTimelines.value++
+}
+
 /** Drops a window. Code that still holds it finds it empty. */
 export const forget = (shard: ShardWindows, readerNo: number): void => {
   const resident = shard.byNo.get(readerNo)

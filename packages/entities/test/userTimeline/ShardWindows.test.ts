@@ -1,7 +1,8 @@
-import { assert, describe, it } from "@effect/vitest"
+import { assert, describe, it, onTestFinished } from "@effect/vitest"
 import * as WindowSlab from "@rookery/domain/internal/structures/WindowSlab"
 import * as EntryBytes from "@rookery/domain/internal/timelines/EntryBytes"
 import * as TimelineWindow from "@rookery/domain/internal/timelines/TimelineWindow"
+import { residentTimelines } from "@rookery/observe/internal/Metrics"
 import * as DeliveryBatch from "@rookery/protocol/internal/DeliveryBatch"
 import * as EventBatch from "@rookery/protocol/internal/EventBatch"
 import * as WordCodec from "@rookery/protocol/internal/WordCodec"
@@ -12,8 +13,8 @@ import * as ShardWindows from "../../src/userTimeline/ShardWindows.ts"
 import * as UserTimelineState from "../../src/userTimeline/UserTimelineState.ts"
 
 const author = 5
-const makeShard = (slab?: WindowSlab.Slab) =>
-  ShardWindows.make(
+const makeShard = (slab?: WindowSlab.Slab) => {
+  const shard = ShardWindows.make(
     1,
     PulledAuthors.make({
       feedCacheEntriesMax: 8,
@@ -23,6 +24,10 @@ const makeShard = (slab?: WindowSlab.Slab) =>
     }),
     slab
   )
+  // Later files in this process read the gauge of resident timelines.
+  onTestFinished(() => ShardWindows.clear(shard))
+  return shard
+}
 
 const addReader = (
   shard: ShardWindows.ShardWindows,
@@ -38,7 +43,7 @@ const addReader = (
     floor,
     tags: []
   })
-  shard.byNo.set(no, resident)
+  ShardWindows.add(shard, resident)
   return resident
 }
 
@@ -133,6 +138,7 @@ describe("ShardWindows", () => {
     }))
 
   it("reuses the memory of a dropped window, and empties the old one", () => {
+    const counted = residentTimelines.value
     const slab = WindowSlab.make()
     const shard = makeShard(slab)
     for (let no = 10; no < 500; no++) {
@@ -152,8 +158,9 @@ describe("ShardWindows", () => {
     addReader(shard, 11)
     deliver(shard, "push", 100, [10, 11])
     assert.strictEqual(slab.bytes, bytes)
+    assert.strictEqual(residentTimelines.value, counted + 2)
     ShardWindows.clear(shard)
-    assert.strictEqual(shard.byNo.size, 0)
+    assert.deepStrictEqual([shard.byNo.size, residentTimelines.value], [0, counted])
   })
 
   it("writes a push to windows in memory, and skips other readers", () => {
