@@ -1,5 +1,4 @@
 /** Step four of a read: copies renderings, accounts and viewer states once, into the bytes of the answer. */
-import { hasPoll } from "../features/polls/PollVotes.ts"
 import * as ReactionJson from "../features/posts/reactions/ReactionJson.ts"
 import * as StatusJson from "../features/posts/StatusJson.ts"
 import * as QuoteJson from "../features/quotes/QuoteJson.ts"
@@ -12,17 +11,26 @@ const open = 0x5b
 const close = 0x5d
 const comma = 0x2c
 
+/** One status for one viewer. Its size and its copy both read these, so slots are filled once. */
+interface Pieces {
+  readonly prefix: string
+  readonly author: string
+  readonly tail: Buffer
+  /** The state of a repost is that of the reposted post. */
+  readonly state: ViewerState | undefined
+  /** The reposted post. */
+  readonly inner: Pieces | undefined
+}
+
 /** The app in the place of `null`. It belongs to the reposted post, not to the repost. */
-const applicationOf = ({ inner }: Hydrated, state: ViewerState | undefined): Buffer =>
+const applicationOf = ({ inner, state }: Pieces): Buffer =>
   inner === undefined && state?.application !== undefined ? state.application : StatusJson.nullBytes
 
 /** The quote belongs to the reposted post too. */
-const quoteOf = ({ inner }: Hydrated, state: ViewerState | undefined): ViewerState["quote"] =>
-  inner === undefined ? state?.quote : undefined
+const quoteOf = ({ inner, state }: Pieces): ViewerState["quote"] => inner === undefined ? state?.quote : undefined
 
 const sensitized: Slots.Fills = { sensitive: () => "true" }
 
-/** The state of a repost is that of the reposted post. */
 const prefixOf = ({ author, inner, rendered }: Hydrated, state: ViewerState | undefined): string => {
   const own = inner === undefined ? state : undefined
   const forced = author.row.sensitized === true ? sensitized : undefined
@@ -37,12 +45,25 @@ const prefixOf = ({ author, inner, rendered }: Hydrated, state: ViewerState | un
   return Slots.filled(rendered, { ...forced, ...reacted, ...own?.fills }).prefix
 }
 
-const sizeOf = (item: Hydrated, state: ViewerState | undefined): number => {
-  const inserted = (state?.filtered?.length ?? 0) + applicationOf(item, state).length - StatusJson.nullBytes.length
-  const quote = quoteOf(item, state)
+const piecesOf = (item: Hydrated, state: ViewerState | undefined): Pieces => {
+  const { author, inner, rendered } = item
+  const { poll } = rendered
+  return {
+    prefix: prefixOf(item, state),
+    author: author.json,
+    tail: poll === undefined ? rendered.tail : StatusJson.tailWithPoll(rendered, poll, state?.choices),
+    state,
+    inner: inner === undefined ? undefined : piecesOf(inner, state)
+  }
+}
+
+const sizeOf = (pieces: Pieces): number => {
+  const { author, inner, prefix, state, tail } = pieces
+  const inserted = (state?.filtered?.length ?? 0) + applicationOf(pieces).length - StatusJson.nullBytes.length
+  const quote = quoteOf(pieces)
   const quoted = quote === undefined ? 0 : quote.json.length - StatusJson.nullBytes.length
-  const own = prefixOf(item, state).length + quoted + item.author.json.length + item.rendered.tail.length + inserted
-  return item.inner === undefined ? own : own + sizeOf(item.inner, state) + StatusJson.repostEnd.length
+  const own = prefix.length + quoted + author.length + tail.length + inserted
+  return inner === undefined ? own : own + sizeOf(inner) + StatusJson.repostEnd.length
 }
 
 /** Replaces the bytes of `out` from `from` to `to`, and moves the rest up to `end`. Returns the new end. */
@@ -80,17 +101,11 @@ const insertQuote = (out: Buffer, end: number, state: ViewerState | undefined, i
 }
 
 /** Writes one status to `out` at `start` and returns where it ends. */
-const copy = (
-  out: Buffer,
-  start: number,
-  item: Hydrated,
-  state: ViewerState | undefined,
-  isAnonymous: boolean
-): number => {
-  const { tail } = item.rendered
+const copy = (out: Buffer, start: number, pieces: Pieces, isAnonymous: boolean): number => {
+  const { author, inner, prefix, state, tail } = pieces
   let at = start
-  at += out.write(prefixOf(item, state), at, "latin1")
-  at += out.write(item.author.json, at, "latin1")
+  at += out.write(prefix, at, "latin1")
+  at += out.write(author, at, "latin1")
   out.set(tail, at)
   if (state?.liked === true) out.set(StatusJson.trueBytes, at + StatusJson.favouritedAt)
   if (state?.reposted === true) out.set(StatusJson.trueBytes, at + StatusJson.rebloggedAt)
@@ -99,40 +114,32 @@ const copy = (
   if (state?.muted === true) out.set(StatusJson.trueBytes, at + StatusJson.mutedAt)
   at = state === undefined
     ? at + tail.length
-    : insert(out, at, at + tail.length, applicationOf(item, state), state.filtered)
-  if (item.inner === undefined) return insertQuote(out, at, state, isAnonymous)
-  at = copy(out, at, item.inner, state, isAnonymous)
+    : insert(out, at, at + tail.length, applicationOf(pieces), state.filtered)
+  if (inner === undefined) return insertQuote(out, at, state, isAnonymous)
+  at = copy(out, at, inner, isAnonymous)
   out.set(StatusJson.repostEnd, at)
   return at + StatusJson.repostEnd.length
-}
-
-/** Puts the poll, if there is one, into the item's JSON. */
-const withPoll = (item: Hydrated, state: ViewerState | undefined): Hydrated => {
-  const { inner, rendered } = item
-  if (rendered.poll !== undefined) {
-    return {
-      ...item,
-      rendered: { ...rendered, tail: StatusJson.tailWithPoll(rendered, rendered.poll, state?.choices) }
-    }
-  }
-  return inner === undefined ? item : { ...item, inner: withPoll(inner, state) }
 }
 
 const viewerStateOf = (item: Hydrated, states: ViewerStateByPost): ViewerState | undefined =>
   states.size === 0 ? undefined : states.get((item.inner ?? item).rendered.id)
 
+/** Without the poll and all that depends on the viewer, so that nothing is rendered for it. */
+const sharedSizeOf = (item: Hydrated): number =>
+  prefixOf(item, undefined).length + item.author.json.length + item.rendered.tail.length +
+  (item.inner === undefined ? 0 : sharedSizeOf(item.inner) + StatusJson.repostEnd.length)
+
 /** Returns the first items whose JSON has at most about `bytesMax` bytes together. */
 export const within = (items: ReadonlyArray<Hydrated>, bytesMax: number): ReadonlyArray<Hydrated> => {
   let bytes = 0
-  return items.filter((item) => (bytes += sizeOf(item, undefined)) <= bytesMax)
+  return items.filter((item) => (bytes += sharedSizeOf(item)) <= bytesMax)
 }
 
 /** Returns one `Status` as JSON. */
 export const one = (plain: Hydrated, states: ViewerStateByPost, isAnonymous = false): Buffer => {
-  const state = viewerStateOf(plain, states)
-  const item = hasPoll(plain) ? withPoll(plain, state) : plain
-  const out = Buffer.allocUnsafe(sizeOf(item, state))
-  copy(out, 0, item, state, isAnonymous)
+  const pieces = piecesOf(plain, viewerStateOf(plain, states))
+  const out = Buffer.allocUnsafe(sizeOf(pieces))
+  copy(out, 0, pieces, isAnonymous)
   return out
 }
 
@@ -141,15 +148,15 @@ export const one = (plain: Hydrated, states: ViewerStateByPost, isAnonymous = fa
  * (http/Answer.ts).
  */
 export const list = (plain: ReadonlyArray<Hydrated>, states: ViewerStateByPost, isAnonymous = false): Buffer => {
-  const items = plain.some(hasPoll) ? plain.map((item) => withPoll(item, viewerStateOf(item, states))) : plain
+  const items = plain.map((item) => piecesOf(item, viewerStateOf(item, states)))
   let size = 2 + Math.max(0, items.length - 1)
-  for (const item of items) size += sizeOf(item, viewerStateOf(item, states))
+  for (const item of items) size += sizeOf(item)
   const out = BufferPool.acquire(size)
   let at = 0
   out[at++] = open
   items.forEach((item, i) => {
     if (i > 0) out[at++] = comma
-    at = copy(out, at, item, viewerStateOf(item, states), isAnonymous)
+    at = copy(out, at, item, isAnonymous)
   })
   out[at] = close
   return out

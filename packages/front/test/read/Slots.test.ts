@@ -146,3 +146,19 @@ it("a program of 0.4 can still replace the whole prefix", () => {
   const { content, sensitive } = statusOf({ rendered, author: author(true) }, states)
   assert.deepStrictEqual([content.endsWith("another</p>"), sensitive], [true, true])
 })
+
+it("a page fills the slots of a post once", () => {
+  let calls = 0
+  const states = new Map([[plain.id, { fills: { likes: () => String(++calls) } }]])
+  const item = { rendered: StatusJson.render(plain, "ada", addresses), author: author(false) }
+  const [status] = JSON.parse(Presentation.list([item], states).toString())
+  assert.deepStrictEqual([status.favourites_count, calls], [1, 1])
+})
+
+it("a poll does not count for the size at which a page ends", () => {
+  const item = { rendered: StatusJson.render(plain, "ada", addresses), author: author(false) }
+  const poll = { options: ["a", "b"], multiple: false, hideTotals: false, expiresAt: 0, votes: [0, 0], voters: 0 }
+  const withPoll = { ...item, rendered: { ...item.rendered, poll } }
+  const bytes = Presentation.one(item, new Map()).length
+  assert.deepStrictEqual([bytes - 1, bytes].map((max) => Presentation.within([withPoll], max).length), [0, 1])
+})

@@ -8,14 +8,17 @@ import * as HandedBack from "../groups/HandedBack.ts"
 import * as MediaJson from "../media/MediaJson.ts"
 import * as PartsJson from "./PartsJson.ts"
 
+const { rawJSON } = JSON as unknown as { readonly rawJSON: (text: string) => unknown }
+
 /** What the client sent, so that it can change the post. Some fields exist only for compatibility. */
-const paramsOf = ({ app, language, media = [], poll, sensitive, spoiler, text }: PostDraft) => ({
+const paramsOf = ({ app, language, media = [], poll, replyTo, sensitive, spoiler, text }: PostDraft) => ({
   text,
   spoiler_text: spoiler,
   sensitive,
   language,
   media_ids: media.length === 0 ? null : media.map(String),
-  in_reply_to_id: null,
+  // The contract wants a number, and a JavaScript number would round the id.
+  in_reply_to_id: rawJSON(String(replyTo)),
   poll: poll === undefined
     ? null
     : { options: poll.options, expires_in: poll.seconds, multiple: poll.multiple, hide_totals: poll.hideTotals },
@@ -36,10 +39,7 @@ const quoteParamsOf = (draft: PostDraft) => ({
   quote_approval_policy: Quotes.policyOf(draft)
 })
 
-/**
- * The `ScheduledStatus` entity as JSON. The contract wants `in_reply_to_id` as a number, which `JSON.stringify` would
- * round.
- */
+/** The `ScheduledStatus` entity as JSON. */
 export const json = ({ draft, group, id, media, scheduledAt }: ScheduledPost, addresses: Addresses): string =>
   JSON.stringify({
     id: String(id),
@@ -51,4 +51,4 @@ export const json = ({ draft, group, id, media, scheduledAt }: ScheduledPost, ad
       ...PartsJson.ofScheduled(draft.parts, addresses)
     },
     media_attachments: media.map((one) => MediaJson.entity(one, addresses))
-  }).replace('"in_reply_to_id":null', `"in_reply_to_id":${draft.replyTo}`)
+  })
