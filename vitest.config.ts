@@ -24,12 +24,14 @@ const shared = {
 
 /**
  * Each of these gets its own process. They read all of its metrics, leave outages in it, expect a warning that it
- * prints only once, load other releases into it, or time its parsers.
+ * prints only once, load other releases into it, time its parsers, or draw SVG, which libvips refuses in a process once
+ * a front has converted a picture there.
  */
 const ISOLATED = [
   "cluster/test/dependencies/**/*.test.ts",
   "config/test/files.test.ts",
-  "test/{monitoring,parsers,releases,replicas}/**/*.test.ts"
+  "packages/front/test/admission/oneAddress.slow.test.ts",
+  "test/{monitoring,parsers,releases,replicas,web}/**/*.test.ts"
 ]
 
 export default defineConfig({

@@ -206,6 +206,7 @@ export const serve = (
     const peers = Peers.make({
       limits,
       addressOf,
+      isShared,
       isProxy: ClientAddress.isAmong(trustedProxies),
       isExempt: ClientAddress.isAmong(settings.exemptAddresses ?? []),
       onRefused: warnOf("connections of an address are refused: it has too many, or opens them too fast")

@@ -47,11 +47,13 @@ export interface PeersOptions {
   readonly isProxy: (address: string) => boolean
   /** Whether the settings exempt an address from limits. */
   readonly isExempt: (address: string) => boolean
+  /** Whether requests of accounts get room beyond the limit of their address (`SHARED_ADDRESSES`). */
+  readonly isShared?: boolean
   /** Runs for a refused connection, at most once a minute. The client only sees a reset. */
   readonly onRefused?: (address: string) => void
 }
 
-/** Requests of accounts have a limit for each account, so with them an address may have this many times more. */
+/** Requests of accounts have a limit for each account, so with them a shared address may have this many times more. */
 const withAccounts = 4
 
 /** Maximum number of addresses whose new connections are counted at the same time. */
@@ -69,7 +71,8 @@ export const flood = { refusalsMax: 1_000, banMillis: 30_000 }
  */
 const peerKey = Symbol("peer")
 
-export const make = ({ addressOf, isExempt, isProxy, limits, onRefused }: PeersOptions): Peers => {
+export const make = ({ addressOf, isExempt, isProxy, isShared, limits, onRefused }: PeersOptions): Peers => {
+  const requestsMax = (isShared === true ? withAccounts : 1) * limits.requestsPerAddressMax
   const peers = new Map<string, Peer>()
   const opened = RateWindows.make(limits.newConnectionsMillis, addressesMax)
   const refused = RateWindows.make(1_000, addressesMax)
@@ -134,7 +137,7 @@ export const make = ({ addressOf, isExempt, isProxy, limits, onRefused }: PeersO
     isOverLimit: (peer) =>
       peer.isLimited &&
       (peer.requests - (peer.ofAccounts ?? 0) > limits.requestsPerAddressMax ||
-        peer.requests > withAccounts * limits.requestsPerAddressMax ||
+        peer.requests > requestsMax ||
         peer.unreadBytes > limits.unreadPerAddressBytesMax),
     size: () => peers.size
   }

@@ -10,7 +10,7 @@ import { Effect } from "effect"
 import type { ApiError } from "../http/Errors.ts"
 
 export interface Proof {
-  readonly kind: "account" | "invitation"
+  readonly kind: "account" | "invitation" | "unchecked"
   readonly id: bigint
   /** Requests that it covers: this one, and earlier ones that were needed to get here. */
   readonly steps: number
@@ -25,6 +25,10 @@ export interface Provable {
 
 export const ofAccount = (request: Provable, id: AccountId, steps = 1): Effect.Effect<void, ApiError> =>
   request.prove?.({ kind: "account", id, steps }) ?? Effect.void
+
+/** For a log-in whose password nobody has looked at, so that it was no guess. */
+export const ofUnchecked = (request: Provable): Effect.Effect<void, ApiError> =>
+  request.prove?.({ kind: "unchecked", id: 0n, steps: 1 }) ?? Effect.void
 
 /** Any member may be able to make invitations, so theirs prove nothing. */
 export const isOfStaff = (invitation: Invitation | undefined): invitation is Invitation =>
@@ -57,6 +61,7 @@ export const makeCount = (rateLimits: RateLimits["Service"]) => {
     rateLimits.limiter({ name: `proofs of an ${name}`, ...allowances[name] })
   const limiters = { account: limiterOf("account"), invitation: limiterOf("invitation"), address: limiterOf("address") }
   return Effect.fnUntraced(function*({ id, kind }: Proof, address: string) {
-    return (yield* limiters[kind].take(String(id))).isAllowed && (yield* limiters.address.take(address)).isAllowed
+    if (kind !== "unchecked" && !(yield* limiters[kind].take(String(id))).isAllowed) return false
+    return (yield* limiters.address.take(address)).isAllowed
   })
 }

@@ -2,11 +2,13 @@
 import { assert, inject, it } from "@effect/vitest"
 import * as RequestLimits from "@rookery/domain/internal/admission/RequestLimits"
 import { wordsIn } from "@rookery/domain/internal/words/Words"
+import * as Metrics from "@rookery/observe/internal/Metrics"
 import * as RateLimitsRedis from "@rookery/store/internal/admission/RateLimitsRedis"
 import { filledIn, makeBrowser } from "@rookery/testkit/internal/Browser"
 import { Effect, Redacted } from "effect"
 import { SqlClient } from "effect/sql"
 import { randomUUID } from "node:crypto"
+import { request as httpRequest } from "node:http"
 import * as Front from "../../src/Front.ts"
 import * as Output from "../../src/http/Output.ts"
 import * as OtherDatacenters from "../../src/OtherDatacenters.ts"
@@ -139,6 +141,36 @@ it.live(
         assert.deepStrictEqual(yield* joins("opened", true), { 303: 6 })
         assert.deepStrictEqual(yield* joins("unchanged", undefined), { 303: 5, 429: 1 })
       }), { web: noPages }),
+  60_000
+)
+
+it.live(
+  "on a server that began before 0.6, the requests of accounts count among those that an address may have at once",
+  () =>
+    withFront((first) =>
+      Effect.gen(function*() {
+        const { token } = yield* first.signUp("ann")
+        yield* (yield* SqlClient.SqlClient)`INSERT INTO cluster_settings VALUES ('predatesDiskReserve', 'true')`
+        const besideTwoUploads = Effect.fnUntraced(function*(frontId, sharedAddresses) {
+          const settings = settingsOf({ limits: { requestsPerAddressMax: 2 }, settings: { sharedAddresses } })
+          const { host, port } = yield* Front.serve({ ...settings, frontId }, yield* OtherDatacenters.none)
+          const client = makeClient(`http://${host}:${port}`)
+          const read = client.call("GET", "/api/v1/accounts/verify_credentials", { token })
+          const active = (count: number) => eventually(Effect.sync(() => Metrics.httpActive.value), (n) => n === count)
+          // The front then knows the token, and counts an upload for the account as soon as it begins.
+          yield* Effect.andThen(read, active(0))
+          const headers = { authorization: `Bearer ${token}`, "content-type": "multipart/form-data; boundary=b" }
+          const uploads = [1, 2].map(() => httpRequest(`${client.base}/api/v2/media`, { method: "POST", headers }))
+          for (const upload of uploads) upload.on("error", () => {}).write("--b\r\n")
+          yield* active(2)
+          const { status } = yield* read
+          for (const upload of uploads) upload.destroy()
+          return status
+        })
+        assert.strictEqual(yield* besideTwoUploads("opened", true), 200)
+        assert.strictEqual(yield* besideTwoUploads("unchanged", undefined), 429)
+      })
+    ),
   60_000
 )
 

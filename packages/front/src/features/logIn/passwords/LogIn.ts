@@ -105,6 +105,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
     const known = yield* oauth.knownPlaces(found?.id ?? nobody, Object.values(places))
     const network = networkOf(login.address)
     const device = known.has(places.device) ? places.device : undefined
+    const isPage = login.way === "page"
     const refuse = (reason: string) => Effect.as(record(login, found?.id, reason), undefined)
     const counted = yield* Effect.tapError(
       loginThrottle.take({
@@ -113,17 +114,22 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
         device,
         isNetworkKnown: known.has(places.network)
       }),
-      () => refuse("too many wrong passwords")
+      // People who keep trying would otherwise use up `log-in`, which stops the known devices at their address too.
+      () => Effect.andThen(refuse("too many wrong passwords"), isPage ? Proofs.ofUnchecked(login) : Effect.void)
     )
     const hash = found?.passwordHash ?? undefined
     const check = hash === undefined ? Passwords.pretendVerify(password) : Passwords.verifyPassword(password, hash)
     const isRight = yield* Effect.onError(loginHashes(device ?? network, check, login.isGone), () => counted.giveBack)
     if (found === undefined) return yield* refuse("no such account")
-    if (!isRight) return yield* refuse("wrong password")
+    if (!isRight) {
+      // A known browser has its own few guesses. An app is known only by its network, which strangers may share.
+      if (isPage && device !== undefined) yield* Proofs.ofAccount(login, found.id)
+      return yield* refuse("wrong password")
+    }
     if (found.waitsFor) {
       yield* Proofs.ofAccount(login, found.id)
       yield* Effect.andThen(counted.giveBack, refuse(`waits for ${found.waitsFor}`))
-      return yield* StatusLink.refuseLogIn(deps, found.id, found.waitsFor, login.way === "page")
+      return yield* StatusLink.refuseLogIn(deps, found.id, found.waitsFor, isPage)
     }
     const isLockedOut = yield* oauth.isLockedOut(found.id)
     if (found.disabledAt !== null && !isLockedOut) return yield* refuse("suspended")
@@ -132,7 +138,7 @@ export const logIn = (deps: Needs, login: Login): Effect.Effect<AccountId | unde
       return yield* Effect.andThen(refuse("suspended"), Effect.fail(lockedOut(400)))
     }
     // A page asks for the second factor in a request of its own, which counts for the address.
-    if (login.way === "page") yield* Proofs.ofAccount(login, found.id)
+    if (isPage) yield* Proofs.ofAccount(login, found.id)
     // Whoever confirms a change has a token, and gets no other.
     if (login.way !== "confirmation") {
       yield* Effect.tapError(
