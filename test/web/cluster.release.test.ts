@@ -145,7 +145,7 @@ it.live(
       const { details } = yield* People.until(
         "west is old",
         read(""),
-        (all) => statesOf(all) === "healthy,not_reporting"
+        (all) => statesOf(all) === "healthy,not_reporting" && all.details.processes.length === 3
       )
       assert.sameMembers(details.processes.map(({ health, kind, shards }) => `${kind} ${health} ${shards.length}`), [
         "front healthy 0",

@@ -1,5 +1,6 @@
 /** Tests the page for the cluster with a single process, and with made-up responses of a large cluster. */
 import { assert, beforeAll, it } from "@effect/vitest"
+import { setTimeout } from "node:timers/promises"
 import { seriousProblems } from "./Accessibility.ts"
 import { clusterOf } from "./ClusterFixture.ts"
 import { runSql, soon, until, useSite, visitAs } from "./Site.ts"
@@ -90,6 +91,44 @@ it("stays readable with 16 cells of 8 runners, and works by keyboard", async () 
   await page.setViewportSize({ width: 390, height: 844 })
   assert.deepStrictEqual(await overflowing(page), [])
   assert.deepStrictEqual(problems, [])
+  await close()
+}, 120_000)
+
+it("a post's way follows the cluster, and says when the post's cell is out of reach", async () => {
+  const { close, page } = await visitAs(site(), "marta", "/admin")
+  let [runners, isCut] = [2, true]
+  await page.route(overview, (route) => route.fulfill({ json: clusterOf({ cells: 2, runners }) }))
+  await page.route("**/api/x/admin/cluster/posts/7?*", async (route) => {
+    if (isCut) return route.fulfill({ status: 503, json: { error: "Unavailable" } })
+    const response = await route.fetch({ url: route.request().url().replace("/7?", `/${site().seeded.posts[0]}?`) })
+    const json = await response.json()
+    json.cells[0].delivery.author.runner = `runner-${runners}`
+    return route.fulfill({ json })
+  })
+  await page.getByRole("link", { name: "Cluster" }).click()
+  const field = page.getByLabel("Link or ID of a public post")
+  await field.fill("7")
+  await field.press("Enter")
+  await page.getByText("The post’s cell does not respond.").waitFor()
+  isCut = false
+  await field.press("Enter")
+  await page.locator(".cluster-way").getByText("runner-2").waitFor()
+  await field.fill("half typed")
+  runners = 1
+  await page.locator(".cluster-way").getByText("runner-1").waitFor()
+  assert.strictEqual(await field.inputValue(), "half typed")
+  await close()
+}, 120_000)
+
+it("still shows a picture if every response is slow", async () => {
+  const { close, page } = await visitAs(site(), "marta", "/admin")
+  await page.route(overview, async (route) => {
+    await setTimeout(5_000)
+    await route.fulfill({ json: clusterOf({ cells: 2, runners: 2 }) })
+  })
+  await page.getByRole("link", { name: "Cluster" }).click()
+  await page.locator(".cluster-map").waitFor({ timeout: 30_000 })
+  assert.strictEqual(await page.locator(".cluster-runner").count(), 2)
   await close()
 }, 120_000)
 

@@ -25,8 +25,11 @@ export interface MemberStatus {
 /** Lists the registered members with their locks. */
 export const members = Effect.map(
   Effect.flatMap(SqlClient.SqlClient, Members.read),
-  (all) => all.map(({ session, shards, ...member }): MemberStatus => ({
-    ...member,
+  (all) => all.map(({ address, healthy, heartbeatSeconds, kind, session, shards }): MemberStatus => ({
+    address,
+    healthy,
+    heartbeatSeconds,
+    kind,
     shards: shards.length,
     opsUrl: session === null ? undefined : ProcessName.parse(session)?.opsUrl
   }))

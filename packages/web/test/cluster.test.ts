@@ -1,4 +1,5 @@
 import { expect, test } from "vitest"
+import { millisAfter } from "../src/cluster/Interval.ts"
 import { letterOf, next } from "../src/cluster/Scene.ts"
 
 const view = (at, runners) => ({
@@ -28,3 +29,23 @@ test("runners keep their letters, and a shard is marked for a while after it has
   }
   expect(next(scene, scene.cluster, 23_000).isCopy).toBe(true)
 })
+
+test.each([[1, 150], [2, 100], [5, 40], [10, 20]])(
+  "%i windows of one login leave a part of its rate limit, and each asks about %i times",
+  (windows, times) => {
+    const [limit, end] = [300, 300_000]
+    const iso = (millis) => new Date(millis).toISOString()
+    let used = 0
+    for (let now = 0; now < end;) {
+      used += windows
+      const headers = {
+        "x-ratelimit-limit": limit,
+        "x-ratelimit-remaining": limit - used,
+        "x-ratelimit-reset": iso(end)
+      }
+      now += millisAfter(new Headers(headers), iso(now))
+    }
+    expect(used).toBeLessThanOrEqual(0.9 * limit)
+    expect(used / windows).toBeGreaterThanOrEqual(0.95 * times)
+  }
+)

@@ -18,6 +18,8 @@ export interface Member {
   readonly heartbeatSeconds: number
   /** The name of its sessions, which has the address of its metrics. Null if it has none. */
   readonly session: string | null
+  /** The age of its oldest session. Null if it has none, or Postgres does not tell this role. */
+  readonly connectedSeconds: number | null
   /** Those whose locks it holds, ascending. */
   readonly shards: ReadonlyArray<number>
 }
@@ -38,10 +40,11 @@ export const read = (sql: SqlClient.SqlClient): Sql<ReadonlyArray<Member>> =>
     if (!table?.exists) return []
     const rows = yield* sql<Omit<Member, "kind" | "shards"> & { runner: string; shards: string | null }>`
       SELECT r.address, r.healthy, r.runner, s.session, s.shards,
-        extract(epoch FROM now() - r.last_heartbeat)::float8 AS "heartbeatSeconds"
+        extract(epoch FROM now() - r.last_heartbeat)::float8 AS "heartbeatSeconds",
+        extract(epoch FROM now() - s.since)::float8 AS "connectedSeconds"
       FROM ${sql(`${prefix}_runners`)} r
       LEFT JOIN (
-        SELECT a.application_name AS session,
+        SELECT a.application_name AS session, min(a.backend_start) AS since,
           string_agg((l.objid::bigint - ${firstLock}::int)::text, ',' ORDER BY l.objid) AS shards
         FROM pg_stat_activity a LEFT JOIN pg_locks l ON l.pid = a.pid AND l.locktype = 'advisory' AND l.objsubid = 2
           AND l.granted AND l.objid::bigint BETWEEN ${firstLock + 1}::int AND ${firstLock + shardsMax}::int

@@ -8,6 +8,7 @@ import { isolated } from "../words/Grammar.ts"
 import { ActorTable, PulledAuthors } from "./Actors.tsx"
 import { CellMap } from "./CellMap.tsx"
 import { CellPicture } from "./CellPicture.tsx"
+import * as Interval from "./Interval.ts"
 import { StateIcon, StateMark } from "./Marks.tsx"
 import { PostWay } from "./PostWay.tsx"
 import { next, type Scene } from "./Scene.ts"
@@ -15,19 +16,27 @@ import { useClusterTexts, useFormats } from "./Texts.ts"
 import { Verdict } from "./Verdict.tsx"
 import type { Cluster } from "./View.ts"
 
-const intervalMillis = 2_000
+interface Polled extends Scene {
+  readonly waitMillis: number
+}
+
 /** A front answers within two seconds. If this one is frozen, the next request may reach another. */
 const requestMillisMax = 4_000
+/** After a failure. Otherwise a server that is only slow would never give a picture. */
+const retryMillisMax = 12_000
 
 /** It is not repeated while the page or its tab is hidden. */
 const sceneQuery = (call: CallAdmin, cell: string | undefined) =>
   queryOptions({
     queryKey: ["cluster", cell],
-    queryFn: async ({ client, queryKey }): Promise<Scene> => {
-      const { data } = await call("GET", "cluster", { cell }, AbortSignal.timeout(requestMillisMax))
-      return next(client.getQueryData<Scene>(queryKey), data as Cluster, Date.now())
+    queryFn: async ({ client, queryKey }): Promise<Polled> => {
+      const { dataUpdatedAt, errorUpdatedAt } = client.getQueryState(queryKey)!
+      const signal = AbortSignal.timeout(errorUpdatedAt > dataUpdatedAt ? retryMillisMax : requestMillisMax)
+      const { data, headers } = await call("GET", "cluster", { cell }, signal)
+      const scene = next(client.getQueryData<Scene>(queryKey), data as Cluster, Date.now())
+      return { ...scene, waitMillis: Interval.millisAfter(headers, scene.cluster.at) }
     },
-    refetchInterval: intervalMillis,
+    refetchInterval: ({ state }) => state.data?.waitMillis ?? Interval.millisMin,
     retry: false,
     staleTime: 0,
     gcTime: 0,
@@ -103,7 +112,7 @@ export default function ClusterSection(): ReactNode {
       )}
       <ChosenCell scene={scene} />
       <Block title={texts.way.title} hint={texts.way.hint}>
-        <PostWay />
+        <PostWay cluster={cluster} />
       </Block>
     </div>
   )

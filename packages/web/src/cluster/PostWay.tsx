@@ -1,5 +1,5 @@
 /** Shows how a public post reaches its readers. */
-import { useMutation } from "@tanstack/react-query"
+import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query"
 import { MastoHttpError } from "masto"
 import { type ReactNode, type SubmitEvent, useState } from "react"
 import { useAdmin } from "../api/Admin.ts"
@@ -8,11 +8,14 @@ import { isolated } from "../words/Grammar.ts"
 import { useWords } from "../words/Words.ts"
 import { Bar, StateMark } from "./Marks.tsx"
 import { filled, type Texts, useClusterTexts, useFormats } from "./Texts.ts"
-import type { Delivery, Way } from "./View.ts"
+import type { Cluster, Delivery, Way } from "./View.ts"
 
 /** Takes an id, or an address that ends with one. */
 const idIn = (text: string): string | undefined =>
   text.trim().split("#")[0]!.split("?")[0]!.split("/").filter((part) => part !== "").slice(-1).find(isId)
+
+const hasStatus = (error: unknown, status: number): boolean =>
+  error instanceof MastoHttpError && error.statusCode === status
 
 const runnerName = (texts: Texts, runner: string | null): string =>
   runner === null ? texts.noRunner : runner || texts.way.singleProcess
@@ -92,27 +95,48 @@ const Steps = ({ way: { cell, cells, group, id, username } }: { readonly way: Wa
   )
 }
 
-export const PostWay = (): ReactNode => {
+/** Changes when a cell comes or goes, or a runner or shard does. Counting followers is too costly for a timer. */
+const layoutOf = ({ cells, details }: Cluster): string =>
+  JSON.stringify([
+    cells.map(({ health, summary }) => [health, summary?.runners]),
+    details?.processes.filter(({ kind }) => kind !== "front").map(({ address, shards }) => [address, shards.length])
+  ])
+
+export const PostWay = ({ cluster }: { readonly cluster: Cluster }): ReactNode => {
   const [texts, words, call] = [useClusterTexts(), useWords(), useAdmin()]
   const [typed, setTyped] = useState("")
-  // Without a text it takes the newest public post. Null: there is no such post.
-  const trace = useMutation({
+  // Each press counts, so that it asks again. Without an id there is no such post.
+  const [asked, setAsked] = useState<{ readonly id: string | undefined; readonly press: number }>()
+  const ask = (id: string | undefined): void => setAsked((last) => ({ id, press: (last?.press ?? 0) + 1 }))
+  const trace = useQuery({
+    queryKey: ["cluster-way", asked, layoutOf(cluster)],
+    queryFn: async (): Promise<Way | null> =>
+      asked?.id === undefined ? null : call("GET", `cluster/posts/${asked.id}`).then(
+        ({ data }) => data as Way,
+        (error: unknown) => {
+          if (hasStatus(error, 404)) return null
+          throw error
+        }
+      ),
+    enabled: asked !== undefined,
+    placeholderData: keepPreviousData,
+    retry: false,
+    gcTime: 0
+  })
+  const newest = useMutation({
     networkMode: "always",
-    mutationFn: async (text: string | undefined): Promise<Way | null> => {
-      const id = text === undefined
-        ? ((await call("GET", "/api/v1/timelines/public", { limit: 1 })).data as Array<{ id: string }>)[0]?.id
-        : idIn(text)
-      if (id === undefined) return null
-      if (text === undefined) setTyped(id)
-      return call("GET", `cluster/posts/${id}`).then(({ data }) => data as Way, (error: unknown) => {
-        if (error instanceof MastoHttpError && error.statusCode === 404) return null
-        throw error
-      })
+    mutationFn: async () =>
+      ((await call("GET", "/api/v1/timelines/public", { limit: 1 })).data as Array<{ id: string }>)[0]?.id,
+    onSuccess: (id) => {
+      if (id !== undefined) setTyped(id)
+      ask(id)
     }
   })
+  const isOutOfReach = cluster.cells.length > 1 && hasStatus(trace.error, 503)
   const submit = (event: SubmitEvent): void => {
     event.preventDefault()
-    trace.mutate(typed)
+    newest.reset()
+    ask(idIn(typed))
   }
   return (
     <>
@@ -127,10 +151,12 @@ export const PostWay = (): ReactNode => {
           placeholder={texts.way.field}
         />
         <button type="submit" className="button button-accent">{texts.way.show}</button>
-        <button type="button" className="button" onClick={() => trace.mutate(undefined)}>{texts.way.newest}</button>
+        <button type="button" className="button" onClick={() => newest.mutate()}>{texts.way.newest}</button>
       </form>
-      <div aria-live="polite" aria-busy={trace.isPending}>
-        {trace.isError && <p className="field-error">{words.notLoaded}</p>}
+      <div aria-live="polite" aria-busy={trace.isFetching || newest.isPending}>
+        {(trace.isError || newest.isError) && (
+          <p className="field-error">{isOutOfReach ? texts.way.unreachable : words.notLoaded}</p>
+        )}
         {trace.data === null && <p className="field-error">{texts.way.notFound}</p>}
         {trace.data && <Steps way={trace.data} />}
       </div>

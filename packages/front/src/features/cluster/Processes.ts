@@ -13,6 +13,13 @@ const healthOf = ({ healthy, heartbeatSeconds, session }: Member, lateSeconds: n
   return isLate ? "silent" : "not_reporting"
 }
 
+/** A process registers some seconds before it can report. */
+const startSecondsMax = 15
+
+const isStarting = (member: Member, lateSeconds: number): boolean =>
+  healthOf(member, lateSeconds) === "not_reporting" && member.shards.length === 0 &&
+  (member.connectedSeconds ?? Infinity) < startSecondsMax
+
 /** Whether it is worth waiting for its report. */
 export const mayReport = (member: Member, lateSeconds: number): boolean => healthOf(member, lateSeconds) !== "gone"
 
@@ -24,7 +31,7 @@ const reporting = ({ address, figures, shards }: Report): Process => ({
   figures
 })
 
-/** Without `members`, Postgres has not answered, and only those that reported are known. */
+/** Without `members`, Postgres has not answered, and only those that reported are known. One that starts is left out. */
 export const of = (
   members: ReadonlyArray<Member> | undefined,
   reports: ReadonlyMap<string, Report>,
@@ -36,7 +43,7 @@ export const of = (
     const known = all.get(address)
     // Locks decide, since a runner that wakes up may still believe in its shards. Postgres cuts long names of sessions.
     if (known !== undefined) all.set(address, session === null ? known : { ...known, shards })
-    else if (session !== null || heartbeatSeconds <= goneSecondsMax) {
+    else if (!isStarting(member, lateSeconds) && (session !== null || heartbeatSeconds <= goneSecondsMax)) {
       all.set(address, { address, kind, health: healthOf(member, lateSeconds), shards, figures: null })
     }
   }

@@ -5,6 +5,7 @@ import { Effect } from "effect"
 import { SqlClient } from "effect/sql"
 import { explainMode } from "../../../src/features/cluster/PostWay.ts"
 import * as Processes from "../../../src/features/cluster/Processes.ts"
+import { drain } from "../../fixtures/Background.ts"
 import { eventually, withFront } from "../../fixtures/FrontFixture.ts"
 import * as Moderators from "../../fixtures/Moderators.ts"
 
@@ -82,6 +83,9 @@ it.live("while Postgres hangs, only somebody whom it has last confirmed sees the
       assert.deepStrictEqual([yield* statusOf(mona), yield* statusOf(max)], [200, 200])
       yield* (yield* StaffStore).setRole(BigInt(max.id), "moderator")
       assert.strictEqual(yield* statusOf(max), 403)
+      // The outbox announces the new roles, which drops both tokens from the cache. They must be back before the lock.
+      yield* drain(sql, "outbox")
+      assert.deepStrictEqual([yield* statusOf(mona), yield* statusOf(max)], [200, 403])
       const both = Effect.all([statusOf(mona), statusOf(max)], { concurrency: 2 })
       assert.deepStrictEqual(yield* sql.withTransaction(Effect.andThen(sql`LOCK TABLE accounts`, both)), [200, 503])
     })
@@ -99,12 +103,17 @@ it.each([
 
 it.each([
   [{}, ["not_reporting"]],
+  [{ connectedSeconds: 3 }, []],
+  [{ connectedSeconds: 3, kind: "front" }, []],
+  [{ connectedSeconds: 3, shards: [1] }, ["not_reporting"]],
+  [{ connectedSeconds: 6, heartbeatSeconds: 5 }, ["silent"]],
   [{ heartbeatSeconds: 5 }, ["silent"]],
   [{ heartbeatSeconds: 500 }, ["silent"]],
   [{ healthy: false, session: null }, ["gone"]],
   [{ heartbeatSeconds: 5, session: null }, ["gone"]],
   [{ heartbeatSeconds: 500, session: null }, []]
 ])("a member with %j and no report is %j", (row, expected) => {
-  const member = { address: "a", kind: "runner", healthy: true, heartbeatSeconds: 1, session: "s", shards: [], ...row }
-  assert.deepStrictEqual(Processes.of([member], new Map(), 4).map(({ health }) => health), expected)
+  const member = { address: "a", kind: "runner", healthy: true, heartbeatSeconds: 1, session: "s", shards: [] }
+  const found = Processes.of([{ ...member, connectedSeconds: 60, ...row }], new Map(), 4)
+  assert.deepStrictEqual(found.map(({ health }) => health), expected)
 })

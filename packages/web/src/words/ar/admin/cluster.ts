@@ -84,6 +84,7 @@ export const cluster: WordsOf<typeof english> = {
     show: "عرض",
     newest: "أحدث منشور",
     notFound: "لا يوجد منشور عام كهذا.",
+    unreachable: "خلية المنشور لا تستجيب.",
     postBy: (name) => `منشور ${name}`,
     author: "يحفظه الفاعل Author الخاص به",
     group: (name) => `تمرره المجموعة ${name} إلى أعضائها`,

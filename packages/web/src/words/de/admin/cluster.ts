@@ -88,6 +88,7 @@ export const cluster: WordsOf<typeof english> = {
     show: "Anzeigen",
     newest: "Neuester Beitrag",
     notFound: "Es gibt keinen solchen öffentlichen Beitrag.",
+    unreachable: "Die Zelle des Beitrags antwortet nicht.",
     postBy: (name) => `Beitrag von ${name}`,
     author: "Sein Aktor Author speichert ihn",
     group: (name) => `Die Gruppe ${name} gibt ihn an ihre Mitglieder weiter`,

@@ -85,6 +85,7 @@ export const cluster = {
     show: "Show",
     newest: "Newest post",
     notFound: "There is no such public post.",
+    unreachable: "The post’s cell does not respond.",
     postBy: (name: string) => `Post by ${name}`,
     author: "Its Author actor commits it",
     group: (name: string) => `The group ${name} passes it on to its members`,

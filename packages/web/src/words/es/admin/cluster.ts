@@ -86,6 +86,7 @@ export const cluster: WordsOf<typeof english> = {
     show: "Mostrar",
     newest: "La más reciente",
     notFound: "No existe esa publicación pública.",
+    unreachable: "La celda de la publicación no responde.",
     postBy: (name) => `Publicación de ${name}`,
     author: "Su actor Author la guarda",
     group: (name) => `El grupo ${name} la pasa a sus miembros`,

@@ -89,6 +89,7 @@ export const cluster: WordsOf<typeof english> = {
     show: "表示",
     newest: "最新の投稿",
     notFound: "該当する公開投稿はありません。",
+    unreachable: "この投稿のセルが応答しません。",
     postBy: (name) => `${name} の投稿`,
     author: "Author アクターが保存します",
     group: (name) => `グループ ${name} がメンバーに届けます`,

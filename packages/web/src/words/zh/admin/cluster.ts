@@ -84,6 +84,7 @@ export const cluster: WordsOf<typeof english> = {
     show: "显示",
     newest: "最新帖子",
     notFound: "没有这样的公开帖子。",
+    unreachable: "该帖子所在的单元没有响应。",
     postBy: (name) => `${name} 的帖子`,
     author: "由其 Author Actor 保存",
     group: (name) => `群组 ${name} 将其转给成员`,
