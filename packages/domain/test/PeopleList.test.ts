@@ -40,3 +40,8 @@ test("does not guess between the addresses of a pupil and a parent", () => {
   expect(shown("Name,Parent,Email\nAda,p@x.org,a@x.org")).toEqual(["a@x.org|Ada|"])
   expect(read("Ada,a@x.org,p@x.org").unread).toHaveLength(1)
 })
+
+test("says when only their order tells what the columns are", () => {
+  const lists = ["a@x.org,Ada,5b", "Email,Name\na@x.org,Ada", "a@x.org\nBob <b@x.org>"]
+  expect(lists.map((text) => read(text).isByPosition === true)).toEqual([true, false, false])
+})

@@ -14,6 +14,8 @@ export interface PeopleList {
   readonly unread: ReadonlyArray<Pick<Row, "line" | "text">>
   /** The headings of the columns that are left out. */
   readonly ignored: ReadonlyArray<string>
+  /** Whether only their order says which cells are names and groups. */
+  readonly isByPosition?: boolean
 }
 
 /** Several columns have addresses, such as a pupil's and a parent's, and nothing says which one is meant. */
@@ -142,15 +144,19 @@ const withoutHeader = (rows: ReadonlyArray<Row>, isSpaced: boolean): PeopleList 
   const [usual = 0] = addressColumns(rows)
   const people: Array<Entry> = []
   const unread: Array<Row> = []
+  let isByPosition = false
   for (const row of rows) {
     const { cells } = row
     const mailboxes = mailboxesIn(row)
     if (mailboxes !== undefined) { for (const one of mailboxes) people.push(one) }
     else if (cells.length === 0 || cells.filter(isAddress).length > 1 || cells.some(isSpreadsheetError)) {
       unread.push(row)
-    } else people.push(byPosition(row, usual, isSpaced))
+    } else {
+      people.push(byPosition(row, usual, isSpaced))
+      isByPosition ||= cells.length > 1
+    }
   }
-  return { people, unread, ignored: [] }
+  return { people, unread, ignored: [], isByPosition }
 }
 
 /** Throws `TableError` and {@link SeveralAddressColumns}. It does not judge addresses, names or groups. */

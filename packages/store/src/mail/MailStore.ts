@@ -4,7 +4,7 @@
  */
 import type { MailKind } from "@rookery/domain/internal/words/Words"
 import { Context, Effect } from "effect"
-import { SqlClient, type SqlError } from "effect/sql"
+import { SqlClient, type SqlError, type Statement } from "effect/sql"
 import * as Claims from "../db/Claims.ts"
 import { operations, type Sql, storable } from "../db/Statement.ts"
 
@@ -31,6 +31,19 @@ export interface DueMail extends NewMail {
 /** Maximum number of waiting mails. It only matters while the mail server is unavailable, or during an attack. */
 export const mailsMax = 10_000
 
+/**
+ * Deletes mails that nobody has got, and returns a row for each. The admins then see the link of such an invitation, so
+ * it no longer proves the address.
+ */
+const drop = (sql: SqlClient.SqlClient, condition: Statement.Fragment): Sql<ReadonlyArray<unknown>> => sql`
+  WITH lost AS (
+    DELETE FROM mails WHERE ${condition} RETURNING kind, about
+  ), unmailed AS (
+    UPDATE personal_invitations SET is_mailed = false
+    WHERE invitation = ANY(ARRAY(SELECT about FROM lost WHERE kind = 'invitation'))
+  )
+  SELECT 1 FROM lost`
+
 export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("MailStore", {
   /** Returns false if `mailsMax` mails wait already. */
   add: ({ kind, language, login }: NewMail) =>
@@ -56,7 +69,9 @@ export const make = Effect.map(SqlClient.SqlClient, (sql) => operations("MailSto
   /** Makes a mail due again after `delayMillis`. */
   retry: (id: bigint, delayMillis: number) =>
     Effect.asVoid(sql`UPDATE mails SET attempt_at = ${Claims.after(sql, delayMillis)} WHERE id = ${id}`),
-  /** Deletes a mail that was sent, or that nobody can get. */
+  /** Deletes a mail that will not be delivered. */
+  giveUp: (id: bigint) => Effect.asVoid(drop(sql, sql`id = ${id}`)),
+  /** Deletes a mail that was sent. */
   complete: (id: bigint) => Effect.asVoid(sql`DELETE FROM mails WHERE id = ${id}`)
 }))
 
@@ -69,10 +84,12 @@ const uselessHours = 24
 /** Deletes at most `rows` old mails. Returns how many. */
 export const sweepMails = (sql: SqlClient.SqlClient, rows: number): Effect.Effect<number, SqlError.SqlError> =>
   Effect.map(
-    sql`
-      DELETE FROM mails WHERE id = ANY(ARRAY(
+    drop(
+      sql,
+      sql`id = ANY(ARRAY(
         SELECT id FROM mails WHERE created_at < now() - ${uselessHours}::int * interval '1 hour' LIMIT ${rows} FOR UPDATE SKIP LOCKED
-      )) RETURNING 1`,
+      ))`
+    ),
     (deleted) => deleted.length
   )
 

@@ -1,4 +1,4 @@
-/** A mail server that keeps all mails in memory. */
+/** A mail server that keeps all mails in memory. It refuses `no-mailbox@` for good, and defers `full-mailbox@`. */
 import { Effect } from "effect"
 import { type AddressInfo, createServer, type Socket } from "node:net"
 
@@ -33,6 +33,8 @@ const serve = (socket: Socket, receive: (mail: ReceivedMail) => void): void => {
   let to = ""
   let isData = false
   const answer = (line: string): void => {
+    if (/^RCPT TO:<no-mailbox@/i.test(line)) return void socket.write("550 no such mailbox\r\n")
+    if (/^RCPT TO:<full-mailbox@/i.test(line)) return void socket.write("452 try again later\r\n")
     if (/^RCPT TO:/i.test(line)) to = /<([^>]*)>/.exec(line)![1]!
     isData = /^DATA/i.test(line)
     socket.write(isData ? "354 go on\r\n" : /^QUIT/i.test(line) ? "221 bye\r\n" : "250 ok\r\n")

@@ -38,7 +38,7 @@ const deliver = (deps: Needs, server: Smtp.MailSettings, mail: DueMail) =>
     if (write === undefined) return yield* Effect.fail({ _tag: "UnknownKind", reason: "unknown kind" } as const)
     const written = yield* write(deps, mail)
     const claim = { renew: deps.mails.retry(mail.id, Delivery.claimMillis), settle: deps.mails.complete(mail.id) }
-    yield* written === undefined ? claim.settle : Delivery.send(server, written, claim)
+    yield* written === undefined ? deps.mails.giveUp(mail.id) : Delivery.send(server, written, claim)
   })
 
 const process = (deps: Needs, server: Smtp.MailSettings, mail: DueMail): Effect.Effect<void, StoreError> =>
@@ -51,7 +51,7 @@ const process = (deps: Needs, server: Smtp.MailSettings, mail: DueMail): Effect.
       const pause = kind === "invitation" ? invitationRetryMillis : retryMillis
       return Effect.logWarning(isLost ? Logs.names.mailLost : Logs.names.mailFailed).pipe(
         Effect.annotateLogs({ kind: mail.kind, reason: "reason" in error ? error.reason : error.message }),
-        Effect.andThen(isLost ? deps.mails.complete(mail.id) : deps.mails.retry(mail.id, pause))
+        Effect.andThen(isLost ? deps.mails.giveUp(mail.id) : deps.mails.retry(mail.id, pause))
       )
     }))
 

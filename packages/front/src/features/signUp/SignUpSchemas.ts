@@ -28,7 +28,8 @@ export const PersonalInvitation = entity("PersonalInvitation", "An invitation fo
   email: Text,
   name: Text,
   state: oneOf(["valid", "revoked", "expired", "used_up", "suspended"]),
-  url: about(orNull(Url), "Only while it is valid, and if it was made without a mail server"),
+  url: about(orNull(Url), "Only while it is valid, and if no mail with it was or will be delivered"),
+  undelivered: about(Flag, "The server sends mail, but could not deliver this valid one. Pass `url` on"),
   created_at: Time,
   expires_at: Time
 }))
@@ -46,6 +47,7 @@ export const InviteeReport = entity("InviteeReport", "What inviting a list of pe
         display_name: Text,
         moderated: about(Flag, "If the caller does not moderate it, inviting to it is logged")
       })),
+      groups_ignored: about(Flag, "The row names a group that the earlier invitation lacks, and does not get"),
       problem: about(orNull(oneOf(problems)), "Why this row gets no new invitation"),
       problem_group: about(orNull(Text), "The group that the problem is about"),
       invitation: about(orNull(PersonalInvitation), "The new one, or with the problem `invited` the earlier one")

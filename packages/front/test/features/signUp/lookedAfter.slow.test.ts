@@ -97,6 +97,54 @@ it.live("a list is judged row by row, invites nobody twice, and its mailed links
     })
   ))
 
+it.live("the admin gets the link of an invitation whose mail is lost, and that link confirms no address", () =>
+  withMail((client, mails) =>
+    Effect.gen(function*() {
+      const sql = yield* SqlClient.SqlClient
+      const owner = yield* makeOwner(client, sql)
+      yield* owner.options({ confirm_emails: true })
+      const people = ["ada", "no-mailbox", "full-mailbox"].map((name) => ({ email: at(name) }))
+      yield* owner.as("POST", path, { people })
+      yield* mailTo(mails, at("ada"))
+      const waiting = sql`SELECT attempt_at > now() + interval '5 minutes' AS deferred FROM mails`
+      yield* eventually(waiting, (rows) => rows.length === 1 && rows[0]!.deferred === true)
+      const again = Effect.map(
+        owner.as("POST", path, { people }),
+        ({ body }) => body.people.map((one) => one.invitation)
+      )
+      const shown = Effect.map(again, (all) => all.map(({ undelivered, url }) => [undelivered, url !== null]))
+      assert.deepStrictEqual(yield* shown, [[false, false], [true, true], [false, false]])
+
+      yield* sql`UPDATE mails SET created_at = now() - interval '25 hours'`
+      yield* sweep({ notificationDays: 30 })
+      assert.deepStrictEqual(yield* shown, [[false, false], [true, true], [true, true]])
+
+      const joined = yield* (yield* makeApply(client))("pupil", {
+        email: at("no-mailbox"),
+        invite_code: codeIn((yield* again)[1].url)
+      })
+      assert.strictEqual((yield* verify(client, joined.body.access_token)).status, 403)
+    })
+  ))
+
+it.live("a row says when its groups are not those of the person's earlier invitation", () =>
+  withFront((client) =>
+    Effect.gen(function*() {
+      const owner = yield* makeOwner(client, yield* SqlClient.SqlClient)
+      yield* owner.options({ groups_by: "member" })
+      for (const name of ["chess", "choir"]) yield* Groups.make(client, owner, name)
+      const send = (groups: string) =>
+        Effect.map(
+          owner.as("POST", path, { people: [{ email: at("ada"), groups }] }),
+          ({ body }) => body.people[0].groups_ignored
+        )
+      assert.deepStrictEqual(
+        yield* Effect.forEach(["@chess", "@chess", "", "@chess, @choir", "@choir", "@none"], send),
+        [false, false, false, true, true, true]
+      )
+    })
+  ))
+
 it.live("without mail the admin gets the links, which have a limit of their own", () =>
   withFront((client) =>
     Effect.gen(function*() {

@@ -18,13 +18,18 @@ import { ListField } from "./ListField.tsx"
 import { type Outcome, path, type PersonalInvitation, type Report } from "./Report.ts"
 import { ReportView } from "./ReportView.tsx"
 
-const Invited = ({ email, expiresAt, id, name, state, url }: PersonalInvitation): ReactNode => {
+const Invited = ({ email, expiresAt, id, name, state, undelivered, url }: PersonalInvitation): ReactNode => {
   const { code } = useLocale()
   const { invitations: texts, list, until } = useSignUpTexts()
   const change = useChange()
   const states = { ...texts.states, used_up: list.accepted, valid: until(Times.full(Date.parse(expiresAt), code)) }
   return (
-    <Entry title={name || email} link={url ?? undefined} facts={[name !== "" && email, states[state]]}>
+    <Entry
+      title={name || email}
+      text={undelivered ? list.undelivered : undefined}
+      link={url ?? undefined}
+      facts={[name !== "" && email, states[state]]}
+    >
       {url !== null && <LinkButtons title={name || email} url={url} />}
       {state === "valid" && (
         <button

@@ -11,6 +11,7 @@ export interface PersonalInvitation {
   readonly name: string
   readonly state: "expired" | "revoked" | "suspended" | "used_up" | "valid"
   readonly url: string | null
+  readonly undelivered: boolean
   readonly expiresAt: string
 }
 
@@ -20,6 +21,7 @@ export interface Judged {
   readonly groups: ReadonlyArray<
     { readonly id: string; readonly username: string; readonly displayName: string; readonly moderated: boolean }
   >
+  readonly groupsIgnored: boolean
   readonly problem: Problem | null
   readonly problemGroup: string | null
   readonly invitation: PersonalInvitation | null

@@ -11,9 +11,12 @@ const lineLengthMax = 120
 
 const needsCorrection = ({ problem }: Judged): boolean => problem !== null && !["invited", "member"].includes(problem)
 
+const needsLook = (row: Judged): boolean =>
+  needsCorrection(row) || row.groupsIgnored || row.invitation?.undelivered === true
+
 const Row = ({ isSent, line, row }: { readonly isSent: boolean; readonly line: number; readonly row: Judged }) => {
   const { list: texts } = useSignUpTexts()
-  const { email, groups, name, problem, problemGroup } = row
+  const { email, groups, groupsIgnored, invitation, name, problem, problemGroup } = row
   return (
     <tr>
       <td>
@@ -33,6 +36,8 @@ const Row = ({ isSent, line, row }: { readonly isSent: boolean; readonly line: n
           : needsCorrection(row)
           ? texts.problems[problem]
           : <span className="tag">{texts.problems[problem]}</span>} {problemGroup !== null && <bdi>{problemGroup}</bdi>}
+        {invitation?.undelivered && <p className="field-error">{texts.undelivered}</p>}
+        {groupsIgnored && <p className="field-error">{texts.groupsIgnored}</p>}
       </td>
     </tr>
   )
@@ -75,6 +80,7 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
         {ready.length > 0 && (
           <p>{!report.sendsMail ? texts.withoutMail : isSent ? texts.mailsOnTheWay : texts.withMail}</p>
         )}
+        {!isSent && list.isByPosition && <p className="quiet">{texts.byPosition}</p>}
         {!isSent && list.ignored.length > 0 && <p className="quiet">{texts.ignored} {listOf(list.ignored)}</p>}
         {!isSent && foreign.size > 0 && (
           <p className="quiet">{texts.foreignGroups} {listOf([...foreign].map((name) => `@${name}`))}</p>
@@ -100,7 +106,7 @@ export const ReportView = ({ children, isSent, list, report }: Props): ReactNode
             <td colSpan={2} className="field-error">{texts.unread}</td>
           </tr>
         ))}
-        {rows.toSorted((a, b) => Number(needsCorrection(b.row)) - Number(needsCorrection(a.row)))
+        {rows.toSorted((a, b) => Number(needsLook(b.row)) - Number(needsLook(a.row)))
           .map(({ at, line, row }) => <Row key={at} row={row} line={line} isSent={isSent} />)}
       </Table>
     </section>

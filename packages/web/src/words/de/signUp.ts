@@ -64,6 +64,12 @@ export const signUp = {
     mailsOnTheWay: "Die E-Mails sind unterwegs.",
     withoutMail:
       "Dieser Server sendet keine E-Mails, deshalb bekommst du die Links zum Weitergeben. Jeder gilt einmal.",
+    byPosition:
+      "Diese Liste hat keine Kopfzeile. Ihre Spalten werden deshalb in dieser Reihenfolge gelesen: E-Mail-Adresse, Name, Gruppen. Der Name darf auch vorn stehen.",
+    undelivered:
+      "E-Mail nicht zugestellt. Gib den Link selbst weiter, oder widerrufe die Einladung und lade die Person neu ein.",
+    groupsIgnored:
+      "Die Gruppen bleiben, wie sie waren. Um sie zu ändern, widerrufe die Einladung und lade die Person neu ein.",
     ignored: "Nicht verwendete Spalten:",
     foreignGroups: "Du moderierst diese Gruppen nicht. Im Protokoll wird stehen, dass du in sie eingeladen hast:",
     leftToday: counted("de", {
@@ -112,7 +118,7 @@ export const signUp = {
     title: "Beitrittsanfragen",
     hint: "Neue Konten, die auf Freigabe warten",
     empty: "Niemand wartet",
-    unconfirmed: "Noch nicht bestätigt",
+    unconfirmed: "E-Mail nicht bestätigt",
     approve: "Freigeben",
     reject: "Ablehnen",
     question: (username: string) => `${username} ablehnen? Das Konto wird gelöscht.`

@@ -62,6 +62,11 @@ export const signUp = {
     withMail: "Each gets an email with a link that works once.",
     mailsOnTheWay: "The emails are on their way.",
     withoutMail: "This server sends no email, so you get the links to pass on. Each works once.",
+    byPosition:
+      "This list has no heading row, so its columns are read in this order: email address, name, groups. The name may also come first.",
+    undelivered:
+      "Email not delivered. Pass the link on yourself, or revoke the invitation and invite this person again.",
+    groupsIgnored: "The groups stay as they were. To change them, revoke the invitation and invite this person again.",
     ignored: "Columns that aren’t used:",
     foreignGroups: "You don’t moderate these groups, so the log will show that you invited people to them:",
     leftToday: counted("en", { other: "This is above the server’s daily limit. Invitations left for now: #" }),
@@ -108,7 +113,7 @@ export const signUp = {
     title: "Applications",
     hint: "New accounts that wait for approval",
     empty: "Nobody is waiting",
-    unconfirmed: "Not confirmed yet",
+    unconfirmed: "Email not confirmed",
     approve: "Approve",
     reject: "Reject",
     question: (username: string) => `Reject ${username}? The account will be deleted.`

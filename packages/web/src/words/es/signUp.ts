@@ -63,6 +63,10 @@ export const signUp = {
     withMail: "Cada persona recibe un correo con un enlace de un solo uso.",
     mailsOnTheWay: "Los correos están en camino.",
     withoutMail: "Este servidor no envía correo, así que recibes los enlaces para repartirlos. Cada uno sirve una vez.",
+    byPosition:
+      "Esta lista no tiene fila de encabezados, así que sus columnas se leen en este orden: correo, nombre, grupos. El nombre también puede ir primero.",
+    undelivered: "Correo no entregado. Pásale tú el enlace, o revoca la invitación y vuelve a invitar a esta persona.",
+    groupsIgnored: "Los grupos no cambian. Para cambiarlos, revoca la invitación y vuelve a invitar a esta persona.",
     ignored: "Columnas que no se usan:",
     foreignGroups: "No moderas estos grupos, así que el registro mostrará que invitaste a ellos:",
     leftToday: counted("es", { other: "Supera el límite diario del servidor. Invitaciones disponibles por ahora: #" }),
@@ -109,7 +113,7 @@ export const signUp = {
     title: "Solicitudes de registro",
     hint: "Cuentas nuevas pendientes de aprobación",
     empty: "Nadie está esperando",
-    unconfirmed: "Aún sin confirmar",
+    unconfirmed: "Correo sin confirmar",
     approve: "Aprobar",
     reject: "Rechazar",
     question: (username: string) => `¿Rechazar a ${username}? La cuenta se eliminará.`

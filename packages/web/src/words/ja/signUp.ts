@@ -62,6 +62,10 @@ export const signUp = {
     withMail: "一人ずつ、1回だけ使えるリンクをメールで送ります。",
     mailsOnTheWay: "メールを送信しています。",
     withoutMail: "このサーバーはメールを送らないため、リンクはあなたから渡してください。それぞれ1回だけ使えます。",
+    byPosition:
+      "このリストには見出し行がないため、列をメールアドレス、名前、グループの順に読み取ります。名前が先頭でもかまいません。",
+    undelivered: "メールを配信できませんでした。リンクを直接渡すか、招待を取り消してもう一度招待してください。",
+    groupsIgnored: "グループは変更されません。変更するには、招待を取り消してもう一度招待してください。",
     ignored: "使われない列:",
     foreignGroups: "あなたがモデレーターではないグループです。招待したことがログに残ります:",
     leftToday: counted("ja", { other: "サーバーの1日の上限を超えています。今招待できる人数: #" }),
@@ -108,7 +112,7 @@ export const signUp = {
     title: "登録申請",
     hint: "承認待ちのアカウント",
     empty: "承認待ちはありません",
-    unconfirmed: "未確認",
+    unconfirmed: "メール未確認",
     approve: "承認",
     reject: "却下",
     question: (username: string) => `${username} を却下しますか？アカウントは削除されます。`

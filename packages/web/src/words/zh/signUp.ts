@@ -59,6 +59,9 @@ export const signUp = {
     withMail: "每人都会收到一封邮件，内含只能使用一次的链接。",
     mailsOnTheWay: "邮件正在发送。",
     withoutMail: "本服务器不发送邮件，因此链接由你转交。每个链接只能使用一次。",
+    byPosition: "此名单没有标题行，因此各列按以下顺序读取：邮箱地址、姓名、群组。姓名也可以放在最前面。",
+    undelivered: "邮件未送达。请自行转交链接，或撤销邀请后重新邀请此人。",
+    groupsIgnored: "群组保持不变。如需更改，请撤销邀请后重新邀请此人。",
     ignored: "未使用的列：",
     foreignGroups: "你不是这些群组的版主，因此日志会记录你向其中邀请了成员：",
     leftToday: counted("zh", { other: "超出了服务器的每日上限。目前还可邀请：# 人" }),
@@ -104,7 +107,7 @@ export const signUp = {
     title: "注册申请",
     hint: "等待审核的新账号",
     empty: "没有待审核的申请",
-    unconfirmed: "尚未验证",
+    unconfirmed: "邮箱未确认",
     approve: "批准",
     reject: "拒绝",
     question: (username: string) => `要拒绝 ${username} 吗？该账号将被删除。`

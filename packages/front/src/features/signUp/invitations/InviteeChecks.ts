@@ -27,6 +27,8 @@ export interface Checked {
   /** The group that the problem is about, as it was typed. */
   readonly group?: string
   readonly invitation?: Invitation
+  /** Whether the row names a group that the earlier invitation lacks. */
+  readonly hasOtherGroups?: boolean
 }
 
 interface Inviter {
@@ -121,7 +123,12 @@ export const make = (deps: Needs): Effect.Effect<Check, never, Scope.Scope> =>
         seen.add(key)
         const invitation = invited.get(key)
         if (members.has(key) || invitation?.state === "used_up") return { ...row, problem: "member" }
-        if (invitation !== undefined) return { ...row, problem: "invited", invitation }
+        if (invitation !== undefined) {
+          const named = groupsOf(groups)
+          const hasOtherGroups = named.problem !== undefined ||
+            named.groups.some(({ id }) => !invitation.groups.includes(id))
+          return { ...row, problem: "invited", invitation, hasOtherGroups }
+        }
         if (blocked.has(email)) return { ...row, problem: "blocked_email" }
         // The replacement character shows that a file was read with the wrong encoding.
         const isName = TextLength.fits(row.name, Personal.nameMax) && !row.name.includes("\uFFFD")

@@ -39,6 +39,7 @@ const entityOf = ({ settings }: Needs, { code, createdAt, expiresAt, id, invitee
   name: invitee!.name,
   state,
   url: invitee!.isMailed || state !== "valid" ? null : InvitationLink.urlOf(settings, code),
+  undelivered: !invitee!.isMailed && state === "valid" && settings.mail !== undefined,
   created_at: createdAt.toISOString(),
   expires_at: expiresAt!.toISOString()
 })
@@ -48,7 +49,7 @@ const reportOf = (deps: Needs, rows: ReadonlyArray<Checked>) =>
     Answer.json({
       sends_mail: deps.settings.mail !== undefined,
       left_today: left,
-      people: rows.map(({ email, group, groups, invitation, name, problem }) => ({
+      people: rows.map(({ email, group, groups, hasOtherGroups, invitation, name, problem }) => ({
         email,
         name,
         groups: groups.map(({ displayName, id, isModerated, username }) => ({
@@ -57,6 +58,7 @@ const reportOf = (deps: Needs, rows: ReadonlyArray<Checked>) =>
           display_name: displayName,
           moderated: isModerated
         })),
+        groups_ignored: hasOtherGroups === true,
         problem: problem ?? null,
         problem_group: group ?? null,
         invitation: invitation === undefined ? null : entityOf(deps, invitation)
