@@ -311,6 +311,16 @@ const problemsOf = async (page: Page, paths: ReadonlyArray<string>): Promise<Rea
   return problems
 }
 
+it("the server answers a reload of any page of the app", async () => {
+  const failing: Array<string> = []
+  for (const path of await allPaths()) {
+    const answer = await fetch(site().url + path)
+    await answer.arrayBuffer()
+    if (answer.status >= 500) failing.push(path)
+  }
+  assert.deepStrictEqual(failing, [])
+})
+
 describe("axe finds nothing serious in either theme", () => {
   it("on any page of the app", async () => {
     const paths = (await allPaths()).filter((path) => path !== "/signed-in")

@@ -11,6 +11,7 @@ import { LogInFirst } from "./logIn/LogInFirst.tsx"
 import { AddressContext } from "./logIn/Return.ts"
 import { Missing, NoSuchPage } from "./navigation/MissingPage.tsx"
 import type { Match } from "./navigation/Page.ts"
+import { Loading } from "./parts/States.tsx"
 import { findRoute, loadPage } from "./Routes.ts"
 import { documentOf } from "./server/Document.ts"
 import { feedOf } from "./server/Feed.ts"
@@ -38,6 +39,8 @@ const contentOf = async ({ match, prepared, query }: Rendering): Promise<ReactNo
   if (match === undefined) return <NoSuchPage />
   if (prepared.status === 404) return <Missing />
   if (prepared.needsLogIn === true) return <LogInFirst />
+  // Such a page counts on an account, and the server renders for nobody.
+  if (match.route.isPersonal) return <Loading />
   const Page = await loadPage(match.route)
   return <Page params={match.params} query={query} />
 }

@@ -9,7 +9,6 @@ import type { PageProps } from "../navigation/Page.ts"
 import { Icon } from "../parts/Icon.tsx"
 import { PageHeader } from "../parts/PageHeader.tsx"
 import { Empty, Loading } from "../parts/States.tsx"
-import { isServer } from "../Platform.ts"
 import { logInPath } from "../posts/Addresses.ts"
 import { useWords } from "../words/Words.ts"
 import { sections } from "./Sections.ts"
@@ -45,7 +44,6 @@ export default function SettingsPage({ params }: PageProps): ReactNode {
   const me = useMe()
   const name = params["section"]
   const section = sections.find((one) => one.name === name)
-  if (isServer) return <Loading />
   if (name !== undefined && section === undefined) return <Moved to={addressOfSetting(name)} />
   const title = section?.title(words) ?? words.settings
   if (me === undefined) {

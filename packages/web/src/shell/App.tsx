@@ -95,10 +95,11 @@ const Session = ({ me }: { readonly me: SignedIn | undefined }): ReactNode => {
 
 const App = ({ locale }: { readonly locale: Locale }): ReactNode => {
   const me = useMe()
-  useEffect(handleLinks, [])
   // `boot.ts` has hidden the server's page, which the app has replaced now.
   useLayoutEffect(() => void delete document.documentElement.dataset["member"], [])
-  useEffect(handleKeys, [])
+  // Plain effects may run after the first paint, and would miss a click or a key in between.
+  useLayoutEffect(handleLinks, [])
+  useLayoutEffect(handleKeys, [])
   return (
     <LocaleProvider locale={locale}>
       <Guard key={me?.token} failed={<Broken />}>
